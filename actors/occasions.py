@@ -6,7 +6,6 @@ from typing import Literal
 from pydantic import Field
 
 from actors.matching.prompts import OCCASIONS_PROMPT
-from actors.profile.validity import ExceptionIndex
 from parley.errors import LlmError
 from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
 from parley.llm.job import Job
@@ -63,7 +62,8 @@ def _bear_on_limits(entries: Sequence[ProfileEntry], profile: Profile) -> bool:
     """Return whether any of the entries is a limit or an exception to one, which code has to apply."""
     if any(isinstance(entry.value, Limit) for entry in entries):
         return True
-    return any(map(ExceptionIndex(entries).find, profile.limits))
+    by_id = {entry.id: entry for entry in entries}
+    return any(limit.find_exceptions(by_id) for limit in profile.limits)
 
 
 async def _ask_llm(

@@ -128,7 +128,11 @@ class ProfileEditor:
         find_entry(profile, first)
         for entry in profile.entries:
             for link in entry.links:
-                if {entry.id, link.other} == {first, second}:
+                if {entry.id, link.other} != {first, second}:
+                    continue
+                if link.effect == "dropped" and entry.was_ended:  # The person's own edit has also given it an end date.
+                    await self.correct(entry.id, "confirm", new_transaction())
+                else:
                     await self.answer_links([LinkAnswered(entry=entry.id, other=link.other, holds=False)])
 
     async def answer_links(self, answers: Sequence[LinkAnswered]) -> None:

@@ -13,7 +13,6 @@ from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.profile.post_context import PostContext
 from actors.profile.unread import build_unread_event
-from actors.profile.validity import contradicts, find_protected
 from actors.selection import EntrySelector, join_searches
 from parley.cost import Cost, collect_costs
 from parley.errors import Fenced
@@ -272,7 +271,7 @@ class Recorder:
         return ProfileUpdate(
             entries=entries,
             ended=tuple(old for old in by_id.values() if any(_was_ended_by(old, new) for new in entries)),
-            protected=tuple(dict.fromkeys(old for new in entries for old in find_protected(new, profile))),
+            protected=tuple(old for old in by_id.values() if any(_resists(old, new) for new in entries)),
             unread=report.unread or (),
             has_dropped=any(statement.is_unread for statement in stated),
             cautions=frozenset(report.cautions),
@@ -343,7 +342,18 @@ def _inherit_privacy(statement: Statement, known: Sequence[ProfileEntry]) -> Sta
 
 def _was_ended_by(old: ProfileEntry, new: ProfileEntry) -> bool:
     """Return whether the new entry is the one that ended the old."""
-    return old.superseded_at in (new.stated_at, new.valid_from) and not old.is_ending and contradicts(new, old)
+    return old.is_linked("ended", new.id) and not old.is_ending
+
+
+def _resists(old: ProfileEntry, new: ProfileEntry) -> bool:
+    """Return whether a hard limit holds as it was, although the new entry would end or relax it."""
+    if old.superseded_at or not old.value.is_hard:
+        return False
+    for link in old.links:
+        if link.other == new.id:
+            return link.waits
+    is_about_it = old.key in (new.key, new.value.key, *new.supersedes) and old.value != new.value
+    return is_about_it and (new.is_temporary or new.softens(old))  # "Tonight I can eat peanuts" makes no link.
 
 
 def _make_report_key(event_id: str) -> str:

@@ -79,7 +79,7 @@ class TwinMemory:
         self._snapshot_position = 0  # the last journal version in the stored snapshot
         self._skipped_to = 0  # Events up to this version came in a snapshot, so `unprojected` may lack them.
         self._profile_texts: dict[str, str] = {}  # of the stored memories of style and values, by their IDs
-        self._linked: list[ProfileEntry] | None = None  # the linked entries as the graph has them, if that is known
+        self._linked: dict[ProfileEntry, datetime] | None = None  # as the graph has them, if that is known
 
         self._read_lock = asyncio.Lock()
         self._extraction_lock = asyncio.Lock()
@@ -502,7 +502,8 @@ class TwinMemory:
         What a link does depends on later events too, so it is read from the profile and not from its own event.
         """
         profile = self.fold.profile
-        linked = [entry for entry in profile.entries if entry.links]
+        ends = find_linked_ends(profile)
+        linked = {profile.by_id[id]: end for id, end in ends.items()}
         if linked == self._linked:
             return
 
@@ -510,7 +511,7 @@ class TwinMemory:
         source = twin(uid, self.principal.name)
         self._linked = None
         try:
-            await self._dependencies.graph.set_linked_ends(person_group(uid), source, find_linked_ends(profile))
+            await self._dependencies.graph.set_linked_ends(person_group(uid), source, ends)
         except RetrievalError as error:
             raise SyncError(f"the graph of {self._stream} cannot be written: {error}", retryable=True) from error
         self._linked = linked

@@ -57,14 +57,6 @@ _RELATIONS: dict[EdgeKind, Relation] = {
     "relation": Relation.KNOWS,
     "fact": Relation.KNOWS,
 }
-_RELATION_BY_KEY_PREFIX = {
-    "availability": Relation.AVAILABLE,
-    "time_preference": Relation.AVAILABLE,
-    "skill": Relation.SKILLED_IN,
-    "relationship": Relation.KNOWS,
-    "fact": Relation.KNOWS,
-}
-"""Values with any other key belong to the family `graph.ontology.PREFERENCE_RELATIONS`."""
 
 _VERBS = {
     Relation.LIKES: ("likes", "likes"),
@@ -188,25 +180,11 @@ def _describe_statement(name: str, statement: Statement, edge: Edge) -> str:
     return f'{name} {verb} {edge.object}{over} ("{statement.quote}")'
 
 
-def _build_end_marker(fact: Fact, key: str) -> Fact:
-    """Copy a fact with zero duration into the slot `key`, so that the earlier statement with that key ends."""
-    return fact.replace(
-        relation=_RELATION_BY_KEY_PREFIX.get(key.partition(":")[0], Relation.DEALBREAKER),
-        target=topic(fact.target.name),
-        slot=key,
-        invalid_at=fact.valid_at,
-        attributes=fact.attributes | {PRECEDENCE: -1},
-    )
-
-
 def _build_preference_facts(owner: Entity, stored: StoredEvent, statement: Statement) -> list[Fact]:
-    """Build a statement's fact, markers that end what it supersedes, and a mention by its document, if any."""
+    """Build a statement's fact, and a mention by its document, if any."""
     fact = _build_statement_fact(owner, str(stored.id), statement)
-    named = () if statement.value.is_soft_limit or statement.is_temporary else statement.supersedes
-    ended = [key for key in named if statement.scope.conditions.issubset(key.split("|"))]  # A wider one stays.
-    facts = [fact, *(_build_end_marker(fact, key) for key in ended if key != fact.slot)]
     if statement.span is None:
-        return facts
+        return [fact]
 
     source = document(statement.span.document, statement.source_file or statement.span.document)
     mention = Fact(
@@ -218,7 +196,7 @@ def _build_preference_facts(owner: Entity, stored: StoredEvent, statement: State
         valid_at=statement.valid_from,
         evidence_id=str(stored.id),
     )
-    return [*facts, mention]
+    return [fact, mention]
 
 
 def _build_choice_fact(owner: Entity, evidence_id: str, decision: OwnChoice) -> Fact:

@@ -14,7 +14,6 @@ from actors.profile.citations import cite_entries
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.profile.obstacles import may_cause_conflict
-from actors.profile.validity import stands_in
 from parley.chat import Answer, PageLink, RecordedEntry
 from parley.errors import LlmError, LlmOverBudget, LlmTooLarge, LlmUnavailable, RetrievalError
 from parley.profile.entries import Profile, ProfileEntry
@@ -111,7 +110,7 @@ def _describe_kept_back(recorded: ProfileUpdate, profile: Profile) -> Iterator[s
 def list_usual(recorded: ProfileUpdate, profile: Profile) -> list[ProfileEntry]:
     """Return the current entries to which a newly recorded one is an exception for a project, occasion or period."""
     narrow = [entry for entry in recorded.entries if entry.is_narrow and not entry.superseded_at]
-    return [old for old in profile.current if any(stands_in(new, old) for new in narrow)]
+    return [old for old in profile.current if any(old.is_linked("narrowed", new.id) for new in narrow)]
 
 
 def describe_wordings(entries: Iterable[ProfileEntry]) -> str:

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from actors.profile.fold import ProfileFold
-from actors.profile.views import rank_by_time
+from actors.profile.validity import make_sort_key
 from parley.profile.categories import EntryCategory
 from parley.profile.entries import Statement
 from parley.profile.lines import write_line
@@ -37,8 +37,7 @@ class EntryLine(NamedTuple):
     def is_restricted(self) -> bool:
         """Whether it is a secret, or its person has taken it back."""
         statement = self.statement
-        is_withdrawn = statement.correction is not None and statement.correction.change in ("not_me", "not_any_more")
-        return (statement.private and statement.audience != "group") or statement.unused or is_withdrawn
+        return (statement.private and statement.audience != "group") or statement.taken_back_at is not None
 
     def render(self, number: int) -> str:
         """Return the text after its number, and after the marks that the prompt explains."""
@@ -53,7 +52,7 @@ def list_lines(fold: ProfileFold) -> list[EntryLine]:
     entries = [*fold.state.links.list_disowned(), *fold.profile.entries]
 
     lines = []
-    for entry in sorted(entries, key=rank_by_time):
+    for entry in sorted(entries, key=lambda entry: make_sort_key((entry.id, entry))):
         statement = statements[entry.id]
         text = " ".join(f"{write_line(entry, fold.profile)} {_write_note(statement)}".split())
         lines.append(EntryLine(entry.id, statement, entry.category, statement.value.describe(), text))

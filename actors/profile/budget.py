@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from actors.profile.validity import ExceptionIndex
 from parley.iterables import interleave, take_within
 from parley.profile.entries import ProfileEntry
 from parley.profile.lines import estimate_tokens
@@ -42,10 +41,10 @@ def sort_by_ranking[Item](items: Mapping[str, Item], ranking: Sequence[str]) -> 
 
 def _put_exceptions_first(entries: Sequence[ProfileEntry]) -> Iterator[ProfileEntry]:
     """Yield each entry once, after those that stand in for it, so that none is shown without its exceptions."""
-    exceptions = ExceptionIndex(entry for entry in entries if entry.is_narrow)
+    exceptions = {entry.id: entry for entry in entries if entry.is_narrow}
     seen: set[str] = set()
     for entry in entries:
-        for shown in (*exceptions.find(entry), entry):
+        for shown in (*entry.find_exceptions(exceptions), entry):
             if shown.id not in seen:
                 seen.add(shown.id)
                 yield shown

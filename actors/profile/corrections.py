@@ -6,9 +6,7 @@ from math import copysign
 from typing import get_args
 
 from actors.profile.fold import ProfileFold
-from actors.profile.validity import is_repetition, list_stand_ins, resolve_entries
 from actors.profile.value_summary import build_summary
-from actors.profile.views import apply_links
 from parley.errors import RequestError
 from parley.events.chat import ChatTurn, MessageAnswered
 from parley.events.project import SentencesWithheld
@@ -49,7 +47,7 @@ def plan_correction(fold: ProfileFold, entry: str, change: Change, key: str, at:
 
     is_revived = change == "use" or (change == "confirm" and target.superseded_at)
     for link in target.links if is_revived else ():
-        if link.effect in ("ended", "withdrawn") and not link.waits and link.other not in ids:
+        if link.effect in ("ended", "withdrawn", "dropped") and not link.waits and link.other not in ids:
             events.append(build_link_answer(fold, LinkAnswered(entry=entry, other=link.other, holds=False), key, at))
     return events
 
@@ -101,9 +99,10 @@ def plan_confirmation(fold: ProfileFold, summary_id: str, key: str, at: datetime
     if summary.unconfirmed and summary.id != summary_id:
         raise RequestError("Your twin has learned something since you read this.", 409, "Read it again, and confirm.")
     entries = [id for id in summary.unconfirmed if id in fold.statements]
-    if limit := _find_weakened_limit(fold, entries):
-        description = limit.describe(fold.timezone, fold.profile.titles)
-        raise RequestError(f"Another line contradicts “{description}”.", 409, "Correct one of them, and then confirm.")
+    for limit in fold.profile.limits:
+        if any(link.waits and link.other in entries for link in limit.links):
+            problem = f"Another line contradicts “{limit.describe(fold.timezone, fold.profile.titles)}”."
+            raise RequestError(problem, 409, "Correct one of them, and then confirm.")
 
     events: list[NewEvent] = []
     for id in entries:
@@ -112,29 +111,6 @@ def plan_confirmation(fold: ProfileFold, summary_id: str, key: str, at: datetime
         event = Corrected(ids=(fold.state.value_summary.written_id,), change="confirm")
         events.append(NewEvent(stream=twin_address(fold.person), key=f"correction:{key}", occurred_at=at, event=event))
     return events
-
-
-def _find_weakened_limit(fold: ProfileFold, ids: Sequence[str]) -> ProfileEntry | None:
-    """Return a hard limit that would end or be relaxed if the entries with these IDs were confirmed, or None.
-
-    A confirmed entry may replace or stand in for a hard limit, where a suggested one may not.
-    """
-    statements = {id: statement for id, statement in fold.statements.items() if not statement.is_unread}
-    statements |= {id: statements[id].replace(status="confirmed") for id in ids}
-    before = fold.profile
-    now = fold.state.read_at
-    after = before.replace(entries=apply_links(resolve_entries(statements, now), fold.state.links, now))
-
-    def is_as_strict(new: ProfileEntry, old: ProfileEntry) -> bool:
-        """Whether a limit lasts at least as long after the confirmation as before, and has no more exceptions."""
-        lasts = new.valid_until is None or (old.valid_until is not None and old.valid_until <= new.valid_until)
-        has_new_exception = len(list_stand_ins(new, after)) > len(list_stand_ins(old, before))
-        return lasts and not has_new_exception
-
-    for limit in before.limits:
-        if not any(is_repetition(kept, limit) and is_as_strict(kept, limit) for kept in after.limits):
-            return limit
-    return None
 
 
 def find_entry(profile: Profile, entry_id: str) -> ProfileEntry:

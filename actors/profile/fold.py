@@ -14,7 +14,6 @@ from actors.profile.told import ToldState
 from actors.profile.unread import UnreadState
 from actors.profile.validity import make_sort_key, resolve_entries, select_affected
 from actors.profile.value_summary import ValueSummaryState
-from actors.profile.views import apply_links
 from actors.profile.voice import WritingSample, derive_tuning
 from parley.events.base import Erased, ProjectScoped
 from parley.events.chat import AnswerRated, MessageAnswered, MessageSent, SessionSummarised
@@ -390,7 +389,7 @@ class ProfileFold:
             affected = links.keep_secrets(select_affected(statements, changed, links.list_linked_keys(known)))
             self._inheriting.update(id for id, statement in affected.items() if statement is not statements[id])
             worded = {id: self._fill_wording(statement) for id, statement in affected.items()}
-            resolved = apply_links(resolve_entries(worded, self.state.read_at), links, self.state.read_at)
+            resolved = resolve_entries(worded, self.state.read_at, links)
             entries = self._entries | {entry.id: entry for entry in resolved}
             self._entries = {id: entries[id] for id, _ in sorted(statements.items(), key=make_sort_key)}
             self._resolved = statements

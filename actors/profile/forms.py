@@ -7,7 +7,7 @@ from typing import NamedTuple
 from actors.profile.corrections import build_correction, find_entry, find_repetitions
 from actors.profile.fold import ProfileFold
 from parley.errors import RequestError
-from parley.events.twin import PreferenceStated
+from parley.events.twin import EntriesLinked, PreferenceStated
 from parley.identity import twin_address
 from parley.journal import NewEvent
 from parley.profile.entries import EditOrigin, ProfileEntry, Statement
@@ -67,11 +67,16 @@ def plan_form(fold: ProfileFold, form: Form) -> FormPlan:
         advice = f"Edit a current entry of GET /twin/{fold.person}/profile, or add a new one."
         raise RequestError("That entry has ended or been replaced.", 409, advice)
 
+    now = statements[0].stated_at
     entry_ids = [ids[_identify(statement)] for statement in statements]
     if ended := sorted(_find_replaced(fold, statements, target) - set(entry_ids)):
         # Rooms heard the old entry, so it is the one whose narrower audience takes the words back.
         audience = statements[0].audience if target and form.sets_audience else "group"
-        events += build_correction(fold, ended, "not_any_more", form.transaction, statements[0].stated_at, audience)
+        events += build_correction(fold, ended, "not_any_more", form.transaction, now, audience)
+    if target and target.id in ended:
+        link = EntriesLinked(earlier=target.id, later=entry_ids[0], relation="drops")
+        key = f"edit:{form.transaction}"
+        events.append(NewEvent(stream=twin_address(fold.person), key=key, occurred_at=now, event=link))
     return FormPlan(events, entry_ids)
 
 

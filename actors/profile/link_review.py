@@ -26,21 +26,23 @@ _DONE: dict[LinkEffect, str] = {
     "ended": "{entry} is ended by {other}.",
     "narrowed": "{entry} has an exception: {other}.",
     "withdrawn": "{entry} no longer counts, because you took back {other}.",
+    "dropped": "{entry} is replaced by {other}.",
 }
 _ASKED: dict[LinkEffect, str] = {
     "ended": "End {entry}? It comes from {source}. Later you wrote {other}.",
     "narrowed": "Make an exception to {entry}? It comes from {source}. You also wrote {other}.",
     "withdrawn": "Stop using {entry}? You took back {other}.",
+    "dropped": "End {entry}? It comes from {source}, which is not in the newer version of its text.",
 }
 
 
 class EntryLink(Value):
-    """A link that an LLM has found between two entries."""
+    """A link between two entries, or between an entry and the newer text that lacks it."""
 
     entry: str = Field(description="The ID of the entry that it changes.")
     other: str = Field(description="The ID of the entry that repeats, ends or narrows it, or that was taken back.")
     effect: LinkEffect
-    waits: bool = Field(description="It would change a hard limit or a confirmed entry, and awaits agreement.")
+    waits: bool = Field(description="It changes nothing until the entry's person agrees.")
     text: str
 
     @override
@@ -54,11 +56,13 @@ class EntryLink(Value):
 
 def list_links(profile: Profile) -> list[EntryLink]:
     """List the links that change a profile or wait to, in the order of the entries that they change."""
-    entries = {entry.id: entry for entry in profile.entries}
     links = []
     for entry in profile.entries:
         for link in entry.links:
-            text = _describe_link(link, entry, entries.get(link.other), profile)
+            other = profile.by_id.get(link.other)
+            if link.effect == "repeated" and other and other.key == entry.key:  # There is nothing to undo.
+                continue
+            text = _describe_link(link, entry, other, profile)
             links.append(EntryLink(entry=entry.id, other=link.other, effect=link.effect, waits=link.waits, text=text))
     return links
 
@@ -66,10 +70,11 @@ def list_links(profile: Profile) -> list[EntryLink]:
 def _describe_link(link: CheckedLink, entry: ProfileEntry, other: ProfileEntry | None, profile: Profile) -> str:
     """Say what a link does, or ask whether it may. The `other` entry is quoted, unless the person has removed it."""
     templates = _ASKED if link.waits else _DONE
+    unquoted = "a newer version of its text" if link.effect == "dropped" else "an entry that said the same"
     return templates[link.effect].format(
         entry=f"“{describe_entry(entry, profile)}”",
         source=_quote(entry, profile),
-        other=_quote(other, profile) if other else "an entry that said the same",
+        other=_quote(other, profile) if other else unquoted,
     )
 
 
@@ -90,7 +95,7 @@ def ask_about_links(profile: Profile) -> list[Question]:
         QuestionPart(issue="", candidate=number, label=link.text, evidence=(link.entry, link.other))
         for number, (link, *_) in _number_changes(waiting).items()
     ]
-    lines = ["These limits or confirmed entries may be out of date. They hold until you agree to a change."]
+    lines = ["These entries may be out of date. They hold until you agree to a change."]
     lines += [f"{part.candidate}. {part.label}" for part in parts]
     lines.append("To agree to some and keep the others, answer with their numbers, separated by commas.")
 

@@ -1,48 +1,66 @@
 """Keep track of the links between a person's entries, and of the secrets that they pass on.
 
-`actors.profile.views` decides what else a link does.
+`actors.profile.validity` decides what else a link does.
 """
 
 from collections import defaultdict
 from collections.abc import Mapping
 from datetime import datetime
-from itertools import product
 
 from pydantic import BaseModel, Field
 
-from parley.events.twin import Corrected, EntriesLinked, LinkAnswered
+from parley.events.twin import Corrected, EntriesLinked, LinkAnswered, PreferenceStated
 from parley.journal import StoredEvent
 from parley.profile.base import Audience
 from parley.profile.claims import Claim, identify_claim
 from parley.profile.entries import Correction, ProfileEntry, Statement
+from parley.records import Value
+
+NO_CLAIM: Claim = ()
+"""Stands for the other side of a link by which an entry's words were dropped."""
+
+
+class LinkAnswer(Value):
+    """Whether a person lets the link from the entry `other` to `entry` hold, and when they said so."""
+
+    entry: str
+    other: str
+    holds: bool
+    at: datetime
 
 
 class LinkState(BaseModel):
-    """A person's links, as folded from their journal. A link counts only while both of its entries exist.
+    """The links in a person's journal. One between two entries counts only while both exist.
 
     Attributes:
         found: What an LLM has found, unchecked and oldest first.
-        answers: Whether the person lets a link hold, by the IDs of the entry that it changes and of the other.
-        answered: The entries that those answers name, by ID, even if a newer file has replaced them.
+        drops: By entry, the ID and time of the latest edit or newer text that dropped its words.
+        answers: By the claims of the entry that a link changes and of the other, so that they outlast a newer file.
         disowned: The entries of which they said "not me", by ID. A link can still name one.
         audience_chosen_at: When they last gave each entry to the group or the mediator.
+        legacy: The entries that were stated up to 0.4.0.
     """
 
     found: list[EntriesLinked] = Field(default_factory=list)
-    answers: dict[tuple[str, str], bool] = Field(default_factory=dict)
-    answered: dict[str, Statement] = Field(default_factory=dict)
+    drops: dict[str, tuple[str, datetime]] = Field(default_factory=dict)
+    answers: dict[tuple[Claim, Claim], LinkAnswer] = Field(default_factory=dict)
     disowned: dict[str, Statement] = Field(default_factory=dict)
     audience_chosen_at: dict[str, datetime] = Field(default_factory=dict)
+    legacy: set[str] = Field(default_factory=set)
 
     def apply(self, stored: StoredEvent, statements: Mapping[str, Statement]) -> tuple[str, ...]:
         """Change the state by the next event of the twin's stream. Return the IDs of the entries that it relinks."""
         match event := stored.event:
+            case PreferenceStated() if event.is_legacy or event.copy_of in self.legacy:
+                self.legacy.add(str(stored.id))
+            case EntriesLinked(relation="drops"):
+                self.drops[event.earlier] = event.later, stored.occurred_at
+                return (event.earlier,)
             case EntriesLinked():
                 self.found.append(event)
                 return event.earlier, event.later
-            case LinkAnswered():
-                self.answers[event.entry, event.other] = event.holds
-                self.answered |= {id: statements[id] for id in (event.entry, event.other) if id in statements}
+            case LinkAnswered() if event.entry in statements:
+                self._add_answer(event, stored.occurred_at, statements)
                 return event.entry, event.other
             case Corrected(change="not_me"):
                 correction = Correction(change="not_me", at=stored.occurred_at)
@@ -51,6 +69,13 @@ class LinkState(BaseModel):
             case Corrected(change="group" | "mediator", ids=[id, *_]):
                 self.audience_chosen_at[id] = stored.occurred_at
         return ()
+
+    def _add_answer(self, event: LinkAnswered, at: datetime, statements: Mapping[str, Statement]) -> None:
+        """Store an answer in place of any earlier one about the same claims."""
+        other = statements.get(event.other) or self.disowned.get(event.other)
+        is_drop = event.entry in self.drops and self.drops[event.entry][0] == event.other
+        claims = identify_claim(statements[event.entry]), identify_claim(other) if other and not is_drop else NO_CLAIM
+        self.answers[claims] = LinkAnswer(entry=event.entry, other=event.other, holds=event.holds, at=at)
 
     def list_disowned(self) -> list[ProfileEntry]:
         """Return the disowned statements as entries that have never held."""
@@ -62,29 +87,6 @@ class LinkState(BaseModel):
     def list_between(self, statements: Mapping[str, Statement]) -> list[EntriesLinked]:
         """Return the links of which both entries are among these, oldest first."""
         return [link for link in self.found if link.earlier in statements and link.later in statements]
-
-    def find_answers(self, statements: Mapping[str, Statement]) -> dict[tuple[str, str], bool]:
-        """Return the `answers` about these statements. An answer also holds for the same sentences in another file."""
-        found: dict[tuple[str, str], bool] = {}
-        for (entry, other), holds in self.answers.items():
-            entries = self._list_copies(entry, statements, is_exact=holds)
-            others = self._list_copies(other, statements, is_exact=False)
-            found |= {pair: self.answers.get(pair, holds) for pair in product(entries, others)}
-        return found
-
-    def _list_copies(self, id: str, statements: Mapping[str, Statement], *, is_exact: bool) -> list[str]:
-        """Return which of the statements are an answered entry, or read its sentence again in another file.
-
-        An LLM may word the second reading differently. That counts unless the match `is_exact`, as to end a limit.
-        """
-        own = [id] if id in statements else []
-        original = self.answered.get(id)
-        if original is None:
-            return own
-
-        reread = [key for key, new in statements.items() if new.quote == original.quote and new.file != original.file]
-        same = [key for key in reread if identify_claim(statements[key]) == identify_claim(original)]
-        return own + (same if same or is_exact else reread)
 
     def list_linked_keys(self, statements: Mapping[str, Statement]) -> list[tuple[str, str]]:
         """Return the two keys of each link between these statements, or with a disowned one."""

@@ -6,7 +6,7 @@ from datetime import datetime
 from actors.profile.citations import spans_overlap
 from actors.profile.corrections import build_correction
 from actors.profile.fold import ProfileFold
-from actors.profile.validity import contradicts
+from actors.profile.typed_links import contradicts
 from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted
 from parley.journal import NewEvent, StoredEvent, select
 from parley.profile.entries import Statement

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
 
-from actors.profile.validity import ExceptionIndex, get_category
+from actors.profile.typed_links import get_category
 from parley.issues.time import TimeIssue
 from parley.options import Candidate
 from parley.profile.entries import Profile, ProfileEntry
@@ -39,8 +39,8 @@ def select_for_project(profile: Profile, project: str, now: datetime | None = No
     """
     entries = [entry for entry in profile.entries if entry.scope.project in (None, project)]
     entries = [entry.replace(doubt="age") if now and entry.is_stale(now) else entry for entry in entries]
-    exceptions = ExceptionIndex(entry for entry in _list_exceptions(entries) if not entry.scope.occasion)
-    entries = [_pause(entry, exceptions.find(entry)) for entry in entries]
+    exceptions = {entry.id: entry for entry in _list_exceptions(entries) if not entry.scope.occasion}
+    entries = [_pause(entry, entry.find_exceptions(exceptions)) for entry in entries]
     entries = [entry.replace(doubt=entry.doubt or "occasion") if entry.scope.occasion else entry for entry in entries]
     return profile.replace(entries=entries)
 
@@ -57,12 +57,12 @@ def select_for_question(profile: Profile, proposal: RoomQuestion, judged: Fits) 
     subjects = list(_list_subjects(proposal))
     now = (proposal.asked_at, proposal.asked_at + _INSTANT)
     guessed = [subject._replace(period=subject.period or now) for subject in subjects]
-    exceptions = ExceptionIndex(_list_exceptions(profile.entries))
+    exceptions = {entry.id: entry for entry in _list_exceptions(profile.entries)}
     fits = {entry.id: _find_fits(entry, subjects, judged) for entry in profile.current}
 
     entries: list[ProfileEntry] = []
     for entry in profile.entries:
-        stand_ins = exceptions.find(entry)
+        stand_ins = entry.find_exceptions(exceptions)
         if entry.superseded_at or not (stand_ins or entry.paused or _depends_on_question(entry)):
             entries.append(entry)
         elif set(fits[entry.id].values()) != {"no"}:

@@ -1,325 +1,67 @@
-"""Decide which statements have been replaced, and which can stand in for another.
+"""Apply the links between entries. Apart from its own end date, only a link ends an entry or makes an exception to it.
 
-A statement replaces an earlier one about the same thing, with the same scope. A narrower or temporary one leaves the
-lasting one in place, and `actors.profile.selection` chooses between them when a question is asked.
+Links come from three sides. Code sees that two entries have the same key (`actors.profile.typed_links`). An LLM finds
+that one repeats or ends another in other words. An edit or a newer file drops the words of an entry. Entries that
+repeat each other form a view, and of two opposed views, the one that was stated last holds.
+
+`_Resolver._needs_agreement` alone decides which links wait for their person.
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 
-from parley.profile.claims import identify_claim
-from parley.profile.entries import Profile, ProfileEntry, Statement
-from parley.profile.facts import Knowledge, PersonalFact
-from parley.profile.food import Diet
-from parley.profile.money import PriceLimit
-from parley.profile.sources import POSTED
-from parley.profile.time import Availability
-from parley.profile.work import Capacity
+from actors.profile.links import NO_CLAIM, LinkState
+from actors.profile.typed_links import (
+    can_be_exception,
+    can_end,
+    can_repeat,
+    get_category,
+    have_same_reach,
+    is_still_ahead,
+    list_subjects,
+    share_subject,
+    share_text,
+    would_end,
+)
+from parley.profile.claims import Claim, identify_claim
+from parley.profile.entries import CheckedLink, LinkEffect, ProfileEntry, Statement
 
 
-def resolve_entries(statements: Mapping[str, Statement], now: datetime | None = None) -> tuple[ProfileEntry, ...]:
-    """Apply supersession and expiry. The result does not depend on the order of `statements`.
+def resolve_entries(
+    statements: Mapping[str, Statement], now: datetime | None = None, links: LinkState | None = None
+) -> tuple[ProfileEntry, ...]:
+    """Turn statements into entries, oldest first. The result does not depend on the order of `statements`.
 
     Args:
         statements: Statements by journal ID.
         now: Statements whose validity ended by this time have expired.
-
-    Returns:
-        One entry per statement, oldest first.
+        links: What the journal adds to the links that code sees.
     """
-    ordered = sorted(statements.items(), key=make_sort_key)
-    successors: dict[str, dict[str, Statement]] = defaultdict(dict)
-    entries: list[ProfileEntry] = []
-    for entry_id, statement in reversed(ordered):
-        key = statement.key
-        entries.append(_resolve_entry(entry_id, statement, successors[key], now))
-        # What an ended statement replaced stays replaced.
-        as_stated = statement.replace(valid_until=None) if statement.was_ended else statement
-        for ended_key in {key, *statement.supersedes}:
-            successors[ended_key][entry_id] = as_stated
-
-    for change in [entry for entry in entries if entry.begins_later and not entry.superseded_at]:
-        for index, entry in enumerate(entries):
-            if not entry.superseded_at and _is_still_ahead(change, entry):
-                entries[index] = _resolve_entry(entry.id, entry, {change.id: change}, now)
-    return _merge_into_confirmed(_prefer_dated(entries[::-1]))
+    resolved = _Resolver(statements, links or LinkState(), now).resolve()
+    return tuple(resolved[id] for id, _ in sorted(statements.items(), key=make_sort_key))
 
 
 def select_affected(
     statements: Mapping[str, Statement], changed: Sequence[Statement], linked: Iterable[tuple[str, str]]
 ) -> dict[str, Statement]:
-    """Return the statements that a key, supersession or the `linked` pairs of keys connect with the `changed` ones.
+    """Return the statements that a subject or the `linked` pairs of keys connect with the `changed` ones.
 
     Only these need to be resolved again.
     """
-    named = [(statement.key, key) for statement in statements.values() for key in statement.supersedes]
+    subjects = {id: list_subjects(statement) for id, statement in statements.items()}
     neighbours: dict[str, list[str]] = defaultdict(list)
-    for first, second in (*named, *linked):
-        neighbours[first].append(second)
-        neighbours[second].append(first)
+    for group in (*subjects.values(), *linked):
+        for subject in group:
+            neighbours[subject] += group
 
-    keys: set[str] = set()
-    pending = [key for statement in changed for key in (statement.key, *statement.supersedes)]
+    reached: set[str] = set()
+    pending = [subject for statement in changed for subject in list_subjects(statement)]
     while pending:
-        key = pending.pop()
-        keys.add(key)
-        pending += neighbours.pop(key, ())
-    return {id: statement for id, statement in statements.items() if statement.key in keys}
-
-
-def is_repetition(first: Statement, second: Statement) -> bool:
-    """Whether both statements make the same claim, possibly with different strength."""
-    return identify_claim(first) == identify_claim(second)
-
-
-def find_protected(statement: Statement, profile: Profile) -> tuple[ProfileEntry, ...]:
-    """Return the hard limits that an extracted statement contradicts or relaxes, but cannot end."""
-
-    def resists(entry: ProfileEntry) -> bool:
-        """Whether the statement would relax or contradict this limit, but may neither end it nor be an exception."""
-        if stands_in(statement, entry):
-            return False
-        if statement.softens(entry) or statement.is_temporary:
-            keys = statement.key, statement.value.key, *statement.supersedes
-            return entry.key in keys and entry.value != statement.value
-        return _is_protected(entry, statement) and contradicts(statement, entry)
-
-    return tuple(filter(resists, profile.limits))
-
-
-def contradicts(later: Statement, earlier: Statement) -> bool:
-    """Whether `later` claims to end `earlier` or to replace it with something different."""
-    return _replaces(later, earlier) and not is_repetition(later, earlier)
-
-
-def stands_in(exception: Statement, rule: ProfileEntry) -> bool:
-    """Whether `exception` takes the place of `rule` where and while it applies, as a holiday's budget does.
-
-    It must be about the same thing, name the rule or be linked to it.
-    """
-    if not can_be_exception(exception, rule):
-        return False
-    if isinstance(exception, ProfileEntry) and rule.is_linked("narrowed", exception.id):
-        return True
-    is_named = rule.key in exception.supersedes and not _is_protected(rule, exception)
-    return is_named or _share_subject(exception, rule)
-
-
-class ExceptionIndex:
-    """Finds the entries that stand in for a rule, without comparing each rule with each exception."""
-
-    def __init__(self, exceptions: Iterable[ProfileEntry]) -> None:
-        self._exceptions = list(exceptions)
-        self._positions: dict[str, list[int]] = defaultdict(list)  # by subject, named key and ID
-        for position, exception in enumerate(self._exceptions):
-            for term in (_name_subject(exception), *exception.supersedes, exception.id):
-                self._positions[term].append(position)
-
-    def find(self, rule: ProfileEntry) -> list[ProfileEntry]:
-        """Return the exceptions that stand in for a rule, in their given order."""
-        if not self._exceptions:
-            return []
-
-        terms = [_name_subject(rule), rule.key] + [link.other for link in rule.links]
-        positions = {position for term in terms for position in self._positions.get(term, ())}
-        related = [self._exceptions[position] for position in sorted(positions)]
-        return [exception for exception in related if stands_in(exception, rule)]
-
-
-def can_be_exception(exception: Statement, rule: Statement) -> bool:
-    """Whether `exception` has a narrower scope than `rule`, or is temporary (and newer, if both are).
-
-    A vital limit has no exceptions.
-    """
-    if rule.is_vital or not rule.scope.covers(exception.scope) or (rule.is_temporary and not exception.is_temporary):
-        return False
-    is_wide_post = exception.source_file in POSTED and not exception.scope.project
-    if exception.softens(rule) or (is_wide_post and _is_protected(rule, exception)):
-        return False
-
-    is_narrower = not exception.scope.covers(rule.scope) or bool(get_category(exception) and not get_category(rule))
-    is_shorter = exception.is_temporary and (not rule.is_temporary or exception.stated_at > rule.stated_at)
-    return is_narrower or is_shorter
-
-
-def get_category(statement: Statement) -> str | None:
-    """Return the category of purchases to which a price limit is confined, or None for any other statement."""
-    return statement.value.category if statement.value.type == "price_limit" else None
-
-
-def list_stand_ins(entry: ProfileEntry, profile: Profile) -> list[ProfileEntry]:
-    """Return the current exceptions to an entry for a project, occasion or period. An ended entry has none."""
-    if entry.superseded_at:
-        return []
-    return [other for other in profile.current if other.is_narrow and stands_in(other, entry)]
-
-
-def _name_subject(statement: Statement) -> str:
-    """Return a name that is equal for any two statements for which `_share_subject` holds."""
-    value = statement.value
-    return value.type if type(value) in (Availability, PriceLimit, Capacity) else value.key
-
-
-def _share_subject(later: Statement, earlier: Statement) -> bool:
-    """Whether two statements are about the same thing, so that the later could replace or stand in for the other."""
-    match later.value, earlier.value:
-        case Availability(state="available"), Availability(state="only"):  # That says nothing about the other times.
-            return False
-        case Availability(state="only") as new, Availability(state="only") as old:
-            return new.routine == old.routine
-        case PriceLimit() as new, PriceLimit() as old:
-            is_within = old.category in (None, new.category) or bool(later.scope.occasion and not new.category)
-            return new.per == old.per and is_within
-        case Capacity(per="total") as new, Capacity() as old if later.is_temporary:  # "30 hours in that week"
-            return new.unit == old.unit and old.per != "day"
-        case new, old:
-            return new.key == old.key
-
-
-def _resolve_entry(
-    entry_id: str, statement: Statement, successors: dict[str, Statement], now: datetime | None
-) -> ProfileEntry:
-    """Turn a statement into an entry that says when it was replaced or expires.
-
-    `successors` are the later statements that name its key, by ID and newest first.
-    """
-    valid_until = statement.valid_until
-    replaced_at = None
-    ends: dict[datetime | None, str] = {}
-    for later_id, later in reversed(successors.items()):
-        if _is_protected(statement, later) or not _replaces(later, statement):
-            continue
-        ends.setdefault(find_end(statement, later), later_id)
-        if not later.begins_later:
-            replaced_at = find_end(statement, later)
-            break
-        valid_until = min(later.valid_from, valid_until or later.valid_from)
-
-    has_expired = statement.is_ending or (now is not None and valid_until is not None and valid_until <= now)
-    superseded_at = min(filter(None, [replaced_at, valid_until if has_expired else None]), default=None)
-    fields = dict(statement) | {"id": entry_id, "valid_until": valid_until, "superseded_at": superseded_at}
-    fields["ended_by"] = ends.get(superseded_at)
-    if valid_until and not statement.valid_until:
-        fields["was_ended"] = True
-    return ProfileEntry.model_construct(**fields)
-
-
-def find_end(earlier: Statement, later: Statement) -> datetime:
-    """Return when a later statement takes over: when it begins, unless the earlier one was stated after that."""
-    return later.valid_from if later.valid_from >= earlier.stated_at else later.stated_at
-
-
-def _replaces(later: Statement, earlier: Statement) -> bool:
-    """Whether a later statement ends an earlier one, by naming it or by being about the same thing in its scope."""
-    if not later.scope.covers(earlier.scope) or later.softens(earlier) or later.yields_to(earlier):
-        return False
-    is_named = earlier.key in later.supersedes and not (earlier.value.is_hard and _share_text(later, earlier))
-    if later.is_temporary and not (earlier.is_temporary and (is_named or _share_period(later, earlier))):
-        return is_named and later.value == earlier.value and not earlier.is_vital  # "My Tuesday course ends in March."
-
-    if is_named:
-        return True
-    if later.key != earlier.key or not _share_subject(later, earlier) or _hold_together(later, earlier):
-        return False
-    if later.is_ending:
-        return _ends_value(later, earlier)
-    return later.is_temporary == earlier.is_temporary and not _is_still_ahead(earlier, later)
-
-
-def _is_still_ahead(change: Statement, present: Statement) -> bool:
-    """Whether a change was announced and had not begun: "I live in Porto" does not call off a move in June."""
-    return change.stated_at < present.stated_at < change.valid_from and not present.begins_later
-
-
-def _hold_together(later: Statement, earlier: Statement) -> bool:
-    """Whether two statements of one text both hold, although they have the same subject.
-
-    An LLM lists only a text's final state, so two prices of a place both hold. So do opposite views for two audiences:
-    "I am glad to do it" can hide "I want to stop". That stays so if both become private.
-    """
-    if not _share_text(later, earlier):
-        return False
-    if earlier.value.is_hard:
-        return later.is_ending or not later.value.is_hard
-    may_hide = later.audience != earlier.audience or later.private or earlier.private
-    is_other_view = may_hide or isinstance(later.value, Knowledge | PersonalFact)
-    return later.origin == earlier.origin == "llm" and is_other_view and not is_repetition(later, earlier)
-
-
-def _ends_value(ending: Statement, earlier: Statement) -> bool:
-    """Whether a statement that something has ended applies to an earlier one with the same key.
-
-    Somebody who is no longer vegan may still be vegetarian, and a past stay in Oslo ends no home in Porto.
-    """
-    is_one_of_several = isinstance(ending.value, Diet) and ending.value.name is not None
-    is_past_period = ending.valid_from != ending.valid_until
-    return ending.value == earlier.value or not (is_one_of_several or is_past_period)
-
-
-def _share_period(first: Statement, second: Statement) -> bool:
-    """Whether two statements have the same end, and the same start if they begin later."""
-    periods = {(stated.begins_later and stated.valid_from, stated.valid_until) for stated in (first, second)}
-    return len(periods) == 1
-
-
-def _share_text(first: Statement, second: Statement) -> bool:
-    """Whether two statements were made at the same time, in the same message, form or file."""
-
-    def identify_text(statement: Statement) -> tuple[object, ...]:
-        """Return what tells source texts apart: the time, whether it is a form, and the file."""
-        return statement.stated_at, statement.origin == "form", statement.span and statement.span.document
-
-    return identify_text(first) == identify_text(second)
-
-
-def _is_protected(earlier: Statement, later: Statement) -> bool:
-    """Whether the earlier statement is a hard limit that the later, merely extracted one may not end.
-
-    That holds for a confirmed limit, and for a vital one against a post. Confirming the later entry approves its value,
-    but not the other keys that its extractor claimed to end.
-    """
-    is_approved = (later.status == "confirmed" or earlier.unused) and later.key == earlier.key
-    is_extracted = later.origin in ("llm", "offline") and not is_approved
-    outweighs_post = earlier.is_vital and later.source_file in POSTED  # Others write a post's context.
-    return is_extracted and earlier.value.is_hard and (earlier.status == "confirmed" or outweighs_post)
-
-
-def _merge_into_confirmed(entries: Sequence[ProfileEntry]) -> tuple[ProfileEntry, ...]:
-    """Supersede suggestions that only repeat a permanent confirmed entry, so that it is listed once."""
-    permanent = [entry for entry in entries if not (entry.superseded_at or entry.valid_until or entry.begins_later)]
-    confirmed = {(entry.key, entry.value): entry.id for entry in permanent if entry.status == "confirmed"}
-
-    merged = []
-    for entry in entries:
-        original = confirmed.get((entry.key, entry.value))
-        is_repeated = original and entry.status == "suggested" and not entry.superseded_at
-        merged.append(entry.replace(superseded_at=entry.stated_at, ended_by=original) if is_repeated else entry)
-    return tuple(merged)
-
-
-def _prefer_dated(entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
-    """Let dated entries also supersede undated ones that were uploaded after them."""
-    dated: dict[str, list[ProfileEntry]] = defaultdict(list)
-    result: list[ProfileEntry] = []
-    for entry in entries:
-        if entry.is_dated and (entry.is_ending or not (entry.superseded_at or entry.valid_until or entry.begins_later)):
-            for key in {entry.key, *entry.supersedes}:
-                dated[key].append(entry)
-        rivals = () if entry.superseded_at else dated[entry.key]
-        winner = next((other for other in rivals if _outranks(other, entry)), None)
-        result.append(entry.replace(superseded_at=entry.stated_at, ended_by=winner.id) if winner else entry)
-    return result
-
-
-def _outranks(dated: Statement, undated: Statement) -> bool:
-    """Whether a dated statement supersedes an undated one that was uploaded after it.
-
-    An undated hard limit may well be the newer one, so it gives way only to a repetition of itself.
-    """
-    if undated.value.is_hard and (dated.is_ending or dated.value != undated.value):
-        return False
-    return undated.yields_to(dated) and _replaces(dated, undated)
+        subject = pending.pop()
+        reached.add(subject)
+        pending += neighbours.pop(subject, ())
+    return {id: statement for id, statement in statements.items() if not reached.isdisjoint(subjects[id])}
 
 
 def make_sort_key(item: tuple[str, Statement]) -> tuple[tuple[datetime, bool], bool, bool, bool, int, str]:
@@ -329,3 +71,324 @@ def make_sort_key(item: tuple[str, Statement]) -> tuple[tuple[datetime, bool], b
     is_binding = statement.value.is_hard and not statement.is_ending
     position = statement.span.start if statement.span else 0
     return time, statement.begins_later, bool(statement.supersedes), is_binding, position, entry_id
+
+
+class _Resolver:
+    """Some entries, grouped into views. A view is named by one of its claims."""
+
+    def __init__(self, statements: Mapping[str, Statement], links: LinkState, now: datetime | None) -> None:
+        self._links = links
+        self._now = now
+        self._disowned = links.disowned.keys() - statements.keys()
+        ordered = sorted({**links.disowned, **statements}.items(), key=self._rank)
+        self._entries = {id: ProfileEntry.model_construct(**vars(statement) | {"id": id}) for id, statement in ordered}
+        self._positions = {id: position for position, id in enumerate(self._entries)}
+        self._claims = {id: identify_claim(statement) for id, statement in ordered}
+        self._confirmed = {self._claims[id] for id in statements if statements[id].status == "confirmed"}
+        self._told = {self._claims[id] for id in statements if not statements[id].is_imported}
+
+        found = links.list_between(self._entries)
+        repetitions = [(link.earlier, link.later) for link in found if link.relation == "repeats"]
+        endings = [(link.earlier, link.later) for link in found if link.relation == "ends"]
+        endings = [(old, new) for old, new in endings if self._is_later(new, old) and new in statements]
+        self._views = self._group(repetitions, endings)
+        self._reworded = {view for claim, view in self._views.items() if claim != view}
+        self._answers = {(own, self._views.get(other, other)): said for (own, other), said in links.answers.items()}
+
+        self._drops = {id: drop for id in statements if (drop := self._find_drop(id))}
+        self._members: dict[Claim, list[ProfileEntry]] = defaultdict(list)
+        self._by_subject: dict[str, list[str]] = defaultdict(list)
+        for id, entry in self._entries.items():
+            self._members[self._get_view(id)].append(entry)
+            for subject in list_subjects(entry):
+                self._by_subject[subject].append(id)
+        self._rivals = self._find_rivals([*endings, *self._list_reworded_endings()])
+
+    def _rank(self, item: tuple[str, Statement]) -> tuple[object, ...]:
+        """Order entries by time. An undated one that was read up to 0.4.0 stays older than all dated ones."""
+        id, statement = item
+        has_time = statement.is_dated or statement.status == "confirmed" or id not in self._links.legacy
+        return has_time, make_sort_key(item)
+
+    def _is_later(self, later: str, earlier: str) -> bool:
+        """Whether one entry was written after another. At the same time, only their places in one file tell."""
+        new = self._entries[later]
+        old = self._entries[earlier]
+        if (new.stated_at, new.is_dated) == (old.stated_at, old.is_dated):
+            return bool(new.span and old.span and new.file == old.file and old.span.start < new.span.start)
+        return self._positions[earlier] < self._positions[later]
+
+    def _get_view(self, id: str) -> Claim:
+        """Return the view of the entry with this ID."""
+        return self._views[self._claims[id]]
+
+    def _group(self, repetitions: Iterable[tuple[str, str]], endings: Iterable[tuple[str, str]]) -> dict[Claim, Claim]:
+        """Return each claim's view. No chain of `repetitions` joins an ending's two sides, or an undone link's."""
+        apart = [(self._claims[old], self._claims[new]) for old, new in endings]
+        apart += [pair for pair, answer in self._links.answers.items() if not answer.holds]
+        strangers: dict[Claim, set[Claim]] = defaultdict(set)
+        for first, second in apart:
+            strangers[first].add(second)
+            strangers[second].add(first)
+
+        groups = {claim: {claim} for claim in self._claims.values()}
+        for first, second in repetitions:
+            small, large = sorted([groups[self._claims[first]], groups[self._claims[second]]], key=len)
+            if small is large or not can_repeat(self._entries[first], self._entries[second]):
+                continue
+            if all(strangers[claim].isdisjoint(large) for claim in small):
+                large.update(small)
+                groups.update(dict.fromkeys(small, large))
+
+        views: dict[Claim, Claim] = {}
+        for claim, group in groups.items():
+            if claim not in views:
+                views.update(dict.fromkeys(group, claim))
+        return views
+
+    def _list_reworded_endings(self) -> Iterator[tuple[str, str]]:
+        """Yield the (earlier, later) IDs of the endings that code sees, and that must reach a view's other words."""
+        for view in self._reworded:
+            for entry in self._members[view]:
+                for later in self._list_neighbours([entry]):
+                    if self._is_later(later.id, entry.id) and would_end(later, entry):
+                        yield entry.id, later.id
+
+    def _find_rivals(self, endings: Iterable[tuple[str, str]]) -> dict[Claim, set[Claim]]:
+        """Return the views that oppose each view. A view that is stated again ends its successor, but no exception."""
+        rivals: dict[Claim, set[Claim]] = defaultdict(set)
+        for earlier, later in endings:
+            old = self._get_view(earlier)
+            new = self._get_view(later)
+            if old != new:
+                rivals[old].add(new)
+                if have_same_reach(self._entries[earlier], self._entries[later]):
+                    rivals[new].add(old)
+        return rivals
+
+    def _list_neighbours(self, entries: Iterable[ProfileEntry], views: Iterable[Claim] = ()) -> list[ProfileEntry]:
+        """List the entries on the subjects of these, and those of the `views`, oldest first.
+
+        What was disowned or dropped is left out: it no longer changes any other entry.
+        """
+        subjects = {subject for entry in entries for subject in list_subjects(entry)}
+        ids = {id for subject in subjects for id in self._by_subject[subject]}
+        ids.update(member.id for view in views for member in self._members[view])
+        present = [id for id in ids if id not in self._disowned and id not in self._drops]
+        return [self._entries[id] for id in sorted(present, key=self._positions.__getitem__)]
+
+    def resolve(self) -> dict[str, ProfileEntry]:
+        """Return the entries by ID, with their links applied."""
+        resolved: dict[str, ProfileEntry] = {}
+        neighbours: dict[Claim, list[ProfileEntry]] = {}
+        for view, members in self._members.items():
+            neighbours[view] = self._list_neighbours(members, self._rivals[view])
+            taken_back = [entry for entry in members if entry.taken_back_at]
+            for entry in members:
+                if entry.id not in self._disowned:
+                    resolved[entry.id] = self._follow(self._withdraw(entry, taken_back), neighbours[view])
+
+        for id in sorted(self._drops, key=self._positions.__getitem__, reverse=True):
+            resolved[id] = self._drop(resolved[id], resolved)
+        for view, members in self._members.items():
+            current = [resolved[entry.id] for entry in members if self._is_current(entry.id, resolved)]
+            narrow = [other for other in neighbours[view] if other.is_narrow or get_category(other)]
+            narrow = [other for other in narrow if self._is_current(other.id, resolved)]
+            for number, entry in enumerate(current):
+                resolved[entry.id] = _merge(entry, current[:number]) or self._narrow(entry, narrow)
+
+        for view in self._reworded:
+            members = self._members[view]
+            for id in (entry.id for entry in members if entry.id in resolved and not entry.value.is_hard):
+                resolved[id] = resolved[id].replace(view=members[0].id)
+        return resolved
+
+    @staticmethod
+    def _is_current(id: str, resolved: Mapping[str, ProfileEntry]) -> bool:
+        """Whether the entry with this ID is among the `resolved` ones, and has not ended."""
+        return id in resolved and not resolved[id].superseded_at
+
+    def _withdraw(self, entry: ProfileEntry, taken_back: Sequence[ProfileEntry]) -> ProfileEntry:
+        """End or switch off an entry if its person has since done that to the same view in other words."""
+        for other in () if entry.taken_back_at else taken_back:
+            at = other.taken_back_at
+            if not at or self._claims[other.id] == self._claims[entry.id] or (entry.is_dated and at <= entry.stated_at):
+                continue
+            link = self._build_link(entry, other, "withdrawn", waits=self._is_firm(entry))
+            if link is None:
+                continue
+            if link.waits:
+                return entry.replace(links=[link])
+            if other.unused:
+                return entry.replace(links=[link], unused=True)
+            return entry.replace(links=[link], superseded_at=max(at, entry.stated_at))
+        return entry
+
+    def _follow(self, entry: ProfileEntry, neighbours: Sequence[ProfileEntry]) -> ProfileEntry:
+        """End an entry by its own date, or by the first of its `neighbours` that does. Note the links that wait."""
+        if entry.superseded_at:
+            return entry
+
+        waiting: dict[Claim, CheckedLink] = {}
+        for other, link in self._list_successors(entry, neighbours):
+            end = _find_end(entry, other)
+            if link.effect == "repeated" and not self._can_stand_for(other, entry):
+                waiting.clear()  # Nobody is asked about a view to which they have returned.
+            elif link.waits:
+                waiting[self._get_view(other.id)] = link
+            elif entry.valid_until and entry.valid_until < end:
+                break
+            elif other.begins_later and not self._has_passed(end):
+                entry = entry.replace(valid_until=end, was_ended=not entry.is_temporary, links=[link])
+            else:
+                return entry.replace(superseded_at=end, ended_by=other.id, links=[link])
+
+        if entry.is_ending or (entry.valid_until and self._has_passed(entry.valid_until)):
+            return entry.replace(superseded_at=entry.valid_until, links=())
+        return entry.replace(links=[*entry.links, *waiting.values()]) if waiting else entry
+
+    def _has_passed(self, moment: datetime) -> bool:
+        """Whether a moment has come by the time of the profile."""
+        return self._now is not None and moment <= self._now
+
+    def _list_successors(
+        self, entry: ProfileEntry, neighbours: Sequence[ProfileEntry]
+    ) -> Iterator[tuple[ProfileEntry, CheckedLink]]:
+        """Yield those of an entry's neighbours that repeat or end it, each with its link."""
+        view = self._get_view(entry.id)
+        position = self._positions[entry.id]
+        for other in neighbours:
+            if self._positions[other.id] <= position and not self._is_announced(other, entry, neighbours):
+                continue
+            if other.was_ended:  # What it replaced stays replaced.
+                other = other.replace(valid_until=None)
+
+            is_seen = would_end(other, entry)
+            is_found = self._get_view(other.id) in self._rivals[view] and self._is_later(other.id, entry.id)
+            if self._get_view(other.id) == view and have_same_reach(other, entry):
+                yield other, CheckedLink(other=other.id, effect="repeated")
+            elif is_seen or (is_found and can_end(other, entry)):
+                waits = self._needs_agreement(entry, other, "ended", is_seen=is_seen)
+                if link := self._build_link(entry, other, "ended", waits=waits):
+                    yield other, link
+
+    def _is_announced(self, change: ProfileEntry, entry: ProfileEntry, neighbours: Sequence[ProfileEntry]) -> bool:
+        """Whether a change was still ahead when an entry was stated, and nothing has called it off."""
+        return is_still_ahead(change, entry) and not self._follow(change, neighbours).superseded_at
+
+    def _can_stand_for(self, later: ProfileEntry, entry: ProfileEntry) -> bool:
+        """Whether an entry need not be listed beside a later repetition."""
+        if self._claims[later.id] == self._claims[entry.id]:
+            return not _outweighs(entry, later)
+        # A secret is also linked with what only gives it away, which may say less.
+        if entry.private or entry.unused or later.unused or later.was_ended:
+            return False
+        is_counted_alike = not entry.value.is_soft_limit or entry.value.type == later.value.type
+        return is_counted_alike and not self._needs_agreement(entry, later, "repeated", is_seen=False)
+
+    def _find_drop(self, id: str) -> tuple[str, datetime] | None:
+        """Return the event that dropped an entry's words and its time, unless the person has kept the entry since."""
+        drop = self._links.drops.get(id)
+        answer = self._answers.get((self._claims[id], NO_CLAIM))
+        return None if drop and answer and not answer.holds and drop[1] <= answer.at else drop
+
+    def _drop(self, entry: ProfileEntry, resolved: Mapping[str, ProfileEntry]) -> ProfileEntry:
+        """End an entry whose words were dropped, or let that wait. Nobody is asked while a copy of it holds."""
+        cause, at = self._drops[entry.id]
+        if entry.superseded_at and entry.superseded_at < at and not entry.is_linked("repeated", entry.ended_by):
+            return entry
+
+        members = [other for other in self._members[self._get_view(entry.id)] if other.id != entry.id]
+        copies = [other for other in members if self._claims[other.id] == self._claims[entry.id]]
+        has_copy = any(self._is_current(copy.id, resolved) and have_same_reach(copy, entry) for copy in copies)
+        answer = self._answers.get((self._claims[entry.id], NO_CLAIM))
+        is_agreed = answer is not None and answer.holds and at <= answer.at
+
+        if self._is_firm(entry) and not (entry.superseded_at or has_copy or is_agreed):
+            return entry.replace(links=[*entry.links, CheckedLink(other=cause, effect="dropped", waits=True)])
+        successor = cause if cause in resolved else None
+        return entry.replace(superseded_at=at, ended_by=successor, links=[CheckedLink(other=cause, effect="dropped")])
+
+    def _narrow(self, entry: ProfileEntry, narrow: Sequence[ProfileEntry]) -> ProfileEntry:
+        """Link a current entry with those of its `narrow` neighbours that are exceptions to it."""
+        links = []
+        for other in narrow:
+            is_seen = entry.key in other.supersedes or share_subject(other, entry)
+            is_found = self._get_view(other.id) in self._rivals[self._get_view(entry.id)] and not can_end(other, entry)
+            if (is_seen or is_found) and can_be_exception(other, entry):
+                waits = self._needs_agreement(entry, other, "narrowed", is_seen=is_seen)
+                links.append(self._build_link(entry, other, "narrowed", waits=waits))
+        return entry.replace(links=[*entry.links, *filter(None, links)]) if links else entry
+
+    def _is_firm(self, entry: ProfileEntry) -> bool:
+        """Whether an entry is a hard limit, or its person has confirmed what it says."""
+        return entry.value.is_hard or self._claims[entry.id] in self._confirmed
+
+    def _needs_agreement(self, entry: ProfileEntry, other: ProfileEntry, effect: LinkEffect, *, is_seen: bool) -> bool:
+        """Whether the person must agree before `other` has this effect. `is_seen` means that code sees the link.
+
+        An import or an LLM changes no hard limit and no confirmed entry, and an undated text nothing that the person
+        told their twin. Their own words need no agreement, unless a misreading would cost too much.
+        """
+        if is_seen and effect == "narrowed" and (other.value == entry.value or share_text(other, entry)):
+            return False  # "At most 20 euros, but 60 for dinners" is one thought.
+        if not (is_seen and self._is_own_word(other, entry)):
+            is_undated = not other.is_dated and other.status != "confirmed"
+            return self._is_firm(entry) or (is_undated and self._claims[entry.id] in self._told)
+
+        if not entry.value.is_hard:
+            return False
+        if other.softens(entry) or (effect == "ended" and other.stated_at < entry.stated_at and not other.begins_later):
+            return True
+        if (other.status == "confirmed" or entry.unused) and share_subject(other, entry):
+            return False
+        if entry.is_vital and other.is_from_post:  # Others write a post's context.
+            return True
+
+        is_wide_post = other.is_from_post and not other.scope.project
+        is_plain_exception = effect == "narrowed" and share_subject(other, entry) and not is_wide_post
+        return entry.status == "confirmed" and not is_plain_exception
+
+    def _is_own_word(self, other: ProfileEntry, entry: ProfileEntry) -> bool:
+        """Whether the person told or confirmed `other`. Up to 0.4.0 an import counted alike, and that is not undone."""
+        return not other.is_imported or other.status == "confirmed" or {other.id, entry.id} <= self._links.legacy
+
+    def _build_link(
+        self, entry: ProfileEntry, other: ProfileEntry, effect: LinkEffect, *, waits: bool
+    ) -> CheckedLink | None:
+        """Build the link by which another entry changes this one, as the person has answered. None if they undid it.
+
+        An answer covers the same claims in any file, but not what the person says later.
+        """
+        answer = self._answers.get((self._claims[entry.id], self._get_view(other.id)))
+        if answer is None:
+            return CheckedLink(other=other.id, effect=effect, waits=waits)
+        if answer.holds:
+            is_agreed = entry.id == answer.entry or entry.stated_at < answer.at
+            return CheckedLink(other=other.id, effect=effect, waits=waits and not is_agreed)
+
+        is_undone = other.id == answer.other or other.is_imported or other.stated_at < answer.at
+        return None if is_undone else CheckedLink(other=other.id, effect=effect, waits=waits)
+
+
+def _merge(entry: ProfileEntry, before: Sequence[ProfileEntry]) -> ProfileEntry | None:
+    """Return an entry as repeated by one of the current ones `before` it in its view, or None if none outweighs it."""
+    for earlier in before:
+        if identify_claim(earlier) == identify_claim(entry) and _outweighs(earlier, entry):
+            link = CheckedLink(other=earlier.id, effect="repeated")
+            return entry.replace(superseded_at=entry.stated_at, ended_by=earlier.id, links=[link])
+    return None
+
+
+def _outweighs(earlier: Statement, later: Statement) -> bool:
+    """Whether a claim is listed in its earlier words: only those are confirmed, or told while the later is undated."""
+    if later.status == "confirmed" or earlier.unused or earlier.valid_until or not have_same_reach(earlier, later):
+        return False
+    is_confirmed = earlier.status == "confirmed" and earlier.value == later.value
+    return is_confirmed or not (later.is_dated or earlier.is_imported)
+
+
+def _find_end(earlier: Statement, later: Statement) -> datetime:
+    """Return when a later statement takes over: when it begins, unless the earlier one was stated after that."""
+    end = later.valid_from if later.valid_from >= earlier.stated_at else later.stated_at
+    return max(end, earlier.stated_at)

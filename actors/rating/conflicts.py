@@ -9,7 +9,7 @@ from weakref import WeakValueDictionary
 from actors.matching.limits import TypedMatcher
 from actors.profile.citations import cite_appointment, cite_entries
 from actors.profile.obstacles import is_strong_dislike, may_cause_conflict
-from actors.profile.validity import ExceptionIndex, get_category
+from actors.profile.typed_links import get_category
 from actors.rating.checks import find_clashes
 from actors.rating.evaluation import Evaluation, Evaluator
 from actors.rating.workload import list_exceeded
@@ -45,8 +45,8 @@ def drop_plain_views(profile: Profile) -> Profile:
 def may_conflict_on_occasion(profile: Profile) -> bool:
     """Return whether anything that can cause a conflict, or an exception to it, holds only for a kind of occasion."""
     causes = [entry for entry in profile.current if may_cause_conflict(entry.value)]
-    exceptions = ExceptionIndex(entry for entry in profile.current if entry.scope.occasion)
-    return any(cause.scope.occasion or exceptions.find(cause) for cause in causes)
+    exceptions = {entry.id: entry for entry in profile.current if entry.scope.occasion}
+    return any(cause.scope.occasion or cause.find_exceptions(exceptions) for cause in causes)
 
 
 def digest_limits(profile: Profile) -> str:
@@ -73,8 +73,8 @@ def digest_stated_limits(profile: Profile, forgotten_answers: frozenset[str]) ->
     Appointments are left out. Return "" if there is nothing to hash.
     """
     limits = [entry for entry in profile.current if may_cause_conflict(entry.value)]
-    exceptions = ExceptionIndex(entry for entry in profile.current if entry.is_narrow)
-    stand_ins = {exception.id for limit in limits for exception in exceptions.find(limit)}
+    exceptions = {entry.id: entry for entry in profile.current if entry.is_narrow}
+    stand_ins = {exception.id for limit in limits for exception in limit.find_exceptions(exceptions)}
     limits += [entry for entry in profile.current if entry.id in stand_ins]
     entries = [
         (limit.id, limit.status, limit.unused, limit.valid_until and limit.valid_until.timestamp()) for limit in limits

@@ -9,7 +9,6 @@ from dataclasses import dataclass
 
 from actors.chat.interface import AnswerRequest, Reply
 from actors.profile.citations import cite_entries
-from actors.profile.validity import list_stand_ins
 from offline.chat.availability import answer_availability
 from offline.text.labels import OUTINGS, categorise_terms, find_categories, read_label
 from offline.text.tables import load_tables
@@ -167,7 +166,7 @@ class ProfileLookup:
         if not entries:
             entries = [entry for entry in named[-1:] if entry.is_ending]
 
-        is_plain = is_yes_no and not any(entry.is_narrow or list_stand_ins(entry, profile) for entry in entries)
+        is_plain = is_yes_no and not any(entry.is_narrow or entry.find_exceptions(profile.by_id) for entry in entries)
         match [entry.value for entry in entries if not entry.is_ending]:
             case [Preference(subject=subject, score=score)] if is_plain and score and collect_stems(subject) == wanted:
                 return self._build_reply(entries, 1, "Yes: " if score > 0 else "No: ")
@@ -182,7 +181,7 @@ class ProfileLookup:
         phrases: dict[ProfileEntry, str] = {}
         for entry in sorted(entries[:limit], key=lambda entry: entry.is_narrow):
             prefix = ""
-            for exception in list_stand_ins(entry, self.request.profile):
+            for exception in entry.find_exceptions(self.request.profile.by_id):
                 if exception in entries or not (exception.private or exception.scope.occasion):
                     phrases[exception] = self._phrase_entry(exception)
                     prefix = "Otherwise: "

@@ -672,15 +672,15 @@ class EntryIn(Model):
 
 
 class EntryLink(Model):
-    """A link that an LLM has found between two entries."""
+    """A link between two entries, or between an entry and the newer text that lacks it."""
 
     entry: str
     """The ID of the entry that it changes."""
     other: str
     """The ID of the entry that repeats, ends or narrows it, or that was taken back."""
-    effect: Literal["repeated", "ended", "narrowed", "withdrawn"]
+    effect: Literal["repeated", "ended", "narrowed", "withdrawn", "dropped"]
     waits: bool
-    """It would change a hard limit or a confirmed entry, and awaits agreement."""
+    """It changes nothing until the entry's person agrees."""
     text: str
 
 
@@ -2606,7 +2606,7 @@ class SpeakerGroup(Model):
     unattributed: int
     """Passages without a recognised speaker. They are only searchable."""
     needs_answer: bool
-    """It is unclear which speaker the uploader is, so the file is only context."""
+    """It is unclear which speakers the uploader is."""
     files: list[ReviewedFile]
     description: str
 

@@ -32,6 +32,7 @@ class PreferenceStated(ProjectScoped):
         copy_of: The entry from a file that it repeats without forgotten words. It is erased with that entry.
         connection: The `kind/name` of the connection that fetched its file.
         is_held: An LLM has imported it without seeing the profile, so it is not spoken until it is consolidated.
+        is_legacy: It was stated up to 0.4.0. What the rules of then have ended stays ended.
     """
 
     kind: Literal["preference_stated"] = "preference_stated"
@@ -43,6 +44,7 @@ class PreferenceStated(ProjectScoped):
     copy_of: EventId | None = None
     connection: str | None = None
     is_held: bool = False
+    is_legacy: bool = False
 
 
 class WordsPosted(ProjectScoped):
@@ -127,7 +129,7 @@ class Corrected(Event):
 class EntriesLinked(Event):
     """The entry `later` repeats or ends the entry `earlier`, as an LLM has found. Or a newer text `drops` it.
 
-    Then `later` is the event that brought that text, in which the words of `earlier` no longer stand.
+    Then `later` is the person's edit or the event that brought that text, in which the words of `earlier` are gone.
     """
 
     kind: Literal["entries_linked"] = "entries_linked"

@@ -135,10 +135,15 @@ class FreeTime:
         taken = self.find_validity(entry, value) if is_only else self.list_times(entry, value, widen=not certain)
         for other, times in self.entries:
             same_sentence = is_only and times.state == "only" and other.quote == entry.quote
-            is_trusted = not other.doubt and (other.status == "confirmed" or entry.status == "suggested")
-            if same_sentence or ((certain or is_trusted) and _is_exception(other, times, entry, value)):
+            if same_sentence or ((certain or _is_trusted(other, entry)) and _is_exception(other, times, entry, value)):
                 taken = subtract(taken, self.list_times(other, times, widen=certain))
         return taken
+
+
+def _is_trusted(free: ProfileEntry, rule: ProfileEntry) -> bool:
+    """Return whether a free time lifts a limit without a question. No import does, except within one text."""
+    is_own_word = not free.is_imported or (free.file, free.stated_at) == (rule.file, rule.stated_at)
+    return not free.doubt and (free.status == "confirmed" or (is_own_word and rule.status == "suggested"))
 
 
 def _is_exception(entry: ProfileEntry, times: Availability, rule: ProfileEntry, rule_times: Availability) -> bool:
@@ -150,14 +155,14 @@ def _is_exception(entry: ProfileEntry, times: Availability, rule: ProfileEntry, 
     if times.state != "available":
         return False
     if not rule_times.recurrences:
-        return not (times.recurrences or entry.yields_to(rule)) and entry.stated_at > rule.stated_at
+        return not times.recurrences and entry.stated_at > rule.stated_at
     if times.recurrences and (rule.is_temporary or rule_times.routine == "sleep"):
         return False
 
     if rule.scope.conditions < entry.scope.conditions:
         return True
     has_end = entry.is_temporary or all(recurrence.last_day for recurrence in times.recurrences)
-    return has_end and not entry.yields_to(rule) and entry.stated_at >= rule.stated_at
+    return has_end and entry.stated_at >= rule.stated_at
 
 
 def span_waking_hours(day: date, zone: ZoneInfo) -> Span:

@@ -88,22 +88,16 @@ def list_standing(profile: Profile) -> list[ProfileEntry]:
     Repeating a view in a diary does not unsay what the group was told, nor the reasons given then. A change of mind or
     the person's own edit does.
     """
-    current = {entry.id: entry for entry in profile.current}
     standing: list[ProfileEntry] = []
-    successors: dict[str, ProfileEntry] = {}
+    holders: dict[str, ProfileEntry] = {}  # the current entry that stands for each, by ID
     for entry in reversed(profile.entries):
-        key = entry.key
+        holder = holders.get(entry.ended_by or "") if entry.is_linked("repeated", entry.ended_by) else None
         if entry.superseded_at is None:
             standing.append(entry)
-            successors[key] = entry
-        elif (later := current.get(entry.ended_by or "")) and entry.is_linked("repeated", later.id):
-            successors[key] = entry
-            if _adds_to(entry, later):
-                standing.append(entry)
-        elif later := successors.get(key):
-            if later.origin == "form" or entry.valid_until or identify_claim(later) != identify_claim(entry):
-                del successors[key]
-            elif _adds_to(entry, later):
+            holders[entry.id] = entry
+        elif holder and not (entry.valid_until or (holder.origin == "form" and holder.key == entry.key)):
+            holders[entry.id] = holder
+            if _adds_to(entry, holder):
                 standing.append(entry)
     return standing[::-1]
 
@@ -129,25 +123,14 @@ def _find_earlier_reasons(profile: Profile) -> dict[str, ProfileEntry]:
     or the person's own edit ends it.
     """
     reasoned: dict[str, ProfileEntry] = {}
-    found: dict[str, ProfileEntry] = {}
     for entry in profile.entries:
-        key = entry.key
-        earlier = reasoned.pop(key, None)
-        if entry.reason:
-            reasoned[key] = entry
-        elif earlier and entry.origin != "form" and identify_claim(earlier) == identify_claim(entry):
-            reasoned[key] = earlier
-            if not entry.superseded_at and entry.private == earlier.private:
-                found[entry.id] = earlier
+        earlier = entry if entry.reason else reasoned.get(entry.id)
+        later = profile.by_id.get(entry.ended_by or "")
+        if earlier and later and entry.is_linked("repeated", later.id) and not (later.reason or later.origin == "form"):
+            reasoned[later.id] = earlier
 
-    unreasoned = {entry.id: entry for entry in profile.current if not entry.reason}
-    for entry in reversed(profile.entries):
-        later = unreasoned.get(entry.ended_by or "")
-        if later and entry.is_linked("repeated", later.id):
-            earlier = reasoned.get(entry.key)
-            if earlier and earlier.view == later.view and earlier.private == later.private:
-                found.setdefault(later.id, earlier)
-    return found
+    current = [entry for entry in profile.current if entry.id in reasoned]
+    return {entry.id: reasoned[entry.id] for entry in current if entry.private == reasoned[entry.id].private}
 
 
 def restore_reasons(profile: Profile) -> Profile:

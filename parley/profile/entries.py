@@ -38,8 +38,9 @@ Change = Literal[
 DatedBy = Literal["message", "header", "upload", "calendar"]
 EntryStatus = Literal["suggested", "confirmed"]
 EntryOrigin = Literal["form", "llm", "offline"]
-LinkEffect = Literal["repeated", "ended", "narrowed", "withdrawn"]
-"""The other entry is listed in its place, ends it, is an exception to it, or says the same and was taken back."""
+LinkEffect = Literal["repeated", "ended", "narrowed", "withdrawn", "dropped"]
+"""The other entry is listed in its place, ends it, is an exception to it, or says the same and was taken back. Or the
+other side is an edit or a newer text without its words."""
 
 MAX_UNCONFIRMED_AGE = timedelta(days=365)
 
@@ -136,6 +137,18 @@ class Statement(Value):
         return self.span.document if self.span else None
 
     @property
+    def is_imported(self) -> bool:
+        """Whether it was read in a file, and not in a chat, a form, a post or a vote."""
+        return self.span is not None
+
+    @property
+    def taken_back_at(self) -> datetime | None:
+        """When the person disowned, ended or switched off this entry, or None if they have not."""
+        if self.correction and (self.unused or self.correction.change in ("not_me", "not_any_more")):
+            return self.correction.at
+        return None
+
+    @property
     def is_from_post(self) -> bool:
         """Whether a post to a project or one of its rooms states it, or the entry that it edits."""
         return self.edited_from.file is None if self.edited_from else self.source_file in POSTED
@@ -214,12 +227,8 @@ class Statement(Value):
         scope = self.scope.describe(titles)
         return f"{value} ({scope})" if scope else value
 
-    def yields_to(self, other: "Statement") -> bool:
-        """Whether it cannot count as the newer of the two: only the other is dated, and this one is unconfirmed."""
-        return not self.is_dated and self.status != "confirmed" and other.is_dated
-
     def softens(self, other: "Statement") -> bool:
-        """Whether it is a soft limit and the other a hard one, which only the person's own edit may replace with it."""
+        """Whether it is a soft limit and the other a hard one, which it replaces only if the person agrees."""
         return self.value.is_soft_limit and other.value.is_hard
 
     def hide_words(self, timezone: str = "UTC") -> Self:
@@ -314,6 +323,11 @@ class ProfileEntry(Statement):
     def is_linked(self, effect: LinkEffect, other: str | None) -> bool:
         """Whether the entry with the ID `other` has this effect on it."""
         return any(link.other == other and link.effect == effect and not link.waits for link in self.links)
+
+    def find_exceptions(self, entries: Mapping[str, "ProfileEntry"]) -> list["ProfileEntry"]:
+        """Return those of the `entries`, given by ID, that take its place where and while they apply."""
+        ids = [link.other for link in self.links if link.effect == "narrowed" and not link.waits]
+        return [entries[id] for id in ids if id in entries]
 
     @property
     def limit(self) -> Limit:

@@ -147,7 +147,7 @@ class ProfileUpdate(Value):
     Attributes:
         entries: The entries extracted from it, including those that only end something.
         ended: Earlier entries that it replaced or ended.
-        protected: Confirmed hard limits that it contradicts. They hold until the person removes them.
+        protected: Hard limits that it contradicts. They hold until the person agrees to the change, or removes them.
         unread: The characters [start, end) of its sentences that were not wholly understood.
         has_dropped: The LLM gave no usable answer about a sentence that may state a limit or a secret.
         cautions: What its author should know about the reading.

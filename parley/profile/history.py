@@ -37,10 +37,11 @@ def list_ended_views(profile: Profile) -> list[EndedView]:
 
 
 def find_linked_ends(profile: Profile) -> dict[str, datetime]:
-    """Return when the view of each linked entry ends, by the entry's ID. One that has no end is left out."""
+    """Return when each linked entry's view ends, by ID, for the graph. That sees for itself what one key replaces."""
     ends: dict[str, datetime] = {}
     for entry in profile.entries:
-        if entry.links:
+        later = profile.by_id.get(entry.ended_by or "")
+        if entry.links and not (later and later.key == entry.key):
             last = _find_last_repetition(entry, profile)
             if end := last.superseded_at or last.valid_until:
                 ends[entry.id] = end
@@ -49,10 +50,6 @@ def find_linked_ends(profile: Profile) -> dict[str, datetime]:
 
 def _find_last_repetition(entry: ProfileEntry, profile: Profile) -> ProfileEntry:
     """Follow an entry through those that replaced it by saying the same, and return the last."""
-    seen = {entry.id}
-    while later := profile.by_id.get(entry.ended_by or ""):
-        if later.id in seen or identify_view(later) != identify_view(entry):
-            break
-        seen.add(later.id)
+    while (later := profile.by_id.get(entry.ended_by or "")) and entry.is_linked("repeated", later.id):
         entry = later
     return entry

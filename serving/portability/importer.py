@@ -243,6 +243,8 @@ class ExportImporter:
                 if stored["event"]["kind"] in _LOCAL_KINDS:
                     continue
                 stored["event"] = drop_file_questions(stored["event"])
+                if stored["event"]["kind"] == "preference_stated":
+                    stored["event"].setdefault("is_legacy", True)  # Exports of up to 0.4.0 lack it.
                 if self.manifest.format == FORMAT:
                     yield StoredEvent.model_validate_json(drop_removed_fields(to_json(stored)))
                 elif converted := convert_stored_event(stored):

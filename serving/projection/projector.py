@@ -24,7 +24,7 @@ from memory.journal.registry import Registry
 from parley.errors import ServerError, SyncError
 from parley.events.project import DocumentShared, MessagePosted, MessageWithdrawn
 from parley.events.room import PoolBuilt, ProposalMade, ResultReached, RoomOpened
-from parley.events.twin import EntriesLinked, Forgotten, Retracted
+from parley.events.twin import Forgotten, Retracted
 from parley.identity import derive_id, parse_owner, project_address, project_group, twin_address
 from parley.journal import StoredEvent, select
 from parley.ports import FactGraph, Observer
@@ -206,8 +206,7 @@ class Projector:
                 await self._deps.graph.put_facts([fact for fact in facts if fact.evidence_id not in retracted])
                 position = events[-1].version
 
-            if await journal.read_kinds(stream, [EntriesLinked]):
-                await self._deps.observer(uid).restore_linked_ends()
+            await self._deps.observer(uid).restore_linked_ends()
 
     async def _list_rooms(self, project: str) -> list[str]:
         """List the addresses of all a project's rooms, oldest first."""

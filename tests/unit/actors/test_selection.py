@@ -97,7 +97,8 @@ def test_hard_limits_take_nothing_of_the_budget() -> None:
 
 def test_no_entry_goes_in_without_its_exception() -> None:
     exception = say("violin sonatas", -1, id="exception", scope=Scope(occasion="breakfast"))
-    assert select_entries([VIOLIN, exception, FERRIES], [VIOLIN.id])[:2] == [exception, VIOLIN]
+    rule = VIOLIN.replace(links=[{"other": exception.id, "effect": "narrowed"}])
+    assert select_entries([rule, exception, FERRIES], [rule.id])[:2] == [exception, rule]
 
 
 @pytest.mark.parametrize("step", [Twin.write_position, Twin.cast_ballot])

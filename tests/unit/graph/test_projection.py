@@ -62,18 +62,12 @@ def project_personal(*events: StoredEvent) -> list[Fact]:
         (Relationship(relation="friend", name="Ben"), 0, "KNOWS", "Ana knows Ben"),
     ],
 )
-def test_a_statement_becomes_the_relation_of_its_type_and_can_be_ended(
+def test_a_statement_becomes_the_relation_of_its_type(
     value: ProfileValue, polarity: int, relation: str, text: str
 ) -> None:
     [fact] = project_personal(make_statement(value))
     assert (fact.relation, fact.slot, fact.valid_at) == (relation, value.key, AT)
     assert (fact.text, fact.attributes["polarity"]) == (f'{text} ("my words")', polarity)
-    _, marker = project_personal(make_statement(PersonalFact(text="Not any more"), supersedes=[value.key]))
-    assert (ontology.get_relation_family(marker.relation), marker.slot) == (
-        ontology.get_relation_family(relation),
-        fact.slot,
-    )
-    assert marker.invalid_at == marker.valid_at
 
 
 def test_fact_cites_its_event() -> None:

@@ -153,17 +153,19 @@ OUTGROWN = "I am no longer allergic to celery."
 @pytest.mark.parametrize(
     ("undated", "dated", "days_before_upload", "holding"),
     [
-        ("I love jazz.", "I hate jazz.", 400, {"dated"}),
+        ("I love jazz.", "I hate jazz.", 400, {"undated"}),
         ("I love jazz.", "I hate jazz.", -1, {"dated"}),
         (OUTGROWN, ALLERGY, 400, {"dated"}),
-        (ALLERGY, ALLERGY, 400, {"dated"}),
+        (ALLERGY, ALLERGY, 400, {"undated"}),
         (ALLERGY, OUTGROWN, 400, {"undated"}),
-        (ALLERGY, OUTGROWN, -1, set()),
+        (ALLERGY, OUTGROWN, -1, {"undated"}),
         ("I am vegan.", "I am vegetarian.", 400, {"dated", "undated"}),
     ],
 )
 def test_undated_and_dated_statements(undated: str, dated: str, days_before_upload: int, holding: set[str]) -> None:
     found = {"undated": extract(undated), "dated": extract(dated, NOW - timedelta(days_before_upload))}
-    entries = resolve_entries({id: extraction.statements[0].statement for id, extraction in found.items()})
+    statements = {id: extraction.statements[0].statement for id, extraction in found.items()}
+    in_files = {id: old.replace(span={"document": id, "start": 0, "end": 9}) for id, old in statements.items()}
+    entries = resolve_entries(in_files)
     assert {entry.id for entry in entries if not entry.superseded_at} == holding
     assert [entry.id for entry in cite_entries(entries) if entry.valid_from] == ["dated"]

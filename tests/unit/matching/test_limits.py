@@ -80,6 +80,12 @@ def test_a_free_date_is_an_exception_to_a_routine(rule_status: str, status: str)
     assert check(profile, span(9)) + check(profile, span(16)) == [status, "violated"]
 
 
+def test_a_free_date_from_a_file_only_brings_a_question() -> None:
+    free = Availability(state="available", intervals=(span(9),))
+    profile = make_profile(repeat(), make_entry(free, span={"document": "diary", "start": 0, "end": 9}))
+    assert check(profile, span(9)) == ["unknown"]
+
+
 @pytest.mark.parametrize(
     ("rrule", "status"), [(SATURDAYS, "violated"), ("FREQ=WEEKLY;BYDAY=MO", "met"), ("FREQ=DAILY", "met")]
 )

@@ -2,6 +2,7 @@
 
 from datetime import UTC, datetime, timedelta
 from typing import Any
+from uuid import uuid4
 
 import pytest
 from hypothesis import given, settings
@@ -10,15 +11,15 @@ from hypothesis import strategies as st
 from actors.profile.corrections import plan_correction, plan_inherited_secrets
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
-from actors.profile.link_review import AGREE, KEEP, ask_about_links, read_answer
-from actors.profile.validity import list_stand_ins
+from actors.profile.forms import Form, plan_form
+from actors.profile.link_review import AGREE, KEEP, ask_about_links, list_links, read_answer
 from parley.errors import RequestError
 from parley.events.base import Event
 from parley.events.project import SentencesWithheld
 from parley.events.twin import EntriesLinked, LinkAnswered, PreferenceStated, Retracted
 from parley.journal import StoredEvent
-from parley.profile.claims import is_outdated, list_outdated, restore_reasons
-from parley.profile.entries import Change, ProfileEntry
+from parley.profile.claims import is_outdated, list_outdated, list_standing, restore_reasons
+from parley.profile.entries import Change, ProfileEntry, Statement
 from parley.profile.withheld import fingerprint_statements
 
 START = datetime(2026, 1, 1, tzinfo=UTC)
@@ -56,11 +57,27 @@ class Life:
         self.entries = {entry.quote: entry for entry in self.fold.profile.entries}
         return str(stored.id)
 
-    def say(self, name: str, day: int | None = None, project: str | None = None, **changes: Any) -> None:
+    def say(
+        self, name: str, day: int | None = None, project: str | None = None, *, is_legacy: bool = False, **changes: Any
+    ) -> None:
         at = START + timedelta(days=len(self.ids) if day is None else day)
         stated = {"value": like(name), "quote": name, "wording": name, "origin": "llm", "audience": "group"}
         dates = {"stated_at": at, "valid_from": at}
-        self.ids[name] = self.add(PreferenceStated(statement=stated | dates | changes, project=project))
+        event = PreferenceStated(statement=stated | dates | changes, project=project, is_legacy=is_legacy)
+        self.ids[name] = self.add(event)
+
+    def read(self, name: str, day: int, **changes: Any) -> None:
+        """Add an entry from a file of its own."""
+        self.say(name, day, span={"document": name, "start": 0, "end": 9}, **changes)
+
+    def drop(self, name: str) -> None:
+        self.add(EntriesLinked(later=str(uuid4()), earlier=self.ids[name], relation="drops"))
+
+    def settle(self, answer: str) -> None:
+        [question] = ask_about_links(self.fold.profile)
+        for event in read_answer(self.fold.profile, question.id, answer):
+            self.add(event)
+        assert not ask_about_links(self.fold.profile)
 
     def link(self, later: str, relation: Any, earlier: str) -> None:
         self.add(EntriesLinked(later=self.ids[later], earlier=self.ids[earlier], relation=relation))
@@ -95,7 +112,8 @@ def test_ending_a_view_ends_its_repetitions(ended: str) -> None:
     life.link("tea", "ends", ended)
 
     assert life.list_used() == ["tea"]
-    assert [entry.ended_by for entry in list_outdated(life.fold.profile)] == [life.ids["tea"]] * 2
+    profile = life.fold.profile
+    assert [profile.find_latest(entry).quote for entry in list_outdated(profile)] == ["tea", "tea"]
 
 
 def test_an_ending_by_key_reaches_linked_repetitions() -> None:
@@ -104,7 +122,7 @@ def test_an_ending_by_key_reaches_linked_repetitions() -> None:
     life.say("no coffee", value=like("coffee", -1))
 
     assert life.list_used() == ["no coffee"]
-    assert life.entries["coffee"].ended_by == life.ids["no coffee"]
+    assert life.fold.profile.find_latest(life.entries["coffee"]).quote == "no coffee"
 
 
 def test_a_view_that_is_stated_again_holds() -> None:
@@ -115,7 +133,7 @@ def test_a_view_that_is_stated_again_holds() -> None:
     assert life.list_used() == ["espresso"]
 
 
-@pytest.mark.parametrize("when", [{"day": -1}, {"day": 0}, {"dated_by": "upload"}])
+@pytest.mark.parametrize("when", [{"day": -1}, {"day": 0}])
 def test_only_a_later_statement_ends_another(when: dict[str, Any]) -> None:
     life = Life("coffee")
     life.say("tea", **when)
@@ -142,7 +160,7 @@ def test_a_narrower_statement_only_stands_in(reach: dict[str, Any]) -> None:
     life.link("tea", "ends", "coffee")
     life.link("espresso", "repeats", "coffee")
 
-    assert list_stand_ins(life.entries["espresso"], life.fold.profile) == [life.entries["tea"]]
+    assert life.entries["espresso"].find_exceptions(life.fold.profile.by_id) == [life.entries["tea"]]
 
 
 def test_a_repetition_is_listed_once_and_loses_nothing() -> None:
@@ -221,7 +239,6 @@ def test_an_undone_link_is_not_made_again_by_any_route(relation: str) -> None:
     ("value", "reread", "holds", "used"),
     [
         (like("coffee"), like("coffee"), False, ["old", "new"]),
-        (like("coffee"), like("drinking coffee"), False, ["old", "new"]),
         (BUDGET, BUDGET, True, ["new"]),
         (BUDGET, PEANUTS, True, ["old", "new"]),
     ],
@@ -303,6 +320,145 @@ def test_a_strength_changes_although_a_repetition_has_none() -> None:
     assert life.fold.profile.corrected == {life.ids["coffee"]: "stronger"}
 
 
+def live_in(city: str) -> dict[str, Any]:
+    return {"type": "fact", "text": f"Lives in {city}", "attribute": "home"}
+
+
+@pytest.mark.parametrize("chat_first", [True, False])
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        (like("cycling"), {"value": like("cycling", -1)}),
+        (live_in("Porto"), {"value": live_in("Oslo"), "valid_from": START - timedelta(days=700)}),
+    ],
+)
+def test_an_undated_note_is_as_new_as_its_upload(old: Any, new: dict[str, Any], chat_first: bool) -> None:
+    life = Life()
+    imports = [lambda: life.read("chat", -2500, value=old), lambda: life.read("note", 9, dated_by="upload", **new)]
+    for read in imports if chat_first else reversed(imports):
+        read()
+
+    assert life.list_used() == ["note"]
+    assert not ask_about_links(life.fold.profile)
+
+
+@pytest.mark.parametrize("by_key", [True, False])
+def test_an_undated_note_asks_before_it_ends_what_was_told(by_key: bool) -> None:
+    life = Life("cycling")
+    life.read("diary", 1, value=like("cycling"))
+    life.read("note", 9, dated_by="upload", value=like("cycling" if by_key else "bikes", -1))
+    if not by_key:
+        life.link("note", "ends", "diary")
+    assert life.list_used() == ["diary", "note"]
+
+    life.settle(AGREE)
+    assert life.list_used() == ["note"]
+
+
+RELAXATIONS = {
+    "past until": (PEANUTS, {"value": PEANUTS, "valid_until": START, "valid_from": START}),
+    "named": (PEANUTS, {"supersedes": ["allergy:peanut"]}),
+    "soft": (BUDGET, {"value": BUDGET | {"soft": True}}),
+    "higher": (BUDGET, {"value": BUDGET | {"amount": 90}}),
+    "higher for a while": (BUDGET, {"value": BUDGET | {"amount": 90}, "valid_until": LATER}),
+    "higher in a project": (BUDGET, {"value": BUDGET | {"amount": 90}, "scope": {"project": "trip"}}),
+    "higher soon": (BUDGET, {"value": BUDGET | {"amount": 90}, "valid_from": LATER}),
+}
+
+
+@pytest.mark.parametrize("answer", [AGREE, KEEP])
+@pytest.mark.parametrize("dated_by", ["message", "upload"])
+@pytest.mark.parametrize("kind", RELAXATIONS)
+def test_no_import_ends_or_relaxes_a_hard_limit_unasked(kind: str, dated_by: str, answer: str) -> None:
+    limit, news = RELAXATIONS[kind]
+    life = Life()
+    life.read("limit", 0, value=limit)
+
+    def is_whole() -> bool:
+        entry = DisclosurePolicy(life.fold, "trip").profile.by_id[life.ids["limit"]]
+        return not (entry.superseded_at or entry.valid_until or entry.paused)
+
+    life.read("news", 9, dated_by=dated_by, **news)
+    assert is_whole()
+
+    life.settle(answer)
+    assert is_whole() == (answer == KEEP)
+
+
+def test_a_limit_that_was_kept_against_a_file_still_ends_when_its_person_says_so() -> None:
+    life = Life()
+    life.say("limit", value=BUDGET)
+    life.read("file", 1, value=BUDGET | {"amount": 90})
+    life.settle(KEEP)
+    life.say("told", 101, value=BUDGET | {"amount": 90})
+
+    assert life.list_used() == ["told"]
+
+
+def test_an_agreement_does_not_cover_a_limit_that_is_stated_again() -> None:
+    life = Life()
+    life.say("limit", value=BUDGET)
+    life.read("file", 1, value=BUDGET | {"amount": 90})
+    life.settle(AGREE)
+    life.say("again", 101, value=BUDGET)
+    life.read("file again", 102, value=BUDGET | {"amount": 90})
+
+    assert life.list_used() == ["again", "file again"]
+
+
+@pytest.mark.parametrize(("answer", "used"), [(AGREE, []), (KEEP, ["allergy"])])
+def test_a_newer_file_drops_a_taste_at_once_and_asks_about_a_limit(answer: str, used: list[str]) -> None:
+    life = Life()
+    life.read("tea", 0)
+    life.read("allergy", 0, value=PEANUTS)
+    life.drop("tea")
+    life.drop("allergy")
+    assert life.list_used() == ["allergy"]
+
+    life.settle(answer)
+    assert life.list_used() == used
+
+
+@pytest.mark.parametrize("day", [-1, 1])
+@pytest.mark.parametrize("value", [like("tea"), PEANUTS])
+def test_a_copy_takes_the_place_of_a_dropped_entry_without_a_question(value: Any, day: int) -> None:
+    life = Life()
+    life.read("old", 0, value=value)
+    life.read("copy", day, value=value)
+    life.drop("old")
+    assert life.list_used() == ["copy"]
+    assert [entry.quote for entry in list_standing(life.fold.profile)] == ["copy"]
+    assert not ask_about_links(life.fold.profile)
+
+    life.drop("copy")
+    assert len(life.list_used()) == sum(link.waits for link in list_links(life.fold.profile)) == (value == PEANUTS)
+
+
+def test_an_edit_is_linked_with_the_entry_that_it_replaces() -> None:
+    life = Life()
+    life.say("budget", value=BUDGET)
+    edit = Statement(value=like("feasts"), quote="edit", origin="form", stated_at=NOW, valid_from=NOW)
+    plan = plan_form(life.fold, Form(statements=[edit], transaction="t", replaces=life.ids["budget"]))
+    stored = {"recorded_at": NOW, "transaction_id": "t"}
+    life.fold.read(StoredEvent(**dict(new), **stored, version=9 + number) for number, new in enumerate(plan.events))
+
+    [link] = list_links(life.fold.profile)
+    assert (link.entry, link.other, link.waits) == (life.ids["budget"], plan.entry_ids[0], False)
+    assert life.list_used() == ["edit"]
+
+
+def test_what_had_ended_or_held_in_an_older_journal_stays_so() -> None:
+    life = Life()
+    life.read("chat", 0, value=like("cycling"), is_legacy=True)
+    life.read("note", 9, value=like("cycling", -1), dated_by="upload", is_legacy=True)
+    life.read("low", 1, value=BUDGET, is_legacy=True)
+    life.read("high", 2, value=BUDGET | {"amount": 90}, is_legacy=True)
+    life.say("outgrown", 3, value=PEANUTS, valid_until=START + timedelta(days=3), is_legacy=True)
+    life.read("allergy", 8, value=PEANUTS, dated_by="upload", is_legacy=True)
+
+    assert life.list_used() == ["chat", "high", "allergy"]
+
+
 @pytest.fixture
 def changed() -> Life:
     life = Life()
@@ -380,6 +536,7 @@ STATEMENTS = st.fixed_dictionaries(
         "valid_until": st.just(LATER),
         "audience": st.sampled_from(["self", "mediator"]),
         "private": st.just(True),
+        "span": st.just({"document": "a", "start": 0, "end": 9}),
     },
 )
 LINKS = st.lists(st.tuples(NAMES, st.sampled_from(["repeats", "ends"]), NAMES), min_size=3, max_size=10)

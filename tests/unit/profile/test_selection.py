@@ -9,7 +9,7 @@ from unittest.mock import AsyncMock
 import pytest
 
 from actors.profile.selection import select_for_question
-from actors.profile.validity import find_protected, resolve_entries
+from actors.profile.validity import resolve_entries
 from actors.rating.checks import build_bare_request, list_match_options
 from negotiation.config import RoomEnvironment, RoomRequest
 from offline.matching.tables import check_limits
@@ -189,7 +189,6 @@ async def test_a_soft_limit_lifts_no_hard_one(narrowing: dict[str, object]) -> N
     hard = budget(20)
     soft = make_entry(PriceLimit(amount=15, soft=True), **narrowing)
     assert await check([hard, soft], "Which boat?", *PRICES) == ["met", "violated", "violated"]
-    assert find_protected(soft, make_profile(hard))
 
 
 @pytest.mark.parametrize(("project", "expected"), [(None, "violated"), ("choir", "unknown")])

@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 from hypothesis import given
 from hypothesis import strategies as st
 
-from actors.profile.validity import find_protected, resolve_entries
+from actors.profile.validity import resolve_entries
 from parley.profile.claims import is_outdated
 from parley.profile.entries import ProfileEntry
 from parley.profile.facts import PersonalFact
@@ -82,8 +82,7 @@ def test_a_repetition_is_listed_once_and_contradicts_nothing() -> None:
     confirmed, repeated = profile.entries
     assert profile.current == (confirmed,)
     assert not is_outdated(repeated, profile)
-    assert not find_protected(repeated, profile)
-    assert find_protected(state(EGG, 3, valid_until=day(3)), profile) == (confirmed,)
+    assert confirmed.links == ()
 
 
 EXTRACTED = st.lists(
