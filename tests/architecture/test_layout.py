@@ -27,7 +27,6 @@ MIN_LIST_LENGTH = 5
 ALLOWED_LISTS = {
     "ingestion/extraction/attribution.py": {"weekdays"},  # a timestamp format of forum software
     "offline/text/prices.py": {"currencies"},  # maps their names to ISO 4217 codes
-    "ingestion/parsers/pdf/paragraphs.py": {"numerals"},  # the sandbox's child, started for each file, loads no locale
 }
 
 

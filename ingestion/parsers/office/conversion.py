@@ -1,8 +1,7 @@
 """Read an office file with anydoc. Runs in the sandbox.
 
-anydoc loses marks that change the meaning, such as hidden text, so each file is first rewritten to say plainly what it
-shows. The text is rendered from anydoc's document model, because the escapes and emphasis in its Markdown would end
-up in quotes.
+The text is rendered from anydoc's document model, because the escapes and emphasis in its Markdown would end up in
+quotes.
 """
 
 from collections import Counter
@@ -12,44 +11,11 @@ from typing import Any
 
 import anydoc
 
-from ingestion.parsers.office.appearance import CHECKED, STRUCK, UNCHECKED, Display, UnreadableConstructError
-from ingestion.parsers.office.ooxml import normalize_document, normalize_workbook
-from ingestion.parsers.office.opendocument import normalize_opendocument
-from ingestion.parsers.office.package import IS_HIDDEN, OfficePackage, read
-from ingestion.parsers.office.rtf import normalize_rtf
+from ingestion.parsers.office.corrections import STRUCK, correct_package, correct_rtf
 from ingestion.parsers.sandbox_child import SandboxRejectionError
 
-
-def _normalize_slides(package: OfficePackage) -> None:
-    """Reduce a presentation to what it shows, in place: without hidden slides and shapes, and with symbols decoded.
-
-    anydoc itself marks what is struck out.
-    """
-    for slide in package.select("/p:sld[@show='0' or @show='false']"):
-        for part in package.find_related(slide).values():
-            if read(part, "/p:notes"):
-                part.clear()
-        package.leave_out("Hidden slides", [slide.find("{*}cSld/{*}spTree")])
-    package.leave_out("Hidden shapes", package.select(f"/p:sld//*[*/p:cNvPr[{IS_HIDDEN}]]"))
-
-    for text in package.select("(/p:sld | /p:notes)//a:t[text()]"):
-        offset = float(read(text, "../a:rPr/@baseline").rstrip("%") or 0)
-        position = ""
-        if offset > 0:
-            position = "superscript"
-        elif offset < 0:
-            position = "subscript"
-        script = "sym" if all("\uf000" <= character <= "\uf0ff" for character in text.text.strip()) else "latin"
-        text.text = package.display.show(text.text, "", position, read(text, f"../a:rPr/a:{script}/@typeface"))
-
-
-_NORMALIZERS = {
-    "docx": normalize_document,
-    "xlsx": normalize_workbook,
-    "pptx": _normalize_slides,
-    "odt": normalize_opendocument,
-    "ods": normalize_opendocument,
-}
+_ZIPPED_FORMATS = ("docx", "xlsx", "pptx", "odt", "ods")
+_PLAIN_CHARACTERS = str.maketrans("\N{NON-BREAKING HYPHEN}\uf0a8\uf0fd\uf0fe", "-☐☒☑")  # The boxes are Wingdings.
 
 
 def convert_office_file(data: bytes, options: dict[str, Any]) -> dict[str, Any]:
@@ -63,13 +29,9 @@ def convert_office_file(data: bytes, options: dict[str, Any]) -> dict[str, Any]:
     """
     name = options["name"]
     kind = anydoc.format_from_bytes(data) or anydoc.format_from_path(name)
-    display = Display()
+    skipped: Counter[str] = Counter()
     try:
-        document = anydoc.to_document(_normalize(data, kind, display), kind)
-    except UnreadableConstructError as cause:
-        construct, advice = cause.args
-        message = f"{name!r} has {construct}, which Parley could misread."
-        raise SandboxRejectionError("unsupported_type", message, advice) from cause
+        document = anydoc.to_document(_correct(data, kind, skipped), kind)
     except anydoc.EncryptedError as cause:
         advice = "Remove the password and upload it again."
         raise SandboxRejectionError("encrypted", f"{name!r} is encrypted.", advice) from cause
@@ -80,31 +42,28 @@ def convert_office_file(data: bytes, options: dict[str, Any]) -> dict[str, Any]:
         advice = "Open it, and save it as .docx, .xlsx or .pptx."
         raise SandboxRejectionError("unsupported_type", message, advice) from cause
 
-    renderer = _TextRenderer(display.skipped)
+    renderer = _TextRenderer(skipped)
     if kind in ("xlsx", "ods"):
         sheets = renderer.render_sheets(document.blocks)
         rows = [_list_distinct(row) for _, table in sheets for row in table]
         rows = [row for row in rows if row]
         if {len(row) for row in rows} == {1} and rows[0][0].endswith((".", "!")):  # Notes, not a column with a header.
-            return {"text": "\n".join(row[0] for row in rows), "skipped": renderer.skipped}
-        return {"sheets": sheets, "skipped": renderer.skipped}
+            return {"text": "\n".join(row[0] for row in rows), "skipped": skipped}
+        return {"sheets": sheets, "skipped": skipped}
 
     body = renderer.render(document.blocks)
     notes = [renderer.render(note.blocks) for note in document.notes if note.id in renderer.cited_notes]
-    return {"text": "\n\n".join([body, *notes]), "skipped": renderer.skipped}
+    return {"text": "\n\n".join([body, *notes]), "skipped": skipped}
 
 
-def _normalize(data: bytes, kind: anydoc.Format | None, display: Display) -> bytes:
-    """Rewrite a file so that it holds only what it shows, or raise `anydoc.UnsupportedError` for its format."""
+def _correct(data: bytes, kind: anydoc.Format | None, skipped: Counter[str]) -> bytes:
+    """Edit what anydoc would misread in a file, or raise `anydoc.UnsupportedError` if its format cannot be edited."""
     if data.startswith(b"{\\rtf"):
-        return normalize_rtf(data, display)
-    if kind in _NORMALIZERS:
+        return correct_rtf(data)
+    if kind in _ZIPPED_FORMATS:
         anydoc.to_document(data, kind)  # Rejects encrypted files and zip bombs.
-        if data.startswith(b"PK"):  # anydoc calls .xls and .xlsb "xlsx" too.
-            package = OfficePackage(data, display)
-            if kind != "xlsx" or package.select("/x:workbook"):
-                _NORMALIZERS[kind](package)
-                return package.save()
+        if data.startswith(b"PK") and b"xl/workbook.bin" not in data:  # anydoc calls .xls and .xlsb "xlsx" too.
+            return correct_package(data, skipped)
     raise anydoc.UnsupportedError
 
 
@@ -164,14 +123,22 @@ class _TextRenderer:
             return "\n".join(" | ".join(row).replace("\n", " ") for row in rows)
 
         if block.list:
-            items = enumerate((self.render(item.blocks, "\n") for item in block.list.items), block.list.start)
-            marker = "- " if block.list.marker == "bullet" else "{}. "
-            return "\n".join(marker.format(number) + text.replace("\n", "\n  ") for number, text in items if text)
+            return self._render_list(block.list)
 
         if block.kind == "block_quote":
             return "\n".join(f"> {line}" for line in self.render(block.blocks or ()).splitlines())
         text = (block.text or self._render_inlines(block.content)).strip()
         return f"{'#' * block.level} {text}" if text and block.level else text
+
+    def _render_list(self, listing: anydoc.List) -> str:
+        """Render each item after a dash, its number or its check box."""
+        lines: list[str] = []
+        for number, item in enumerate(listing.items, listing.start):
+            marker = "-" if listing.marker == "bullet" else f"{number}."
+            label = (item.marker_label or "").translate(_PLAIN_CHARACTERS)
+            if text := self.render(item.blocks, "\n").replace("\n", "\n  "):
+                lines.append(f"- {label} {text}" if label in ("☐", "☑", "☒") else f"{marker} {text}")
+        return "\n".join(lines)
 
     def _render_cells(self, table: anydoc.Table) -> list[list[str]]:
         """Return the texts of a table's cells, row by row.
@@ -192,8 +159,8 @@ class _TextRenderer:
         return [[texts.get((row, column), "") for column in sorted(columns)] for row in sorted(rows)]
 
     def _render_inlines(self, inlines: Sequence[anydoc.Inline] | None) -> str:
-        """Join the text of inline elements, replacing non-breaking hyphens with plain ones."""
-        return "".join(map(self._render_inline, inlines or ())).replace("\N{NON-BREAKING HYPHEN}", "-")
+        """Join the text of inline elements, with plain characters for special hyphens and boxes."""
+        return "".join(map(self._render_inline, inlines or ())).translate(_PLAIN_CHARACTERS)
 
     def _render_inline(self, inline: anydoc.Inline) -> str:
         """Return an inline element's text, and record a footnote that it refers to in `cited_notes`.
@@ -204,7 +171,7 @@ class _TextRenderer:
             self.skipped["Pictures" if inline.kind == "image" else STRUCK] += 1
             return ""
         if inline.kind == "checkbox":
-            return CHECKED if inline.checked else UNCHECKED
+            return "☒" if inline.checked else "☐"
         if inline.note_id:
             self.cited_notes.add(inline.note_id)
         return "\n" if inline.kind == "line_break" else inline.text or self._render_inlines(inline.content)

@@ -3,14 +3,12 @@
 import html
 import mimetypes
 import re
-from collections import Counter
 
 from ingestion.parsers.archives import Archive, is_zip, list_members
 from ingestion.parsers.base import ParsedDocument, ParseOptions, clean_line
 from ingestion.parsers.documents.extracted import build_extracted_document
 from ingestion.parsers.documents.table import build_table_document
 from ingestion.parsers.documents.text import get_suffix
-from ingestion.parsers.office.appearance import MARGINS
 from ingestion.parsers.sandbox import ResourceLimits, run_sandboxed
 
 READ_SUFFIXES = (".docx", ".docm", ".dotx", ".odt", ".rtf", ".pptx", ".pptm", ".ppsx", ".xlsx", ".xlsm", ".ods")
@@ -18,10 +16,6 @@ READ_SUFFIXES = (".docx", ".docm", ".dotx", ".odt", ".rtf", ".pptx", ".pptm", ".
 OFFICE_SUFFIXES = (*READ_SUFFIXES, ".doc", ".dot", ".fodt", ".ppt", ".pps", ".odp", ".fodp", ".xls", ".xlsb", ".fods")
 _MEMORY_BYTES = 2 << 30  # A sheet of 300,000 cells needs 750 MB.
 _MAIN_PARTS = frozenset({"word/document.xml", "xl/workbook.xml", "ppt/presentation.xml"})
-_UNREAD_PARTS = {
-    "Sets of reviewers' comments": re.compile(r"\w+/comments(?:\d*|/\w+)\.xml"),
-    MARGINS: re.compile(r"word/(?:header|footer)\d*\.xml"),
-}
 _HEAD_BYTES = 262_144
 _XML_TIME = re.compile(rb"<(?:dcterms:created|dcterms:modified|meta:creation-date|dc:date)\b[^<>]*>([\w:.+-]{10,40})<")
 _XML_NAME = re.compile(r"<(dc:creator|cp:lastModifiedBy)\b[^<>]*>([^<>]{1,200})</")
@@ -48,12 +42,7 @@ class OfficeParser:
         else:
             document = build_extracted_document(name, media_type, "office", result["text"], options)
         document = document.replace(saved_at=read_timestamps(name, data), saved_by=read_last_author(name, data))
-
-        members = list_members(name, data)
-        unread: Counter[str] = Counter()
-        for reason, pattern in _UNREAD_PARTS.items():
-            unread.update(reason for member in members if pattern.fullmatch(member))
-        return document.with_skipped(result["skipped"] | unread)
+        return document.with_skipped(result["skipped"])
 
 
 def read_timestamps(name: str, data: bytes) -> list[str]:

@@ -1,195 +1,114 @@
-"""Extract the text of a PDF's pages, also of scanned ones, without headers and footers. Runs in the sandbox."""
+"""Read a PDF with pypdf. Runs in the sandbox.
 
-import re
-from ctypes import POINTER, c_char, create_string_buffer
+The text comes in the order in which the file has it, which in real files is the order of reading, also in columns.
+"""
+
+import unicodedata
+from io import BytesIO
 from typing import Any
 
-import pypdfium2_raw as pdfium
+from pypdf import PageObject, PdfReader
+from pypdf.errors import LimitReachedError, PdfReadError
 
 from ingestion.parsers.media.tesseract import INSTALL_HINT
-from ingestion.parsers.pdf.form_fields import extract_fields, merge_fields
-from ingestion.parsers.pdf.layout import find_blocks
-from ingestion.parsers.pdf.margins import strip_headers_and_footers
-from ingestion.parsers.pdf.paragraphs import build_vocabulary, continues_sentence, join_lines, render_blocks
-from ingestion.parsers.pdf.ruled_tables import Grid
-from ingestion.parsers.pdf.runs import (
-    CharacterBudget,
-    CharacterLimitError,
-    Row,
-    extract_page_content,
-    get_page_rotation,
-    group_rows,
-    join_rotated_text,
-)
+from ingestion.parsers.pdf.form_fields import list_fields, read_with_pdfium
 from ingestion.parsers.pdf.scans import recognize_scans
 from ingestion.parsers.sandbox_child import SandboxRejectionError
 
-PAGE_BREAK = "\n\n"
-_FORM_FILL_INFO = pdfium.FPDF_FORMFILLINFO(version=2)  # Must stay alive while a form is open.
-_UNMAPPED_CHAR = re.compile("[\ufffd\ue000-\uf8ff]")
-_MAX_UNMAPPED_RATIO = 0.3  # Above this, the fonts lack a usable Unicode mapping.
+_PLAIN_CHARACTERS = str.maketrans({glyph: unicodedata.normalize("NFKC", glyph) for glyph in "ﬀﬁﬂﬃﬄﬅﬆ\u00a0"})
+_UNMAPPED_CATEGORIES = ("Cc", "Co")  # Control and private-use characters.
+_MAX_UNMAPPED_RATIO = 0.3
+
+
+def check_password(data: bytes, options: dict[str, Any]) -> None:
+    """Raise `SandboxRejectionError` if the PDF called `options["name"]` needs a password."""
+    _open_document(data, options["name"])
 
 
 def extract_document(data: bytes, options: dict[str, Any]) -> dict[str, Any]:
-    """Extract a PDF's text in reading order.
+    """Extract the text of a PDF, with what was filled into its form and what its scans show.
 
     Args:
         data: File content.
-        options: The file's `name`, `limit_pages` and `limit_chars`, and the `tesseract` command or None.
+        options: The file's `name` and `limit_pages`, and the `tesseract` command or None.
 
     Returns:
-        A mapping with "text", "pages" (the byte range of each page), "title", "saved_at" (the days of creation and
-        change), "saved_by" and "skipped" (counts by reason).
+        A mapping with the text of the "pages", the "profile_name" of a LinkedIn profile, "saved_at" (the days of
+        creation and change), "saved_by" and "skipped" (counts by reason).
 
     Raises:
-        SandboxRejectionError: If it is encrypted, damaged, too large or has no usable text layer.
-    """
-    document = _open_document(data, options["name"])
-    contents = _extract_pages(document, options)
-    rows = strip_headers_and_footers([rows for rows, _ in contents])
-    blocks = [find_blocks(page) for page in rows]
-    words = build_vocabulary(block for page in blocks for block in page)
-    texts = [render_blocks(page, words) for page in blocks]
-
-    texts = ["\n\n".join(filter(None, (text, rotated))) for text, (_, rotated) in zip(texts, contents, strict=True)]
-    texts, skipped = recognize_scans(document, texts, options["tesseract"])
-    _check_text_layer(texts, options["name"], has_ocr=options["tesseract"] is not None)
-
-    saved_at = [_read_day(document, field) for field in (b"CreationDate", b"ModDate")]
-    is_form = pdfium.FPDF_GetFormType(document)  # A form's author is its maker, not who filled it in.
-    saved_by = "" if is_form else _read_metadata(document, b"Author")
-    details = {"title": _find_title(rows[0]), "saved_at": saved_at, "saved_by": saved_by, "skipped": skipped}
-    return _join_pages(texts, words) | details
-
-
-def _read_day(document: Any, field: bytes) -> str:
-    """Return "20230314" for a metadata field such as "D:20230314090000Z", or "" if it is missing."""
-    return _read_metadata(document, field).removeprefix("D:")[:8]
-
-
-def _read_metadata(document: Any, field: bytes) -> str:
-    """Return a metadata field such as b"Author", or "" if it is missing or too long."""
-    buffer = create_string_buffer(128)
-    pdfium.FPDF_GetMetaText(document, field, buffer, len(buffer))
-    return buffer.raw.decode("utf-16-le", "replace").strip("\x00")
-
-
-def _open_document(data: bytes, name: str) -> Any:
-    """Initialise PDFium and return the document's handle, which `data` must outlive.
-
-    Raises `SandboxRejectionError` if it is damaged or needs a password. Files with only an owner password open
-    normally.
-    """
-    no_fonts = (POINTER(c_char) * 1)()  # text is measured alike on every machine, whatever fonts it has
-    pdfium.FPDF_InitLibraryWithConfig(pdfium.FPDF_LIBRARY_CONFIG(version=2, m_pUserFontPaths=no_fonts))
-    document = pdfium.FPDF_LoadMemDocument64(data, len(data), None)
-    if document:
-        return document
-    if pdfium.FPDF_GetLastError() in (pdfium.FPDF_ERR_PASSWORD, pdfium.FPDF_ERR_SECURITY):
-        raise SandboxRejectionError("encrypted", f"{name!r} is encrypted.", "Remove the password and upload it again.")
-    raise _damaged_error(name)
-
-
-def _extract_pages(document: Any, options: dict[str, Any]) -> list[tuple[list[Row], str]]:
-    """Return each page's rows and rotated text, which are empty for a damaged page.
-
-    Raises `SandboxRejectionError` if there are too many pages or characters, or no page can be read.
+        SandboxRejectionError: If it is encrypted, too large or has no readable text.
     """
     name = options["name"]
-    budget = CharacterBudget(options["limit_chars"])
-    count = pdfium.FPDF_GetPageCount(document)
-    form = _open_form(document)
-    if count > options["limit_pages"]:
-        raise SandboxRejectionError(
-            "too_large", f"{name!r} has more than {options['limit_pages']:,} pages.", "Split the file."
-        )
-
     try:
-        results = [_extract_page(document, form, number, budget) for number in range(count)]
-    except CharacterLimitError as cause:
-        maximum = f"{options['limit_chars']:,}"
-        raise SandboxRejectionError(
-            "too_large", f"{name!r} has more than {maximum} characters.", "Split the file."
-        ) from cause
+        reader = _open_document(data, name)
+        if len(reader.pages) > options["limit_pages"]:
+            message = f"{name!r} has more than {options['limit_pages']:,} pages."
+            raise SandboxRejectionError("too_large", message, "Split the file.")
+        texts = [_read_page(data, page, number) for number, page in enumerate(reader.pages)]
+    except LimitReachedError as cause:
+        raise SandboxRejectionError("too_large", f"{name!r} is too large when unpacked.", "Split the file.") from cause
 
-    if not any(results):
-        raise _damaged_error(name)
-    return [page or ([], "") for page in results]
+    texts, skipped = recognize_scans(data, texts, options["tesseract"])
+    if not any(texts):
+        advice = "Text recognition (OCR) needs a sharp scan of printed text." if options["tesseract"] else INSTALL_HINT
+        raise SandboxRejectionError("no_text", f"{name!r} has no readable text.", advice)
+
+    saved_at = [_read_metadata(reader, field).removeprefix("D:")[:8] for field in ("/CreationDate", "/ModDate")]
+    is_form = "/AcroForm" in reader.root_object  # A form's author is its maker, not who filled it in.
+    saved_by = "" if is_form else _read_metadata(reader, "/Author")
+    is_profile = _read_metadata(reader, "/Subject") == "Resume generated from profile"  # LinkedIn's "Save to PDF"
+    profile_name = _find_largest_text(reader.pages[0]) if is_profile else ""
+    return {
+        "pages": texts,
+        "profile_name": profile_name,
+        "saved_at": saved_at,
+        "saved_by": saved_by,
+        "skipped": skipped,
+    }
 
 
-def _open_form(document: Any) -> Any:
-    """Return the form handle, or None if there is no form."""
-    if pdfium.FPDF_GetFormType(document) == pdfium.FORMTYPE_NONE:
-        return None
-    return pdfium.FPDFDOC_InitFormFillEnvironment(document, _FORM_FILL_INFO)
+def _open_document(data: bytes, name: str) -> PdfReader:
+    """Open a PDF, or raise `SandboxRejectionError` if it needs a password. One against printing or copying is none."""
+    reader = PdfReader(BytesIO(data))
+    if reader.is_encrypted and not reader.decrypt(""):
+        raise SandboxRejectionError("encrypted", f"{name!r} is encrypted.", "Remove the password and upload it again.")
+    return reader
 
 
-def _extract_page(document: Any, form: Any, number: int, budget: CharacterBudget) -> tuple[list[Row], str] | None:
-    """Return a page's rows, including form values, and its rotated text, or None if it is damaged.
+def _read_metadata(reader: PdfReader, field: str) -> str:
+    """Return a metadata field such as "/Author", or ""."""
+    metadata = reader.metadata
+    return str(metadata[field]) if metadata and field in metadata else ""
 
-    `number` counts from 0. The page's characters are deducted from `budget`.
+
+def _read_page(data: bytes, page: PageObject, number: int) -> str:
+    """Return the text of the page with this index.
+
+    It is "" if the page is damaged, or its fonts do not say which letters they draw. It then counts as a scan.
     """
-    page = pdfium.FPDF_LoadPage(document, number)
-    if not page:
-        return None
-    runs, rules = extract_page_content(page, budget)
-    fields = extract_fields(page, form, get_page_rotation(page))
-    budget.spend(sum(len(field.text) for field in fields))
-    pdfium.FPDF_ClosePage(page)
+    try:
+        fields = list_fields(page)
+        text = page.extract_text()
+    except (PdfReadError, LookupError, TypeError, ValueError):
+        return ""
 
-    grid = Grid(rules)
-    rows = group_rows(runs, grid.separates)
-    return grid.merge_table_rows(merge_fields(rows, runs, fields) if fields else rows), join_rotated_text(runs)
+    # pypdf drops the spaces of Hebrew and Arabic, and moves words around a number.
+    if fields or any(unicodedata.bidirectional(letter) in ("R", "AL") for letter in set(text)):
+        text = read_with_pdfium(data, number, fields)
+
+    text = text.encode("utf-16", "surrogatepass").decode("utf-16", "replace")  # An emoji can come in two halves.
+    lines = (" ".join(line.split()) for line in text.translate(_PLAIN_CHARACTERS).splitlines())
+    text = "\n".join(lines).strip()
+
+    letters = "".join(text.split())
+    unmapped = sum(unicodedata.category(letter) in _UNMAPPED_CATEGORIES for letter in letters)
+    return "" if unmapped > _MAX_UNMAPPED_RATIO * len(letters) else text
 
 
-def _damaged_error(name: str) -> SandboxRejectionError:
-    return SandboxRejectionError(
-        "malformed", f"{name!r} is damaged: it cannot be read as a PDF.", "Export or download it again."
-    )
-
-
-def _find_title(rows: list[Row]) -> str:
+def _find_largest_text(page: PageObject) -> str:
     """Return the text in the page's largest font."""
-    groups = [group for row in rows for group in row]
-    maximum = max((group.size for group in groups), default=0.0)
-    return " ".join(group.text for group in groups if group.size == maximum)
-
-
-def _check_text_layer(texts: list[str], name: str, has_ocr: bool) -> None:
-    """Reject a PDF whose pages have no text, or too many characters without a Unicode mapping."""
-    letters = "".join("".join(text[:2_000].split()) for text in texts)
-    if not letters:
-        raise SandboxRejectionError(
-            "no_text",
-            f"{name!r} has no readable text.",
-            "Text recognition (OCR) needs a sharp scan of printed text." if has_ocr else INSTALL_HINT,
-        )
-    if len(_UNMAPPED_CHAR.findall(letters)) > _MAX_UNMAPPED_RATIO * len(letters):
-        raise SandboxRejectionError(
-            "no_text",
-            f"{name!r} uses fonts without a Unicode mapping.",
-            "Print it to a new PDF, or run text recognition (OCR) over it.",
-        )
-
-
-def _join_pages(texts: list[str], words: set[str]) -> dict[str, Any]:
-    """Return the joined "text" and the byte ranges of its "pages". A sentence may continue across pages.
-
-    `words` is the document's vocabulary, which decides whether a hyphen at the end of a page is kept.
-    """
-    parts: list[str] = []
-    ranges: list[tuple[int, int]] = []
-    position = 0
-    for number, text in enumerate(texts):
-        following = texts[number + 1] if number + 1 < len(texts) else ""
-        separator = PAGE_BREAK if following or number + 1 < len(texts) else ""
-        if text and following and continues_sentence(text, following):
-            combined = join_lines(text, following, words).removesuffix(following)
-            separator = " " if combined.endswith(" ") else ""
-            text = combined.removesuffix(" ")
-
-        size = len(text.encode())
-        ranges.append((position, position + size))
-        position += size + len(separator)
-        parts += [text, separator]
-    return {"text": "".join(parts), "pages": ranges}
+    pieces: list[tuple[float, str]] = []
+    page.extract_text(visitor_text=lambda text, _page, _line, _font, size: pieces.append((size, text.strip())))
+    largest = max((size for size, text in pieces if text), default=0)
+    return " ".join(text for size, text in pieces if size == largest)

@@ -9,7 +9,7 @@ from tests.unit.parsers.sources import OTHER, OWN, docx, edited_docx, ods, own_w
 def test_deleted_and_struck_out_text_is_not_read() -> None:
     document = parse("without-extension", edited_docx())
     assert own_words(document) == OWN
-    assert document.left_out == ("Tracked deletions were left out: 1.", "Struck-out passages were left out: 1.")
+    assert document.skipped == {"Tracked deletions": 1, "Struck-out and hidden passages": 1}
 
 
 def test_rtf() -> None:

@@ -8,12 +8,11 @@ from zipfile import ZipFile
 import pytest
 
 from ingestion.parsers.office.conversion import convert_office_file
-from ingestion.parsers.sandbox_child import SandboxRejectionError
 from parley.text.words import split_words
 from tests.unit.parsers.sources import pack
 
 SAVED = Path(__file__).parents[2] / "fixtures/office/saved"
-BODIES = {"form.docx": "w:body", "form.odt": "office:text", "sheet.xlsx": "sheetData", "sheet.ods": "table:table"}
+BODIES = {"form.docx": "w:body", "form.odt": "office:text", "sheet.xlsx": "sheetData"}
 
 
 def convert(name: str, edits: dict[str, str], added: dict[str, str] | None = None) -> dict[str, Any]:
@@ -59,12 +58,7 @@ def word_part(name: str, content: str) -> dict[str, str]:
     return {f"word/{name}.xml": f"<w:{name} xmlns:w='{namespace}'>{content}</w:{name}>"}
 
 
-WHITE = "<w:color w:val='FFFFFF'/>"
-SHADED = "<w:shd w:val='clear' w:fill='000080'/>"
 WORD = {
-    "white": (paragraph(run("no ", WHITE), run("tea")), "tea"),
-    "white on blue": (paragraph(run("tea", WHITE), properties=SHADED), "tea"),
-    "white on a shape": (paragraph("<w:r><w:pict/></w:r>", run("tea", WHITE)), "tea"),
     "deleted row": (f"<w:tbl>{row('golf', '<w:del/>')}{row('tea')}</w:tbl>", "tea"),
     "repeating section": (f"<w:tbl>{control(row('tea'))}</w:tbl>", "tea"),
     "move": (paragraph(f"<w:moveFrom>{run('a')}</w:moveFrom>{run('te')}<w:moveTo>{run('a')}</w:moveTo>"), "tea"),
@@ -78,8 +72,7 @@ WORD = {
     "unticked": (field("<w:checkBox><w:default w:val='1'/><w:checked w:val='0'/></w:checkBox>"), "☐"),
     "stored choice": (field("<w:ddList><w:listEntry w:val='tea'/><w:listEntry w:val='no'/></w:ddList>", "tea"), "tea"),
     "text field": (field("<w:textInput/>", "tea"), "tea"),
-    "symbol": (paragraph("<w:r><w:sym w:font='Wingdings 2' w:char='F052'/></w:r>"), "☑"),
-    "unknown symbol": (paragraph(run("(", "<w:rFonts w:ascii='Wingdings'/>")), "\ufffd"),
+    "symbol": (paragraph("<w:r><w:sym w:font='Wingdings' w:char='F0FE'/></w:r>"), "☑"),
 }
 OPENDOCUMENT = {
     "section": "<text:section text:display='none'><text:p>golf</text:p></text:section><text:p>☐ tea</text:p>",
@@ -120,7 +113,7 @@ def test_opendocument(body: str) -> None:
     ("body", "text"),
     [
         (r"I am {\deleted\revauthdel1 not }allergic, {\deleted 40}{\revised\revauth1 60}", "I am allergic, 60"),
-        (r"a{\deleted\strike0 b\u233\'e9\emdash\par}c", "ac"),
+        (r"a{\deleted\strike0 b\u233\'e9\emdash}c", "ac"),
         (r"a\v b\plain c\v d\v0 e", "ace"),
         ("\\f0\\fs24 \\cf0 a \\strike \\strikec0 b\\\n\\strike0\\striked0 5\\super 1\\nosupersub 0", "a\n\n5¹0"),
         (r"40{\shp{\*\shpinst{\shptxt 5\par}}}", "40\n\n5"),
@@ -129,29 +122,6 @@ def test_opendocument(body: str) -> None:
 )
 def test_rtf(body: str, text: str) -> None:
     assert convert_office_file(rf"{{\rtf1\ansi {body}}}".encode(), {"name": "a.rtf"})["text"] == text
-
-
-@pytest.mark.parametrize(
-    "body", [r"{\colortbl;\red255\green255\blue255;}{\cf1 no} tea", r"{\field{\*\fldinst EQ \\f(1,2)}} a day"]
-)
-def test_rtf_with_white_text_or_an_equation_is_refused(body: str) -> None:
-    with pytest.raises(SandboxRejectionError, match="could misread"):
-        convert_office_file(rf"{{\rtf1\ansi {body}}}".encode(), {"name": "a.rtf"})
-
-
-@pytest.mark.parametrize(("fill", "text"), [("transparent", "tea"), ("#000080", "no tea")])
-def test_white_text_in_opendocument_needs_a_background(fill: str, text: str) -> None:
-    properties = f"<style:text-properties fo:color='#ffffff' fo:background-color='{fill}'/>"
-    style = f"<style:style style:name='W' style:family='text'>{properties}</style:style>"
-    body = "<office:text><text:p><text:span text:style-name='W'>no </text:span>tea</text:p></office:text>"
-    assert convert("form.odt", {"(?=</office:styles>)": style, "<office:text.*</office:text>": body})["text"] == text
-
-
-@pytest.mark.parametrize(("fill", "is_shown"), [(0, False), (1, True)])
-def test_white_cell_needs_a_fill(fill: int, is_shown: bool) -> None:
-    edits = {"<font>.*?</font>": "<font><color theme='0'/></font>", r'fillId="\d+"': f"fillId='{fill}'"}
-    edits["<sheetData>.*</sheetData>"] = "<sheetData><row r='1'><c r='A1'><v>4711</v></c></row></sheetData>"
-    assert ("4711" in str(convert("sheet.xlsx", edits))) is is_shown
 
 
 def test_nested_table_does_not_shift_the_columns() -> None:
@@ -171,23 +141,14 @@ def test_hidden_shape_is_counted() -> None:
 @pytest.mark.parametrize(
     ("name", "body", "construct"),
     [
-        ("form.docx", "<w:altChunk/>", "embedded documents"),
-        ("form.docx", paragraph("<w:r><w:object><w:control/></w:object></w:r>"), "ActiveX"),
-        ("form.odt", "<office:forms><form:form><form:radio/></form:form></office:forms>", "form controls"),
-        ("sheet.xlsx", "<row><c><f>1+1</f><v/></c></row>", "formulas"),
-        ("sheet.ods", "<table:table-row><table:table-cell table:formula='of:=1+1'/></table:table-row>", "formulas"),
+        ("form.docx", "<w:altChunk/>", "Embedded documents"),
+        ("form.docx", paragraph("<w:r><w:object><w:control/></w:object></w:r>"), "form controls"),
+        ("form.odt", "<text:p><draw:control draw:control='radio'/></text:p>", "form controls"),
+        ("sheet.xlsx", "<row><c><f>1+1</f><v/></c></row>", "Formulas"),
     ],
 )
-def test_refusal_names_the_construct(name: str, body: str, construct: str) -> None:
-    with pytest.raises(SandboxRejectionError, match=construct):
-        convert_body(name, body)
-
-
-def test_conditional_strike_is_refused() -> None:
-    rule = "<conditionalFormatting sqref='A3'><cfRule dxfId='0'/></conditionalFormatting>"
-    style = "<dxfs><dxf><font><strike/></font></dxf></dxfs>"
-    with pytest.raises(SandboxRejectionError, match="conditional formats"):
-        convert("sheet.xlsx", {"(?=</worksheet>)": rule, "(?=</styleSheet>)": style})
+def test_unread_construct_is_counted(name: str, body: str, construct: str) -> None:
+    assert construct in str(+convert_body(name, body)["skipped"])
 
 
 def test_raised_digit_does_not_join_a_number_when_folded() -> None:
