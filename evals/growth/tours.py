@@ -73,7 +73,6 @@ def overview(team: Team) -> None:
 
     team.visit("list_rooms", project=PROJECT)
     team.visit("list_rooms: own", person=ANA)
-    team.visit("parse_markdown", texts=[{"text": "Bring **gloves**."}])
     team.visit("get_model", model=ANA)
     team.visit("list_memories: search", about="the garden in Porto")
     team.visit("list_decisions: search", q="What did we eat at the meeting?")

@@ -994,8 +994,6 @@ class InvitationOut(Model):
     """That of a poll."""
     proposal: ShownProposal | None = None
     """That of an open debate, if you can join at once. Send its `id` as `agree`."""
-    decision_tokens: list[MarkdownToken] = Field(default_factory=list)
-    """Its decision, as POST /markdown parses it."""
 
 
 class InvitedRoom(Model):
@@ -1179,31 +1177,6 @@ class Manner(Model):
     length: float = 0.0
     formality: float = 0.0
     greeting: float = 0.0
-
-
-class MarkdownOut(Model):
-    """The tokens of each text, in the order of the request."""
-
-    tokens: list[list[MarkdownToken]]
-
-
-class MarkdownText(Model):
-    """A text to parse."""
-
-    text: str
-
-
-class MarkdownToken(Model):
-    """The start of an element, its end, or a piece of its content."""
-
-    type: str
-    """As markdown-it names it, such as `text` or `link_open`."""
-    tag: str
-    nesting: int
-    """1 starts an element, -1 ends it, and 0 is content."""
-    content: str
-    """Plain text, never HTML."""
-    attributes: dict[str, str]
 
 
 class Meeting(Model):

@@ -110,10 +110,6 @@ class Operations:
     ) -> models.InvitationOut:
         """Show what a link invites to. If you are signed in, your twin fills in the ballot for you alone."""
 
-    @operation("POST", "/markdown")
-    def parse_markdown(self, *, texts: Sequence[models.MarkdownText]) -> models.MarkdownOut:
-        """Parse texts as the web page shows them: HTML stays text, and links are http, https or mailto."""
-
     @operation("GET", "/metrics")
     def get_metrics(self) -> str:
         """Get the metrics of all replicas in Prometheus text format. Unmeasured values have no sample."""

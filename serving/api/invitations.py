@@ -18,7 +18,6 @@ from parley.rooms.outcomes import Turnout
 from parley.rooms.public_debate import ShownProposal
 from parley.rooms.submissions import GuestsAdmitted, Removed
 from parley.settings import Settings
-from serving.api.markdown import MAX_CHARACTERS, MarkdownIn, MarkdownText, MarkdownToken, parse_in_thread
 from serving.api.operation import operation, route
 from serving.api.people import remove_from_project
 from serving.api.projects import refuse_sample
@@ -133,7 +132,6 @@ class InvitationOut(Schema):
     proposal: ShownProposal | None = Field(
         default=None, description="That of an open debate, if you can join at once. Send its `id` as `agree`."
     )
-    decision_tokens: list[MarkdownToken] = Field(default=[], description="Its decision, as POST /markdown parses it.")
 
 
 _WITHOUT_LINK = JoinIn(token=None, room=None, vote=None, agree=None)
@@ -252,9 +250,6 @@ async def preview_invitation(services: Services, access: Access, body: Invitatio
         has_account = person or services.settings.auth.issuer in (None, LOCAL_ISSUER)  # Or the link gives them one.
         if has_account and view.status == "open" and not (invitation.needs_approval or config.is_under_review):
             invitation.proposal = _present_proposal(view, person)
-        if invitation.proposal:  # A newcomer cannot call /markdown.
-            batch = MarkdownIn(texts=[MarkdownText(text=invitation.proposal.decision[:MAX_CHARACTERS])])
-            [invitation.decision_tokens] = (await parse_in_thread(batch)).tokens
         return invitation
 
     invitation.version = view.own.ballot_version

@@ -58,8 +58,7 @@ async def test_every_error_response_is_documented(app: FastAPI, client: httpx.As
             response = await client.request(
                 operation.method, operation.format_path(task="trim", message=str(uuid4())), **operation.body
             )
-            expected = 200 if operation.path == "/markdown" else status  # It needs no service.
-            assert response.status_code == expected, (operation.path, response.text)
+            assert response.status_code == status, (operation.path, response.text)
             operation.check(response)
     for operation in list_operations(app.openapi()):
         foreign = {"origin": "https://evil.example"}

@@ -4,7 +4,6 @@ import { createPerson, getTimezone } from "../account/session.js";
 import { confirmSignOut, nameField, renderDeadLink, renderSignInOptions } from "../account/sign-in.js";
 import { path, post, put } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
-import { remember } from "../lib/markdown-tokens.js";
 import { actions, button, form, personBadge, quietButton, tag, toast } from "../lib/widgets.js";
 import { findFirstStep } from "../privacy/choice.js";
 import { acceptBallot, createBallot, describeSending } from "../room/ballot.js";
@@ -110,7 +109,6 @@ function renderJoinForm(me, token, invitation) {
   const show = (current) => {
     const { ballot: sections, version, notice, secret, timezone } = current;
     proposal = current.proposal;
-    if (proposal) remember({ text: proposal.decision }, current.decision_tokens);
     fill(proposed, proposal && [h("p.kicker", "Proposal"), renderProposal(proposal)]);
     ballot.show({ sections, version, notice, secret }, timezone);
   };

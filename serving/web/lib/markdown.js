@@ -1,99 +1,94 @@
-// Markdown for what an LLM wrote. The server parses it, and its tokens become elements:
-// no HTML is ever parsed, and nothing is loaded.
+// The Markdown that an LLM writes, as elements. No HTML is parsed, nothing is loaded, and no word or number is hidden:
+// links and pictures stay as typed, so that a label cannot disguise an address.
 
-import { fill, findAll, h } from "./dom.js";
-import { getCachedTokens, loadTokens } from "./markdown-tokens.js";
+import { h } from "./dom.js";
+import { linkAddresses } from "./typed-text.js";
 
-const MAX_HIDDEN_MS = 2000;
-
-/** @type {WeakMap<HTMLElement, Promise<void>>} */
-const whenVisible = new WeakMap();
+const FENCE = /^\s*```[\w+-]*\s*$/;
+const HEADING = /^#{1,6} +/;
+const RULE = /^\s*(?:-{3,}|\*{3,}|_{3,})\s*$/;
+const QUOTE = /^> ?/;
+const BULLET = /^(\s*)[-*•] +/;
+const NUMBER = /^(\s*)(\d{1,9})[.)] +/;
+const TABLE_RULE = /^(?=.*\|)(?=.*-)[\s|:-]+$/;
+// A star beside a digit is arithmetic, and an underscore within a word belongs to a name.
+const SPAN = /(`[^`]+`|(?<!\d)\*\*\S.*?\*\*|(?<![\w*])\*[^\s*][^*]*(?<=\S)\*(?!\w)|(?<!\S)_[^\s_][^_]*_(?!\w))/;
 
 /** @param {string} text */
-export const renderMarkdown = (text) => format(h(".markdown", { dir: "auto" }), { text });
-
-/**
- * Render a text that people are asked to agree to. If a link, a picture or a table would hide a word, it stays as typed.
- * @param {string} text
- */
-export const renderUnabridgedMarkdown = (text) => format(h(".markdown", { dir: "auto" }), { text }, appendUnabridged);
-
-/** @param {HTMLElement} root @param {Api.MarkdownToken[]} tokens @param {string} text */
-function appendUnabridged(root, tokens, text) {
-  /** @param {string} words */
-  const spell = (words) => words.replace(/[^\p{L}\p{N}]/gu, "");
-  const unnumbered = text.replace(/^\s*\d+[.)] /gm, ""); // The browser writes the numbers of a list.
-  const shown = appendTokens(root, tokens).textContent;
-  return spell(shown) === spell(unnumbered) ? root : fill(root, text);
+export function renderMarkdown(text) {
+  const lines = text.split(/\r?\n/);
+  const blocks = [];
+  while (lines.length) blocks.push(takeBlock(lines));
+  return h(".markdown", { dir: "auto" }, blocks);
 }
 
-/**
- * Wait until the Markdown within an element can be read, for a caller that swaps it in or scrolls by its height.
- * @param {HTMLElement} parent
- */
-export const waitForMarkdown = (parent) =>
-  Promise.all(findAll(parent, ".markdown").map((root) => whenVisible.get(root)));
+/** Remove the first block from `lines`, and render it. @param {string[]} lines @returns {Child} */
+function takeBlock(lines) {
+  /** @param {RegExp} pattern */
+  const takeMatching = (pattern) => takeWhile(lines, (line) => pattern.test(line));
+  if (startsTable(lines)) return renderTable(takeMatching(/\|/));
+  if (BULLET.test(lines[0])) return h("ul", takeMatching(BULLET).map(renderBullet));
+  if (NUMBER.test(lines[0])) return h("ol", takeMatching(NUMBER).map(renderNumbered));
+  if (QUOTE.test(lines[0])) return h("blockquote", takeMatching(QUOTE).map(renderQuoted));
 
-/**
- * Fill `root` at once if the tokens are cached, or else when they arrive.
- * Until then the plain text holds their place. It becomes visible only if they fail or are late.
- * @param {HTMLElement} root @param {Api.MarkdownText} source @param {typeof appendUnabridged} append
- */
-function format(root, source, append = appendTokens) {
-  const cached = getCachedTokens(source);
-  if (cached) return append(root, cached, source.text);
-
-  const formatted = loadTokens(source).then((tokens) => tokens && append(fill(root), tokens, source.text));
-  const late = new Promise((resolve) => setTimeout(resolve, MAX_HIDDEN_MS));
-  const reveal = () => root.classList.remove("pending");
-  root.classList.add("pending");
-  whenVisible.set(root, Promise.race([formatted, late]).then(reveal));
-  return fill(root, source.text);
-}
-
-/** @param {HTMLElement} root @param {Api.MarkdownToken[]} tokens */
-function appendTokens(root, tokens) {
-  let parent = root;
-  for (const token of tokens) {
-    if (token.nesting > 0) parent = parent.appendChild(createContainer(token));
-    else if (token.nesting < 0) parent = parent.parentElement;
-    else parent.append(renderLeaf(token));
+  const line = lines.shift();
+  if (FENCE.test(line)) {
+    const code = takeWhile(lines, (next) => !FENCE.test(next));
+    lines.shift();
+    return h("pre", h("code", code.join("\n")));
   }
-  return root;
+  if (RULE.test(line)) return h("hr");
+  // A message adds nothing to the page's outline.
+  if (HEADING.test(line)) return h("p.heading", renderSpans(line.replace(HEADING, "")));
+  return line.trim() && h("p", renderSpans(line));
 }
 
-/** @param {Api.MarkdownToken} token */
-function createContainer(token) {
-  switch (token.type) {
-    case "link_open":
-      return renderLink(token.attributes.href);
-    case "ordered_list_open":
-      return h("ol", { start: token.attributes.start });
-    case "heading_open":
-      return h("p.heading"); // A message adds nothing to the page's outline.
-    default:
-      return h(token.tag);
-  }
+/** @param {string[]} lines @param {(line: string) => boolean} fits */
+function takeWhile(lines, fits) {
+  const end = lines.findIndex((line) => !fits(line));
+  return lines.splice(0, end < 0 ? lines.length : end);
 }
 
-/** @param {Api.MarkdownToken} token */
-function renderLeaf(token) {
-  switch (token.type) {
-    case "softbreak":
-    case "hardbreak":
-      return "\n";
-    case "hr":
-      return h("hr");
-    case "code_inline":
-      return h("code", token.content);
-    case "fence":
-      return h("pre", h("code", token.content));
-    case "image":
-      return renderLink(token.attributes.src, token.content || "Picture");
-    default:
-      return token.content;
-  }
+/** @param {string} line */
+function renderBullet(line) {
+  const [mark, indent] = line.match(BULLET);
+  return h("li", { class: indent && "nested" }, renderSpans(line.slice(mark.length)));
 }
 
-/** @param {string} href @param {string} [label] */
-const renderLink = (href, label) => h("a", { href, title: href, target: "_blank", rel: "noreferrer" }, label);
+/** An item keeps its number: "17. Mai" below "3. Mai" is not the fourth. @param {string} line */
+function renderNumbered(line) {
+  const [mark, indent, value] = line.match(NUMBER);
+  return h("li", { class: indent && "nested", value }, renderSpans(line.slice(mark.length)));
+}
+
+/** @param {string} line */
+const renderQuoted = (line) => h("p", renderSpans(line.replace(QUOTE, "")));
+
+/** @param {string[]} lines */
+const startsTable = ([head, rule = ""]) => head.includes("|") && TABLE_RULE.test(rule);
+
+/** @param {string[]} lines */
+function renderTable([head, , ...rows]) {
+  const body = rows.map((row) => renderRow("td", row));
+  return h("table", h("thead", renderRow("th", head)), h("tbody", body));
+}
+
+/** @param {"th" | "td"} tag @param {string} line */
+function renderRow(tag, line) {
+  const texts = line
+    .trim()
+    .replace(/^\||\|$/g, "")
+    .split("|");
+  const cells = texts.map((text) => h(tag, renderSpans(text.trim())));
+  return h("tr", cells);
+}
+
+/** Splitting at a group leaves the marked spans at the odd places. @param {string} text @returns {Child} */
+const renderSpans = (text) => text.split(SPAN).map((part, place) => (place % 2 ? renderSpan : linkAddresses)(part));
+
+/** @param {string} span */
+function renderSpan(span) {
+  if (span.startsWith("`")) return h("code", span.slice(1, -1));
+  if (span.startsWith("**")) return h("strong", renderSpans(span.slice(2, -2)));
+  return h("em", linkAddresses(span.slice(1, -1)));
+}

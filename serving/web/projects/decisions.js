@@ -4,6 +4,7 @@ import { get, path } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import { formatDate } from "../lib/format.js";
 import { renderMarkdown } from "../lib/markdown.js";
+import { renderTypedText } from "../lib/typed-text.js";
 import { actions, checkbox, field, form, input, quietButton, tag } from "../lib/widgets.js";
 import { renderRoomRow } from "../room/list.js";
 
@@ -142,5 +143,5 @@ const renderDetails = ({ wording, items, reasons }) => [
       "ul",
       items.map((item) => h("li", item)),
     ),
-  ...reasons.map((reason) => renderMarkdown(reason)),
+  reasons.map(renderTypedText), // They quote people.
 ];

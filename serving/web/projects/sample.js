@@ -2,7 +2,7 @@
 
 import { del, get, path, post, put } from "../lib/api.js";
 import { h, navigate, randomId } from "../lib/dom.js";
-import { renderMarkdown, waitForMarkdown } from "../lib/markdown.js";
+import { renderMarkdown } from "../lib/markdown.js";
 import { isSample } from "../lib/people.js";
 import { actions, button, field, form, input, openDialog, quietButton, submitButton, toast } from "../lib/widgets.js";
 import { askQuestion } from "../question/ask.js";
@@ -68,7 +68,6 @@ function openChat(me, project, { uid, name, question }) {
     const words = [answer, ...receipts.map(({ text }) => text)].join("\n\n"); // Only a receipt tells of a failure.
     log.append(h("p", { dir: "auto" }, h("b", body.message)), renderMarkdown(words));
     box.value = "";
-    await waitForMarkdown(log);
     box.scrollIntoView({ block: "nearest" });
   };
   const thinking = h("small.thinking", "The twin is thinking…");

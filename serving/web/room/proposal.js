@@ -1,7 +1,7 @@
 // A debate's proposal as people read it: in its room, in the inbox and on an invitation.
 
 import { h } from "../lib/dom.js";
-import { renderUnabridgedMarkdown } from "../lib/markdown.js";
+import { renderMarkdown } from "../lib/markdown.js";
 import { renderTypedText } from "../lib/typed-text.js";
 import { tag } from "../lib/widgets.js";
 
@@ -27,7 +27,7 @@ export function renderProposal({ author, headline, decision, fact_lines }, forYo
   return [
     h("h2.headline", { dir: "auto" }, headline),
     renderForYou(forYou),
-    author === "mediator" ? renderUnabridgedMarkdown(decision) : renderTypedText(decision),
+    author === "mediator" ? renderMarkdown(decision) : renderTypedText(decision),
     otherFacts.length > 0 && h("ul.facts", { "aria-label": "Facts" }, otherFacts.map(renderItem)),
   ];
 }

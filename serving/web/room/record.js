@@ -3,7 +3,7 @@
 import { download } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { capitalise } from "../lib/format.js";
-import { renderUnabridgedMarkdown } from "../lib/markdown.js";
+import { renderMarkdown } from "../lib/markdown.js";
 import { actions, button, openFormDialog, quietButton, submitButton, tag } from "../lib/widgets.js";
 import { changeRoom, closeRoom, renderMediation, renderNextStep, renderReversal } from "./manage.js";
 import { renderForYou, renderImpossible, renderProposal } from "./proposal.js";
@@ -99,7 +99,7 @@ export function renderReasons(state) {
   const isStated = record.sections.some(({ lines }) => lines.includes(assumption));
   const saveRecord = () => download("/rooms/{id}/record.md", { id }, "decision.md");
   return [
-    proposal?.explanation && renderUnabridgedMarkdown(proposal.explanation),
+    proposal?.explanation && renderMarkdown(proposal.explanation),
     record.written_by === "mediator" && h("small", "Written by the mediator, an AI, and checked by the twins."),
     record.sections.filter(({ name }) => REASONS.includes(name)).map(renderSection),
     mayReverse && !isStated && h("p", h("small", assumption)),

@@ -13,18 +13,7 @@ import { renderQuotes } from "./evidence.js";
 const MAX_UNFOLDED = 240; // characters of a receipt. More would bury the reply.
 
 /** @param {string} text */
-const renderText = (text) => text && h(".answer-text", renderMarkdown(text));
-
-/**
- * An answer that is being written. The server formats it once for each finished line, and the last one is plain.
- * @param {string} text
- */
-export function renderUnfinishedText(text) {
-  const lastLineStart = text.lastIndexOf("\n") + 1;
-  const finished = text.slice(0, lastLineStart).trimEnd();
-  const lastLine = text.slice(lastLineStart).replaceAll("*", "");
-  return text && h(".answer-text", finished && renderMarkdown(finished), h("p", { dir: "auto" }, lastLine));
-}
+export const renderAnswerText = (text) => text && h(".answer-text", renderMarkdown(text));
 
 /**
  * Receipts come first, so that a question of the twin is the last thing to read. A tool's result is part of the answer.
@@ -41,7 +30,7 @@ export function renderAnswer(conversation, sent, answer) {
   const retry = () => conversation.send(sent.message, sent.tool);
   return [
     receipts.map(({ kind, text }) => renderReceipt(kind, omitChoices(text, answer))),
-    renderText(omitChoices(words, answer)),
+    renderAnswerText(omitChoices(words, answer)),
     cards.length > 0 ? renderOptionCards(cards, pick) : renderPickList(answer.pick_list, pick),
     group_question && renderGroupQuestion(conversation, group_question, sent.message_id),
     actions(links.map(({ label, fragment }) => h("a.button", { href: fragment }, `Open “${label}”`))),

@@ -3,14 +3,13 @@
 import { sendOnEnter } from "../conversation/conversation.js";
 import { Problem, get, path, post, streamEvents } from "../lib/api.js";
 import { fill, h, navigate, randomId } from "../lib/dom.js";
-import { waitForMarkdown } from "../lib/markdown.js";
 import { renderTypedText } from "../lib/typed-text.js";
 import { actions, avatar, button, form, quietButton } from "../lib/widgets.js";
-import { renderAnswer, renderUnfinishedText } from "./answer.js";
+import { renderAnswer, renderAnswerText } from "./answer.js";
 import { createScroller } from "./scroller.js";
 import { INTERVIEW, renderTools } from "./tools.js";
 
-/** @typedef {(draw: () => Child, isBusy?: boolean) => Promise<void>} ShowAnswer */
+/** @typedef {(content: Child, isBusy?: boolean) => void} ShowAnswer */
 
 /** Settles once the latest message is stored or has failed. The next one waits for that, so that it cannot overtake. */
 let lastDelivery = Promise.resolve();
@@ -37,10 +36,10 @@ export async function chatView({ me, id, signal }) {
     const answer = h("article.answer", { "aria-label": "Your twin" });
     greeting.hidden = true;
     log.append(h(".message", renderTypedText(message)), answer);
-    return showWhenFormatted((content, isBusy) => {
+    return (content, isBusy = false) => {
       answer.ariaBusy = isBusy ? "true" : null;
-      scroller.follow(answer, () => fill(answer, avatar(me.name), content));
-    });
+      scroller.follow(answer, () => fill(answer, avatar(me.name), h(".stack", content)));
+    };
   };
   /** @type {Conversation["send"]} */
   const send = (message, tool) => {
@@ -49,8 +48,8 @@ export async function chatView({ me, id, signal }) {
     scroller.jumpToEnd();
   };
   const conversation = { me, projects, send, session: id || randomId() };
-  await showHistory(conversation, turns, addMessage);
   signal.throwIfAborted();
+  showHistory(conversation, turns, addMessage);
 
   /** @type {RunTool} */
   const runTool = (label, name, values = {}) => send(label, name && { name, arguments: values });
@@ -74,26 +73,6 @@ export async function chatView({ me, id, signal }) {
     if (matchMedia("(pointer: fine)").matches) composer.querySelector("textarea").focus({ preventScroll: true });
   });
   return h(".columns.chat", element, h("aside.stack", renderSessions(sessions, id)));
-}
-
-/**
- * Keep each version of an answer on screen until the next is formatted. Versions overtaken meanwhile are never drawn.
- * @param {(content: HTMLElement, isBusy: boolean) => void} replace @returns {ShowAnswer}
- */
-function showWhenFormatted(replace) {
-  /** @type {() => Child} */
-  let latest;
-  let shown = Promise.resolve();
-  return (draw, isBusy = false) => {
-    latest = draw;
-    shown = shown.then(async () => {
-      if (draw !== latest) return;
-      const content = h(".stack", draw());
-      await waitForMarkdown(content);
-      replace(content, isBusy);
-    });
-    return shown;
-  };
 }
 
 /** @param {Session} me */
@@ -133,16 +112,14 @@ function renderBox(send, stop) {
  * Show each stored message with its answer, and resume in the background the answers that are not finished.
  * @param {Conversation} conversation @param {Api.TurnOut[]} turns @param {(message: string) => ShowAnswer} addMessage
  */
-async function showHistory(conversation, turns, addMessage) {
-  const shown = [];
+function showHistory(conversation, turns, addMessage) {
   for (const { content, tool, message_id } of turns.filter(({ role }) => role === "person")) {
     const sent = /** @type {Api.ChatIn} */ ({ message: content, tool, message_id });
     const answer = turns.find((turn) => turn.role === "twin" && turn.message_id === message_id);
     const show = addMessage(content);
-    if (answer) shown.push(show(() => renderAnswer(conversation, sent, answer)));
+    if (answer) show(renderAnswer(conversation, sent, answer));
     else streamAnswer(conversation, sent, show);
   }
-  await Promise.all(shown);
 }
 
 /**
@@ -151,7 +128,7 @@ async function showHistory(conversation, turns, addMessage) {
  * @param {Conversation} conversation @param {Api.ChatIn} sent @param {ShowAnswer} show
  */
 async function streamAnswer(conversation, sent, show) {
-  show(() => renderStep("Waiting for your twin"), true);
+  show(renderStep("Waiting for your twin"), true);
   const earlierDelivery = lastDelivery;
   const delivery = Promise.withResolvers();
   lastDelivery = delivery.promise;
@@ -162,16 +139,16 @@ async function streamAnswer(conversation, sent, show) {
   try {
     for await (const { event, data } of streamEvents("post", "/twin/{uid}/chat", input, () => delivery.resolve())) {
       if (event === "error") throw new Problem(data);
-      if (event === "done") return show(() => renderAnswer(conversation, sent, { ...data, content: data.answer }));
+      if (event === "done") return show(renderAnswer(conversation, sent, { ...data, content: data.answer }));
       text += data.text;
-      show(() => [renderUnfinishedText(text), data.step && renderStep(data.step)], true);
+      show([renderAnswerText(text), data.step && renderStep(data.step)], true);
     }
     throw new Problem({ detail: "The answer was interrupted." });
   } catch (error) {
     delivery.resolve();
     if (!(error instanceof Problem) || error.status === 401) throw error;
     const retry = button("Try again", () => streamAnswer(conversation, sent, show));
-    show(() => [h("p.error", error.message), actions(retry)]);
+    show([h("p.error", error.message), actions(retry)]);
   }
 }
 

@@ -135,7 +135,7 @@ def test_a_twin_against_offers_its_objection_in_private(
     dora, emil = people = client.create_group("page-against", {"dora": {"a.md": "I am afraid of karaoke."}, "emil": {}})
     room = client.decide("page-against", "Party: karaoke or bowling?", people, wait_for_people=True)["room_id"]
     tab.open_as(dora, f"{server.url}/#/rooms/{room}")
-    expect(tab.record.locator(".markdown:not(.pending)").first).to_have_text(hidden)
+    expect(tab.record.locator(".markdown").first).to_have_text(hidden)
     expect(tab.page.get_by_role("group", name="Your twin is against this")).to_contain_text("karaoke")
     tab.check_layout("twin-against")
 

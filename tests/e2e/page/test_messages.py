@@ -8,8 +8,22 @@ from tests.e2e.server import ApiClient, RunningServer
 MARKDOWN = """Bring **gloves**, see https://example.org/list.
 - a spade
 - `twine`
+3. Mai
+17. Mai
+
+Tickets: 2*15 + 3*20 euros for *all* of a_b_c
+
+| Who | What |
+|---|--:|
+| Pia | 5 |
+
 That is all: <img src=x> ![plan](https://example.org/plan.png) [run](javascript:alert(1)) [go](#/account)
 [](https://example.org/ "Only the twins would read this")"""
+RENDER_AS_MARKDOWN = """async (element, text) => {
+    const main = document.querySelector("script[type=module]").src;
+    const { renderMarkdown } = await import(new URL("lib/markdown.js", main));
+    element.replaceWith(renderMarkdown(text));
+}"""
 
 
 def test_a_persons_words_are_shown_as_typed(server: RunningServer, client: ApiClient, tab: Tab) -> None:
@@ -22,6 +36,19 @@ def test_a_persons_words_are_shown_as_typed(server: RunningServer, client: ApiCl
     addresses = ["https://example.org/list", "https://example.org/plan.png", "https://example.org/"]
     expect(message.locator("a")).to_have_text(addresses)
     expect(message.locator("img")).to_have_count(0)
+
+    # The same text as an LLM's loses only its markup.
+    message.evaluate(RENDER_AS_MARKDOWN, MARKDOWN)
+    rendered = tab.page.locator(".speech .markdown")
+    expect(rendered.locator("strong, code, em, th, td")).to_have_text(
+        ["gloves", "twine", "all", "Who", "What", "Pia", "5"]
+    )
+    assert rendered.locator("ol li").evaluate_all("items => items.map((item) => item.value)") == [3, 17]
+    expect(rendered).to_contain_text("2*15 + 3*20 euros for all of a_b_c")
+    expect(rendered).to_contain_text(MARKDOWN.splitlines()[-1])
+    expect(rendered.locator("a")).to_have_text(addresses)
+    expect(rendered.locator("img")).to_have_count(0)
+    tab.check_layout("markdown")
 
 
 def test_a_member_talks_and_raises_a_question(server: RunningServer, client: ApiClient, tab: Tab) -> None:
