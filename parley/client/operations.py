@@ -1131,8 +1131,8 @@ class Operations:
         """Send the last message to a twin. It never learns from earlier messages or system messages.
 
         `UID:self` speaks as the person. `UID:guest` and `UID` ask as a guest, who sees only shared data and
-        changes nothing. But in a chat that is saved in Open WebUI, the caller's own `UID` means `UID:self`. A
-        chat client's requests for titles, tags and follow-ups are answered but not stored.
+        changes nothing. But in a chat that is saved in Open WebUI, the caller's own `UID` means `UID:self`.
+        Open WebUI's requests for titles, tags and follow-ups are answered but not stored.
         """
 
     @stream("POST", "/v1/chat/completions", headers=["x_openwebui_chat_id", "x_openwebui_task"], fixed={"stream": True})
@@ -1150,8 +1150,8 @@ class Operations:
         """Send the last message to a twin. It never learns from earlier messages or system messages.
 
         `UID:self` speaks as the person. `UID:guest` and `UID` ask as a guest, who sees only shared data and
-        changes nothing. But in a chat that is saved in Open WebUI, the caller's own `UID` means `UID:self`. A
-        chat client's requests for titles, tags and follow-ups are answered but not stored.
+        changes nothing. But in a chat that is saved in Open WebUI, the caller's own `UID` means `UID:self`.
+        Open WebUI's requests for titles, tags and follow-ups are answered but not stored.
         """
 
     @operation("GET", "/v1/models")

@@ -1,7 +1,6 @@
 """Twins as models in OpenAI's protocol, for Open WebUI, LibreChat and the `openai` package."""
 
 import json
-import re
 import uuid
 from collections.abc import AsyncGenerator, Sequence
 from contextlib import aclosing
@@ -25,19 +24,16 @@ from serving.auth.rules import SIGNED_IN, can_ask_model
 from serving.services import Services
 
 _RETRY_WINDOW = timedelta(minutes=10)
-_INSTRUCTION_LENGTH = 600  # Leading characters that are searched for an instruction.
 _TITLE_WORDS = 6
-_TAGS = 3
-_TAG_LETTERS = 5
-_TASK_OUTPUT = r"\b(?:title|tags|follow.up (?:questions|prompts))\b"
-_CONVERSATION = r"\b(?:this|the|our|following|above|past) (?:\w+ )?(?:conversation|chat|dialog(?:ue)?|discussion)\b"
-_COMMAND = r"(?:^|[.,:\n]|\bto|\bplease)\W*(?:generate|create|provide|write|give|suggest|analy[sz]e|summari[sz]e)\b"
-_INSTRUCTION = re.compile(
-    rf"{_COMMAND}[^.]*?(?:{_TASK_OUTPUT}[^.]*?{_CONVERSATION}|{_CONVERSATION}.*?\btitle\b)", re.I | re.S
+_TASK_PREFIX = "### Task:"
+_TASK_OPENINGS = (
+    _TASK_PREFIX,
+    "Your task is to reflect the speaker's likely facial expression",  # an emoji in a voice call
+    "You have been provided with a set of responses from various models",  # merging the answers of several models
 )
-_OPEN_WEBUI_PREFIX = "### Task:"
-_TASK_KINDS = re.compile(r"title|tags|follow.up|quer(?:y|ies)|autocomplet", re.I)
-_QUOTED_USER_MESSAGE = re.compile(r"^(?:<chat_history>|\|\|>)? ?(?:user|human): ?\n?(.+)", re.I | re.M)
+"""How Open WebUI's own prompts begin. They tell its tasks if it is not set up to send the header."""
+_TASK_RESULTS = {"tags": ["Parley"], "follow_ups": [], "queries": [], "text": ""}
+"""What Open WebUI's tasks ask for besides a title. Suggestions stay empty: a click would record them as one's words."""
 _SEARCHED_TURNS = 200
 
 
@@ -263,7 +259,7 @@ async def complete_chat(
 
     `UID:self` speaks as the person. `UID:guest` and `UID` ask as a guest, who sees only shared data and changes
     nothing. But in a chat that is saved in Open WebUI, the caller's own `UID` means `UID:self`.
-    A chat client's requests for titles, tags and follow-ups are answered but not stored.
+    Open WebUI's requests for titles, tags and follow-ups are answered but not stored.
     """
     model = (await get_model(services, access, body.model)).id
     uid = model.partition(":")[0]
@@ -335,60 +331,32 @@ async def _derive_message_id(uid: str, session_id: str, body: CompletionIn, serv
 
 
 def strip_client_context(text: str) -> str:
-    """Remove the documents that Open WebUI prepends, so that they are not learned as preferences."""
-    if not (text.startswith(_OPEN_WEBUI_PREFIX) and "</context>" in text):
-        return text
-    return re.sub("</?user_query>", "", text.rpartition("</context>")[2]).strip()
+    """Remove the documents and the list of files that Open WebUI adds, which are not the person's words."""
+    if "</context>" in text and (text.startswith(_TASK_PREFIX) or "</source>" in text):
+        text = text.rpartition("</context>")[2].replace("<user_query>", "").replace("</user_query>", "")
+    if "</attached_files>" in text:
+        text = text.partition("<attached_files>")[0] + text.rpartition("</attached_files>")[2]
+    return text.strip()
 
 
 def answer_client_task(messages: Sequence[CompletionMessage], task: str) -> str | None:
     """Answer a client's automatic request, or return None if a person wrote the last message.
 
-    Chat clients send prompt templates as "user", such as requests for a title. These are answered from their own text,
-    and reach neither a twin nor the LLM.
+    Chat clients send prompt templates as "user", such as requests for a title. These reach neither a twin nor the LLM.
+    Only a header or a fixed marker tells them, because a person may ask for a title in the same words.
 
     Args:
         task: The X-OpenWebUI-Task header, or an empty string.
     """
-    system = [message.text for message in messages if message.role in ("system", "developer")]
-    last = strip_client_context(messages[-1].text)
-    instruction = last if task or last.startswith(_OPEN_WEBUI_PREFIX) else None
-    # In an ongoing conversation a system message is not a task, even if it mentions titles.
-    is_ongoing = len(messages) - len(system) > 1
-    searched = [last] if is_ongoing else [last, *system]
-    for text in searched:
-        if instruction is None and _INSTRUCTION.search(text[:_INSTRUCTION_LENGTH]):
-            instruction = text
-    if instruction is None:
+    prompt = messages[-1].text
+    typed = strip_client_context(prompt)
+    if not (task or typed.startswith(_TASK_OPENINGS) or "</chat_history>" in typed):
         return None
 
-    kind = _TASK_KINDS.search(f"{task} {instruction[:_INSTRUCTION_LENGTH]}")
-    key, value = _build_task_result(kind[0].lower() if kind else "title", _find_opening_words(messages))
-    if "JSON" in instruction or instruction.startswith(_OPEN_WEBUI_PREFIX):
-        return json.dumps({key: value}, ensure_ascii=False)
-    return value if isinstance(value, str) else ", ".join(value)
-
-
-def _find_opening_words(messages: Sequence[CompletionMessage]) -> list[str]:
-    """Return the words of the first user message, whether it is quoted in the request or precedes it."""
-    quoted = _QUOTED_USER_MESSAGE.search(messages[-1].text)
-    first = quoted[1] if quoted else next((message.text for message in messages if message.role == "user"), "")
-    return re.findall(r"\w[\w'-]*", first[:_INSTRUCTION_LENGTH])
-
-
-def _build_task_result(kind: str, words: list[str]) -> tuple[str, str | list[str]]:
-    """Return the JSON key and value that answer a client's task, made from the chat's opening words.
-
-    Suggestions stay empty: a click would record them as the person's words.
-    """
-    if kind == "title":
-        return "title", " ".join(words[:_TITLE_WORDS]) or "Chat with a twin"
-    if kind == "tags":
-        keywords = dict.fromkeys(word.capitalize() for word in words if len(word) >= _TAG_LETTERS)
-        return "tags", sorted(keywords, key=len, reverse=True)[:_TAGS] or ["General"]
-    if kind == "autocomplet":
-        return "text", ""
-    return "follow_ups" if kind.startswith("follow") else "queries", []
+    # Each task takes its own key from the answer, so one answer serves them all.
+    first_message = prompt.partition("USER:")[2].partition("\n")[0]
+    title = " ".join(first_message.split()[:_TITLE_WORDS]).rstrip(".") or "Chat with a twin"
+    return json.dumps({"title": title, **_TASK_RESULTS}, ensure_ascii=False)
 
 
 def digest_user_messages(messages: Sequence[CompletionMessage]) -> str:

@@ -103,8 +103,10 @@ async def complete_chat(
     x_openwebui_task: Annotated[str, Header(description="Marks an automatic request, such as for a title.")] = "",
 ) -> EventStream | Completion:
     """Read Open WebUI's headers, and answer with server-sent events or with JSON."""
-    task = x_openwebui_task.replace("{{TASK}}", "")  # Some versions send the unfilled placeholder.
-    answer = await completions.complete_chat(services, access, body, x_openwebui_chat_id, task)
+    # Some versions send the placeholders unfilled.
+    chat_id = x_openwebui_chat_id.replace("{{CHAT_ID}}", "")
+    task = x_openwebui_task.replace("{{TASK}}", "")
+    answer = await completions.complete_chat(services, access, body, chat_id, task)
     return answer if isinstance(answer, Completion) else EventStream(answer)
 
 

@@ -138,7 +138,7 @@ def test_resent_history_and_client_tasks_are_not_learned(server: RunningServer, 
         title = say(
             make_user_message("### Task:\nGenerate a title.\n<chat_history>\nUSER: I love eels.\n</chat_history>")
         )
-        assert json.loads(title) == {"title": "I love eels"}
+        assert json.loads(title)["title"] == "I love eels"
         assert client.profile(uid)["stats"]["chat_turns"] == 6
         assert client.list_preferences(uid) == ["dealbreaker walnuts", "like jazz"]
         assert "walnuts" in say(make_user_message(ALLERGY))

@@ -1,42 +1,55 @@
 """Chat clients' automatic requests, and streamed completions."""
 
+import json
+
 import pytest
 
 from serving.api.completions import CompletionMessage, answer_client_task, find_unsent, strip_client_context
 
 HISTORY = "\n<chat_history>\nUSER: I love sailing.\nASSISTANT: Noted.\n</chat_history>"
-TITLE = "Provide a concise, 5-word-or-less title for the conversation."
 
 
-def make_messages(*lines: str) -> list[CompletionMessage]:
-    return [CompletionMessage(role=role, content=text) for role, text in (line.split(" ", 1) for line in lines)]
+def ask(text: str, header: str = "") -> str | None:
+    return answer_client_task([CompletionMessage(role="user", content=text)], header)
 
 
 @pytest.mark.parametrize(
-    ("lines", "header", "answer"),
+    ("text", "header", "title"),
     [
-        ([f"user ### Task:\nGenerate 1-3 broad tags.{HISTORY}"], "", '{"tags": ["Sailing"]}'),
-        ([f"user ### Task:\nSuggest 3-5 follow-up questions.{HISTORY}"], "", '{"follow_ups": []}'),
-        ([f"user {TITLE}\n\nConversation:\nUser: I love sailing.\nAI: Noted."], "", "I love sailing"),
-        ([f"system {TITLE}", "user I love sailing."], "", "I love sailing"),
-        (["user I love sailing.", "assistant Noted.", "user Give this chat a short title."], "", "I love sailing"),
-        ([f"user Finde eine Überschrift, als JSON.{HISTORY}"], "title_generation", '{"title": "I love sailing"}'),
-        (["user What is my job title?"], "", None),
-        (["user Suggest a title for my novel. I love sailing."], "", None),
-        (["user Give me the name of the place from the group chat"], "", None),
-        (["system Do not give your name during the conversation.", "user I love sailing."], "", None),
+        (f"### Task:\nGenerate a concise title.{HISTORY}", "", "I love sailing"),
+        (f"What might they ask next?{HISTORY}", "", "I love sailing"),
+        (
+            "Your task is to reflect the speaker's likely facial expression. Message: I hate eels",
+            "",
+            "Chat with a twin",
+        ),
+        (
+            'You have been provided with a set of responses from various models to: "I hate eels"',
+            "",
+            "Chat with a twin",
+        ),
+        ("Finde eine Überschrift.", "title_generation", "Chat with a twin"),
     ],
 )
-def test_client_tasks_are_distinguished_from_user_messages(lines: list[str], header: str, answer: str | None) -> None:
-    assert answer_client_task(make_messages(*lines), header) == answer
+def test_a_header_or_a_marker_tells_a_task(text: str, header: str, title: str) -> None:
+    answer = json.loads(ask(text, header) or "")
+    assert (answer["title"], answer["follow_ups"], answer["text"]) == (title, [], "")
 
 
-def test_prepended_documents_are_stripped() -> None:
-    text = "### Task:\nRespond to the user query.\n<context>\nI love liver.\n</context>\n\nWho wrote this?"
-    assert (strip_client_context(text), answer_client_task(make_messages(f"user {text}"), "")) == (
-        "Who wrote this?",
-        None,
-    )
+def test_wording_never_tells_a_task() -> None:
+    assert ask("I am allergic to nuts. Please summarize this chat and give it a title.") is None
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "### Task:\nRespond to the user query.\n<context>\nI love liver.\n</context>\n\nWho wrote this?",
+        'Use this.\n<context><source id="1">I love liver.</source></context>\n<user_query>Who wrote this?</user_query>',
+        '<attached_files>\n<file name="I love liver.md"/>\n</attached_files>\n\nWho wrote this?',
+    ],
+)
+def test_attachments_are_not_the_persons_words(text: str) -> None:
+    assert (strip_client_context(text), ask(text)) == ("Who wrote this?", None)
 
 
 @pytest.mark.parametrize(
