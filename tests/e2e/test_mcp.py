@@ -319,5 +319,5 @@ async def test_a_poll_that_an_agent_opens_closes_once_all_have_agreed(
         for agent in (ana, ben):
             seen = await call_tool(agent, "get_room", room_id=room)
             assert seen["status"] == "open"
-            await call_tool(agent, "accept_ballot", room_id=room, version=seen["you"]["ballot"]["version"])
+            await call_tool(agent, "cast_vote", room_id=room, answers=answer(soup="yes"))
         assert (await call_tool(ana, "get_room", room_id=room))["status"] == "closed"
