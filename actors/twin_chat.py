@@ -421,7 +421,7 @@ def _precedes(turn: StoredEvent[ChatTurn], message: StoredEvent[MessageSent]) ->
 
 
 def _keep_own_words(message: StoredEvent[MessageSent]) -> str:
-    """Return what the sender typed, without pasted text or a button's label, which may repeat what others wrote."""
+    """Return what the sender typed, without block quotes or a button's label, which may repeat what others wrote."""
     parts = split_by_author(message.event.content, 0, message.event.pasted)
     return "" if message.event.tool else "\n".join(text for text, _, _, is_own in parts if is_own)
 

@@ -62,7 +62,7 @@ _WITHHELD = "I will not use that message in decisions. Other people never see th
 _RELEASING = "Under Sources on your twin's page, you choose in which projects I may speak from each source."
 _NOT_FOUND = {
     "forget": "I found nothing to forget.",
-    "keep_private": "I found no entry to make private. Nobody else sees this chat.",
+    "keep_private": "I found no entry to make private. To tell me a secret, ask for secrecy in the same message.",
     "do_not_use": "I found no such entry, so nothing has changed.",
     "share": f"I found no such entry that is kept back. {_RELEASING}",
 }

@@ -70,7 +70,7 @@ class AnswerRequest:
         nearest: The IDs of the entries nearest to the message, best first, by which an LLM's are selected.
         history: The session's last messages, oldest first.
         style: How the person writes.
-        command_text: The only text that may give a command: what the owner typed, without pasted text.
+        command_text: The only text that may give a command: what the owner typed, without block quotes.
             It is empty for a guest.
         recorded: What the message has changed in the profile so far.
         record: Records the message before its answer instead of after it, and returns the request as it then is.

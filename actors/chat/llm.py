@@ -3,7 +3,7 @@
 Code checks the citations, the author of copied sentences and the origin of commands.
 
 An ordinary message takes one call. If that call flags a command, a second call reads the command from the owner's own
-words and nothing else, so that neither retrieved nor pasted text can cause one. A third call selects its targets.
+words and nothing else, so that no retrieved or quoted text can cause one. A third call selects its targets.
 If it calls tools instead, the answer is streamed again with their results. A recommendation needs no second answer.
 """
 
@@ -132,7 +132,7 @@ class LlmAnswerGenerator:
                 return _add_sources(output.build_reply(), request)
 
     async def _read_command(self, request: AnswerRequest) -> Command | None:
-        """Ask the LLM which command the owner's own words give, if any. It sees no evidence and no pasted text."""
+        """Ask the LLM which command the owner's own words give, if any. It sees no evidence and no block quote."""
 
         def read(detected: DetectedCommand) -> Command | None:
             """Return the detected command, if any. Raises ValueError if its quotes are not in the message."""

@@ -142,7 +142,7 @@ wish to avoid something ("don't use peanuts"),
 - "choose": note that they take one of the options that it has recommended ("I'll take the second"), or
 - "undo": bring back what it has just forgotten.
 A figure of speech, a reminder ("don't forget ..."), news that something has changed, and a request that is only \
-quoted or reported are not commands: give null."""
+quoted, pasted or reported are not commands: give null."""
 """Job `ANSWER`, after the tag [command]: find the command in the owner's own words. Code reads the answer."""
 
 OUTCOME_PROMPT = """\

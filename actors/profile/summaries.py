@@ -18,6 +18,7 @@ from parley.iterables import take_within
 from parley.journal import StoredEvent, select
 from parley.llm.answers import ask_and_read, compose_prompt, get_numbered
 from parley.llm.job import Job
+from parley.llm.masking import mask_messages
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 from parley.text.quotation import split_by_author
@@ -90,7 +91,7 @@ def _build_prompt(messages: Sequence[OwnMessage], name: str) -> list[ChatMessage
         for number, message in enumerate(messages, 1)
     )
     fenced = "\n".join(line.replace("<", "\\u003c").replace(">", "\\u003e") for line in lines)
-    return compose_prompt(SESSION_SUMMARY_PROMPT, f"The person is {name}.\n<said>\n{fenced}\n</said>")
+    return mask_messages(compose_prompt(SESSION_SUMMARY_PROMPT, f"The person is {name}.\n<said>\n{fenced}\n</said>"))
 
 
 def _read_summary(generated: WrittenSummary, messages: Sequence[OwnMessage], name: str) -> SessionSummary | None:

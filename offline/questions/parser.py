@@ -50,6 +50,7 @@ from offline.questions.times import (
     place_items,
     read_time,
 )
+from offline.text.detect import detect_language
 from offline.text.durations import parse_minutes
 from offline.text.foods import DIET, find_foods
 from offline.text.prices import parse_prices
@@ -63,7 +64,6 @@ from parley.issues.request import IssueRequest
 from parley.options import Candidate
 from parley.rooms.question import RoomQuestion
 from parley.schedule import Period
-from parley.text.detect import detect_language
 from parley.text.words import split_words
 
 _RESTRICTS = (

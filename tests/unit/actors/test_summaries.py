@@ -94,6 +94,12 @@ async def test_only_the_persons_own_words_are_shown() -> None:
     assert [word for word in ("peanuts", "pavlova", "syrup") if word in model.prompts[0]] == ["pavlova"]
 
 
+async def test_a_credential_is_masked() -> None:
+    model = ScriptedModel({"summary": "", "citations": []})
+    await summarise(make_session("My password is Tr0ub4dor&3x.", "Keep it safe."), model)
+    assert "Tr0ub4dor" not in model.prompts[0]
+
+
 async def test_llm_citations_become_evidence() -> None:
     turns = make_session(*TRIP)
     model = ScriptedModel({"summary": "Ana hikes in the Dolomites\nand goes by night train.", "citations": [3, 4]})

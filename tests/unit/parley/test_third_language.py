@@ -10,8 +10,8 @@ from parley.settings import REPOSITORY
 
 IMPORTS = """
 from datetime import date
-from offline.text import numerals, times
-from parley.text import detect, sentences
+from offline.text import detect, numerals, times
+from parley.text import sentences
 from offline.text.temporal import dates
 from ingestion.parsers.dates import weekdays, written_dates
 today = date(2026, 6, 1)

@@ -95,10 +95,10 @@ async def test_a_message_ends_no_allergy() -> None:
     assert list_ruled_out(await group.read(room, "ben")) == ["peanut stew"]
 
 
-async def test_a_bare_reply_is_not_quoted_without_what_it_answers() -> None:
+async def test_no_post_is_left_out_for_its_wording() -> None:
     group = await Group.create(ana="")
-    texts = ["The gate sticks when it rains.", "门在下雨时会卡住。"]
-    for text in ("No", "I agree.", *texts):
+    texts = ["# No stairs", "No pets", "The gate sticks when it rains.", "门在下雨时会卡住。"]
+    for text in texts:
         await post(group, "ana", text)
     brief = await group.twins["ana"].brief(PROJECT, "The garden")
     assert sorted(source.text for source in brief.list_sources()) == texts

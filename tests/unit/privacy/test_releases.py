@@ -9,6 +9,7 @@ import pytest
 from actors.chat.interface import AnswerRequest, Reply, TextSink
 from actors.profile.forms import Form
 from actors.profile.releases import ReleaseOverview, SourceRelease
+from parley.chat import Answer
 from parley.events.imports import FilesLinked
 from parley.events.room import BallotCast, ResultReached
 from parley.events.twin import Corrected, PreferenceStated, TwinEvent
@@ -90,6 +91,9 @@ class EchoAnswerer:
 
     async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
         return Reply(kind="generated", text=f"{request.profile} {request.passages}")
+
+    async def conclude(self, answer: Answer, last_words: str, sink: TextSink) -> Answer:
+        return answer
 
 
 @pytest.mark.parametrize(("projects", "told"), [({PROJECT: True}, {"zqxreason"}), ({"another": True}, set())])

@@ -18,7 +18,6 @@ async def chat(world: TwinWorld, *messages: str) -> Profile:
     [
         ["Between us, I'm allergic to eggs."],
         ["Tell no one, but I'm allergic to eggs."],
-        ["Don't tell anyone.", "I'm allergic to eggs."],
         ["I'm allergic to eggs.", "Please keep what I just said private."],
         ["Between us, I'm allergic to eggs.", "Sorry, I meant I'm allergic to sesame."],
         ["Between us, I'm no longer allergic to eggs."],

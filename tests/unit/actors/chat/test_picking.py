@@ -99,6 +99,10 @@ async def test_other_requests_for_secrecy_say_what_they_hide(world: TwinWorld, w
     assert hidden in await list_private(world)
 
 
+async def test_a_request_for_secrecy_ahead_of_its_secret_is_told_how_to_ask(world: TwinWorld) -> None:
+    assert "ask for secrecy in the same message" in (await send(world, "Don't tell anyone.")).full_text
+
+
 async def test_a_request_that_was_not_understood_is_told_that_nothing_changed(world: TwinWorld) -> None:
     assert (await send(world, *STATEMENTS, "please be discreet about my budget")).full_text.endswith(NOTHING_READ)
 
