@@ -14,7 +14,7 @@ from parley.events.twin import ChoiceMade, Explained
 from parley.issues import Issue
 from parley.journal import NewEvent, StoredEvent
 from parley.people import Person, Project
-from parley.ports import ChatModel, Clock, Embedder, FactGraph, Journal, Leases, MemoryStore, Snapshots
+from parley.ports import Clock, Embedder, FactGraph, Journal, Leases, MemoryStore, Snapshots
 from parley.posts import FoundText, TextQuery
 from parley.profile.extraction import PreferenceExtractor
 from parley.profile.matching import OptionMatcher
@@ -131,7 +131,7 @@ class RequestReader(Protocol):
 
 @dataclass(frozen=True)
 class TwinDependencies:
-    """Everything that a twin needs. `model` is for `Job.run`, and is None in offline mode."""
+    """Everything that a twin needs."""
 
     journal: ChatJournal
     leases: Leases
@@ -147,7 +147,6 @@ class TwinDependencies:
     matcher: OptionMatcher
     jobs: "TwinJobs"
     answerer: AnswerGenerator
-    model: ChatModel | None = None
     request_reader: RequestReader | None = None  # Without one, advice takes its options as plain labels.
     default_mode: SpeakingMode | None = None  # counts as chosen by a member who has not chosen
     releases_all: bool = False  # whether files are released without being asked for

@@ -163,7 +163,6 @@ class VolatileTwin:
             matcher=build_matcher(model),
             jobs=build_twin_jobs(model),
             answerer=build_answerer(model, embedder),
-            model=model,
             request_reader=AdviceReader(build_parser(model)),
             default_mode="speak_for_me",
             releases_all=True,

@@ -78,7 +78,6 @@ def build_local_dependencies(settings: Settings, model: ChatModel | None, embedd
     """Build the fields of `TwinDependencies` that always run in the twin's process."""
     return {
         "clock": settings.clock,
-        "model": model,
         "extractor": build_extractor(model),
         "matcher": build_matcher(model),
         "jobs": build_twin_jobs(model),

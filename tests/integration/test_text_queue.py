@@ -33,7 +33,7 @@ from parley.profile.extraction import Extraction
 from serving.composition import Adapters
 from serving.erasure.receipts import ErasureTarget
 from serving.ingestion_composition import build_ingestion_stores
-from serving.jobs import build_extractor
+from serving.jobs import build_extractor, build_twin_jobs
 from serving.portability.export import write_export
 from serving.portability.importer import ExportImporter
 from serving.projection.projector import Projector
@@ -85,7 +85,7 @@ class Writer(Owner):
 
     async def activate(self, model: FlakyModel | None, **overrides: object) -> None:
         dependencies = {
-            "model": model,
+            "jobs": build_twin_jobs(model),
             "extractor": build_extractor(model),
             "check_imports": self.harness.adapters.documents.check_imports,
             "is_importing": self.harness.adapters.documents.has_unfinished_import,

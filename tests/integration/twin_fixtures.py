@@ -69,7 +69,7 @@ class TwinHarness:
             publish=discard,
             extractor=build_extractor(None),
             matcher=build_matcher(None),
-            jobs=build_twin_jobs(overrides.get("model")),
+            jobs=build_twin_jobs(None),
             answerer=build_answerer(None, self.embedder),
         )
         return replace(dependencies, **overrides)

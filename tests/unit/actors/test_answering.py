@@ -41,7 +41,7 @@ class Ana:
     async def start(self, script: Any, mode: SpeakingMode = "speak_for_me") -> Twin:
         self.model = ScriptedModel(script)
         self.world = TwinWorld({"ana": "Ana"})
-        self.world.dependencies = replace(self.world.dependencies, model=self.model, jobs=build_twin_jobs(self.model))
+        self.world.dependencies = replace(self.world.dependencies, jobs=build_twin_jobs(self.model))
         self.ids: dict[str, str] = {}
         for audience, wording in WORDINGS.items():
             value = PersonalFact(text="Owns an empty orchard") if audience == "group" else like(f"SECRET {audience}")

@@ -257,7 +257,7 @@ async def test_only_another_rooms_booking_vetoes(room: str, described: list[str]
 async def test_a_twin_names_the_limits_that_it_knew_and_logs_what_the_mediator_got() -> None:
     world = TwinWorld({"ana": "Ana"})
     budget = await world.add_entry(BUDGET.value, 2026, status="confirmed")
-    world.dependencies = replace(world.dependencies, model=approve(), jobs=build_twin_jobs(approve()))
+    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(approve()))
     twin = await world.twin("ana")
     await twin.editor.change_disclosure(DisclosureChange(project=PROJECT, mode="speak_for_me"), "t")
 

@@ -97,6 +97,7 @@ class TwinWorld:
         embedder = CachingEmbedder(remembering_embedder())
         self.memory_store = VolatileMemoryStore(embedder)
         self.graph = FakeGraph()
+        self.model = model
         self.dependencies = TwinDependencies(
             journal=self.journal,
             leases=self.leases,
@@ -108,7 +109,6 @@ class TwinWorld:
             rooms=Rooms(self.journal, self.clock),
             clock=self.clock,
             publish=self._publish,
-            model=model,
             extractor=build_extractor(None),
             matcher=build_matcher(None),
             jobs=build_twin_jobs(model),

@@ -69,9 +69,7 @@ async def scene() -> Scene:
     scene = await Scene.create(ana="I am allergic to peanuts. I love pizza.", ben="I love pizza.", cara="I love pizza.")
     world = scene.world
     model = cast(Any, scene)
-    world.dependencies = replace(
-        world.dependencies, model=model, jobs=build_twin_jobs(model), matcher=build_matcher(model)
-    )
+    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model), matcher=build_matcher(model))
     scene.twins = {person: await world.twin(person) for person in scene.twins}
     return scene
 
@@ -108,7 +106,8 @@ async def test_retries_back_off_while_the_llm_only_seems_to_be_back(scene: Scene
 @pytest.mark.parametrize("closer", ["organiser", "deadline"])
 async def test_typed_limits_and_own_votes_decide_a_room_that_must_close(scene: Scene, closer: str) -> None:
     scene.error = OUTAGE
-    room = await scene.decide(*MENU)
+    options = [{"label": label, "attributes": {"contains": ["peanut"] if label == "satay" else []}} for label in MENU]
+    room = await scene.decide(issues=[{"name": "dinner", "options": options}])
     for person in ("ben", "cara"):
         await scene.vote(room, person, scores={"satay": 5, "sushi": 4, "pizza": 3})
     result = await (scene.submit(room, CloseRequested()) if closer == "organiser" else scene.wait(room, days=4))

@@ -1,5 +1,6 @@
 """People with unshared diaries, their real twins and rooms in this process, and what each of them can read."""
 
+from dataclasses import replace
 from itertools import count
 from typing import Any, Self
 
@@ -27,6 +28,8 @@ from parley.rooms.debate import DisclosureChange
 from parley.rooms.question import format_option
 from parley.rooms.results import Result
 from parley.rooms.submissions import Submission
+from serving.jobs import build_twin_jobs
+from tests.fakes.scripted import ScriptedLlm
 from tests.profiles import make_entry
 from tests.room_configs import configure_room
 from tests.unit.actors.world import PROJECT, TwinWorld
@@ -49,6 +52,11 @@ class Group:
             if text:
                 await world.upload(uid, "diary.md", text, shared=False)
         return cls(world, {uid: await world.twin(uid) for uid in diaries})
+
+    async def connect_llm(self) -> None:
+        """Restart the twins with the scripted LLM as their speaker. Only then do they write notes."""
+        self.world.dependencies = replace(self.world.dependencies, jobs=build_twin_jobs(ScriptedLlm()))
+        self.twins = {uid: await self.world.twin(uid) for uid in self.twins}
 
     async def find_entry(self, person: str, words: str) -> str:
         (entry,) = (known for known in (await self.twins[person].memory.profile()).current if words in known.quote)

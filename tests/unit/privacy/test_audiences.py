@@ -164,6 +164,7 @@ async def test_a_late_request_for_secrecy_takes_a_limits_wording_out_of_a_note()
     world.dependencies = replace(world.dependencies, extractor=build_extractor(ScriptedExtraction([LIMIT])))
     await world.chat("ana", LADDERS)
     group = Group(world, {uid: await world.twin(uid) for uid in world.names})
+    await group.connect_llm()
     room = await group.decide("Ladders", "Stairs")
     assert "Zanzibar" in str((await group.get_history(room)).conversation.get_note("ana"))
     await world.chat("ana", "Don't tell anyone.")
@@ -172,6 +173,7 @@ async def test_a_late_request_for_secrecy_takes_a_limits_wording_out_of_a_note()
 
 async def test_each_room_loses_an_entry_once_and_only_if_it_went_too_far_there() -> None:
     group = await Group.create(ana="I hate tacos.", ben="")
+    await group.connect_llm()
     entry = await group.find_entry("ana", "tacos")
     rooms = []
 

@@ -44,7 +44,7 @@ async def gather(group: Group) -> ComparisonRequest:
 
 
 async def ask_ana(group: Group, question: str, model: ScriptedModel | None = None) -> TwinAnswer:
-    group.world.dependencies = replace(group.world.dependencies, model=model, jobs=build_twin_jobs(model))
+    group.world.dependencies = replace(group.world.dependencies, jobs=build_twin_jobs(model))
     return await (await group.world.twin("ana")).answer_inquiry(PROJECT, question, "ben")
 
 

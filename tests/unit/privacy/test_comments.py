@@ -111,6 +111,7 @@ async def test_a_withdrawn_comment_leaves_no_veto(group: Group) -> None:
 
 async def test_a_comment_counts_outside_its_room_but_is_not_repeated_there(group: Group) -> None:
     await comment(group, await open_room(group), f"I love zqxcrust pizza. {ALLERGY}")
+    await group.connect_llm()
     other = await open_room(group)
     twin = group.twins["ana"]
     assert list_ruled_out(await group.read(other, "ben")) == [STEW]

@@ -35,9 +35,7 @@ async def world() -> TwinWorld:
 
 async def read_prompt(world: TwinWorld, **asked: object) -> str:
     model = ScriptedModel(judge_all)
-    world.dependencies = replace(
-        world.dependencies, model=model, jobs=build_twin_jobs(model), matcher=build_matcher(model)
-    )
+    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model), matcher=build_matcher(model))
     config = configure_simulation(["ana"], world.clock.now(), {"project": PROJECT, "question": QUESTION})
     await (await world.twin("ana")).cast_ballot(config.proposal.replace(context=(NOTE,), **asked))
     (prompt,) = model.prompts
@@ -102,7 +100,7 @@ async def test_only_a_members_occasions_are_judged_with_the_description(
     await ana.editor.save_form(Form(statements=(typed,), transaction="form"))
 
     model = ScriptedModel(lambda _: {"fits": [{"occasion": 1, "applies": "no"}]})
-    world.dependencies = replace(world.dependencies, model=model, jobs=build_twin_jobs(model))
+    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model))
     monkeypatch.setattr(world, "get_memberships", AsyncMock(return_value={PROJECT} if is_member else set()))
     config = configure_simulation(["ana"], world.clock.now(), {"project": PROJECT, "question": QUESTION})
     await (await world.twin("ana")).editor.load_policy(PROJECT, config.proposal.replace(description=NOTE))
@@ -117,7 +115,7 @@ async def test_a_search_for_conflicts_asks_about_no_occasion_of_a_mere_wish(
     entry = make_entry(value, scope=Scope(occasion="parties"))
     await world.journal.append([build_profile_event("ana", "parties", entry)], "t")
     model = ScriptedModel(lambda _: {"fits": [{"occasion": 1, "applies": "no"}]})
-    world.dependencies = replace(world.dependencies, model=model, jobs=build_twin_jobs(model))
+    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model))
 
     config = configure_simulation(["ana"], world.clock.now(), {"project": PROJECT, "question": QUESTION})
     query = ConflictQuery(proposal=config.proposal, choices=(), against="vote", since=world.clock.now())

@@ -54,7 +54,7 @@ class Table(Group):
         world = table.world
         table.model = EchoModel()
         jobs = {"matcher": build_matcher(table.model), "extractor": build_extractor(table.model)}
-        world.dependencies = replace(world.dependencies, model=table.model, jobs=build_twin_jobs(table.model), **jobs)
+        world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(table.model), **jobs)
         await table.chat("ana", *ANAS, *more)
         await table.chat("ben", "I love pizza.")
         await table.chat("cleo", "I love pizza.")

@@ -70,7 +70,7 @@ async def test_a_hidden_message_enters_no_ballots_prompt(person: str) -> None:
 
     async def read_prompts() -> str:
         model = ScriptedModel(judge_all)
-        await restart(group, person, model=model, jobs=build_twin_jobs(model), matcher=build_matcher(model))
+        await restart(group, person, jobs=build_twin_jobs(model), matcher=build_matcher(model))
         await group.twins[person].cast_ballot(question)
         return str(model.prompts)
 
@@ -157,7 +157,7 @@ async def test_only_members_twins_judge_with_the_conversation(is_member: bool, m
     group = await Group.create(ana="I love jazz.", ben="")
     model = ScriptedModel(judge_all)
     await post(group, "ben", "The Cellar is the place with the zqxband.")
-    await restart(group, "ana", model=model, jobs=build_twin_jobs(model), matcher=build_matcher(model))
+    await restart(group, "ana", jobs=build_twin_jobs(model), matcher=build_matcher(model))
     if not is_member:
         monkeypatch.setattr(group.world, "get_memberships", AsyncMock(return_value=frozenset()))
     await group.decide("Cellar", "Loft")

@@ -102,9 +102,7 @@ async def test_every_way_of_speaking_follows_the_release(ana: Ana, projects: dic
     await ana.group.release("ana", **projects)
     room = await ana.open_room()
     world = ana.group.world
-    world.dependencies = replace(
-        world.dependencies, model=EchoModel(), jobs=build_twin_jobs(EchoModel()), answerer=EchoAnswerer()
-    )
+    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(EchoModel()), answerer=EchoAnswerer())
     twin = await world.twin("ana")
 
     said = {
@@ -121,8 +119,7 @@ def shortlist_sushi(data: Any) -> object:
     return {"bearing": [number for number, wording in data["entries"].items() if "sushi" in wording]}
 
 
-@pytest.mark.parametrize("model", [None, ScriptedModel(shortlist_sushi)], ids=["offline", "llm"])
-async def test_an_unreleased_entry_votes_and_is_noted_bare_if_it_bears(ana: Ana, model: ScriptedModel | None) -> None:
+async def test_an_unreleased_entry_votes_and_is_noted_bare_if_it_bears(ana: Ana) -> None:
     await ana.read(like("sushi", SUSHI))
     await ana.read(like("static typing", "Types help."))
     await ana.read(
@@ -132,7 +129,7 @@ async def test_an_unreleased_entry_votes_and_is_noted_bare_if_it_bears(ana: Ana,
     assert find_scores(await ana.group.read(room.room, "ana"), "ana")["Sushi"] > 4
 
     world = ana.group.world
-    world.dependencies = replace(world.dependencies, model=model, jobs=build_twin_jobs(model))
+    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(ScriptedModel(shortlist_sushi)))
     opening = await (await world.twin("ana")).write_position(room)
     assert opening.position is None
     assert [source.text for source in opening.note] == ["I love sushi."]

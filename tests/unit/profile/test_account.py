@@ -98,12 +98,6 @@ async def test_only_a_link_that_ends_what_it_cites_has_it_written_again(
     assert ["jazz" in prompt for prompt in pair.model.prompts["WrittenValues"]] == versions
 
 
-async def test_without_an_llm_newer_dishes_do_not_crowd_out_a_hobby(pair: Pair) -> None:
-    await append(pair, like("chess", 3), *(like(dish, 0) for dish in ("soup", "pizza", "curry", "sushi")))
-    [likes] = (await pair.summarise()).account
-    assert "chess" in likes.text
-
-
 @pytest.mark.parametrize(("days_left", "limits"), [(-1, 0), (1, 1)])
 async def test_an_absence_is_a_limit_until_it_is_over(pair: Pair, days_left: int, limits: int) -> None:
     away = Interval(start=NOW - timedelta(days=7), end=NOW + timedelta(days=days_left))

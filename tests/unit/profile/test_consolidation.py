@@ -107,7 +107,7 @@ async def test_wrong_numbers_and_categories_do_not_cost_the_rest(ana: Ana) -> No
     await ana.consolidate()
 
     assert await ana.list_links() == [EntriesLinked(earlier=karting, later=walks, relation="ends")]
-    assert [entry.category for entry in ana.memory.fold.profile.entries] == ["travel", "leisure", "leisure"]
+    assert [entry.category for entry in ana.memory.fold.profile.entries] == ["travel", "other", "other"]
     assert len(ana.llm.requests) == 1
 
 

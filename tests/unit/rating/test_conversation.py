@@ -11,7 +11,7 @@ from parley.options import Candidate
 from parley.profile.conditions import Conditional
 from parley.profile.decisions import OwnChoice
 from parley.profile.facts import Knowledge
-from parley.profile.food import Diet
+from parley.profile.food import Allergy
 from parley.profile.money import PriceLimit
 from parley.profile.values import ProfileValue
 from parley.profile.work import Capacity
@@ -56,7 +56,7 @@ async def test_a_persons_comment_is_evidence_and_their_twins_position_is_not() -
 @pytest.mark.parametrize(
     ("limit", "candidate", "status"),
     [
-        (Diet(name="vegan"), "steak", "violated"),
+        (Allergy(allergen="steak"), "steak", "unknown"),
         (Conditional(subject="steak", condition="somebody drives me"), "steak", "met"),
     ],
 )

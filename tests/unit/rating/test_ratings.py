@@ -108,7 +108,7 @@ def test_open_days_are_those_not_ruled_out_and_none_if_nothing_is_known() -> Non
     assert propose_days(make_profile(), proposal) == {}
 
 
-async def test_a_matcher_that_hangs_gives_way_visibly_and_costs_no_veto() -> None:
+async def test_a_matcher_that_hangs_gives_way_visibly_and_clears_no_limit() -> None:
     class Hanging:
         async def complete(self, *_: object, **__: object) -> None:
             await asyncio.Event().wait()
@@ -117,7 +117,7 @@ async def test_a_matcher_that_hangs_gives_way_visibly_and_costs_no_veto() -> Non
     with limit_llm_time(0):
         ballot, *_ = await cast_ballot(evaluator, make_policy(make_entry(PEANUT)), make_proposal(DINNER))
     assert ballot.llm_failure
-    assert ballot.ratings[0].ratings[0].veto
+    assert all(rating.unknown_limits for rating in ballot.ratings[0].ratings)
 
 
 @pytest.mark.parametrize(

@@ -131,7 +131,7 @@ async def find_misattributions(world: TwinWorld) -> list[tuple[str, str]]:
         for number, question in enumerate(QUESTIONS):
             answer = await world.ask("nora", question, f"m{number}", asker)
             rest = ATTRIBUTED.sub("", answer)
-            if world.dependencies.model:  # The reply has the quotation, and a receipt has it with its author.
+            if world.model:  # The reply has the quotation, and a receipt has it with its author.
                 for attributed in ATTRIBUTED.findall(answer):
                     rest = rest.replace(attributed.partition(": ")[2], "")
             if MARK in rest:

@@ -41,7 +41,7 @@ def world() -> TwinWorld:
 
 async def list_passages(world: TwinWorld, asker: str = "ana") -> list[dict[str, Any]]:
     """Return the people's texts that the model is shown."""
-    model = world.dependencies.model
+    model = world.model
     assert isinstance(model, ScriptedModel)
     await world.ask("ana", "Which is stop 3?", str(len(model.prompts)), asker)
     return [item for item in read_items(model.prompts[-1]) if "text" in item and "record" not in item["by"]]
@@ -72,7 +72,7 @@ async def test_the_twin_names_and_cites_what_was_replaced(either: TwinWorld) -> 
 async def test_the_twin_says_that_it_recorded_nothing(either: TwinWorld) -> None:
     answer = await send(either, "The bus was late again.")
     assert (answer.full_text, answer.links) == (
-        NOTHING_RECORDED if either.dependencies.model else NOTHING_READ,
+        NOTHING_RECORDED if either.model else NOTHING_READ,
         (LIMITS_LINK,),
     )
 

@@ -23,7 +23,7 @@ def world() -> TwinWorld:
 
 async def use(world: TwinWorld, tool: list[Script], asker: str = "") -> list[str]:
     """Return the results that the LLM gets after calling a tool."""
-    model = world.dependencies.model
+    model = world.model
     model.script = [*tool, "Hm. [chat] [no statement]"]
     await world.chat("ana", "Well?", asker=asker)
     return [item["result"] for item in read_items(model.prompts[-1]) if "result" in item]
