@@ -261,7 +261,8 @@ class Checks:
     async def _follow(self) -> None:
         self.asked.clear()
         events = await self.ana.adapters.journal.read("twin/ana")
-        await RoomChecks(self.ana.adapters, self.twins).follow_events(events[-1:])
+        job = {"stream": "twin/ana", "first": events[-1].version, "last": events[-1].version}
+        await RoomChecks(self.ana.adapters, self.twins).run_job(job)
 
 
 async def test_a_failed_check_is_repeated_with_the_next_event(ana: Ana) -> None:

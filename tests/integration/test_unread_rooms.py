@@ -1,6 +1,6 @@
 """What rooms make of text that waits, was skipped or has no known author, on real stores."""
 
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Sequence
 from dataclasses import dataclass
 from unittest.mock import AsyncMock, Mock
 
@@ -19,7 +19,7 @@ from negotiation.view import RoomState, RoomView
 from parley.errors import LlmOverBudget
 from parley.events.twin import PreferenceStated, WordsPosted
 from parley.identity import new_transaction, room_address, twin_address
-from parley.journal import NewEvent
+from parley.journal import NewEvent, StoredEvent
 from parley.profile.entries import Statement
 from parley.profile.food import Allergy
 from parley.profile.tastes import Preference
@@ -70,7 +70,11 @@ class Member:
         statement = Statement(value=value, quote=value.describe(), origin="llm", stated_at=now, valid_from=now)
         event = PreferenceStated(statement=statement, is_held=True)
         new = NewEvent(stream=twin_address(self.uid), key=new_transaction(), occurred_at=now, event=event)
-        await self.checks.follow_events(await adapters.journal.append([new], new.key))
+        await self._follow(await adapters.journal.append([new], new.key))
+
+    async def _follow(self, events: Sequence[StoredEvent]) -> None:
+        """Run the job that the projector queues for new events."""
+        await self.checks.run_job({"stream": events[0].stream, "first": events[0].version, "last": events[-1].version})
 
     async def finish_reading(self) -> None:
         await drain(self.harness, self.uid, ScriptedExtraction())
@@ -82,14 +86,14 @@ class Member:
 
     async def follow_closing(self) -> None:
         events = await self.harness.adapters.journal.read(room_address(self.uid))
-        await self.checks.follow_events(events)
+        await self._follow(events)
 
     async def confirm(self) -> None:
         [question] = await self.list_questions()
         position = self.twin.memory.fold.position
         await self.twin.editor.confirm_limits(int(question.id.rpartition(":")[2]))
         events = await self.harness.adapters.journal.read(twin_address(self.uid), after=position)
-        await self.checks.follow_events(events)
+        await self._follow(events)
 
     async def count(self) -> RoomState:
         """Run the room, and return it as Ben sees it."""
