@@ -1,6 +1,6 @@
 """Import one uploaded file into the journal, dead-lettering it if it cannot be parsed.
 
-`_run_import` is the whole path of a file, and `ingestion.steps` has the details of each step.
+`run_import` is the whole path of a file, and `ingestion.steps` has the details of each step.
 
 Event keys derive from content, so an import is idempotent and can be retried after a crash at any point.
 Nothing here reads the person's text: that is left to `ingestion.reading`.
@@ -39,7 +39,7 @@ from parley.system.log import bind_scope
 log = logging.getLogger(__name__)
 
 
-async def _run_import(stores: IngestionStores, job: FileJob) -> None:
+async def run_import(stores: IngestionStores, job: FileJob) -> None:
     """Parse a file, append it to the journal in batches, and queue its uploader's text to be read."""
     file = await parse_original(stores, job)
     progress = ProgressReporter(stores.documents, file)
@@ -108,7 +108,7 @@ class IngestionPipeline:
 
         try:
             with bind_scope(transaction=job.transaction_id, twin=job.person):
-                await _run_import(self._stores, job)
+                await run_import(self._stores, job)
         except RejectedInputError as rejection:
             await documents.dead_letter_file(job, rejection.code, rejection.describe())
         except RequestError as error:  # The file was erased meanwhile, or holds what cannot be stored.

@@ -1,80 +1,176 @@
-"""Import files without a database: the events that the pipeline and the text queue would write."""
+"""Runs the server's import on stores in memory: unpacking, the pipeline, and the reading of the queue."""
 
-from collections.abc import Mapping, Sequence
+import asyncio
+from collections.abc import Iterator, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
 from functools import cache
 from hashlib import sha256
+from io import BytesIO
+from typing import Any, NamedTuple, cast
 
-from ingestion.events.appointments import build_appointment_events
-from ingestion.events.chunking import Wordpieces
-from ingestion.events.facts import build_fact_versions
-from ingestion.events.items import DocumentItems
-from ingestion.events.normalise import build_document_events
-from ingestion.events.statements import build_statement_events, collect_sources
-from ingestion.events.upload import UploadContext
-from ingestion.parsers.base import ParsedDocument, ParseOptions
-from ingestion.parsers.registry import parse_file
+from actors.profile.rereading import FoldedEntries
+from ingestion.events.upload import build_event
+from ingestion.parsers.archives import MAX_BYTES
+from ingestion.parsers.base import RejectedInputError, UnpackedFile
+from ingestion.pipeline import run_import
+from ingestion.reading.queue import QueueReader
+from ingestion.steps.stores import IngestionStores
+from ingestion.unpacking import Unpacker, merge_mail_folders
 from memory.encoders.tokenizer import WordPieceTokenizer
-from offline.extraction.extractor import OfflineExtractor
-from parley.events.imports import ChunkImported
-from parley.journal import NewEvent
-from parley.profile.extraction import Author, ExtractedStatement, SourceText
+from memory.journal.file_queries import ALL_MINE
+from memory.journal.uploads import FileJob
+from parley.clock import FixedClock
+from parley.events.imports import DocumentImported, FileUnread
+from parley.identity import twin_address
+from parley.journal import NewEvent, select
+from parley.ports import Clock
+from parley.profile.entries import ProfileEntry
+from parley.profile.extraction import Author, Caution, PreferenceExtractor
+from scenarios.volatile_journal import VolatileJournal, VolatileLeases
+from scenarios.volatile_stores import VolatileFileJournal, VolatileTextQueue, VolatileUpload
+from serving.jobs import build_extractor
 
-load_tokenizer = cache(WordPieceTokenizer)
-
-type ParsedFile = tuple[ParsedDocument, UploadContext]
+_load_tokenizer = cache(WordPieceTokenizer)
 
 
-def parse_upload(person: Author, name: str, data: bytes, now: datetime) -> ParsedFile:
-    """Parse a file that a person gives their twin at `now`. Raises RejectedInputError."""
-    options = ParseOptions(now=now, timezone=person.timezone, names=(person.name, *person.aliases))
-    upload = UploadContext(person=person, sha256=sha256(data).hexdigest(), name=name, size=len(data), uploaded_at=now)
-    return parse_file(name, data, options), upload
+class GivenFile(NamedTuple):
+    """A file to import. With `typed_at`, it holds words that the person has typed about themselves at that time."""
+
+    name: str
+    data: bytes
+    typed_at: datetime | None = None
+
+
+class ImportReport(NamedTuple):
+    """The `warnings` about files that were not wholly imported, and the `cautions` about what was read."""
+
+    warnings: list[str]
+    cautions: frozenset[Caution]
+
+
+class VolatileImporter:
+    """Imports one person's files into a journal. What could not be read yet stays in the `queue`."""
+
+    def __init__(self, person: Author, journal: VolatileJournal, clock: Clock) -> None:
+        self._person = person
+        self._clock = clock
+        self._journal = VolatileFileJournal(journal, person.uid)
+        self._lock = asyncio.Lock()
+        self.queue = VolatileTextQueue(self._journal.events)
+
+    async def import_files(
+        self, files: Sequence[GivenFile], extractor: PreferenceExtractor, known: Sequence[ProfileEntry] = ()
+    ) -> ImportReport:
+        """Import files as one upload, and read all text that waits. `known` has the secrets and soft limits so far.
+
+        Raises:
+            RejectedInputError: None of the files can be imported.
+            LlmUnavailable: The text goes on waiting.
+        """
+        upload = VolatileUpload(self._person)
+        stores = self._build_stores(upload)
+        reader = QueueReader(stores, self._person.uid, extractor)
+
+        async def list_known() -> Sequence[ProfileEntry]:
+            return known
+
+        async with self._lock:
+            await self._journal_files(files, upload, stores)
+            while batches := await reader.list_batches():
+                await reader.read_batches(batches, list_known)
+            await self._report_unknown_authors(upload)
+        return ImportReport(upload.warnings, frozenset(upload.cautions))
+
+    def _build_stores(self, upload: Any) -> IngestionStores:
+        """Return the pipeline's dependencies, with a `VolatileUpload` for most of them."""
+        return IngestionStores(
+            documents=upload,
+            originals=upload,
+            registry=upload,
+            journal=cast(Any, self._journal),
+            open_queue=lambda _: cast(Any, self.queue),
+            clock=self._clock,
+            wordpieces=_load_tokenizer().offsets,
+            limit_bytes=MAX_BYTES,
+            fold_profile=FoldedEntries,
+            schedule_names=upload.schedule_names,
+            keeps_names=False,
+        )
+
+    async def _journal_files(self, files: Sequence[GivenFile], upload: VolatileUpload, stores: IngestionStores) -> None:
+        """Run the pipeline on each file. As on a server, a rejected one is an error only if all are."""
+        typed = {file.name: file.typed_at for file in files}
+        parts = list(_unpack(files, upload.warnings))
+        errors = [part.error for part in parts if part.error]
+        for part in parts:
+            if not part.error:
+                job = self._build_job(part, typed.get(part.name))
+                upload.originals[job.sha256] = part.data
+                try:
+                    await run_import(stores, job)
+                except RejectedInputError as error:
+                    errors.append(error)
+
+        if errors and len(errors) == len(parts):
+            raise errors[0]
+        upload.warnings += [f"Skipped a file: {error.describe()}" for error in errors]
+
+    def _build_job(self, file: UnpackedFile, typed_at: datetime | None) -> FileJob:
+        """Return a file's job. Its IDs come from its content, so importing it again is a retry, which adds nothing."""
+        digest = sha256(file.data).hexdigest()
+        return FileJob(
+            upload=digest[:32],
+            place=0,
+            person=self._person.uid,
+            project=None,
+            name=file.name,
+            sha256=digest,
+            media_type="",
+            size=len(file.data),
+            own=None,
+            attempts=1,
+            uploaded_at=typed_at or self._clock.now(),
+            transaction_id=digest[:32],
+            is_description=typed_at is not None,
+        )
+
+    async def _report_unknown_authors(self, upload: VolatileUpload) -> None:
+        """Warn of each file about whose authors a server would ask, and count it as unread."""
+        for stored in select(self._journal.events, DocumentImported):
+            file = stored.event
+            speakers = upload.speakers.get(file.sha256)
+            if speakers and speakers.needs_answer:
+                names = ", ".join(sorted(speakers.names - {ALL_MINE}))
+                advice = f" If they are one of {names}, set `aliases`." if names else ""
+                upload.warnings.append(f"It is unclear which words in {file.name} are {self._person.name}'s.{advice}")
+
+                event = FileUnread(sha256=file.sha256, name=file.name)
+                unread = build_event(self._person, f"unread:{file.sha256}", stored.recorded_at, event)
+                await self._journal.append([unread], stored.transaction_id)
+
+
+def _unpack(files: Sequence[GivenFile], warnings: list[str]) -> Iterator[UnpackedFile]:
+    """Yield each file or zip member, even if it is rejected. Add to `warnings` what is left out."""
+    for name, content in merge_mail_folders([(file.name, BytesIO(file.data)) for file in files]):
+        unpacker = Unpacker(name, content, MAX_BYTES)
+        try:
+            yield from unpacker.iter_files()
+        except RejectedInputError as error:
+            yield UnpackedFile(name, b"", error)
+        else:
+            warnings += unpacker.left_out
 
 
 def read_files(person: str, files: Mapping[str, bytes], now: datetime) -> list[NewEvent]:
-    """Return a person's events for files, given as content by name. Uses no LLM. Raises RejectedInputError."""
-    events: list[NewEvent] = []
-    author = Author(uid=person, name=person.title())
-    for name, data in files.items():
-        document, upload = parse_upload(author, name, data, now)
-        events += build_file_events(document, upload, load_tokenizer().offsets)
-    return events
+    """Return a simulated person's events for files, given as content by name. Uses no LLM. Raises RejectedInputError.
 
-
-def build_file_events(
-    document: ParsedDocument, upload: UploadContext, wordpieces: Wordpieces, *, deferred: bool = False
-) -> list[NewEvent]:
-    """Return the events for a parsed file: its text, appointments and fields, and the statements found offline.
-
-    The file counts as understood, because a simulated person cannot be asked to confirm their limits.
-
-    Args:
-        deferred: Extract nothing, and mark the person's own text as waiting for that.
+    The files count as understood, because that person cannot be asked to confirm their limits.
     """
-
-    def extract(sources: Sequence[SourceText]) -> Sequence[ExtractedStatement]:
-        """Return the statements that the offline extractor finds in the texts, or none if `deferred`."""
-        return () if deferred else extractor.extract_sync(sources, upload.person).statements
-
-    extractor = OfflineExtractor()
-    items = DocumentItems(document, upload, wordpieces)
-
-    events = build_document_events(document, upload, wordpieces)
-    events[0] = events[0].replace(event=events[0].event.replace(deferred=deferred, is_understood=True))
-    sources = collect_sources(document, upload)
-    for index, new in enumerate(events):
-        if deferred and sources and isinstance(new.event, ChunkImported):
-            events[index] = new.replace(event=new.event.replace(deferred=True))
-    events += build_statement_events(document, upload, extract(sources))
-
-    for item in document.items:
-        source = items.build_source(item)
-        statements = extract([source]) if source else ()
-        imported, *stated = items.build_version(item, statements).events
-        events += [imported.replace(event=imported.event.replace(deferred=deferred)), *stated]
-
-    events += build_appointment_events(document, upload)
-    for version in build_fact_versions(document, upload):
-        events += version.events
-    return events
+    clock = FixedClock(now)
+    journal = VolatileJournal(clock, VolatileLeases())
+    importer = VolatileImporter(Author(uid=person, name=person.title()), journal, clock)
+    work = importer.import_files([GivenFile(*file) for file in files.items()], build_extractor(None))
+    with ThreadPoolExecutor(1) as pool:  # The caller's thread may run an event loop.
+        pool.submit(asyncio.run, work).result()
+    return [stored for stored in journal.share(twin_address(person)).events if not isinstance(stored.event, FileUnread)]

@@ -2,7 +2,7 @@
 
 import asyncio
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from datetime import datetime
 from typing import Any, Self, cast
@@ -12,17 +12,9 @@ import numpy as np
 from actors.chat.confirmation import LIMITS_LINK
 from actors.dependencies import Principal, TwinDependencies
 from actors.learning import ChoiceLearner
-from actors.profile.corrections import build_correction
 from actors.profile.memories import as_stored
-from actors.profile.rereading import hide_successors, merge_readings
 from actors.twin import Twin
 from ingestion.events.chat import ChatTurnInput, build_message_event
-from ingestion.events.claims import ClaimHistory
-from ingestion.events.edits import collect_earlier_versions, extract_changes, find_edits
-from ingestion.events.stored_texts import StatementIndex, StoredText, rebuild_texts
-from ingestion.events.upload import UploadContext, build_event
-from ingestion.events.versions import get_item_id
-from ingestion.extraction.grounding import IndexedText, Segment
 from memory.retrieval.mem0_store import plan_rows
 from memory.retrieval.windows import unpack_hits
 from negotiation.rooms import Rooms
@@ -31,16 +23,15 @@ from parley.chat import Answer
 from parley.clock import next_timestamp
 from parley.errors import LlmError
 from parley.events.chat import MessageSent
-from parley.events.imports import ChunkImported, DocumentImported, ItemImported
-from parley.events.twin import PreferenceStated, Retracted
 from parley.identity import new_transaction, twin_address
-from parley.journal import NewEvent, StoredEvent, select, select_events
+from parley.journal import NewEvent, StoredEvent
 from parley.people import Project
 from parley.ports import ChatModel, Clock, Embedder, FactGraph, MemoryStore, NewMemory
 from parley.profile.decisions import OwnChoice
-from parley.profile.extraction import Author, Caution, ExtractedStatement, Extraction, SourceText
+from parley.profile.entries import ProfileEntry
+from parley.profile.extraction import Author, Caution, Extraction, PreferenceExtractor, SourceText
 from parley.records import Memory
-from scenarios.volatile_import import ParsedFile, build_file_events, load_tokenizer
+from scenarios.volatile_import import GivenFile, ImportReport, VolatileImporter
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from scenarios.volatile_workspace import VolatileWorkspace
 from serving.jobs import build_answerer, build_extractor, build_matcher, build_parser, build_twin_jobs
@@ -113,6 +104,24 @@ class Discard:
     search = search_entities = _find
 
 
+class _NotingExtractor:
+    """An extractor that adds to `unread` the sentences that it has not wholly understood."""
+
+    def __init__(self, extractor: PreferenceExtractor, unread: list[str]) -> None:
+        self._extract = extractor.extract
+        self.mark_unread = extractor.mark_unread
+        self._unread = unread
+
+    async def extract(
+        self, texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry] = ()
+    ) -> Extraction:
+        """Find what the author states about themselves."""
+        extraction = await self._extract(texts, author, known)
+        for number, spans in extraction.unread.items():
+            self._unread += [texts[number].text[start:end] for start, end in spans]
+        return extraction
+
+
 class VolatileTwin:
     """One person, their `journal` and their `twin`. Call `activate` first.
 
@@ -143,6 +152,7 @@ class VolatileTwin:
         self.model = model
         self.embedder = embedder
         self.journal = VolatileJournal(clock, leases)
+        self.importer = VolatileImporter(person, self.journal, clock)
         self._extractor = build_extractor(model)
         self.unread: list[str] = []
         self.spoke_at: datetime | None = None
@@ -192,132 +202,32 @@ class VolatileTwin:
         """Journal events, and wait until the twin has projected them."""
         await self.twin.memory.observe(await self.journal.append(events, new_transaction()))
 
-    async def import_files(self, files: Sequence[ParsedFile]) -> frozenset[Caution]:
-        """Journal the files and the statements in the person's own text, and return the extractor's cautions.
-
-        Text that the twin has read before is not read again.
+    async def import_files(self, files: Sequence[GivenFile]) -> ImportReport:
+        """Import files, read all text that waits, and consolidate the entries. What was read before is not read again.
 
         Raises:
-            LlmError: Nothing was imported, or the entries are not consolidated yet. Repeat the call.
-        """
-        now = self.clock.now()
-        earlier = await self.read_events()
-        new_events = _build_unread_events(files)
-        events = [new.to_stored(version=1, recorded_at=now, transaction_id="unsaved") for new in new_events]
-        unread_ids = _find_own_texts(events) - {str(stored.id) for stored in earlier}
-        claims = ClaimHistory(self.person, earlier)
-        texts = rebuild_texts(events, unread_ids, claims)
-
-        uploads = {upload.sha256: upload for _, upload in files}
-        sources = _list_sources(texts, uploads, now)
-
-        profile = await self.twin.memory.profile()
-        edits = (
-            await find_edits(texts, collect_earlier_versions(_link_namesakes(files, earlier), earlier))
-            if self.model
-            else [None] * len(texts)
-        )
-        extraction = await extract_changes(self._extractor, sources, edits, self.person, profile.current)
-
-        found = _group_statements(extraction, sources)
-        stated: list[NewEvent] = []
-        unblanked = rebuild_texts(events, unread_ids, ClaimHistory(self.person, ()))  # to see what was left out
-        for number, text in enumerate(unblanked):
-            statements = text.list_statements(found[number], claims)
-            stated += hide_successors(statements, self.twin.memory.fold, now)
-            stated += [text.build_event(statement, uploads[text.sha256]) for statement in statements]
-
-        self._note_unread(sources, extraction)
-        new_events = self._mark_documents(new_events, files, texts, extraction)
-        await self.append([*map(claims.blank_event, new_events), *stated, *claims.build_silencing_events()])
-        await self._hide_secrets()
-        return extraction.cautions | await self.consolidate()
-
-    async def read_set_aside(self) -> frozenset[Caution]:
-        """Read again the texts and messages with a passage on which the LLM failed, and return any caution.
-
-        Raises:
+            RejectedInputError: None of the files can be imported.
             LlmError: What has been read stays. Repeat the call.
         """
-        memory = self.twin.memory
-        cautions = await self._reread_failed_texts()
-        await memory.read_messages(list(memory.fold.state.set_aside))
-        await self._hide_secrets()
-        return cautions | await self.consolidate()
+        extractor = _NotingExtractor(self._extractor, self.unread)
+        known = await self.twin.memory.list_adjusted_entries()
+        try:
+            warnings, cautions = await self.importer.import_files(files, extractor, known)
+        finally:
+            await self.twin.memory.observe([])
+        return ImportReport(warnings, cautions | await self.consolidate())
 
-    async def _reread_failed_texts(self) -> frozenset[Caution]:
-        """Extract again the parts of files that have a passage set aside, and merge that with their first reading."""
-        now = self.clock.now()
-        fold = self.twin.memory.fold
-        events = await self.read_events()
-        claims = ClaimHistory(self.person, events)
-        failed = StatementIndex({id: statement for id, statement in fold.statements.items() if statement.is_set_aside})
-        texts = [text for text in rebuild_texts(events, _find_own_texts(events), claims) if text.select_own(failed)]
-
-        uploads: dict[str, UploadContext] = {}
-        for file in select_events(events, DocumentImported):
-            uploads[file.sha256] = UploadContext(
-                person=self.person, sha256=file.sha256, name=file.name, size=file.size, uploaded_at=now
-            )
-        sources = _list_sources(texts, uploads, now)
-        extraction = await self._extractor.extract(sources, self.person, fold.profile.current)
-        found = _group_statements(extraction, sources)
-
-        known = StatementIndex(fold.statements)
-        changes: list[NewEvent] = []
-        for number, text in enumerate(texts):
-            statements = text.list_statements(found[number], claims)
-            added, replaced = merge_readings(text.select_own(known), statements, fold.state.corrected)
-            changes += hide_successors(statements, fold, now)
-            changes += [text.build_event(statement, uploads[text.sha256]) for statement in added]
-            if replaced:
-                key = f"retracted:reread:{replaced[0]}"
-                changes.append(build_event(self.person, key, now, Retracted(ids=tuple(replaced))))
-
-        await self.append([*changes, *claims.build_silencing_events()])
-        return extraction.cautions
+    async def read_set_aside(self) -> ImportReport:
+        """Read again the messages and texts with a passage on which the LLM failed. Raises LlmError."""
+        await self.twin.memory.read_messages(list(self.twin.memory.fold.state.set_aside))
+        await self.importer.queue.mark(list(self.importer.queue.texts), "waiting")
+        return await self.import_files([])
 
     async def consolidate(self) -> frozenset[Caution]:
         """Have the LLM, if any, link the new entries to the others, and return any caution. Raises LlmUnavailable."""
         is_complete = await self.twin.memory.consolidate()
         await self.twin.memory.observe([])
         return frozenset() if is_complete else frozenset({"not_compared"})
-
-    async def _hide_secrets(self) -> None:
-        """Make the entries confidential that a request for secrecy in another file, or in a newer copy, covers."""
-        events = await self.read_events()
-        items = select_events(events, ItemImported)
-        messages = {item.revision.item: item for item in items if item.confidential}
-
-        fold = self.twin.memory.fold
-        exposed = {entry.id for entry in fold.profile.entries if not entry.confidential}
-        for stated in select(events, PreferenceStated):
-            id = str(stated.id)
-            message = messages.get(get_item_id(stated.event) or "")
-            if id in exposed and message:
-                await self.append(build_correction(fold, [id], "private", f"confided:{id}", self.clock.now()))
-
-    def _note_unread(self, sources: Sequence[SourceText], extraction: Extraction) -> None:
-        """Add the sentences that were not understood to `unread`."""
-        for number, spans in extraction.unread.items():
-            self.unread += [sources[number].text[start:end] for start, end in spans]
-
-    def _mark_documents(
-        self, events: Sequence[NewEvent], files: Sequence[ParsedFile], texts: Sequence[StoredText], found: Extraction
-    ) -> list[NewEvent]:
-        """Return the events, with each file's own saying how its `texts` were read, as a server's does."""
-        numbers: defaultdict[str, list[int]] = defaultdict(list)
-        for number, text in enumerate(texts):
-            numbers[text.sha256].append(number)
-
-        marked: list[NewEvent] = []
-        for new in events:
-            event = new.event
-            if isinstance(event, DocumentImported):
-                is_whole = found.unread.keys().isdisjoint(numbers[event.sha256])
-                event = event.replace(deferred=self.model is not None, is_understood=is_whole)
-            marked.append(new.replace(event=event))
-        return marked
 
     async def build_message(self, text: str, session: str, at: datetime) -> NewEvent[MessageSent]:
         """Build the event for the person's next message in a chat session."""
@@ -386,48 +296,3 @@ def build_learner(journal: VolatileJournal, twins: Sequence[VolatileTwin]) -> Ch
         return by_uid[uid].tick()
 
     return ChoiceLearner(journal, twins[0].clock, next_time)
-
-
-def _build_unread_events(files: Sequence[ParsedFile]) -> list[NewEvent]:
-    """Return the files' events, one for each key, without extracting statements from the person's text."""
-    by_key: dict[str, NewEvent] = {}
-    for document, upload in files:
-        for new in build_file_events(document, upload, load_tokenizer().offsets, deferred=True):
-            by_key[new.key] = new
-    return list(by_key.values())
-
-
-def _list_sources(texts: Sequence[StoredText], uploads: Mapping[str, UploadContext], now: datetime) -> list[SourceText]:
-    """Return texts as the extractor's input. `uploads` has their files by SHA-256."""
-    sources: list[SourceText] = []
-    for text in texts:
-        file = list(uploads).index(text.sha256)
-        is_description = uploads[text.sha256].is_description
-        sources.append(text.source.mark_imported(now).replace(file=file, is_description=is_description))
-    return sources
-
-
-def _group_statements(extraction: Extraction, sources: Sequence[SourceText]) -> Mapping[int, list[ExtractedStatement]]:
-    """Return the statements by the number of their source. A text whose author is in doubt counts as unread."""
-    found: defaultdict[int, list[ExtractedStatement]] = defaultdict(list)
-    for extracted in extraction.statements:
-        found[extracted.source].append(extracted)
-    for number in extraction.doubts:  # A server would ask whose words they are.
-        source = sources[number]
-        start, end = source.part or (0, len(source.text))
-        found[number].append(Segment(IndexedText(number, source), start, end).mark_unread())
-    return found
-
-
-def _link_namesakes(files: Sequence[ParsedFile], earlier: Sequence[StoredEvent]) -> dict[str, str]:
-    """Map the SHA-256 of each file to that of the last one of its name among the `earlier` events, if there is one."""
-    latest = {document.name: document.sha256 for document in select_events(earlier, DocumentImported)}
-    return {upload.sha256: latest[upload.name] for _, upload in files if upload.name in latest}
-
-
-def _find_own_texts(events: Sequence[StoredEvent]) -> set[str]:
-    """Return the IDs of the chunks and messages that the person wrote, and of the mails that they saved."""
-    chunk_ids = {str(chunk.id) for chunk in select(events, ChunkImported) if chunk.event.deferred}
-    items = select(events, ItemImported)
-    message_ids = {str(item.id) for item in items if item.event.is_own_writing or item.event.is_saved_mail}
-    return chunk_ids | message_ids

@@ -21,7 +21,7 @@ from parley.profile.decisions import OwnChoice, RatedOption
 from parley.profile.extraction import Author
 from parley.records import Evidence
 from parley.rooms.recommendations import RecommendationRecord, RecommendationRequest
-from scenarios.volatile_import import parse_upload
+from scenarios.volatile_import import GivenFile
 from scenarios.volatile_twin import VolatileTwin
 
 NOW = datetime(2026, 6, 1, tzinfo=UTC)
@@ -71,7 +71,7 @@ class BenchTwin(VolatileTwin):
 
     async def import_file(self, name: str, data: bytes) -> None:
         """Parse a note or a chat export, and record it with its statements. Raises LlmError."""
-        await self.import_files([parse_upload(self.person, name, data, self._now)])
+        await self.import_files([GivenFile(name, data)])
 
     async def recommend(self, question: str, options: Sequence[str]) -> RecommendationRecord:
         """Ask the twin to rank the options."""

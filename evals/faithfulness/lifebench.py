@@ -22,7 +22,7 @@ from evals.faithfulness.bench_twin import BenchEmbedder, BenchTwin
 from evals.faithfulness.report import OURS, Result, split_baselines
 from memory.retrieval.keyword_index import KeywordIndex
 from scenarios.reporting import Progress
-from scenarios.volatile_import import parse_upload
+from scenarios.volatile_import import GivenFile
 
 _NOW = datetime(2026, 1, 2, tzinfo=UTC)  # All lives take place in 2025.
 _FUSION_OFFSET = 60
@@ -71,7 +71,7 @@ def run(bench: Bench, progress: Progress) -> Result:
     async def play(life: Life) -> None:
         """Import one life, ask its questions, and add the results to `recalls`."""
         twin = await BenchTwin(embedder, life.name, _NOW).activate()
-        uploads = [parse_upload(twin.person, name, text.encode(), _NOW) for name, text in write_files(life).items()]
+        uploads = [GivenFile(name, text.encode()) for name, text in write_files(life).items()]
         await twin.import_files(uploads)
         baselines = _Baselines(life.items, embedder)
 

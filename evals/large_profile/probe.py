@@ -28,7 +28,7 @@ from parley.rooms.debate import MEDIATOR, Message, Source
 from parley.rooms.proposals import Draft, Proposal, Resolution
 from parley.rooms.question import RoomQuestion
 from parley.rooms.recommendations import RecommendationRequest
-from scenarios.volatile_import import parse_upload
+from scenarios.volatile_import import GivenFile
 from scenarios.volatile_twin import PROJECT, VolatileTwin
 
 _PERSON = Author(uid="haoran", name="Haoran")
@@ -74,7 +74,7 @@ class ProbedTwin(VolatileTwin):
     async def import_life(self, llm: ChatModel | None = None) -> None:
         """Import the statements as a chat export, so that the twin has each as a text and as an entry."""
         lines = [f"[{said.at:%Y-%m-%d, %H:%M:%S}] {_PERSON.name}: {said.text}\n" for said in self.life]
-        export = parse_upload(_PERSON, "WhatsApp Chat with Sam.txt", "".join(lines).encode(), NOW)
+        export = GivenFile("WhatsApp Chat with Sam.txt", "".join(lines).encode())
         await self.activate()
         with record_requests(llm):
             await self.import_files([export])

@@ -11,7 +11,6 @@ from typing import Literal, get_args
 from actors.prompts import OBJECTION_PROMPT, PRIVATE_ANSWER_PROMPT
 from evals.bench import print_progress
 from evals.negotiation.judging import PATIENCE_S, load_patient_settings
-from ingestion.events.authorship import DocumentAuthorship
 from parley.llm.model import ProviderModel
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.extraction import Author
@@ -19,7 +18,7 @@ from parley.records import Value
 from parley.settings import Settings
 from scenarios.library.host import VolatileRoomHost
 from scenarios.library.runtime import load_embedder
-from scenarios.volatile_import import parse_upload
+from scenarios.volatile_import import GivenFile
 from scenarios.volatile_twin import VolatileTwin
 
 Role = Literal["files", "twins", "mediator", "people", "baselines", "judge"]
@@ -108,13 +107,10 @@ class Cast:
         if not files:
             return twin
 
-        parsed = [parse_upload(person, name, data, now) for name, data in files.items()]
-        for document, upload in parsed:
-            if DocumentAuthorship(document, upload).speakers.needs_answer:
-                print_progress(f"Nothing in {upload.name} counts as {person.name}'s: its author is unclear.")
-
         reader = await VolatileTwin(person, embedder, clock, self.play("files")).activate()
-        await reader.import_files(parsed)
+        report = await reader.import_files([GivenFile(name, data) for name, data in files.items()])
+        for warning in report.warnings:
+            print_progress(warning)
         await reader.twin.editor.refresh_values()
         twin.journal.restore(await reader.read_events())
         await twin.twin.memory.observe([])

@@ -75,6 +75,7 @@ def build_document_events(
             is_claimed=bool(upload.claimed),
             speaks_as=upload.speaks_as,
             is_calendar=calendar is not None,
+            is_description=upload.is_description,
             is_table=document.is_records,
             notes=tuple(note for note in notes if chunk.start <= note.start < chunk.end),
         )

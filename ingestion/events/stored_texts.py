@@ -176,6 +176,7 @@ def _rebuild_document(
             is_claimed=chunk.event.is_claimed,
             speaks_as=chunk.event.speaks_as,
             is_unattributed=chunk.event.is_table,
+            is_description=chunk.event.is_description,
         )
         yield StoredText(source, 0, chunk)
 

@@ -6,7 +6,7 @@ of the upload.
 """
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence, Set
+from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence, Set
 from datetime import datetime
 from functools import partial
 
@@ -18,7 +18,7 @@ from ingestion.events.stored_texts import StatementIndex, StoredText, rebuild_te
 from ingestion.events.upload import UploadContext, build_event
 from ingestion.events.versions import hash_parts
 from ingestion.extraction.llm import trim_context
-from ingestion.ports import KnownEntries, ReadingTwin
+from ingestion.ports import KnownEntries
 from ingestion.steps.stores import IngestionStores
 from memory.journal.events import EventQuery
 from memory.journal.file_queries import FileQueries
@@ -31,7 +31,7 @@ from parley.events.twin import PreferenceStated, Retracted
 from parley.identity import project_address, twin_address
 from parley.journal import NewEvent
 from parley.people import Person
-from parley.profile.entries import Statement
+from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, ExtractedStatement, Extraction, PreferenceExtractor, SourceText
 from parley.profile.withheld import fingerprint_statements
 from parley.system.log import bind_scope
@@ -39,6 +39,8 @@ from parley.system.log import bind_scope
 BAD_PASSAGE = "The LLM refused a passage, or gave no usable answer about it in time. The rest was read."
 
 type Batch = Sequence[QueuedText]
+type ListKnown = Callable[[], Awaitable[Sequence[ProfileEntry]]]
+"""Returns the person's current secrets and soft limits."""
 
 
 class FileReader:
@@ -55,7 +57,7 @@ class FileReader:
         self._stream = twin_address(person.uid)
         self._history = stores.open_history(person.uid)
 
-    async def read(self, twin: ReadingTwin, batch: Sequence[QueuedText]) -> None:
+    async def read(self, list_known: ListKnown, batch: Sequence[QueuedText]) -> None:
         """Extract entries from a batch of texts and journal them. Raises LlmError.
 
         The upload of the newest text shows the cost and any caution.
@@ -73,7 +75,7 @@ class FileReader:
         author = self._author.replace(projects=[(project.id, project.title) for project in projects])
 
         with bind_scope(transaction=texts[-1].stored.transaction_id):
-            known = await twin.list_adjusted_entries()
+            known = await list_known()
             documents = {text.sha256 for text in texts if text.source.part}
             edits = await find_edits(texts, await load_earlier_versions(self._queue, self._history, documents))
             extraction = await extract_changes(self._extractor, sources, edits, author, known)

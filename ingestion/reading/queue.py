@@ -16,7 +16,7 @@ from functools import partial
 
 from ingestion.extraction.llm import MAX_BATCH_CHARS, PARALLEL_BATCHES
 from ingestion.ports import ReadingTwin
-from ingestion.reading.files import BAD_PASSAGE, Batch, FileReader, write_dead_letters
+from ingestion.reading.files import BAD_PASSAGE, Batch, FileReader, ListKnown, write_dead_letters
 from ingestion.steps.stores import IngestionStores
 from memory.journal.text_queue import QueuedFile, QueuedText, TextState
 from parley.errors import LlmError, LlmUnavailable, is_outage
@@ -104,8 +104,7 @@ class QueueReader:
         Once no text is left, the files that wait to be shared are queued again.
         """
         await self._wait_for_further_files()
-        due = await self._queue.list_file_texts(PARALLEL_BATCHES * MAX_BATCH_CHARS)
-        batches = pack_batches(due, MAX_BATCH_CHARS)[:PARALLEL_BATCHES]
+        batches = await self.list_batches()
 
         next_text = batches[0][0] if batches else None
         if not batches:
@@ -115,12 +114,21 @@ class QueueReader:
         if not batches:
             return False
 
-        files = FileReader(self._stores, await self._stores.registry.get_person(self._person), self._extractor)
-        read = partial(self._read_batch, read=partial(files.read, twin), set_aside=files.set_aside)
-        reading = asyncio.create_task(finish_all(map(read, batches)))
-        await finish_all([reading, self._read_small_uploads_beside(reading, batches, read)])
+        await self.read_batches(batches, twin.list_adjusted_entries)
         await self._end_step()
         return True
+
+    async def list_batches(self) -> list[Batch]:
+        """List the next batches of imported text, as many as are read at once."""
+        due = await self._queue.list_file_texts(PARALLEL_BATCHES * MAX_BATCH_CHARS)
+        return pack_batches(due, MAX_BATCH_CHARS)[:PARALLEL_BATCHES]
+
+    async def read_batches(self, batches: Sequence[Batch], list_known: ListKnown) -> None:
+        """Read batches of imported text at once, and set aside those that cannot be read."""
+        files = FileReader(self._stores, await self._stores.registry.get_person(self._person), self._extractor)
+        read = partial(self._read_batch, read=partial(files.read, list_known), set_aside=files.set_aside)
+        reading = asyncio.create_task(finish_all(map(read, batches)))
+        await finish_all([reading, self._read_small_uploads_beside(reading, batches, read)])
 
     async def _read_small_uploads_beside(
         self, reading: asyncio.Task[list[None]], batches: Sequence[Batch], read: Callable[[Batch], Awaitable[None]]

@@ -60,6 +60,8 @@ async def parse_original(stores: IngestionStores, job: FileJob) -> ParsedFile:
     earlier = await stores.documents.find_speakers(job.person, job.sha256) or FileAuthors()
     person = await stores.registry.get_person(job.person)
     document = await _load_document(stores, job, person)
+    if job.is_description and not document.dated:
+        document = document.replace(dated=job.uploaded_at)
     if not job.connection:
         document = await match_messages(stores.open_history(job.person), document)
 
@@ -144,6 +146,7 @@ async def _load_upload(stores: IngestionStores, job: FileJob, person: Person) ->
         connection=job.connection,
         is_watched=job.is_watched,
         own=job.own,
+        is_description=job.is_description,
         answers=await stores.documents.list_speaker_answers(job.person),
         members=await _list_other_members(stores, job),
     )

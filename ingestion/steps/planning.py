@@ -85,7 +85,7 @@ async def _split_known_and_new(
     new: list[Item] = []
     earlier_files: set[str] = set()
     for batch in batched(file.document.items, _ITEMS_PER_LOOKUP):
-        stored = await stores.journal.read_items(file.stream, [build_item_id(item) for item in batch])
+        stored = await stores.open_history(file.job.person).read_items([build_item_id(item) for item in batch])
         progress.track(stored)
         file.items.note_stored(stored)
 

@@ -24,7 +24,6 @@ from ingestion.steps.sharing import ProjectSharer
 from ingestion.steps.stores import IngestionStores
 from memory.journal.events import AfterAppend, EventQuery
 from memory.journal.file_queries import FileQueries
-from memory.journal.text_queue import add_texts
 from memory.postgres import Connection
 from parley.events.base import ByteRange
 from parley.events.imports import ChunkImported, DocumentImported, FilesLinked, FilesRepeated, ItemImported
@@ -61,6 +60,7 @@ class FileWriter:
         progress: ProgressReporter,
     ) -> None:
         self._journal = stores.journal
+        self._queue = stores.open_queue(file.job.person)
         self._file = file
         self._job = file.job
         self._plan = plan
@@ -180,7 +180,7 @@ class FileWriter:
             if is_queued:
                 new = [chunk for chunk in select(events, ChunkImported) if chunk not in known]
                 sizes = {str(chunk.id): size for chunk in new if (size := measure_chunk(chunk.event))}
-                await add_texts(connection, person, sizes, "waiting" if document.deferred else "offline")
+                await self._queue.add(connection, sizes, "waiting" if document.deferred else "offline")
 
         await self._journal.transact(self._file.stream, note_known, self._job.transaction_id, queue_new)
         return known
@@ -211,7 +211,7 @@ class FileWriter:
             revision = stored.event.revision
             if revision.item in sizes and not revision.arrived_late:
                 queued[str(stored.id)] = sizes[revision.item]
-        await add_texts(connection, self._job.person, queued, "waiting")
+        await self._queue.add(connection, queued, "waiting")
 
     async def _commit_versions(self, versions: Sequence[ItemVersion], after: AfterAppend | None = None) -> None:
         """Journal versions of items in place of older ones, and share them. `after` runs in the same commit."""
@@ -219,10 +219,12 @@ class FileWriter:
             return
 
         versions = [self._blank_forgotten(version) for version in versions]
-        item_ids = list_item_ids(versions)
-        decide = partial(reconcile_versions, versions)
-        stored = await self._journal.reconcile(self._file.stream, item_ids, decide, self._job.transaction_id, after)
 
+        async def decide(query: EventQuery) -> list[NewEvent]:
+            earlier = await FileQueries(query, self._job.person).read_items(list_item_ids(versions))
+            return reconcile_versions(versions, earlier)
+
+        stored = await self._journal.transact(self._file.stream, decide, self._job.transaction_id, after)
         self._progress.track(stored)
         await self._sharer.share_items(versions)
 

@@ -1,7 +1,7 @@
 """Applies a person's choice of what to read to the texts of an upload.
 
 Here, an upload's texts are those of its files, even if an earlier upload brought them. So uploading a file again is
-another way to resume it. The upload's row is locked first, as `add_texts` does, so that no new text misses a choice.
+another way to resume it. Like `TextQueue.add`, it locks the upload first, so that no new text misses a choice.
 """
 
 from memory.journal.text_queue import LARGE_IMPORT_CHARS, schedule_reading

@@ -78,16 +78,6 @@ async def schedule_reading(connection: Connection, person: str) -> None:
     await expedite_job(connection, key)
 
 
-async def add_texts(connection: Connection, person: str, sizes: Mapping[str, int], state: TextState) -> int:
-    """Put texts into a person's queue in this state, and return how many were new to it.
-
-    `sizes` has the length of each in characters, by journal ID. In place of `waiting`, a text gets the state that
-    was chosen for its upload.
-    """
-    values = {"person": person, "ids": [*sizes], "chars": [*sizes.values()], "state": state}
-    return (await connection.execute(SQL["add_to_text_queue"], values)).rowcount if sizes else 0
-
-
 async def mark_texts(connection: Connection, ids: Collection[str], state: TextState | None) -> None:
     """Give texts another state. None takes them off the queue."""
     query = SQL["mark_queued_texts" if state else "remove_queued_texts"]
@@ -111,11 +101,20 @@ class TextQueue:
         self._postgres = postgres
         self._person = person
 
+    async def add(self, connection: Connection, sizes: Mapping[str, int], state: TextState) -> int:
+        """Queue texts in this state within a transaction, and return how many were new to the queue.
+
+        `sizes` has the length of each in characters, by journal ID. In place of `waiting`, a text gets the state that
+        was chosen for its upload.
+        """
+        values = {"person": self._person, "ids": [*sizes], "chars": [*sizes.values()], "state": state}
+        return (await connection.execute(SQL["add_to_text_queue"], values)).rowcount if sizes else 0
+
     async def add_messages(self, ids: Sequence[str]) -> None:
         """Queue chat messages, posts or choices by journal ID. Safe to repeat."""
 
         async def work(connection: Connection) -> None:
-            if await add_texts(connection, self._person, dict.fromkeys(ids, 0), "waiting"):
+            if await self.add(connection, dict.fromkeys(ids, 0), "waiting"):
                 await schedule_reading(connection, self._person)
 
         await self._postgres.run(work)

@@ -180,7 +180,12 @@ def _choose_lane(place: int) -> int:
 
 
 class FileJob(FileKey):
-    """A file that is being read. `attempts` includes the current attempt."""
+    """A file that is being read.
+
+    Attributes:
+        attempts: Includes the current attempt.
+        is_description: It holds words that the person has just typed about themselves.
+    """
 
     person: PersonId
     project: ProjectId | None
@@ -194,6 +199,7 @@ class FileJob(FileKey):
     transaction_id: str
     connection: str | None = None
     is_watched: bool = False
+    is_description: bool = False
 
 
 class JournalledFile(FileKey):

@@ -122,6 +122,7 @@ class ChunkImported(_TextImported):
         private_ranges: The parts that are never shared.
         is_calendar: The text was generated from a calendar.
         is_table: It renders rows of data, which may be anybody's.
+        is_description: The person typed it to describe themselves.
         notes: The calendar notes that begin in it.
         speaks_as: The names under which the person has answered that they write in the file.
     """
@@ -134,6 +135,7 @@ class ChunkImported(_TextImported):
     private_ranges: tuple[ByteRange, ...] = ()
     is_calendar: bool = False
     is_table: bool = False
+    is_description: bool = False
     notes: tuple[NoteRange, ...] = ()
     speaks_as: tuple[str, ...] = ()
 

@@ -67,19 +67,22 @@ def cache_responses(room_id: str, responses: dict[str, str]) -> Generator[None]:
 
 
 class _RoomLedger:
-    """What a `CachedModel` needs of a `Ledger`, on the responses of the current `cache_responses` block."""
+    """What a `CachedModel` needs of a `Ledger`, on the responses of the current `cache_responses` block.
+
+    Outside one, as in an import, nothing is kept.
+    """
 
     async def load_response(self, person: str, request: str) -> str | None:
         """Return the response to a request, "" if it is still expected, or None."""
-        return _RESPONSES.get().get(request)
+        return _RESPONSES.get({}).get(request)
 
     async def expect_response(self, person: str, request: str) -> None:
         """Note that a request is under way."""
-        _RESPONSES.get()[request] = ""
+        _RESPONSES.get({})[request] = ""
 
     async def save_response(self, person: str, request: str, answer: str) -> None:
         """Keep the response to a request."""
-        _RESPONSES.get()[request] = answer
+        _RESPONSES.get({})[request] = answer
 
     async def record(self, cost: Cost) -> None:
         """Do nothing, because the library has no budget to charge."""

@@ -7,6 +7,7 @@ from typing import Self
 
 from pydantic import AwareDatetime, BaseModel, Field, ValidationError, model_validator
 
+from memory.journal.text_queue import QueuedText
 from parley.identity import twin_address
 from parley.journal import StoredEvent
 from parley.people import Person
@@ -30,6 +31,7 @@ class SavedTwin(Value):
         note_count: How many strings it has learnt from. They are named by their number.
         spoke_at: The time of the person's last words.
         unread: The sentences that were not wholly understood.
+        queue: The parts of files that wait for the LLM, or on which it has failed.
         refused: Only in files of version 0.4, and ignored.
     """
 
@@ -39,6 +41,7 @@ class SavedTwin(Value):
     spoke_at: AwareDatetime | None
     unread: tuple[str, ...]
     refused: tuple[str, ...] = Field(default=(), exclude=True)
+    queue: tuple[QueuedText, ...] = ()
     events: tuple[StoredEvent, ...]
 
     @model_validator(mode="after")

@@ -10,8 +10,7 @@ from typing import TYPE_CHECKING, Self, override
 
 from actors.chat.confirmation import USE_THE_FORM
 from actors.profile.link_review import EntryLink, list_links
-from ingestion.events.authorship import DocumentAuthorship
-from ingestion.folders import list_files
+from ingestion.folders import list_files, name_file
 from negotiation.shared.names import quote_unsafe_name
 from offline.chat.generator import ABILITIES, ONLY_SEARCHED
 from parley.chat import Receipt, append_receipts
@@ -29,7 +28,7 @@ from scenarios.library.problems import explain_bad_input, list_options, warn
 from scenarios.library.runtime import build_model, load_embedder, run_blocking
 from scenarios.library.saved import SavedTwin, read_twin, write_twin
 from scenarios.volatile_erasure import drop_erased, erase_for_saving
-from scenarios.volatile_import import ParsedFile, parse_upload
+from scenarios.volatile_import import GivenFile, ImportReport
 from scenarios.volatile_twin import VolatileTwin
 
 if TYPE_CHECKING:
@@ -149,21 +148,18 @@ class Twin:
 
         Args:
             sources: Each is a text that the person has just written, or the `Path` of a file or folder of theirs.
-                A folder's unreadable files are skipped with a warning.
+                What cannot be read is skipped with a warning.
 
         Raises:
             TypeError: A source is neither a string nor a `Path`.
-            ValueError: A source is empty or unreadable, or a string looks like a file's name.
+            ValueError: No source can be read, or a string is empty or looks like a file's name.
             OSError: A file cannot be opened.
-            LlmError: The LLM failed.
+            LlmError: The LLM is unavailable. The next call reads what is left.
         """
-        files: list[ParsedFile] = []
-        for source in sources:
-            files += self._parse_source(source)
-        for file in files:
-            self._warn_of_unknown_author(file)
+        files = [file for source in sources for file in self._list_files(source)]
+        with explain_bad_input():
+            self._warn_of_import(run_blocking(self._import_files(files)))
 
-        self._warn_of_cautions(run_blocking(self._import_files(files)))
         if self.profile.has_unread:
             self._warn_of_unread()
         elif files and not (self.core.model or self.profile.current or self.profile.busy):
@@ -244,7 +240,7 @@ class Twin:
         if self.core.model is None:
             raise LlmError("Only an LLM can read what was set aside. Set a key, and load the twin again.")
 
-        self._warn_of_cautions(run_blocking(self.core.read_set_aside()))
+        self._warn_of_import(run_blocking(self.core.read_set_aside()))
         return self.set_aside
 
     def confirm_limits(self) -> None:
@@ -304,9 +300,11 @@ class Twin:
             lines.append(f"    … and {len(unread) - _MAX_UNREAD_SHOWN} more in `unread`")
         return lines
 
-    def _warn_of_cautions(self, cautions: frozenset[Caution]) -> None:
-        """Warn of each doubt that reading has left."""
-        for caution in sorted(cautions):
+    def _warn_of_import(self, report: ImportReport) -> None:
+        """Warn of all that an import has left out, and of each doubt that reading has left."""
+        for warning in report.warnings:
+            warn(warning)
+        for caution in sorted(report.cautions):
             warn(f"{self.name}: {_CAUTIONS[caution]}")
 
     def _warn_of_unread(self) -> None:
@@ -314,67 +312,36 @@ class Twin:
         advice = f"{_HOW_TO_CONFIRM} {_HOW_TO_RETRY}" if self.set_aside else _HOW_TO_CONFIRM
         warn(f"{self.name}'s twin did not understand all of their text. {advice}")
 
-    def _parse_source(self, source: str | Path) -> list[ParsedFile]:
-        """Parse a text, a file or the files of a folder."""
+    def _list_files(self, source: str | Path) -> list[GivenFile]:
+        """Return a text as a file, a file, or the files below a folder."""
         if isinstance(source, str):
-            return [self._parse_text(source)]
+            return [self._write_note(source)]
         if not isinstance(source, Path):
             raise TypeError(f"A source is a string or a Path, not a {type(source).__name__}. Unpack a list with *.")
-        if source.is_dir():
-            return self._parse_folder(source)
-        return [self._parse_file(source.name, source.read_bytes())]
+        if not source.is_dir():
+            return [GivenFile(source.name, source.read_bytes())]
 
-    def _parse_text(self, text: str) -> ParsedFile:
-        """Parse the person's words as a Markdown file, which is dated now unless it has a date of its own.
+        listed = list_files(source, lambda path, error: warn(f"Skipped {path}: {error.strerror}."))
+        if not listed:
+            raise ValueError(f"The folder {source} has no files.")
+        return [GivenFile(name_file(path, source), path.read_bytes()) for path, _ in listed]
 
-        Raises `ValueError` if the text is empty or looks like a file's name.
-        """
+    def _write_note(self, text: str) -> GivenFile:
+        """Return the person's words as a Markdown file. Raises `ValueError` if they are empty or name a file."""
         if _FILE_NAME.fullmatch(text):
             raise ValueError(f"A string is read as the person's words. For a file, pass Path({text!r}).")
         if not text.strip():
             raise ValueError(f"A text for {self.name}'s twin is empty.")
 
         self._note_count += 1
-        document, upload = self._parse_file(f"note-{self._note_count}.md", inspect.cleandoc(text).encode())
-        written_at = document.dated or self.core.tick()
-        return document.replace(dated=written_at), upload.replace(is_description=not document.items)
+        return GivenFile(f"note-{self._note_count}.md", inspect.cleandoc(text).encode(), self.core.tick())
 
-    def _parse_folder(self, folder: Path) -> list[ParsedFile]:
-        """Parse the files below a folder, and warn of each unreadable one. Raise `ValueError` if it has no files."""
-        listed = list_files(folder, lambda path, error: warn(f"Skipped {path}: {error.strerror}."))
-        if not listed:
-            raise ValueError(f"The folder {folder} has no files.")
-
-        files: list[ParsedFile] = []
-        for path, _ in listed:
-            name = str(path.relative_to(folder))
-            try:
-                files.append(self._parse_file(name, path.read_bytes()))
-            except ValueError as error:
-                warn(f"Skipped a file in {folder}: {error}")
-        return files
-
-    def _parse_file(self, name: str, data: bytes) -> ParsedFile:
-        """Parse a file's content, or raise `ValueError` with advice."""
-        with explain_bad_input():
-            return parse_upload(self.core.person, name, data, self.core.clock.now())
-
-    def _warn_of_unknown_author(self, file: ParsedFile) -> None:
-        """Warn if it is unclear which of a file's authors is the person."""
-        document, upload = file
-        speakers = DocumentAuthorship(document, upload).speakers
-        if speakers.needs_answer:
-            names = ", ".join(sorted(speakers.names))
-            warn(f"Nothing in {upload.name} counts as {self.name}'s. If they are one of {names}, set `aliases`.")
-
-    async def _import_files(self, files: Sequence[ParsedFile]) -> frozenset[Caution]:
-        """Read files into the profile, and return the extractor's cautions."""
-        cautions = await self.core.import_files(files)
-
-        twin = self.core.twin
-        await twin.editor.refresh_values()
-        await twin.memory.observe([])
-        return cautions
+    async def _import_files(self, files: Sequence[GivenFile]) -> ImportReport:
+        """Read files into the profile, and bring its summary up to date."""
+        report = await self.core.import_files(files)
+        await self.core.twin.editor.refresh_values()
+        await self.core.twin.memory.observe([])
+        return report
 
     async def _list_set_aside(self) -> list[str]:
         """Return the passages that gave no entries."""
@@ -393,6 +360,7 @@ class Twin:
             note_count=self._note_count,
             spoke_at=self.core.spoke_at,
             unread=drop_erased(self.core.unread, journal, events),
+            queue=list(self.core.importer.queue.texts.values()),
             events=events,
         )
 
@@ -401,6 +369,7 @@ class Twin:
         self._note_count = saved.note_count
         self.core.spoke_at = saved.spoke_at
         self.core.unread = list(saved.unread)
+        self.core.importer.queue.texts = {text.id: text for text in saved.queue}
 
         self.core.journal.restore(saved.events)
         await self.core.twin.memory.observe([])

@@ -22,7 +22,7 @@ from actors.profile.memories import build_memories
 from graph.projection import build_personal_facts
 from memory.erasure.rewrite import JournalRewrite
 from memory.journal.file_queries import FileQueries
-from memory.journal.text_queue import TextQueue, TextState, add_texts
+from memory.journal.text_queue import TextQueue, TextState
 from memory.journal.uploads import NewFile, NewUpload, ReadingChoice
 from memory.postgres import Connection
 from parley.errors import RequestError
@@ -154,7 +154,7 @@ class ExportImporter:
         async def queue(connection: Connection, _: Sequence[StoredEvent]) -> None:
             """Queue the new texts in the transaction that appends them."""
             for state, chars in sizes.items():
-                await add_texts(connection, self._uid, chars, state)
+                await TextQueue(self._adapters.postgres, self._uid).add(connection, chars, state)
 
         await journal.reconcile(stream, (), lambda _: events, transaction, queue)
 

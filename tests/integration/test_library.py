@@ -170,13 +170,16 @@ def test_a_room_asks_nothing_twice_and_the_next_asks_afresh(llm: CountingEndpoin
         assert {count for (schema, _), count in llm.prompts.items() if schema == "Judgements"} == {rooms}
 
 
-def test_a_failed_import_leaves_nothing_and_a_repeated_one_costs_nothing(llm: CountingEndpoint, tmp_path: Path) -> None:
+def test_a_failed_import_is_resumed_and_a_repeated_one_costs_nothing(llm: CountingEndpoint, tmp_path: Path) -> None:
     (diary := tmp_path / "diary.md").write_text("I keep things plain these days.")
     ana = Twin("Ana")
     llm.failing = {"ExtractionResponse"}
     with pytest.raises(LlmError):
         ana.learn(diary)
+    ana.save(tmp_path / "ana.twin")
+
     llm.failing = set()
+    ana = Twin.load(tmp_path / "ana.twin")
     ana.learn(diary)
     requests = llm.prompts.total()
     ana.learn(diary)

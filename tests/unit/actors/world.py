@@ -35,7 +35,6 @@ from parley.profile.extraction import Author
 from parley.profile.values import ProfileValue
 from parley.records import Entity, Fact
 from parley.text.quotation import name_or_default
-from scenarios.volatile_import import build_file_events
 from scenarios.volatile_journal import VolatileLeases
 from scenarios.volatile_twin import Discard, VolatileMemoryStore
 from serving.decision_log import derive_entries
@@ -43,6 +42,7 @@ from serving.jobs import build_answerer, build_extractor, build_matcher, build_t
 from tests.encoders import remembering_embedder
 from tests.fakes.events import make_stated
 from tests.fakes.project_journal import ProjectJournal
+from tests.file_events import build_file_events
 from tests.profiles import make_entry
 from tests.room_configs import configure_room
 from tests.unit.parsers.builders import NOW, four_letter_pieces, make_parse_options

@@ -5,7 +5,7 @@ from ingestion.events.upload import UploadContext
 from ingestion.parsers.registry import parse_file
 from parley.journal import NewEvent
 from parley.profile.extraction import Author
-from scenarios.volatile_import import build_file_events
+from tests.file_events import build_file_events
 from tests.unit.parsers.builders import NOW, four_letter_pieces, make_parse_options
 
 ANA = Author(uid="ana", name="Ana Sousa")

@@ -10,9 +10,9 @@ from ingestion.events.edits import collect_earlier_versions, extract_changes, fi
 from ingestion.events.stored_texts import rebuild_texts
 from parley.journal import StoredEvent
 from parley.profile.extraction import Author
-from scenarios.volatile_import import build_file_events, parse_upload
 from serving.jobs import build_extractor
 from tests.fakes.extraction import CarefulExtraction, ScriptedExtraction, claim
+from tests.file_events import build_file_events, parse_upload
 
 ANA = Author(uid="ana", name="Ana")
 NOW = datetime(2026, 11, 20, tzinfo=UTC)

@@ -3,7 +3,7 @@
 import pytest
 
 from actors.rating.passages import retrieve_passages
-from scenarios.volatile_import import parse_upload
+from scenarios.volatile_import import GivenFile
 from scenarios.volatile_twin import VolatileTwin
 from tests.fakes.extraction import CarefulExtraction, ScriptedExtraction, claim
 from tests.graph_fixtures import WordsEmbedder
@@ -32,7 +32,7 @@ FILES = {
 
 async def import_note(text: str, model: ScriptedExtraction, name: str = "note.md") -> VolatileTwin:
     core = await VolatileTwin(UPLOAD.person, WordsEmbedder(), ManualClock(NOW), model).activate()
-    await core.import_files([parse_upload(core.person, name, text.encode(), NOW)])
+    await core.import_files([GivenFile(name, text.encode())])
     return core
 
 

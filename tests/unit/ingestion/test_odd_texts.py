@@ -16,8 +16,8 @@ from parley.events.imports import ChunkImported, ItemImported
 from parley.events.twin import PreferenceStated
 from parley.journal import NewEvent, select, select_events
 from parley.profile.tastes import Preference
-from scenarios.volatile_import import build_file_events
 from serving.api.chat import ChatIn
+from tests.file_events import build_file_events
 from tests.unit.ingestion.normalising import events, turn
 from tests.unit.ingestion.odd_texts import LETTERS, LONG, ODD, SENTENCES, fill_template
 from tests.unit.ingestion.uploads import make_upload

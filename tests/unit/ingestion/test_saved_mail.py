@@ -8,7 +8,7 @@ from parley.ports import ChatMessage
 from parley.profile.entries import ProfileEntry
 from parley.profile.extraction import Author
 from parley.profile.facts import Knowledge
-from scenarios.volatile_import import parse_upload
+from scenarios.volatile_import import GivenFile
 from scenarios.volatile_twin import VolatileTwin
 from tests.graph_fixtures import WordsEmbedder
 from tests.unit.actors.world import ManualClock
@@ -39,8 +39,7 @@ class CarelessModel:
 async def import_file(name: str, data: bytes) -> Sequence[ProfileEntry]:
     ana = VolatileTwin(Author(uid="ana", name="Ana"), WordsEmbedder(), ManualClock(NOW), CarelessModel())
     await ana.activate()
-    document, upload = parse_upload(ana.person, name, data, NOW)
-    await ana.import_files([(document, upload)])
+    await ana.import_files([GivenFile(name, data)])
     return ana.twin.memory.fold.profile.entries
 
 

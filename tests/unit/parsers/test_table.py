@@ -9,7 +9,7 @@ from ingestion.parsers.registry import parse_file
 from parley.events.twin import PreferenceStated
 from parley.journal import select_events
 from parley.profile.extraction import Author
-from scenarios.volatile_import import build_file_events
+from tests.file_events import build_file_events
 from tests.unit.parsers.builders import NOW, four_letter_pieces, make_parse_options
 
 ANA = Author(uid="ana", name="Ana Sousa")

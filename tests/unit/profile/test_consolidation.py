@@ -21,7 +21,7 @@ from parley.ports import ChatMessage
 from parley.profile.entries import Statement
 from parley.profile.extraction import Author
 from parley.profile.tastes import Preference
-from scenarios.volatile_import import parse_upload
+from scenarios.volatile_import import GivenFile
 from scenarios.volatile_twin import PROJECT, VolatileTwin
 from tests.fakes.echo import extract
 from tests.graph_fixtures import WordsEmbedder
@@ -74,7 +74,7 @@ class Ana(VolatileTwin):
         return [str(new.id) for new in events]
 
     async def upload(self, text: str) -> frozenset[str]:
-        return await self.import_files([parse_upload(self.person, "diary.md", text.encode(), NOW)])
+        return (await self.import_files([GivenFile("diary.md", text.encode())])).cautions
 
     async def load_policy(self) -> DisclosurePolicy:
         return await self.twin.editor.load_policy(PROJECT.id)

@@ -5,12 +5,14 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from random import Random
+from zipfile import ZipFile
 
 import pytest
 
 from parley import Twin, decide
+from parley.events.imports import ItemImported
 from parley.events.twin import EntriesLinked
-from parley.journal import NewEvent
+from parley.journal import NewEvent, select_events
 from scenarios.demo.story import CATALOGUE
 from scenarios.library.runtime import run_blocking
 
@@ -169,6 +171,48 @@ def test_an_unreadable_file_is_skipped_in_a_folder_and_refused_alone(tmp_path: P
         assert list_quotes(Twin("Ana", tmp_path)) == ["I love pizza."]
     with pytest.raises(ValueError, match="unsupported file type"):
         Twin("Ana", tmp_path / "program.bin")
+
+
+def build_calendar(day: int, stamp: int = 1) -> str:
+    times = f"DTSTAMP:202605{stamp:02}T090000Z\nDTSTART:202606{day}T090000Z\nDTEND:202606{day}T100000Z"
+    return f"BEGIN:VCALENDAR\nVERSION:2.0\nBEGIN:VEVENT\nUID:1\n{times}\nSUMMARY:Dentist\nEND:VEVENT\nEND:VCALENDAR\n"
+
+
+def test_every_member_of_a_zip_is_read_or_named_in_a_warning(tmp_path: Path) -> None:
+    with ZipFile(tmp_path / "takeout.zip", "w") as takeout:
+        takeout.writestr("Takeout/Calendar/Ana.ics", build_calendar(16))
+        takeout.writestr("Takeout/Drive/Health.md", "I am allergic to celery.")
+        takeout.writestr("Takeout/Drive/menu.jpg", b"photo")
+        takeout.writestr("Takeout/Drive/broken.pdf", b"%PDF-1.4 cut off")
+
+    with pytest.warns(UserWarning) as caught:
+        ana = Twin("Ana", tmp_path / "takeout.zip")
+
+    assert [limit.value.allergen for limit in ana.profile.limits] == ["celery"]
+    assert len(ana.profile.busy) == 1
+    assert re.search("Left out .*menu.jpg.* Skipped .*broken.pdf", " ".join(str(warning.message) for warning in caught))
+
+
+def test_a_newer_file_replaces_the_earlier_one(tmp_path: Path) -> None:
+    ana = Twin("Ana")
+    for day, stamp, hobby in ((16, 1, "chess"), (17, 2, "rowing")):
+        (tmp_path / "notes.md").write_text(f"I love pizza. I love jazz. I love tea. I love {hobby}.")
+        (tmp_path / "work.ics").write_text(build_calendar(day, stamp))
+        ana.learn(tmp_path)
+
+    assert set(list_quotes(ana)) == {"I love pizza.", "I love jazz.", "I love tea.", "I love rowing."}
+    assert [appointment.busy.start.day for appointment in ana.profile.busy] == [17]
+
+
+def test_a_chat_that_is_exported_again_in_another_time_zone_only_adds(tmp_path: Path) -> None:
+    chat = tmp_path / "WhatsApp Chat.txt"
+    chat.write_text(CHAT)
+    mo = Twin("Mo", chat)
+
+    chat.write_text(CHAT.replace(" 10:", " 09:") + "02/05/2026, 09:00 - Mo: I love tea.\n")
+    mo.learn(chat)
+    texts = [item.text for item in select_events(run_blocking(mo.core.read_events()), ItemImported)]
+    assert texts == ["I love pizza.", "I love sushi.", "ok", "I love tea."]
 
 
 @pytest.mark.parametrize("message", ["What is my shoe size?", "What is waiting?", "Where is the spare key?"])

@@ -1,13 +1,11 @@
 """The library's twin keeps the doubt about a limit that its LLM has not settled."""
 
-from datetime import UTC, datetime
-
 import pytest
 
 from memory.encoders.embedding import make_embedder
 from parley.profile.extraction import Author
 from parley.settings import Settings
-from scenarios.volatile_import import parse_upload
+from scenarios.volatile_import import GivenFile
 from scenarios.volatile_twin import VolatileTwin
 from tests.fakes.extraction import ScriptedExtraction, claim
 
@@ -24,7 +22,7 @@ async def test_a_possible_limit_counts_as_unread(answer: dict[str, object]) -> N
     twin = VolatileTwin(ANA, make_embedder(settings), settings.clock, ScriptedExtraction(answer, answer))
     await twin.activate()
 
-    file = parse_upload(ANA, "a.md", b"Tea is nice. Sesame closes my throat.", datetime(2026, 1, 1, tzinfo=UTC))
+    file = GivenFile("a.md", b"Tea is nice. Sesame closes my throat.")
     await twin.import_files([file])
 
     assert (await twin.twin.memory.profile()).has_unread

@@ -1,0 +1,218 @@
+"""What an import needs of Postgres, in memory and for one person. Nothing is shared with a project."""
+
+from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
+from typing import Any, cast
+
+from ingestion.events.versions import collect_retracted_ids, get_file_hash, get_item_id
+from memory.journal.events import AfterAppend, EventQuery
+from memory.journal.file_queries import FileAuthors
+from memory.journal.text_queue import QueuedFile, QueuedText, TextState
+from memory.journal.uploads import FileContents, FileJob
+from parley.events.imports import (
+    AppointmentImported,
+    CalendarCovered,
+    ChunkImported,
+    DocumentImported,
+    FilesLinked,
+    ItemImported,
+)
+from parley.events.twin import PreferenceStated, Retracted
+from parley.identity import twin_address
+from parley.journal import NewEvent, StoredEvent, select, select_events
+from parley.profile.extraction import Author, Caution
+from scenarios.volatile_journal import VolatileJournal
+
+
+async def _ignore(*_: object, **__: object) -> None:
+    """Stands for a call that only serves a server's jobs and progress bars."""
+
+
+class VolatileFileJournal:
+    """What an import needs of `PostgresJournal`. `events` is the person's stream, and grows with it."""
+
+    def __init__(self, journal: VolatileJournal, person: str) -> None:
+        self.events = journal.share(twin_address(person)).events
+        self.append = journal.append
+        self.find = journal.find
+
+    async def transact(
+        self,
+        stream: str,
+        decide: Callable[[EventQuery], Awaitable[Sequence[NewEvent]]],
+        transaction_id: str,
+        after: AfterAppend | None = None,
+    ) -> list[StoredEvent]:
+        """Append the events that `decide` returns, and pass them to `after`."""
+        written = await self.append(await decide(self.query_events), transaction_id)
+        if after:
+            await after(cast(Any, None), written)
+        return written
+
+    async def query_events(self, name: str, **given: Any) -> list[StoredEvent]:
+        """Return the events that a statement of `FileQueries` selects, or more where its callers select again."""
+        events = self.events
+        match name:
+            case "claims" | "rulings_on_events":
+                keys = set(given.get("keys", ()))
+                is_text = ChunkImported | ItemImported
+                return [stored for stored in events if stored.key in keys or not isinstance(stored.event, is_text)]
+            case "events_by_key":
+                return [stored for stored in events if stored.key in given["keys"]]
+            case "events_of_items":
+                items = set(given["items"])
+                return [stored for stored in events if get_item_id(stored.event) in items]
+            case "items_by_text":
+                digests = set(given["digests"])
+                return [item for item in select(events, ItemImported) if item.event.revision.digest in digests]
+            case "links_of_files":
+                edits = [edit for edit in select(events, Retracted) if edit.event.item]
+                return [edit for edit in edits if edit.event.sha256 in given["files"]]
+            case "events_of_files":
+                parts = select(events, DocumentImported, ChunkImported, PreferenceStated, CalendarCovered)
+                own = [part for part in parts if get_file_hash(part.event) in given["files"]]
+                return [*(part for part in own if not get_item_id(part.event)), *select(events, AppointmentImported)]
+            case "current_calendars":
+                calendars = {calendar.sha256 for calendar in select_events(events, CalendarCovered)}
+                return [file for file in self._list_current_files() if file.event.sha256 in calendars]
+            case "files_by_name":
+                return [file for file in self._list_current_files() if file.event.name == given["file"]]
+            case "shared_copies":
+                return []
+            case _:
+                raise NotImplementedError(f"the statement {name!r} has no counterpart in memory")
+
+    def _list_current_files(self) -> list[StoredEvent[DocumentImported]]:
+        replaced = collect_retracted_ids(self.events)
+        return [file for file in select(self.events, DocumentImported) if str(file.id) not in replaced]
+
+
+class VolatileTextQueue:
+    """What an import needs of a `TextQueue`, which describes each method. `texts` has the queued ones by ID."""
+
+    def __init__(self, events: Sequence[StoredEvent]) -> None:
+        self.texts: dict[str, QueuedText] = {}
+        self._events = events
+        self._by_id: dict[str, StoredEvent[Any]] = {}
+
+    def _load(self, ids: Collection[str]) -> list[StoredEvent[Any]]:
+        for stored in self._events[len(self._by_id) :]:
+            self._by_id[str(stored.id)] = stored
+        return [self._by_id[id] for id in ids]
+
+    async def add(self, _connection: object, sizes: Mapping[str, int], state: TextState) -> None:
+        """Queue texts as those of one source, so that small files share a request."""
+        for (id, chars), stored in zip(sizes.items(), self._load(sizes), strict=True):
+            sha256 = stored.event.sha256
+            self.texts[id] = QueuedText(
+                id=id, sha256=sha256, state=state, chars=chars, source="", is_of_large_import=False
+            )
+
+    async def mark(self, ids: Collection[str], state: TextState | None) -> None:
+        """Give texts another state. Only those that are waiting or have failed stay in the queue."""
+        for id in self.texts.keys() & ids:
+            text = self.texts.pop(id)
+            if state in ("waiting", "failed"):
+                self.texts[id] = text.replace(state=state)
+
+    async def finish(self, _files: object, states: Mapping[str, TextState | None], *_: object) -> None:
+        """Give texts their new `states` by ID."""
+        for id, state in states.items():
+            await self.mark([id], state)
+
+    async def list_file_texts(self, chars: int) -> list[QueuedText]:
+        """List all waiting texts, newest first."""
+        waiting = self._load([id for id, text in self.texts.items() if text.state == "waiting"])
+        waiting.sort(key=lambda stored: (stored.occurred_at, stored.version), reverse=True)
+        return [self.texts[str(stored.id)] for stored in waiting]
+
+    async def list_keys(self, ids: Collection[str]) -> list[str]:
+        """List the event keys of these texts and their context: earlier messages, or the rest of a document."""
+        texts = self._load(ids)
+        files = {chunk.sha256 for chunk in select_events(texts, ChunkImported)}
+        earlier = {id for item in select_events(texts, ItemImported) for id in item.links.earlier}
+        texts += [chunk for chunk in select(self._events, ChunkImported) if chunk.event.sha256 in files]
+        texts += [item for item in select(self._events, ItemImported) if item.event.revision.item in earlier]
+        return [stored.key for stored in texts]
+
+    async def list_files(self, ids: Collection[str]) -> list[QueuedFile]:
+        """List the files of these texts. Each is an upload of its own."""
+        texts = {stored.event.sha256: stored for stored in self._load(ids)}
+        return [
+            QueuedFile(
+                upload=stored.transaction_id,
+                place=0,
+                name=stored.event.name,
+                sha256=sha256,
+                source="",
+                project=None,
+                uploaded_at=stored.recorded_at,
+                transaction_id=stored.transaction_id,
+                connection=None,
+            )
+            for sha256, stored in sorted(texts.items(), key=lambda text: text[1].version)
+        ]
+
+    async def find_earlier_versions(self, files: Collection[str]) -> tuple[dict[str, str], set[str]]:
+        """Return the earlier version of each file that has one, by SHA-256, and the IDs of the unread texts."""
+        links = select_events(self._events, FilesLinked)
+        return {link.sha256: link.earlier for link in links if link.sha256 in files}, set(self.texts)
+
+    async def measure(self, state: TextState) -> dict[str, Any]:
+        """Count nothing: only a server resumes an interrupted import."""
+        return {}
+
+    take_over = report_delay = set_file_aside = _ignore
+
+
+class VolatileUpload:
+    """What one upload needs of the `DocumentStore`, the `OriginalStore` and the `Registry`.
+
+    Attributes:
+        originals: The bytes of its files, by SHA-256.
+        speakers: Whose words are in them, likewise.
+        warnings: What the parsers have left out or missed.
+        cautions: What their reading has left in doubt.
+    """
+
+    def __init__(self, person: Author) -> None:
+        self._person = person
+        self.originals: dict[str, bytes] = {}
+        self.speakers: dict[str, FileAuthors] = {}
+        self.warnings: list[str] = []
+        self.cautions: set[Caution] = set()
+
+    async def read(self, sha256: str) -> bytes:
+        """Return a file's bytes."""
+        return self.originals[sha256]
+
+    async def get_person(self, uid: str) -> Author:
+        """Return the uploader."""
+        return self._person
+
+    async def find_speakers(self, person: str, sha256: str) -> FileAuthors | None:
+        """Return whose words are in a file."""
+        return self.speakers.get(sha256)
+
+    async def report_speakers(self, file: FileJob, speakers: FileAuthors) -> None:
+        """Keep whose words are in a file."""
+        self.speakers[file.sha256] = speakers
+
+    async def ask_about_speakers(self, person: str, sha256: str, speakers: FileAuthors) -> None:
+        """Keep an LLM's question about whose words are in a file."""
+        self.speakers[sha256] = speakers
+
+    async def report_contents(self, file: FileJob, contents: FileContents) -> None:
+        """Keep the warnings about a file, but for that about its authors, which points to a server's review."""
+        warnings = [] if contents.needs_answer else contents.list_warnings()
+        self.warnings += [f"{file.name}: {warning}" for warning in (*contents.left_out, *warnings)]
+
+    async def report_cautions(self, file: object, cautions: frozenset[Caution]) -> None:
+        """Keep the extractor's cautions."""
+        self.cautions |= cautions
+
+    async def _list_nothing(self, _person: str) -> tuple[()]:
+        return ()
+
+    list_speaker_answers = list_person_projects = get_memberships = _list_nothing
+    report_progress = mark_read = dead_letter_job = put_text = delete_text = schedule_names = _ignore
+    read_text = read
