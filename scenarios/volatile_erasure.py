@@ -1,6 +1,6 @@
 """Runs the server's erasure on a copy of a twin's events in memory, before they are saved."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any, override
 
 from actors.profile.fold import ProfileFold
@@ -15,6 +15,8 @@ from parley.events.imports import TextImported
 from parley.events.twin import Explained, Forgotten, PreferenceStated, Recommended, ValuesWritten, WordsPosted
 from parley.identity import make_chat_key
 from parley.journal import StoredEvent, select, select_events
+from parley.profile.claims import fingerprint_claim
+from parley.profile.entries import Statement
 from parley.profile.withheld import fingerprint_sentence, fingerprint_statements, split_as_stored
 
 
@@ -72,7 +74,12 @@ async def erase_for_saving(events: Sequence[StoredEvent], fold: ProfileFold) -> 
         if copy.event.copy_of in fold.state.forgotten:  # It was spared, and must not go with its original.
             await rewrite.replace(copy, copy.event.replace(copy_of=None))
 
+    statements = {str(stored.id): stored.event.statement for stored in select(events, PreferenceStated)}
     for request in select(events, Forgotten):
+        if request.event.silenced and request.event.ids:
+            await rewrite.replace(request, _keep_out_of_imports(request.event, statements))
+
+    for request in select(rewrite.events, Forgotten):
         if not request.event.undoes:  # A file keeps all its parts, so that offsets into it stay valid.
             await erase_forgotten(rewrite, request, stays=lambda stored: isinstance(stored.event, TextImported))
 
@@ -84,6 +91,15 @@ async def erase_for_saving(events: Sequence[StoredEvent], fold: ProfileFold) -> 
     await erase_dependents(rewrite)
     await remove_erased_keys(rewrite, fold.person)
     return rewrite.events
+
+
+def _keep_out_of_imports(request: Forgotten, statements: Mapping[str, Statement]) -> Forgotten:
+    """Return a request with what a later import must know of its entries once they are erased: their hashes."""
+    gone = [statements[id] for id in request.ids if id in statements]
+    spared = {fingerprint_claim(statements[id]) for id in request.copies if id in statements}
+    claims = {fingerprint_claim(statement) for statement in gone if statement.span} - spared
+    is_harmless = not any(statement.is_vital for statement in gone)
+    return request.replace(silenced=sorted(claims.union(request.silenced)), is_harmless=is_harmless)
 
 
 async def _erase_silenced(rewrite: VolatileRewrite, events: Sequence[StoredEvent], fold: ProfileFold) -> None:

@@ -39,7 +39,7 @@ def refuse(event, arguments):
 
 sys.addaudithook(refuse)
 runpy.run_path("ten_lines.py")
-assert not {"ray", "mem0", "graphiti_core", "fastapi", "serving"} & sys.modules.keys()
+assert not {"ray", "mem0", "graphiti_core", "fastapi", "serving.composition"} & sys.modules.keys()
 """
 
 

@@ -78,6 +78,21 @@ def test_a_loaded_twin_keeps_what_was_undone_and_does_not_relearn_what_was_not(f
     assert {entry.quote for entry in loaded.profile.current} == {"I love chess.", "I love rowing."}
 
 
+@pytest.mark.parametrize(("words", "asks"), [("I love karaoke.", False), ("I am allergic to peanuts.", True)])
+def test_only_a_forgotten_limit_brings_a_question_when_a_file_repeats_it(file: Path, words: str, asks: bool) -> None:
+    diary = file.parent.with_name("diary.md")
+    diary.write_text(f"I love chess. {words}")
+    ana = Twin("Ana", diary)
+    ana.ask(f"Forget that {words}")
+    ana.save(file)
+
+    diary.write_text(f"I love chess. {words} I love rowing.")
+    loaded = Twin.load(file)
+    loaded.learn(diary)
+    assert {entry.quote for entry in loaded.profile.current} == {"I love chess.", "I love rowing."}
+    assert loaded.profile.has_unread == asks
+
+
 def test_a_loaded_twin_extracts_and_consolidates_nothing(llm: ScriptedLlm, file: Path) -> None:
     Twin("Ana", DIARY).save(file)
     assert llm.list_prompts("Consolidation")
