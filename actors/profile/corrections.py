@@ -47,7 +47,7 @@ def plan_correction(fold: ProfileFold, entry: str, change: Change, key: str, at:
 
     is_revived = change == "use" or (change == "confirm" and target.superseded_at)
     for link in target.links if is_revived else ():
-        if link.effect in ("ended", "withdrawn", "dropped") and not link.waits and link.other not in ids:
+        if link.effect in ("ended", "dropped") and not link.waits and link.other not in ids:
             events.append(build_link_answer(fold, LinkAnswered(entry=entry, other=link.other, holds=False), key, at))
     return events
 

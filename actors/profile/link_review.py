@@ -25,14 +25,12 @@ _DONE: dict[LinkEffect, str] = {
     "repeated": "{entry} is repeated by {other}.",
     "ended": "{entry} is ended by {other}.",
     "narrowed": "{entry} has an exception: {other}.",
-    "withdrawn": "{entry} no longer counts, because you took back {other}.",
-    "dropped": "{entry} is replaced by {other}.",
+    "dropped": "{entry} no longer counts: {other}.",
 }
 _ASKED: dict[LinkEffect, str] = {
     "ended": "End {entry}? It comes from {source}. Later you wrote {other}.",
     "narrowed": "Make an exception to {entry}? It comes from {source}. You also wrote {other}.",
-    "withdrawn": "Stop using {entry}? You took back {other}.",
-    "dropped": "End {entry}? It comes from {source}, which is not in the newer version of its text.",
+    "dropped": "End {entry}? It comes from {source}, but {other}.",
 }
 
 
@@ -68,14 +66,18 @@ def list_links(profile: Profile) -> list[EntryLink]:
 
 
 def _describe_link(link: CheckedLink, entry: ProfileEntry, other: ProfileEntry | None, profile: Profile) -> str:
-    """Say what a link does, or ask whether it may. The `other` entry is quoted, unless the person has removed it."""
-    templates = _ASKED if link.waits else _DONE
-    unquoted = "a newer version of its text" if link.effect == "dropped" else "an entry that said the same"
-    return templates[link.effect].format(
-        entry=f"“{describe_entry(entry, profile)}”",
-        source=_quote(entry, profile),
-        other=_quote(other, profile) if other else unquoted,
-    )
+    """Say what a link does, or ask whether it may. There is no `other` entry if it was removed, or for a newer text."""
+    if other is None:
+        cause = "a newer version of its text lacks it, or you removed an entry that said the same"
+    elif link.effect != "dropped":
+        cause = _quote(other, profile)
+    elif entry.ended_by == other.id:
+        cause = f"you changed it to {_quote(other, profile)}"
+    else:
+        cause = f"you took back {_quote(other, profile)}"
+
+    template = _ASKED[link.effect] if link.waits else _DONE[link.effect]
+    return template.format(entry=f"“{describe_entry(entry, profile)}”", source=_quote(entry, profile), other=cause)
 
 
 def _quote(entry: ProfileEntry, profile: Profile) -> str:

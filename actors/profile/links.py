@@ -6,6 +6,7 @@
 from collections import defaultdict
 from collections.abc import Mapping
 from datetime import datetime
+from typing import NamedTuple
 
 from pydantic import BaseModel, Field
 
@@ -17,7 +18,14 @@ from parley.profile.entries import Correction, ProfileEntry, Statement
 from parley.records import Value
 
 NO_CLAIM: Claim = ()
-"""Stands for the other side of a link by which an entry's words were dropped."""
+"""Stands for the other side of a link if that is a newer text, and no entry."""
+
+
+class Drop(NamedTuple):
+    """The ID of the entry or the event by which an entry's words no longer stand, and since when."""
+
+    cause: str
+    at: datetime
 
 
 class LinkAnswer(Value):
@@ -34,7 +42,7 @@ class LinkState(BaseModel):
 
     Attributes:
         found: What an LLM has found, unchecked and oldest first.
-        drops: By entry, the ID and time of the latest edit or newer text that dropped its words.
+        drops: By entry, the latest edit or newer text that dropped its words.
         answers: By the claims of the entry that a link changes and of the other, so that they outlast a newer file.
         disowned: The entries of which they said "not me", by ID. A link can still name one.
         audience_chosen_at: When they last gave each entry to the group or the mediator.
@@ -42,7 +50,7 @@ class LinkState(BaseModel):
     """
 
     found: list[EntriesLinked] = Field(default_factory=list)
-    drops: dict[str, tuple[str, datetime]] = Field(default_factory=dict)
+    drops: dict[str, Drop] = Field(default_factory=dict)
     answers: dict[tuple[Claim, Claim], LinkAnswer] = Field(default_factory=dict)
     disowned: dict[str, Statement] = Field(default_factory=dict)
     audience_chosen_at: dict[str, datetime] = Field(default_factory=dict)
@@ -54,7 +62,7 @@ class LinkState(BaseModel):
             case PreferenceStated() if event.is_legacy or event.copy_of in self.legacy:
                 self.legacy.add(str(stored.id))
             case EntriesLinked(relation="drops"):
-                self.drops[event.earlier] = event.later, stored.occurred_at
+                self.drops[event.earlier] = Drop(event.later, stored.occurred_at)
                 return (event.earlier,)
             case EntriesLinked():
                 self.found.append(event)
@@ -73,8 +81,7 @@ class LinkState(BaseModel):
     def _add_answer(self, event: LinkAnswered, at: datetime, statements: Mapping[str, Statement]) -> None:
         """Store an answer in place of any earlier one about the same claims."""
         other = statements.get(event.other) or self.disowned.get(event.other)
-        is_drop = event.entry in self.drops and self.drops[event.entry][0] == event.other
-        claims = identify_claim(statements[event.entry]), identify_claim(other) if other and not is_drop else NO_CLAIM
+        claims = identify_claim(statements[event.entry]), identify_claim(other) if other else NO_CLAIM
         self.answers[claims] = LinkAnswer(entry=event.entry, other=event.other, holds=event.holds, at=at)
 
     def list_disowned(self) -> list[ProfileEntry]:

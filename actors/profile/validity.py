@@ -1,17 +1,18 @@
 """Apply the links between entries. Apart from its own end date, only a link ends an entry or makes an exception to it.
 
 Links come from three sides. Code sees that two entries have the same key (`actors.profile.typed_links`). An LLM finds
-that one repeats or ends another in other words. An edit or a newer file drops the words of an entry. Entries that
-repeat each other form a view, and of two opposed views, the one that was stated last holds.
+that one repeats or ends another in other words. An edit, a correction or a newer file drops an entry's words.
+Entries that repeat each other form a view, and of two opposed views, the one that was stated last holds.
 
 `_Resolver._needs_agreement` alone decides which links wait for their person.
 """
 
+from bisect import bisect
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 
-from actors.profile.links import NO_CLAIM, LinkState
+from actors.profile.links import NO_CLAIM, Drop, LinkAnswer, LinkState
 from actors.profile.typed_links import (
     can_be_exception,
     can_end,
@@ -79,9 +80,8 @@ class _Resolver:
     def __init__(self, statements: Mapping[str, Statement], links: LinkState, now: datetime | None) -> None:
         self._links = links
         self._now = now
-        self._disowned = links.disowned.keys() - statements.keys()
         ordered = sorted({**links.disowned, **statements}.items(), key=self._rank)
-        self._entries = {id: ProfileEntry.model_construct(**vars(statement) | {"id": id}) for id, statement in ordered}
+        self._entries = {id: ProfileEntry.model_validate(vars(statement) | {"id": id}) for id, statement in ordered}
         self._positions = {id: position for position, id in enumerate(self._entries)}
         self._claims = {id: identify_claim(statement) for id, statement in ordered}
         self._confirmed = {self._claims[id] for id in statements if statements[id].status == "confirmed"}
@@ -95,13 +95,27 @@ class _Resolver:
         self._reworded = {view for claim, view in self._views.items() if claim != view}
         self._answers = {(own, self._views.get(other, other)): said for (own, other), said in links.answers.items()}
 
-        self._drops = {id: drop for id in statements if (drop := self._find_drop(id))}
         self._members: dict[Claim, list[ProfileEntry]] = defaultdict(list)
         self._by_subject: dict[str, list[str]] = defaultdict(list)
         for id, entry in self._entries.items():
             self._members[self._get_view(id)].append(entry)
             for subject in list_subjects(entry):
                 self._by_subject[subject].append(id)
+
+        self._drops: dict[str, Drop] = {}
+        for members in self._members.values():
+            taken_back = [entry for entry in members if entry.taken_back_at]
+            for entry in members:
+                if entry.id in statements and (drop := self._find_drop(entry, taken_back)):
+                    self._drops[entry.id] = drop
+
+        # Words that a newer text lacks no longer change other entries. What an edited entry had ended stays ended.
+        gone = {id for id in self._drops if id in links.drops and not statements[id].was_ended}
+        self._absent = gone | (links.disowned.keys() - statements.keys())
+        self._stated = statements.keys()
+        self._changes = [
+            entry for entry in self._entries.values() if entry.begins_later and entry.id not in self._absent
+        ]
         self._rivals = self._find_rivals([*endings, *self._list_reworded_endings()])
 
     def _rank(self, item: tuple[str, Statement]) -> tuple[object, ...]:
@@ -167,15 +181,11 @@ class _Resolver:
         return rivals
 
     def _list_neighbours(self, entries: Iterable[ProfileEntry], views: Iterable[Claim] = ()) -> list[ProfileEntry]:
-        """List the entries on the subjects of these, and those of the `views`, oldest first.
-
-        What was disowned or dropped is left out: it no longer changes any other entry.
-        """
+        """List the entries on the subjects of these, and those of the `views`, oldest first."""
         subjects = {subject for entry in entries for subject in list_subjects(entry)}
         ids = {id for subject in subjects for id in self._by_subject[subject]}
         ids.update(member.id for view in views for member in self._members[view])
-        present = [id for id in ids if id not in self._disowned and id not in self._drops]
-        return [self._entries[id] for id in sorted(present, key=self._positions.__getitem__)]
+        return [self._entries[id] for id in sorted(ids - self._absent, key=self._positions.__getitem__)]
 
     def resolve(self) -> dict[str, ProfileEntry]:
         """Return the entries by ID, with their links applied."""
@@ -183,10 +193,9 @@ class _Resolver:
         neighbours: dict[Claim, list[ProfileEntry]] = {}
         for view, members in self._members.items():
             neighbours[view] = self._list_neighbours(members, self._rivals[view])
-            taken_back = [entry for entry in members if entry.taken_back_at]
             for entry in members:
-                if entry.id not in self._disowned:
-                    resolved[entry.id] = self._follow(self._withdraw(entry, taken_back), neighbours[view])
+                if entry.id in self._stated:
+                    resolved[entry.id] = self._follow(entry, neighbours[view])
 
         for id in sorted(self._drops, key=self._positions.__getitem__, reverse=True):
             resolved[id] = self._drop(resolved[id], resolved)
@@ -208,27 +217,8 @@ class _Resolver:
         """Whether the entry with this ID is among the `resolved` ones, and has not ended."""
         return id in resolved and not resolved[id].superseded_at
 
-    def _withdraw(self, entry: ProfileEntry, taken_back: Sequence[ProfileEntry]) -> ProfileEntry:
-        """End or switch off an entry if its person has since done that to the same view in other words."""
-        for other in () if entry.taken_back_at else taken_back:
-            at = other.taken_back_at
-            if not at or self._claims[other.id] == self._claims[entry.id] or (entry.is_dated and at <= entry.stated_at):
-                continue
-            link = self._build_link(entry, other, "withdrawn", waits=self._is_firm(entry))
-            if link is None:
-                continue
-            if link.waits:
-                return entry.replace(links=[link])
-            if other.unused:
-                return entry.replace(links=[link], unused=True)
-            return entry.replace(links=[link], superseded_at=max(at, entry.stated_at))
-        return entry
-
     def _follow(self, entry: ProfileEntry, neighbours: Sequence[ProfileEntry]) -> ProfileEntry:
         """End an entry by its own date, or by the first of its `neighbours` that does. Note the links that wait."""
-        if entry.superseded_at:
-            return entry
-
         waiting: dict[Claim, CheckedLink] = {}
         for other, link in self._list_successors(entry, neighbours):
             end = _find_end(entry, other)
@@ -254,60 +244,76 @@ class _Resolver:
     def _list_successors(
         self, entry: ProfileEntry, neighbours: Sequence[ProfileEntry]
     ) -> Iterator[tuple[ProfileEntry, CheckedLink]]:
-        """Yield those of an entry's neighbours that repeat or end it, each with its link."""
+        """Yield those of an entry's neighbours that repeat or end it, each with its link.
+
+        They are later than it, apart from a change that was announced before and has not been called off.
+        """
         view = self._get_view(entry.id)
-        position = self._positions[entry.id]
-        for other in neighbours:
-            if self._positions[other.id] <= position and not self._is_announced(other, entry, neighbours):
-                continue
+        start = bisect(neighbours, self._positions[entry.id], key=lambda other: self._positions[other.id])
+        ahead = [change for change in self._changes if is_still_ahead(change, entry) and would_end(change, entry)]
+        standing = [change for change in ahead if not self._follow(change, neighbours).superseded_at]
+
+        for other in (*standing, *neighbours[start:]):
             if other.was_ended:  # What it replaced stays replaced.
                 other = other.replace(valid_until=None)
 
-            is_seen = would_end(other, entry)
-            is_found = self._get_view(other.id) in self._rivals[view] and self._is_later(other.id, entry.id)
             if self._get_view(other.id) == view and have_same_reach(other, entry):
                 yield other, CheckedLink(other=other.id, effect="repeated")
-            elif is_seen or (is_found and can_end(other, entry)):
+                continue
+
+            is_seen = would_end(other, entry)
+            is_found = self._get_view(other.id) in self._rivals[view] and self._is_later(other.id, entry.id)
+            if is_seen or (is_found and can_end(other, entry)):
                 waits = self._needs_agreement(entry, other, "ended", is_seen=is_seen)
                 if link := self._build_link(entry, other, "ended", waits=waits):
                     yield other, link
-
-    def _is_announced(self, change: ProfileEntry, entry: ProfileEntry, neighbours: Sequence[ProfileEntry]) -> bool:
-        """Whether a change was still ahead when an entry was stated, and nothing has called it off."""
-        return is_still_ahead(change, entry) and not self._follow(change, neighbours).superseded_at
 
     def _can_stand_for(self, later: ProfileEntry, entry: ProfileEntry) -> bool:
         """Whether an entry need not be listed beside a later repetition."""
         if self._claims[later.id] == self._claims[entry.id]:
             return not _outweighs(entry, later)
         # A secret is also linked with what only gives it away, which may say less.
-        if entry.private or entry.unused or later.unused or later.was_ended:
+        if entry.private or entry.unused or later.taken_back_at or later.id in self._drops:
             return False
         is_counted_alike = not entry.value.is_soft_limit or entry.value.type == later.value.type
         return is_counted_alike and not self._needs_agreement(entry, later, "repeated", is_seen=False)
 
-    def _find_drop(self, id: str) -> tuple[str, datetime] | None:
-        """Return the event that dropped an entry's words and its time, unless the person has kept the entry since."""
-        drop = self._links.drops.get(id)
-        answer = self._answers.get((self._claims[id], NO_CLAIM))
-        return None if drop and answer and not answer.holds and drop[1] <= answer.at else drop
+    def _find_drop(self, entry: ProfileEntry, taken_back: Sequence[ProfileEntry]) -> Drop | None:
+        """Return what has dropped an entry's words, unless the person has kept it since.
+
+        That is an edit, a newer text, or their having `taken_back` the same view in other words.
+        """
+        drop = self._links.drops.get(entry.id)
+        for other in () if entry.taken_back_at else taken_back:
+            at = other.taken_back_at
+            if at and self._claims[other.id] != self._claims[entry.id] and (entry.stated_at < at or not entry.is_dated):
+                drop = drop or Drop(other.id, at)
+
+        answer = drop and self._find_answer(entry, drop)
+        return None if answer and not answer.holds else drop
+
+    def _find_answer(self, entry: ProfileEntry, drop: Drop) -> LinkAnswer | None:
+        """Return what the person has said about an entry since its words were dropped, if anything."""
+        cause = self._get_view(drop.cause) if drop.cause in self._claims else NO_CLAIM
+        answer = self._answers.get((self._claims[entry.id], cause))
+        return answer if answer and (answer.other == drop.cause or drop.at < answer.at) else None
 
     def _drop(self, entry: ProfileEntry, resolved: Mapping[str, ProfileEntry]) -> ProfileEntry:
         """End an entry whose words were dropped, or let that wait. Nobody is asked while a copy of it holds."""
-        cause, at = self._drops[entry.id]
-        if entry.superseded_at and entry.superseded_at < at and not entry.is_linked("repeated", entry.ended_by):
+        drop = self._drops[entry.id]
+        if entry.superseded_at and entry.superseded_at < drop.at and not entry.is_linked("repeated", entry.ended_by):
             return entry
 
-        members = [other for other in self._members[self._get_view(entry.id)] if other.id != entry.id]
-        copies = [other for other in members if self._claims[other.id] == self._claims[entry.id]]
+        others = [other for other in self._members[self._get_view(entry.id)] if other.id != entry.id]
+        copies = [other for other in others if self._claims[other.id] == self._claims[entry.id]]
         has_copy = any(self._is_current(copy.id, resolved) and have_same_reach(copy, entry) for copy in copies)
-        answer = self._answers.get((self._claims[entry.id], NO_CLAIM))
-        is_agreed = answer is not None and answer.holds and at <= answer.at
+        link = CheckedLink(other=drop.cause, effect="dropped")
+        if self._is_firm(entry) and not (entry.superseded_at or has_copy or self._find_answer(entry, drop)):
+            return entry.replace(links=[*entry.links, link.replace(waits=True)])
 
-        if self._is_firm(entry) and not (entry.superseded_at or has_copy or is_agreed):
-            return entry.replace(links=[*entry.links, CheckedLink(other=cause, effect="dropped", waits=True)])
-        successor = cause if cause in resolved else None
-        return entry.replace(superseded_at=at, ended_by=successor, links=[CheckedLink(other=cause, effect="dropped")])
+        is_edited = entry.was_ended and drop.cause in resolved
+        end = max(drop.at, entry.stated_at)
+        return entry.replace(superseded_at=end, ended_by=drop.cause if is_edited else None, links=[link])
 
     def _narrow(self, entry: ProfileEntry, narrow: Sequence[ProfileEntry]) -> ProfileEntry:
         """Link a current entry with those of its `narrow` neighbours that are exceptions to it."""

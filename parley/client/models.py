@@ -238,9 +238,9 @@ class BriefPoint(Model):
     subject: str
     sides: list[BriefSide]
     question: str = ""
-    """With an LLM: the question for a room that would settle it."""
+    """The question for a room that would settle it."""
     settled_by: str | None = None
-    """With an LLM: the ID of a decision that answers it."""
+    """The ID of a decision that answers it."""
 
 
 class BriefQuote(Model):
@@ -678,7 +678,7 @@ class EntryLink(Model):
     """The ID of the entry that it changes."""
     other: str
     """The ID of the entry that repeats, ends or narrows it, or that was taken back."""
-    effect: Literal["repeated", "ended", "narrowed", "withdrawn", "dropped"]
+    effect: Literal["repeated", "ended", "narrowed", "dropped"]
     waits: bool
     """It changes nothing until the entry's person agrees."""
     text: str
@@ -1612,7 +1612,6 @@ class ProfileEntryOut(Model):
         "food", "health", "time", "money", "work", "skills", "people", "home", "travel", "leisure", "views", "other"
     ]
     """Its area of life."""
-    status: Literal["suggested", "confirmed"]
     origin: Literal["form", "llm", "offline"] | Literal["choice", "calendar"]
     choice: EntryChoice | None = None
     hard: bool = False
@@ -1620,7 +1619,7 @@ class ProfileEntryOut(Model):
     confidence: float
     """A rough weight, not a probability: it grows with repetition, and is 1 if confirmed."""
     confirmed: bool
-    """Whether the person has confirmed or corrected it."""
+    """Whether the person has entered or confirmed it."""
     reason: str | None = None
     """Why, in the person's words."""
     project: str | None = None
@@ -1641,6 +1640,7 @@ class ProfileEntryOut(Model):
     valid_until: datetime | None = None
     dated_by: str
     superseded: bool
+    """It has ended. Otherwise it is current. A forgotten entry is not listed."""
     superseded_at: datetime | None
     links: list[EntryLink] = Field(default_factory=list)
     """What it repeats or ends, or is repeated or ended by."""

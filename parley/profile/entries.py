@@ -38,9 +38,9 @@ Change = Literal[
 DatedBy = Literal["message", "header", "upload", "calendar"]
 EntryStatus = Literal["suggested", "confirmed"]
 EntryOrigin = Literal["form", "llm", "offline"]
-LinkEffect = Literal["repeated", "ended", "narrowed", "withdrawn", "dropped"]
-"""The other entry is listed in its place, ends it, is an exception to it, or says the same and was taken back. Or the
-other side is an edit or a newer text without its words."""
+LinkEffect = Literal["repeated", "ended", "narrowed", "dropped"]
+"""The other entry is listed in its place, ends it, or is an exception to it. Or its words are dropped: by an edit, by
+a newer text without them, or with an entry that said the same and was taken back."""
 
 MAX_UNCONFIRMED_AGE = timedelta(days=365)
 

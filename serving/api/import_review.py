@@ -369,6 +369,7 @@ def compare_profiles(before: Profile, after: Profile, files: Set[str]) -> Profil
         "Busy times": sum(span.document in files for span in busy_spans if span),
         "Statements that your twin also knows from elsewhere": len(current) - len(hard) - len(soft),
         "Statements that have expired, or that newer ones replace": len(stated) - len(current),
+        "Entries that hold until you agree to a change in your inbox": sum(map(_awaits_agreement, after.current)),
     }
     totals += [f"{label}: {count:,}." for label, count in counts.items() if count]
 
@@ -378,6 +379,11 @@ def compare_profiles(before: Profile, after: Profile, files: Set[str]) -> Profil
         totals=totals,
         ended=_sort_by_importance(ended),
     )
+
+
+def _awaits_agreement(entry: ProfileEntry) -> bool:
+    """Return whether any link to an entry waits for its person."""
+    return any(link.waits for link in entry.links)
 
 
 def _sort_by_importance(entries: Iterable[ProfileEntry]) -> list[ProfileEntry]:

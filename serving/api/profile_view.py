@@ -26,7 +26,7 @@ from parley.profile.categories import EntryCategory
 from parley.profile.claims import identify_view, list_standing, restore_reasons
 from parley.profile.decisions import OwnChoice
 from parley.profile.description import format_period
-from parley.profile.entries import EntryOrigin, EntryStatus, Profile
+from parley.profile.entries import EntryOrigin, Profile
 from parley.profile.values import ProfileValue
 from parley.records import Evidence
 from parley.rooms.debate import Source
@@ -60,14 +60,13 @@ class ProfileEntryOut(Schema):
     value: ProfileValue | None = Field(default=None, description="Null for a choice or a calendar routine.")
     description: str
     category: EntryCategory = Field(description="Its area of life.")
-    status: EntryStatus
     origin: EntryOrigin | Literal["choice", "calendar"]
     choice: EntryChoice | None = None
     hard: bool = Field(default=False, description="Whether the value can rule an option out.")
     confidence: float = Field(
         description="A rough weight, not a probability: it grows with repetition, and is 1 if confirmed."
     )
-    confirmed: bool = Field(description="Whether the person has confirmed or corrected it.")
+    confirmed: bool = Field(description="Whether the person has entered or confirmed it.")
     reason: str | None = Field(default=None, description="Why, in the person's words.")
     project: str | None = Field(default=None, description=PROJECT_DESCRIPTION)
     occasion: str | None = Field(default=None, description=OCCASION_DESCRIPTION)
@@ -79,7 +78,7 @@ class ProfileEntryOut(Schema):
     begins_later: bool = Field(default=False, description="It was announced before `valid_from`.")
     valid_until: datetime | None = None
     dated_by: str
-    superseded: bool
+    superseded: bool = Field(description="It has ended. Otherwise it is current. A forgotten entry is not listed.")
     superseded_at: datetime | None
     links: tuple[EntryLink, ...] = Field(default=(), description="What it repeats or ends, or is repeated or ended by.")
     evidence: Evidence
@@ -123,7 +122,6 @@ def _present_routine(label: str, first: KnownBusy, ended: datetime | None) -> Pr
         id=first.evidence_id,
         description=f"Busy {label}",
         category="time",
-        status="confirmed",
         origin="calendar",
         confidence=1.0,
         confirmed=False,
@@ -153,10 +151,10 @@ def list_entries(profile: typed.Profile) -> list[ProfileEntryOut]:
 
     mentions = Counter(map(identify_view, profile.entries))
     statements = [
-        present_entry(entry, profile, mentions[identify_view(entry)], entry.id in profile.corrected, links[entry.id])
+        present_entry(entry, profile, mentions[identify_view(entry)], links[entry.id])
         for entry in restore_reasons(profile).entries
     ]
-    choices = [_present_choice(id, choice, id in profile.corrected) for id, choice in profile.decisions.items()]
+    choices = [_present_choice(id, choice) for id, choice in profile.decisions.items()]
     return statements + choices
 
 
@@ -169,18 +167,17 @@ def list_wordings(profile: Profile, audience: Audience) -> list[Source]:
     return [Source(id=entry.id, text=entry.wording) for entry in standing]
 
 
-def _present_choice(id: str, decision: OwnChoice, confirmed: bool) -> ProfileEntryOut:
-    """Show a person's own choice as a profile entry. It is `confirmed` if they have confirmed or corrected it."""
+def _present_choice(id: str, decision: OwnChoice) -> ProfileEntryOut:
+    """Show a person's own choice as a profile entry."""
     return ProfileEntryOut(
         id=id,
         description=decision.description,
         category="other",
-        status="confirmed",
         origin="choice",
         valid_until=decision.valid_until,
         choice=EntryChoice(label=decision.best.label, score=decision.best.score, weight=decision.strength),
         confidence=1.0,
-        confirmed=confirmed,
+        confirmed=True,
         private=decision.private,
         valid_from=decision.at,
         dated_by="message",
@@ -194,18 +191,12 @@ def present_entry(
     entry: typed.ProfileEntry,
     profile: Profile,
     mentions: int = 1,
-    corrected: bool = False,
     links: Iterable[EntryLink] = (),
 ) -> ProfileEntryOut:
-    """Convert an entry of a profile, which the person stated `mentions` times, to its API form.
-
-    An entry that they `corrected` counts as confirmed.
-    """
-    confirmed = corrected or entry.status == "confirmed"
+    """Convert an entry of a profile, which the person stated `mentions` times, to its API form."""
+    confirmed = entry.status == "confirmed"
     return ProfileEntryOut(
-        **entry.model_dump(
-            include={"id", "status", "origin", "private", "unused", "valid_from", "valid_until", "dated_by"}
-        ),
+        **entry.model_dump(include={"id", "origin", "private", "unused", "valid_from", "valid_until", "dated_by"}),
         value=entry.value,
         description=entry.describe(profile.timezone, profile.titles),
         category=entry.category,

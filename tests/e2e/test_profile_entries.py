@@ -31,7 +31,7 @@ def test_every_type_is_saved_once_and_survives_an_export(client: ApiClient) -> N
     form = [{"value": value} for value in EXAMPLE_VALUES]
     saved = add(client, ana, *form)
     assert [entry["value"]["type"] for entry in saved] == [value["type"] for value in EXAMPLE_VALUES]
-    assert {(entry["status"], entry["origin"]) for entry in saved} == {("confirmed", "form")}
+    assert {(entry["confirmed"], entry["origin"]) for entry in saved} == {(True, "form")}
     assert add(client, ana, *form) == saved
     assert client.profile(ana)["stats"]["head"] == len(form)
     post(client, ana, allergy("kiwi"), replaces=saved[0]["id"]).raise_for_status()

@@ -71,9 +71,9 @@ def test_a_person_confirms_and_corrects(keyless_server: RunningServer, keyless_c
     tab.press("Yes, that\u2019s me")
     tab.expect_text("Your twin asks again when this changes.")
     stored = {
-        entry.description: (entry.status, entry.audience) for entry in keyless_client.api.get_profile(uid).entries
+        entry.description: (entry.confirmed, entry.audience) for entry in keyless_client.api.get_profile(uid).entries
     }
-    assert stored == {"Allergic to kiwi": ("confirmed", "mediator"), "Loves jazz": ("confirmed", "group")}
+    assert stored == {"Allergic to kiwi": (True, "mediator"), "Loves jazz": (True, "group")}
 
     keyless_client.ask(uid, "I am vegan.")
     tab.page.reload()

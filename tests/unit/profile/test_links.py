@@ -447,6 +447,17 @@ def test_an_edit_is_linked_with_the_entry_that_it_replaces() -> None:
     assert life.list_used() == ["edit"]
 
 
+def test_what_an_edited_entry_had_ended_stays_ended() -> None:
+    life = Life()
+    life.say("low", value=BUDGET)
+    life.say("high", value=BUDGET | {"amount": 90})
+    life.say("edit", 100, origin="form")
+    life.correct("high", "not_any_more")
+    life.link("edit", "drops", "high")
+
+    assert life.list_used() == ["edit"]
+
+
 def test_what_had_ended_or_held_in_an_older_journal_stays_so() -> None:
     life = Life()
     life.read("chat", 0, value=like("cycling"), is_legacy=True)
