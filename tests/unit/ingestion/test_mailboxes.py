@@ -1,4 +1,4 @@
-"""A mailbox keeps its envelopes and all of its words. No LLM is involved."""
+"""A mailbox keeps its envelopes and all of its words. The LLM is scripted."""
 
 import io
 from pathlib import Path
@@ -6,12 +6,16 @@ from pathlib import Path
 import pytest
 
 from ingestion.events.authorship import DocumentAuthorship
+from ingestion.events.claims import ClaimHistory
 from ingestion.events.project_copies import build_shared_events
+from ingestion.events.stored_texts import rebuild_texts
 from ingestion.folders import name_file
 from ingestion.parsers.base import ParsedDocument
 from ingestion.unpacking import Unpacker, merge_mail_folders
 from memory.journal.file_queries import AnsweredFile, FileAuthors
 from parley.profile.extraction import Author
+from tests.fakes.scripted.model import ScriptedLlm
+from tests.unit.actors.world import TwinWorld
 from tests.unit.ingestion.uploads import item_versions, make_upload
 from tests.unit.parsers.chats import parse_chat
 from tests.unit.parsers.mail import BEN, HOME, write_mail
@@ -167,3 +171,14 @@ def test_a_folder_of_mails_is_a_mailbox_but_a_saved_mail_is_not_in_it() -> None:
 def test_only_a_mail_is_named_with_the_imported_folder(tmp_path: Path) -> None:
     folder = tmp_path / "Sent"
     assert [name_file(folder / name, folder) for name in ("1.eml", "note.md")] == ["Sent/1.eml", "note.md"]
+
+
+async def test_recipients_reach_the_search_and_the_extractor() -> None:
+    world = TwinWorld({"ana": "Ana Sousa"}, llm := ScriptedLlm())
+    await world.upload("ana", "sent.mbox", write_mail(1, HOME, "The spare key is in the shed."), shared=False)
+    await world.ask("ana", "Whom did I tell where the spare key is?", "m1", "ana")
+    assert llm.has_seen("a mail to Ben Hall")
+
+    events = await world.journal.read("twin/ana")
+    [text] = rebuild_texts(events, {str(stored.id) for stored in events}, ClaimHistory(make_upload().person, events))
+    assert "to Ben Hall" in text.source.kind
