@@ -208,7 +208,7 @@ class SwitchMode(RoomCommand):
         config = history.get_config()
         if config.mode == self.mode:
             return None
-        if config.is_plan or choose_mode(self.mode, config.proposal, has_llm=bool(config.model)) != self.mode:
+        if config.is_plan or choose_mode(self.mode, config) != self.mode:
             advice = "A debate needs an LLM and cannot be secret, and a plan is always a debate."
             raise RequestError(f"This room cannot become a {self.mode}.", 409, advice)
 

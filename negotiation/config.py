@@ -39,10 +39,8 @@ from parley.schedule import Period
 from parley.text.words import find_duplicate
 
 MAX_QUESTION_LENGTH = 2000
-DEADLINE_S = 600.0
-"""The time for one count."""
-LLM_DEADLINE_S = 3600.0
-"""The same with an LLM. It includes queueing behind other rooms under the provider's limits."""
+DEADLINE_S = 3600.0
+"""The time for one count. It includes queueing behind other rooms under the limits of the LLM's provider."""
 _CALLS_PER_TWIN = 4  # that may need an LLM: a position, a ballot and two checks
 
 
@@ -105,12 +103,10 @@ def build_room_config(request: RoomRequest, environment: RoomEnvironment, parsed
     )
     check_deadline(request.closes_at, environment.asked_at)
 
-    has_llm_failed = environment.model is not None and parsed.parsed_by == "rules"
     proposal = _build_question(request, environment, parse_request, parsed)
     config = RoomConfig(
         proposal=proposal,
         **request.model_dump(include=RoomTerms.model_fields.keys() - {"mode"}),
-        mode=choose_mode(request.mode, proposal, has_llm=environment.model is not None),
         rule=request.rule or "star",
         quorum=_resolve_quorum(request),
         answer_s=environment.answer_s * _compute_time_factor(parsed.issues),
@@ -118,25 +114,27 @@ def build_room_config(request: RoomRequest, environment: RoomEnvironment, parsed
         seed=0 if request.seed is None else request.seed,
         model=environment.model,
         names=parse_request.participants,
-        read_by="planner" if request.issues and not has_llm_failed else parsed.parsed_by,
+        read_by="planner" if request.issues else parsed.parsed_by,
         title=request.title or parsed.title,
         open_to_members=environment.names.keys() <= set(request.participants),
         has_fixed_quorum=request.quorum is not None,
         unused=parsed.unused,
     )
+    config = config.replace(mode=choose_mode(request.mode, config))
 
     if request.seed is not None:
         return config
     return config.replace(seed=int(config.hash[:12], 16))
 
 
-def choose_mode(requested: Mode | None, proposal: RoomQuestion, *, has_llm: bool) -> Mode:
-    """Return whether a room is a debate or a poll. A debate needs an LLM, and cannot be secret."""
-    if proposal.is_secret or not has_llm:
+def choose_mode(requested: Mode | None, config: RoomConfig) -> Mode:
+    """Return whether a room is a debate or a poll."""
+    if not config.may_debate:
         return "poll"
     if requested:
         return requested
 
+    proposal = config.proposal
     is_put_to_link = proposal.admits_guests and not proposal.open_issues
     return "poll" if is_put_to_link or all(map(_offers_only_times, proposal.issues)) else "debate"
 

@@ -30,6 +30,7 @@ from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.journal.outbox import Outbox
 from memory.journal.registry import Registry
+from memory.journal.uploads import ASK_IF_LARGE, READ_ALL, ReadingChoice
 from memory.llm import ModelLedger, RedisTrafficStore
 from memory.postgres import POOL_SIZE, Postgres
 from memory.redis_streams import RedisStreams
@@ -106,6 +107,10 @@ class Adapters:
     def model(self) -> ChatModel | None:
         """The model to pass to `Job.run`, or None offline."""
         return self.llm.model
+
+    def choose_reading(self, choice: ReadingChoice = ASK_IF_LARGE) -> ReadingChoice:
+        """Return how much of an import to read. Only an LLM costs money, so without one all is read unasked."""
+        return choice if self.model else READ_ALL
 
     async def close(self) -> None:
         """Close the connections to the LLM, Redis and Postgres."""

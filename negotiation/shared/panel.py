@@ -66,8 +66,8 @@ class ProjectRecords(Protocol):
 
 
 async def load_briefing(project: ProjectRecords | None, config: RoomConfig) -> ProjectBriefing:
-    """Return a room's briefing. It is empty without a project, or without an LLM that could read it."""
-    return await project.load_briefing(config) if project and config.model else ProjectBriefing()
+    """Return a room's briefing. It is empty without a project."""
+    return await project.load_briefing(config) if project else ProjectBriefing()
 
 
 def _list_candidate_ids(issues: Iterable[Issue]) -> set[tuple[str, str]]:
@@ -240,7 +240,7 @@ class Panel:
         A twin is asked once in a round if it has failed, or if its LLM may have missed a comment, such as a new price.
         """
         ballot = self._record.ballots.get(person)
-        may_have_missed = self._config.model and self._history.get_submissions(self._record).select(Message)
+        may_have_missed = self._history.get_submissions(self._record).select(Message)
         if person not in self._record.asked and (ballot is None or ballot.llm_failure or may_have_missed):
             return True
         if ballot is None:

@@ -46,8 +46,6 @@ def describe_understanding(config: RoomConfig) -> Understanding:
     terms = _describe_terms(proposal)
 
     warnings = [f"check: {warning}" for issue in proposal.issues for warning in _find_warnings(issue, proposal)]
-    if config.model and config.read_by == "rules":
-        warnings.append("check: the LLM could not read this question, so a time, price or rule in it may be missing")
     if proposal.lacks_period:
         warnings.append("check: over which period? Without one, the tasks get no dates")
 

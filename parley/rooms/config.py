@@ -173,6 +173,11 @@ class RoomConfig(RoomTerms):
         return self.mode == "debate"
 
     @property
+    def may_debate(self) -> bool:
+        """Whether it can be a debate, which needs an LLM and cannot be secret."""
+        return self.model is not None and not self.is_secret
+
+    @property
     def has_statements(self) -> bool:
         """Whether twins post plain statements in it, as they do in a poll without an LLM, unless that is secret."""
         return self.model is None and not self.is_secret

@@ -9,7 +9,7 @@ from typing import Any
 
 from actors.profile.citations import cite_entries
 from negotiation.commands import AnswerQuestion, Command, PostComment
-from negotiation.config import LLM_DEADLINE_S, RoomEnvironment, RoomRequest, build_room_config, make_parse_request
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.debate.commands import Object, RequestPass
 from negotiation.debate.schedule import awaits_answers, find_next_pass
 from negotiation.debate.state import Debate
@@ -173,7 +173,6 @@ class VolatileRoomHost:
             context=[context] if context else [],
             description=context,
             answer_s=settings.room.answer_s + llm_s,
-            deadline_s=LLM_DEADLINE_S,
             model=settings.llm.name if settings.llm else None,
         )
 

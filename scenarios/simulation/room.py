@@ -150,7 +150,7 @@ async def simulate_room(
         absent: IDs of participants who never respond.
         now: The room's fixed clock.
         chat: Orders the turns of the twins that speak.
-        mediator: Leads a debate. Without one, the room is a poll.
+        mediator: Leads a debate, which also needs the `llm`. Otherwise the room is a poll.
         commands: What people do, one after the other, in a room that has `wait_for_people`. It is then closed.
         llm: The name of the twins' LLM.
         answer_s: Seconds allowed for each answer, instead of the usual limits per answer and per room.
@@ -160,8 +160,9 @@ async def simulate_room(
         RequestError: The request is invalid.
     """
     config = configure_simulation([twin.person for twin in people], now, request_fields)
-    mode = choose_mode(request_fields.get("mode"), config.proposal, has_llm=mediator is not None)
-    config = config.replace(model=llm, mode=mode)
+    config = config.replace(model=llm)
+    if mediator:
+        config = config.replace(mode=choose_mode(request_fields.get("mode"), config))
     if answer_s:
         config = config.replace(answer_s=answer_s, deadline_s=WEEK_S)
 

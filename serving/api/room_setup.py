@@ -3,8 +3,6 @@
 from statistics import mode
 
 from negotiation.config import (
-    DEADLINE_S,
-    LLM_DEADLINE_S,
     RoomEnvironment,
     RoomRequest,
     build_room_config,
@@ -95,6 +93,5 @@ async def _load_environment(room: str, request: RoomRequest, services: Services)
         context=(*notes, description, project.title) if description else (*notes, project.title),
         description=description,
         answer_s=services.settings.room.answer_s,
-        deadline_s=LLM_DEADLINE_S if adapters.model else DEADLINE_S,
         model=services.adapters.llm.name,
     )

@@ -257,7 +257,7 @@ async def preview_room(services: Services, access: Access, body: PreviewIn) -> P
         asked_at=config.proposal.asked_at,
         timezone=config.proposal.timezone,
         mode=config.mode,
-        may_debate=bool(config.model) and not config.is_secret,
+        may_debate=config.may_debate,
         understanding=describe_understanding(config),
         participants=list(config.proposal.participants),
         reading=parser.reading,

@@ -153,7 +153,7 @@ async def upload(
 
     documents = services.adapters.documents
     stored = [await store_part(documents, part) async for part in received.parts()]
-    choice = reading if services.adapters.llm.name else READ_ALL
+    choice = services.adapters.choose_reading(reading)
     new = NewUpload(person, project, stored, new_transaction(), received.skipped, reading=choice)
     if not project:  # First, so that no accepted upload lacks its choice.
         await release_new_upload(services, person, identify_source(new.transaction_id), release_to)

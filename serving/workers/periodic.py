@@ -230,9 +230,6 @@ async def schedule_values(adapters: Adapters, person: str) -> None:
 
     Its delay lets one LLM call cover a whole conversation.
     """
-    if adapters.model is None:
-        return
-
     at = SystemClock().now() + timedelta(seconds=adapters.settings.ingestion.values_delay_s)
     job = NewJob(task=VALUES_TASK, args={"person": person}, dedupe_key=f"{VALUES_TASK}/{person}", at=at, priority=-1)
     await adapters.postgres.enqueue([job])

@@ -24,8 +24,6 @@ from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.text_queue import READ_TEXT_TASK
 from memory.journal.uploads import (
-    ASK_IF_LARGE,
-    READ_ALL,
     READ_FILE_TASK,
     FileKey,
     FilePreview,
@@ -134,7 +132,7 @@ class Dispatcher:
         if task == SELFTEST:
             return await run_selftests(self._adapters.postgres, self._adapters.journal, self._twins)
         if task == POLL_TASK:
-            return await self._pool.run(_poll, args, ASK_IF_LARGE if model else READ_ALL, cpus=0)
+            return await self._pool.run(_poll, args, self._adapters.choose_reading(), cpus=0)
         if task == RECONCILE:
             return await reconcile(self._adapters, self._twins)
 

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from ingestion.folders import format_path, list_files
 from memory.files.references import StorageFull
-from memory.journal.uploads import ASK_IF_LARGE, READ_ALL, NewFile, NewUpload
+from memory.journal.uploads import NewFile, NewUpload
 from parley.errors import SyncError
 from parley.identity import TransactionId, derive_id
 from parley.settings import BASE_FOLDER
@@ -118,7 +118,7 @@ class FolderWatcher:
         content = fingerprint or f"{files[0].reason}{name}".encode()
         transaction = TransactionId(derive_id("watched", uid, name, content).hex)
         await self._adapters.llm.refresh()
-        reading = ASK_IF_LARGE if self._adapters.llm.name else READ_ALL
+        reading = self._adapters.choose_reading()
         await self._queue(name, NewUpload(uid, None, files, transaction, skipped, reading=reading, is_watched=True))
         return True
 

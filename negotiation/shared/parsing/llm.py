@@ -284,7 +284,8 @@ def take_as_given(request: ParseRequest) -> ParsedQuestion:
             case _:
                 options = [OptionOutput(label=option.label) for option in given.options]
                 issues.append(ChoiceOutput(type="choice", name=given.name, options=options))
-    return _Converter(request).convert(QuestionOutput(issues=issues)).replace(parsed_by="rules")
+    parsed = _Converter(request).convert(QuestionOutput(issues=issues))
+    return parsed.replace(parsed_by="rules", unused=("any time, price or rule, since the LLM could not read them",))
 
 
 def _halve(issues: tuple[IssueRequest, ...]) -> list[tuple[IssueRequest, ...]] | None:

@@ -204,7 +204,7 @@ async def test_only_listed_options_open_a_room_during_an_outage(scene: Scene) ->
         await parser.parse(make_parse_request(request, environment))
     request = request.replace(issues=[IssueRequest(name="dinner", options=tuple(OptionRequest(label=x) for x in MENU))])
     config = build_room_config(request, environment, await parser.parse(make_parse_request(request, environment)))
-    assert "the LLM could not read this question" in describe_understanding(config).text
+    assert "not used: any time, price or rule" in describe_understanding(config).text
 
 
 async def test_a_remote_call_has_its_own_callers_deadline() -> None:
