@@ -1,0 +1,1 @@
+"""Newcomers' variations of the README's ten lines."""
