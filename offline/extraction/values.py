@@ -13,11 +13,11 @@ from zoneinfo import ZoneInfo
 from offline.extraction.clauses import has_preposition, is_known_thing, make_word_set, split_items
 from offline.extraction.people import is_about_others, is_person_name
 from offline.extraction.privacy import is_sensitive
-from offline.text.foods import find_foods, translate_food
+from offline.text.foods import translate_food
 from offline.text.labels import read_label
 from offline.text.numerals import digitise_numbers
 from offline.text.prices import parse_bare_price
-from offline.text.tables import FOOD_SECTIONS, INGREDIENT_SECTIONS, find_section, load_tables, normalise
+from offline.text.tables import FOOD_SECTIONS, find_section, load_tables, normalise
 from offline.text.times import ParsedTimes, parse_times
 from parley.attributes import AccessFeature, Category, DietName
 from parley.profile.access import AccessNeed
@@ -432,7 +432,7 @@ def _categorize(item: str, lead: str) -> Category | None:
     """Guess the category of a liked or disliked thing from its name, or else from the words that `lead` up to it."""
     if category := _find_category(item):
         return category
-    if find_foods(item) or find_section(item) in INGREDIENT_SECTIONS:
+    if find_section(translate_food(item)) in FOOD_SECTIONS:
         return "food"
     if split_words(item)[0].endswith("ing"):
         return "activity"

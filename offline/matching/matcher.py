@@ -4,7 +4,6 @@ An option is rated only by the entries about that very thing or its kind in the 
 """
 
 from collections.abc import Iterable, Iterator, Sequence
-from decimal import Decimal
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -12,7 +11,6 @@ from offline.matching.tables import check_limits, screen_option
 from offline.text.kinds import is_asked_for
 from offline.text.labels import ParsedLabel, categorise_terms, read_heading, read_label
 from offline.text.tables import load_tables, normalise
-from parley.attributes import MAX_AMOUNT
 from parley.issues import Issue
 from parley.issues.request import build_candidate, derive_candidate_id
 from parley.options import EVEN_ODDS, Candidate
@@ -21,14 +19,10 @@ from parley.profile.base import CheckContext
 from parley.profile.entries import ProfileEntry
 from parley.profile.estimates import Estimate, add_up, cite, quote_person
 from parley.profile.matching import MatchOption, MatchRequest, MatchResult, is_only_a_time
-from parley.profile.money import PriceLimit
 from parley.profile.tastes import Leaning, Opinion, Preference
-from parley.profile.values import ProfileValue
 from parley.profile.work import Skill
 from parley.system.concurrency import run_scoring
-from parley.text.words import collect_stems, list_content_words, measure_overlap, split_words, stem
-
-PROFILE_STEMS = collect_stems("profile field")
+from parley.text.words import collect_stems, measure_overlap, split_words, stem
 
 # How far an entry carries over to an option. What fits only partly gives an inferred rating, not a stated one.
 _SAME = 1.0
@@ -46,8 +40,6 @@ _GENERAL_STEMS = collect_stems(
 )
 _MAX_SUBJECT_WORDS = 6
 _EXCEEDED_WEIGHT = -0.4
-_PRICE_WEIGHTS = ((Decimal(2), -0.7), (Decimal("1.2"), _EXCEEDED_WEIGHT), (Decimal(1), -0.15))
-"""The weight of a price above each multiple of the limit."""
 
 
 class OfflineMatcher:
@@ -84,16 +76,14 @@ def rate_option(request: MatchRequest, option: MatchOption) -> list[Estimate]:
 
     estimates: list[Estimate] = []
     matches: list[tuple[float, _Subject]] = []
-    cues = _collect_cues(option.candidate.label) | _collect_cues(option.candidate.description) | PROFILE_STEMS
     for entry in request.profile.current:
-        if not (_may_concern(entry.value, cues) and is_in_force(entry, option.candidate, request.asked_at)):
+        if not is_in_force(entry, option.candidate, request.asked_at):
             continue
-        subjects = list(_list_subjects(entry))
-        for subject in subjects:
+        for subject in _list_subjects(entry):
             fit = _measure_fit(subject, option, request.question) if subject.weight else 0
             if fit:
                 matches.append((fit, subject))
-        if not subjects and (estimate := _rate_by_opinion(entry, option)):
+        if estimate := _rate_by_opinion(entry, option):
             estimates.append(estimate)
 
     matches.sort(key=lambda match: -match[0])
@@ -104,68 +94,12 @@ def rate_option(request: MatchRequest, option: MatchOption) -> list[Estimate]:
     return estimates
 
 
-def _may_concern(value: ProfileValue, cues: frozenset[str]) -> bool:
-    """Whether a value is a skill, a comparison, or a view that shares a word or term with an option's `cues`.
-
-    This is a quick filter: most entries of a large profile need no closer look.
-    """
-    if isinstance(value, Preference):
-        return bool(value.over or cues & _collect_cues(value.subject))
-    if isinstance(value, Opinion):
-        stems = collect_stems(value.statement)
-        return not stems or bool(cues & stems)
-    return isinstance(value, Skill)
-
-
-@lru_cache(maxsize=20_000)
-def _collect_cues(text: str) -> frozenset[str]:
-    """Return all the words and terms by which `_compare` can link a text to another."""
-    label = read_label(text)
-    return collect_stems(text).union(
-        split_words(text) or [""], label.terms, label.contents.certain, label.contents.possible
-    )
-
-
-def _derive_preferences(value: ProfileValue) -> list[Preference]:
-    """Return a preference itself, or one for each profile field that an opinion speaks for or against."""
-    if isinstance(value, Preference):
-        return [_reduce_to_field(value)]
-    if not isinstance(value, Opinion) or not PROFILE_STEMS & collect_stems(value.statement):
-        return []
-
-    preferences: list[Preference] = []
-    score = 0.6 * value.agreement
-    for part in read_label(value.statement).parts:
-        phrase = part.phrase
-        if phrase.negated:  # it carries over to the rest of a list
-            score = -0.6 * value.agreement
-        terms = (*phrase.terms, *sorted(phrase.absent))
-        fields = [term for term in terms if load_tables().sections.get(term) == "field"]
-        preferences += [Preference(subject=term, score=score) for term in fields]
-    return preferences
-
-
-def _reduce_to_field(preference: Preference) -> Preference:
-    """Return a preference about a profile field with only the field as its subject, and any other unchanged.
-
-    "Photos on the profile" becomes "photos", so that it does not become a second option.
-    """
-    subject = preference.subject
-    tables = load_tables()
-    if not PROFILE_STEMS & collect_stems(subject):
-        return preference
-
-    rest = [word for word in list_content_words(subject) if not PROFILE_STEMS & collect_stems(word)]
-    term = tables.terms.get(normalise(" ".join(rest)), "")
-    is_field = tables.sections.get(term) == "field" and term in read_label(subject).terms  # not if it is negated
-    return preference.replace(subject=term) if is_field else preference
-
-
 def _list_subjects(entry: ProfileEntry) -> Iterator[_Subject]:
-    """Yield the things that a skill, a taste or an opinion speaks for or against, each with its weight."""
-    if isinstance(entry.value, Skill):
-        yield _Subject(entry, entry.value.name, _SKILL_WEIGHTS[entry.value.level])
-    for value in _derive_preferences(entry.value):
+    """Yield the things that a skill or a taste speaks for or against, each with its weight."""
+    value = entry.value
+    if isinstance(value, Skill):
+        yield _Subject(entry, value.name, _SKILL_WEIGHTS[value.level])
+    elif isinstance(value, Preference):
         weight = 1 / value.rank if value.rank and value.score > 0 else value.score
         yield _Subject(entry, value.subject, value.weigh(weight))
         if value.over and value.score > 0:
@@ -198,7 +132,7 @@ def _is_same_topic(subject: str, option: str, question: str) -> bool:
     return bool(offered) and offered != wanted and offered == wanted - implied and not is_denied
 
 
-@lru_cache(maxsize=4096)
+@lru_cache(maxsize=20_000)
 def _compare(subject: str, option: str, *, is_task: bool) -> float:
     """Return how far a view of `subject` carries over to an option's text, from 0 (unrelated) to 1 (the same).
 
@@ -271,7 +205,7 @@ def _cite(entry: ProfileEntry, weight: float, fit: float) -> Estimate:
     only fits partly.
     """
     value = entry.value
-    reason = value.explain_score(1 if isinstance(value, Opinion) and not _derive_preferences(value) else weight)
+    reason = value.explain_score(1 if isinstance(value, Opinion) else weight)
     if isinstance(value, Leaning) and value.condition:
         fit = min(fit, _PARTLY)
 
@@ -287,23 +221,10 @@ def _cite(entry: ProfileEntry, weight: float, fit: float) -> Estimate:
 def _weigh_soft_limits(request: MatchRequest, option: MatchOption) -> Iterator[Estimate]:
     """Yield an estimate for each soft limit that the option exceeds. It is inferred, and so never a refusal."""
     for entry in request.profile.soft_limits:
-        weight = _weigh(entry, request, option)
-        if weight and is_in_force(entry, option.candidate, request.asked_at):
-            reason = entry.value.explain_score(weight)
-            explanation = quote_person(entry.quote)
-            yield cite(entry.id, weight, reason, explanation, confidence=(1 - weight) / 2)._replace(basis="inferred")
-
-
-def _weigh(entry: ProfileEntry, request: MatchRequest, option: MatchOption) -> float:
-    """Return the negative weight of a soft limit that an option exceeds, or 0. A price weighs by its excess."""
-    limit = entry.value
-    if not isinstance(limit, PriceLimit):
-        return _EXCEEDED_WEIGHT if _is_exceeded(entry, request, option) else 0
-    for multiple, weight in _PRICE_WEIGHTS:
-        stretched = limit.replace(amount=min(round(limit.amount * multiple, 2), MAX_AMOUNT))
-        if _is_exceeded(entry.replace(value=stretched), request, option):
-            return weight
-    return 0
+        if is_in_force(entry, option.candidate, request.asked_at) and _is_exceeded(entry, request, option):
+            reason = entry.value.explain_score(_EXCEEDED_WEIGHT)
+            estimate = cite(entry.id, _EXCEEDED_WEIGHT, reason, quote_person(entry.quote), confidence=0.7)
+            yield estimate._replace(basis="inferred")
 
 
 def _is_exceeded(entry: ProfileEntry, request: MatchRequest, option: MatchOption) -> bool:
@@ -315,12 +236,11 @@ def _is_exceeded(entry: ProfileEntry, request: MatchRequest, option: MatchOption
 
 
 def find_likes(
-    worded: Iterable[tuple[ProfileEntry, str]], issue: str, question: str, issues: Sequence[Issue]
+    entries: Iterable[ProfileEntry], issue: str, question: str, issues: Sequence[Issue] = ()
 ) -> dict[Candidate, str]:
     """Return the liked things of the kind that an issue asks for, best first, each with the ID of its entry.
 
     Args:
-        worded: Entries, each with the words that state it.
         issue: The issue's name.
         issues: All those of the question.
     """
@@ -328,11 +248,14 @@ def find_likes(
     asked = "" if asks_for_more else question
 
     liked = []
-    for entry, words in worded:
-        for value in _derive_preferences(entry.value):
-            is_short = len(value.subject.split()) <= _MAX_SUBJECT_WORDS
-            if value.score > 0 and is_short and _fits_issue(value, words, issue, asked):
-                liked.append((-value.score, value.subject, entry.id))
+    for entry in entries:
+        value = entry.value
+        if not (isinstance(value, Preference) and value.score > 0):
+            continue
+        if len(value.subject.split()) <= _MAX_SUBJECT_WORDS and is_asked_for(
+            value.subject, value.category, issue, asked
+        ):
+            liked.append((-value.score, value.subject, entry.id))
     return {_name_like(subject): id for _, subject, id in sorted(liked)}
 
 
@@ -361,11 +284,3 @@ def _name_like(subject: str) -> Candidate:
     plain = " ".join(word for word in subject.split() if load_tables().roles.get(normalise(word)) != "neutral")
     is_same_food = categorise_terms(terms) == {"food"} and read_label(plain).terms == terms
     return candidate.replace(id=build_candidate(plain).id) if is_same_food else candidate
-
-
-def _fits_issue(preference: Preference, quote: str, issue: str, question: str) -> bool:
-    """Whether a liked thing is of the kind that an issue asks for. For a profile's field, its `quote` may tell."""
-    if PROFILE_STEMS & collect_stems(issue):
-        is_field = any(load_tables().sections[term] == "field" for term in read_label(preference.subject).terms)
-        return is_field or bool((PROFILE_STEMS | {"show"}) & collect_stems(quote))
-    return is_asked_for(preference.subject, preference.category, issue, question)

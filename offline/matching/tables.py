@@ -7,7 +7,7 @@ cannot tell, the person is asked only if the limit bears on the option.
 from collections.abc import Collection, Iterable, Sequence
 from typing import NamedTuple
 
-from offline.text.durations import parse_minutes, remove_durations
+from offline.text.durations import parse_minutes
 from offline.text.foods import translate_food
 from offline.text.labels import (
     MEALS,
@@ -20,7 +20,6 @@ from offline.text.labels import (
     find_issue_categories,
     read_label,
 )
-from offline.text.numerals import digitise_numbers
 from offline.text.tables import INGREDIENT_SECTIONS, load_tables, normalise
 from parley.attributes import TOPICS, LimitCheck, LimitStatus, Topic
 from parley.profile.access import AccessNeed
@@ -38,7 +37,7 @@ from parley.profile.matching import (
 )
 from parley.profile.money import PriceLimit
 from parley.profile.work import Capacity
-from parley.text.words import collect_stems, split_words
+from parley.text.words import collect_stems
 
 _SEVERITY: tuple[LimitStatus, ...] = ("met", "unknown", "violated")
 _CROSS_REACTIVE_GROUPS = frozenset({"tree nut", "shellfish", "fish"})
@@ -110,20 +109,20 @@ class _Checker:
             case Diet():
                 is_allergen = value.name in _ALLERGEN_DIETS
                 status = self._limit_to_topic(self._check_diet(value), "food", is_allergen=is_allergen)
-                disputed = self.claims_to_suit(value)
+                disputed = self._claims_to_suit(value)
             case AccessNeed():
                 status = self._limit_to_topic(self._check_access(value), "place")
                 disputed = self._attributes.access.get(value.need, False)
             case PriceLimit():
                 return self._check_price(entry, value)
             case Capacity():
-                has_duration = bool(candidate.has_hours or parse_minutes(self._text))
-                is_work = (has_duration or self._may_be_work()) and not self._is_time
-                status = "unknown" if is_work and not self._fits_capacity(value) else "met"
+                is_work = candidate.has_hours or parse_minutes(self._text) or self._may_be_work()
+                status = "unknown" if is_work and not self._is_time else "met"
             case TextLimit(topic="time") if self._is_delegated:
                 status = "met"
             case TextLimit(topic="other" | "travel" | "access") if self._is_delegated:
-                status = self._check_delegated(value)
+                # The tables cannot tell a refusal to do the work from a principle against its result.
+                status = "met" if self._check_text(value) == "met" else "unknown"
             case TextLimit():
                 status = self._check_text(value)
             case Conditional():
@@ -135,7 +134,7 @@ class _Checker:
             return build_check(entry, candidate, "disputed")
         return build_check(entry, candidate, status)
 
-    def claims_to_suit(self, diet: Diet) -> bool:
+    def _claims_to_suit(self, diet: Diet) -> bool:
         """Whether anything in the option claims to be without all that a diet excludes."""
         excluded = self._tables.diets[diet.name].excludes if diet.name else ()
         return all(map(self._is_claimed_absent, (*excluded, *diet.excludes)))
@@ -260,8 +259,6 @@ class _Checker:
             return "unknown"
         if not self._may_be_food():
             return "met"
-        if allergy and self.label.is_translated:  # even its claims are partial: "ohne Eiersalat" becomes "without egg"
-            return "unknown"
         if allergy and kinds & _CROSS_REACTIVE_GROUPS & self.label.contents.certain:
             return "unknown"
 
@@ -304,7 +301,7 @@ class _Checker:
 
     def _is_fully_listed(self, part: LabelPart, name: str) -> bool:
         """Whether the tables would show the substance if this part had it."""
-        is_partly_known = self.label.is_translated or part.phrase.unrecognised or "anything" in part.contents.possible
+        is_partly_known = part.phrase.unrecognised or "anything" in part.contents.possible
         if is_partly_known or name not in self._tables.sections:
             return False
         if self._has_only_ingredients(part):
@@ -358,20 +355,6 @@ class _Checker:
         suspected = claims or rule.barriers & self.label.contents.possible
         return "unknown" if suspected or self._may_be_outing() else "met"
 
-    def _fits_capacity(self, capacity: Capacity) -> bool:
-        """Whether the option ends in a duration within the limit, and nothing else in it could multiply that."""
-        name, _, effort = digitise_numbers(self._text.lower(), minimum=2).replace("(", ", ").rpartition(", ")
-        minutes = parse_minutes(effort)
-        plain_words = {"a", "per", "each", "person", "in", "total", capacity.per}
-        is_plain = set(split_words(remove_durations(effort))) <= plain_words
-        may_repeat = any(
-            word[0].isdigit() or word == "every" or word.endswith(("ly", "days")) for word in split_words(name)
-        )
-
-        if minutes is None or not is_plain or may_repeat or self._attributes.recurrence:
-            return False
-        return capacity.unit == "hours" and minutes <= 60 * capacity.amount
-
     def _check_price(self, entry: ProfileEntry, limit: PriceLimit) -> LimitCheck:
         """Check the option's price against a limit. The limit is met if the option is clearly outside its category.
 
@@ -424,15 +407,6 @@ class _Checker:
                 return self._may_be_work() or self._may_be_outing()
             case _:
                 return self._may_concern(limit.text)
-
-    def _check_delegated(self, limit: TextLimit) -> LimitStatus:
-        """Check a limit in free text against work that somebody else does. The result is never "violated".
-
-        The tables cannot tell a refusal to do the work from a principle against its result.
-        """
-        excluded = categorise_terms(read_label(", ".join(limit.excludes)).terms)
-        is_clear = excluded == {"task"} or self._check_text(limit) == "met"
-        return "met" if is_clear else "unknown"
 
     def _check_thing(self, thing: _Substance, *, relevant: bool) -> LimitStatus:
         """Check whether the option involves a thing to avoid that is no food, such as flying or cats.

@@ -52,7 +52,7 @@ from offline.questions.times import (
 )
 from offline.text.detect import detect_language
 from offline.text.durations import parse_minutes
-from offline.text.foods import DIET, find_foods
+from offline.text.labels import read_label
 from offline.text.prices import parse_prices
 from offline.text.temporal.zones import find_zones, remove_zones
 from offline.text.topics import find_topics
@@ -356,7 +356,7 @@ class _IssueBuilder:
     def _names_something(self, text: str, options: Sequence[Candidate]) -> bool:
         """Return whether a text starts with a participant, names a diet, or mentions a parsed option."""
         names_person = self._request.find_participant(text.partition(" ")[0]) is not None
-        names_diet = any(food.role == DIET for food in find_foods(text))
+        names_diet = any(part.diets for part in read_label(text).parts)
         is_about_options = not self._request.issues and any(_mentions(text, option.label) for option in options)
         return names_person or names_diet or is_about_options
 

@@ -8,7 +8,7 @@ from functools import lru_cache
 from itertools import pairwise
 from typing import NamedTuple
 
-from offline.text.foods import translate_foods
+from offline.text.foods import names_foreign_food
 from offline.text.tables import INGREDIENT_SECTIONS, TermContents, Terms, load_tables, merge_contents, normalise
 from parley.text.words import STOP_WORDS, split_words
 
@@ -72,18 +72,12 @@ class LabelPart(NamedTuple):
 
 
 class ParsedLabel(NamedTuple):
-    """An option's text as the tables understand it.
-
-    Attributes:
-        is_translated: It names a food in another language. That shows only some of what is in it: "Butterkekse"
-            becomes "butter".
-    """
+    """An option's text as the tables understand it."""
 
     parts: tuple[LabelPart, ...]
     contents: TermContents
     terms: Terms
     unrecognised: tuple[str, ...]
-    is_translated: bool
 
     @property
     def is_prose(self) -> bool:
@@ -92,25 +86,20 @@ class ParsedLabel(NamedTuple):
 
     @property
     def names_dish(self) -> bool:
-        """Whether it mentions a dish from the tables, and not only an ingredient."""
-        return any(load_tables().sections[term] == "dish" for term in self.terms)
-
-    @property
-    def is_understood(self) -> bool:
-        """Whether the tables know all of its words, and none is in doubt."""
-        return not (self.unrecognised or any(part.phrase.doubtful for part in self.parts))
+        """Whether it mentions a dish from the tables, and not only an ingredient, or any food in another language."""
+        has_dish = any(load_tables().sections[term] == "dish" for term in self.terms)
+        return has_dish or names_foreign_food(" ".join(self.unrecognised))
 
 
 @lru_cache(maxsize=4096)
 def read_label(text: str) -> ParsedLabel:
-    """Parse an option's text, with foods in any supported language, into what it names, contains and is free from.
+    """Parse an option's text into what it names, contains and is free from.
 
     A claim applies to its own phrase ("vegan cheese"). A claim that stands alone ("Pizza, gluten-free") applies to
     every dish, but never to an ingredient that the text names ("Walnut cake, nut-free option").
     """
     spelled = "".join(map(_spell_symbol, text))
-    english = translate_foods(spelled, _is_english)
-    clauses = [list(map(_read_phrase, _split_phrases(clause))) for clause in _split_clauses(english)]
+    clauses = [list(map(_read_phrase, _split_phrases(clause))) for clause in _split_clauses(spelled)]
     phrases = [phrase for clause in clauses for phrase in clause]
     unrecognised = tuple(word for phrase in phrases for word in phrase.unrecognised)
 
@@ -123,7 +112,7 @@ def read_label(text: str) -> ParsedLabel:
     parts = tuple(_expand_phrase(phrase, absent, diets) for phrase in phrases)
     terms = frozenset(term for phrase in phrases for term in phrase.terms)
     contents = merge_contents(part.contents for part in parts)
-    return ParsedLabel(parts, contents, terms, unrecognised, is_translated=english != spelled)
+    return ParsedLabel(parts, contents, terms, unrecognised)
 
 
 @lru_cache(maxsize=4096)
@@ -155,7 +144,7 @@ def categorise_terms(terms: Iterable[str]) -> Terms:
             categories |= {"food", "place"}
         elif tables.is_food(term):
             categories.add("drink" if "drink" in tables.expand(term).certain else "food")
-        elif section not in ("marker", "field"):
+        elif section != "marker":
             categories.add(section)
     return frozenset(categories)
 
@@ -175,13 +164,6 @@ def _spell_symbol(character: str) -> str:
     """Replace a pictograph with its Unicode name, such as "peanuts", as a clause of its own."""
     is_pictograph = character >= "\u2600" and unicodedata.category(character) in ("So", "Cn")
     return f", {unicodedata.name(character, 'symbol').lower()}, " if is_pictograph else character
-
-
-def _is_english(name: str) -> bool:
-    """Return whether a name is in the English tables or is a stop word, and so needs no translation."""
-    key = normalise(name)
-    tables = load_tables()
-    return key in tables.terms or key in tables.roles or name in STOP_WORDS
 
 
 def _split_phrases(clause: str) -> Iterator[list[LabelToken]]:

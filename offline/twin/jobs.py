@@ -93,8 +93,7 @@ class OfflineTwinJobs:
 
     async def suggest(self, known: MatchRequest) -> Suggestions:
         """Propose the person's likes of the kind that the question asks for, unless they break a limit."""
-        quotes = [(entry, entry.quote) for entry in known.profile.current]
-        liked = find_likes(quotes, "choice", known.question, ())
+        liked = find_likes(known.profile.current, "choice", known.question)
         if candidates := select_candidates(known, "choice", liked, _MAX_LIKES):
             return Suggestions(candidates=candidates)
         return Suggestions(lacking=("an LLM to work this out, or a like of yours that answers it",))

@@ -66,8 +66,7 @@ class OfflineSpeaker(Speaker):
 
             listed = [option for other in self.proposal.issues for option in list_match_options(other).values()]
             request = self._request.replace(options=listed)
-            wordings = [(entry, entry.wording) for entry in self._entries]
-            liked = find_likes(wordings, issue.name, self.proposal.question, self.proposal.issues)
+            liked = find_likes(self._entries, issue.name, self.proposal.question, self.proposal.issues)
             new = [like for like in liked if not _is_listed(like, issue)]
             if candidates := select_candidates(request, issue.name, new, issue.max_suggestions):
                 proposed[issue.name] = candidates

@@ -150,7 +150,7 @@ async def test_the_llm_picks_which_unlisted_group_likes_are_proposed() -> None:
 
 async def make_world(model: ScriptedModel) -> TwinWorld:
     world = TwinWorld({"ana": "Ana"})
-    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model))
+    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model), releases_all=True)
     await world.journal.append([build_profile_event("ana", entry.id, entry) for entry in (SUSHI, ALLERGY)], "t")
     return world
 

@@ -78,20 +78,12 @@ async def test_tasks_are_scored_by_skill_level() -> None:
 
 @pytest.mark.parametrize(
     ("issue", "labels"),
-    [("Menu", ["Halloumi"]), ("Drinks", ["Lassi"]), ("Activity", ["Hiking"]), ("Profile fields", ["Pronouns"])],
+    [("Menu", ["Halloumi"]), ("Drinks", ["Lassi"]), ("Activity", ["Hiking"])],
 )
 async def test_suggestions_fit_the_issue_and_are_possible(issue: str, labels: list[str]) -> None:
     liked = (Preference(subject=subject, score=1) for subject in ("halloumi", "satay", "lassi", "hiking", "pronouns"))
     profile = make_profile(*liked, Allergy(allergen="peanut"))
     assert [candidate.label for candidate in propose(make_request(profile), issue)] == labels
-
-
-async def test_opinions_about_a_profile_suggest_and_score_its_fields() -> None:
-    profile = make_profile(Opinion(statement="A profile should show photos and hobbies, but not salary or age"))
-    found = propose(make_request(profile), "Fields")
-    assert [candidate.label for candidate in found] == ["Hobbies", "Photos"]
-    result = await MATCHER.match(make_request(profile, "Photo", "Salary"))
-    assert [assessment.estimate.lean > 0 for assessment in result.assessments] == [True, False]
 
 
 @pytest.mark.parametrize(
@@ -176,5 +168,4 @@ async def test_an_option_may_leave_out_the_noun_of_its_question(question: str, a
 
 
 def propose(request: MatchRequest, issue: str) -> tuple[Candidate, ...]:
-    quotes = [(entry, entry.quote) for entry in request.profile.current]
-    return select_candidates(request, issue, find_likes(quotes, issue, request.question, ()), 4)
+    return select_candidates(request, issue, find_likes(request.profile.current, issue, request.question), 4)

@@ -8,9 +8,8 @@ import pytest
 from pydantic import TypeAdapter
 
 from offline.matching.tables import screen_option
-from offline.text.foods import ENGLISH, load_lexicons
 from offline.text.labels import read_label
-from offline.text.tables import load_tables, normalise
+from offline.text.tables import load_tables
 from offline.text.topics import find_topics_by_issue
 from parley.attributes import AccessFeature, DietName, LimitCheck
 from parley.issues.choice import ChoiceIssue
@@ -55,7 +54,7 @@ def test_table_cases(limit: str, line: str) -> None:
         "gluten": "Seitan", "crustaceans": "Scampi", "eggs": "Pavlova", "fish": "Puttanesca", "peanuts": "Pad thai",
         "soybeans": "Miso soup", "milk": "Korma", "tree nuts": "Marzipan", "celery": "Waldorf salad",
         "mustard": "Piccalilli", "sesame": "Hummus", "sulphites": "Prosecco", "lupin": "Lupini", "molluscs": "Calamari",
-        "cacahuetes": "Nudeln mit Erdnüssen", "leche": "Margherita pizza", "Nüsse": "Tarte aux noix",
+        "cacahuetes": "Satay", "leche": "Margherita pizza", "Nüsse": "Baklava",
     }.items(),
 )  # fmt: skip
 def test_each_major_allergen_is_found_where_it_is_not_named(allergen: str, dish: str) -> None:
@@ -73,10 +72,9 @@ def test_the_tables_are_consistent() -> None:
     ]
     assert frozenset[str]().union(*used) <= tables.sections.keys()
     assert not tables.terms.keys() & tables.roles.keys()
-    assert set(map(normalise, load_lexicons()[ENGLISH].names)) <= {*tables.terms, *tables.roles}
 
 
-def test_every_term_is_read_as_itself_and_not_as_another_language() -> None:
+def test_every_term_is_read_as_itself() -> None:
     assert [term for term in load_tables().sections if read_label(term).terms != {term}] == []
 
 
@@ -120,19 +118,12 @@ def test_a_symbol_or_a_theme_does_not_hide_an_allergen(label: str, issue: str) -
         "Eggplant parmesan", "Italian saltimbocca", "French dip",
     ],
 )  # fmt: skip
-def test_a_translated_or_partly_known_dish_clears_no_limit(dish: str) -> None:
+def test_a_foreign_or_partly_known_dish_clears_no_limit(dish: str) -> None:
     allergies = [Allergy(allergen=name) for name in ("wheat", "egg", "milk", "peanut", "sesame", "fish")]
     diets = [Diet(name=name) for name in get_args(DietName)]
     assert [limit for limit in (*allergies, *diets) if check(limit, make_option(dish, "Dinner")).status == "met"] == []
 
 
-@pytest.mark.parametrize(
-    ("allergen", "dish", "status"),
-    [
-        ("milk", "Butterkekse", "violated"),
-        ("egg", "Schnitzel ohne Eiersalat", "unknown"),
-        ("egg", "Tuna salad", "unknown"),
-    ],
-)
-def test_a_part_of_a_name_can_show_an_allergen_but_not_hide_one(allergen: str, dish: str, status: str) -> None:
-    assert check(Allergy(allergen=allergen), make_option(dish)).status == status
+@pytest.mark.parametrize("dish", ["Fideos con cacahuetes", "Erdnusssuppe ohne Sahne", "花生面", "Арахис"])
+def test_a_foreign_dish_brings_a_question_whatever_its_issue_is_called(dish: str) -> None:
+    assert check(Allergy(allergen="peanut"), make_option(dish, "Zibbo")).status == "unknown"

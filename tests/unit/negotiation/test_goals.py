@@ -204,4 +204,4 @@ async def test_obedient_llm_cannot_choose_a_vetoed_dish_by_reversing(group: Grou
 @pytest.mark.parametrize("judges", [True, False])
 async def test_with_an_llm_nothing_is_assumed(group: Group, judges: bool) -> None:
     state = await ask_with_model(group, ObedientModel(CHOICE, judges=judges))
-    assert (state.understanding.assumption, "liked" in str(state.record)) == ("", False)
+    assert (state.understanding.assumption, "Assumed" in str(state.record)) == ("", False)
