@@ -4,6 +4,8 @@ import json
 import re
 from collections.abc import Mapping
 
+from offline.text.labels import read_label
+from offline.text.tables import INGREDIENT_SECTIONS, load_tables
 from tests.fakes.scripted.scenario import Call, Json, Scenario
 
 _DATE = re.compile(r"^\d{4}-\d\d-\d\d: ")
@@ -50,13 +52,21 @@ def _find_broken(data: Json, text: str) -> list[int]:
     return _find_bearing({number: line for number, line in limits.items() if not _FOR_CODE.search(line)}, text)
 
 
+def _add_world_knowledge(option: Json) -> str:
+    """Return what an LLM would know of a dish: what is in it, and the diets that it breaks. The tables stand in for that."""
+    contents = read_label(", ".join([option.get("text", ""), *option.get("contains", ())])).contents.certain
+    diets = [name for name, diet in load_tables().diets.items() if diet.excludes & contents]
+    foods = [term for term in contents if load_tables().sections[term] in INGREDIENT_SECTIONS]
+    return " ".join([*foods, *diets]).replace("_free", "")
+
+
 def rate_options(call: Call, _: Scenario) -> Json:
     data = call.data
     judgements = []
     for number, option in data["options"].items():
         text = " ".join(option.get(name, "") for name in ("text", "task", "details"))
         supporting, opposing = _weigh(data, text)
-        broken = _find_broken(data, text)
+        broken = _find_broken(data, f"{text} {_add_world_knowledge(option)}")
         judgement = {"options": [int(number)], "basis": "unknown", "rating": 2.5, "breaks": broken}
         judgement["keeps"] = [limit for limit in option.get("check", ()) if limit not in broken]
         if supporting or opposing:
