@@ -84,6 +84,8 @@ def test_only_a_forgotten_limit_brings_a_question_when_a_file_repeats_it(file: P
     diary.write_text(f"I love chess. {words}")
     ana = Twin("Ana", diary)
     ana.ask(f"Forget that {words}")
+    if asks:
+        ana.ask("1")  # A hard limit must be picked from a list.
     ana.save(file)
 
     diary.write_text(f"I love chess. {words} I love rowing.")
