@@ -697,7 +697,7 @@ FROM upload u
 WHERE f.upload = %(upload)s AND f.place = %(place)s AND u.id = f.upload
   AND f.state IN ('queued', 'reading') AND f.version IS NULL
 RETURNING f.upload, f.place, u.person, u.project, f.name, f.sha256, f.media_type, f.size, f.own, f.attempts,
-          u.uploaded_at, f.transaction_id, u.connection, u.is_watched;
+          u.uploaded_at, f.transaction_id, u.connection, u.is_watched, false AS is_description;
 
 -- One file for each state in which an upload has unfinished text. `queued` skips through the index from one upload and
 -- state to the next, so a long history costs no more than a note.
