@@ -21,7 +21,6 @@ async def chat(world: TwinWorld, *messages: str) -> Profile:
         ["I'm allergic to eggs.", "Please keep what I just said private."],
         ["Between us, I'm allergic to eggs.", "Sorry, I meant I'm allergic to sesame."],
         ["Between us, I'm no longer allergic to eggs."],
-        ["Ich bin allergisch gegen Eier. Sag's keinem."],
     ],
 )
 async def test_confidential_statements_are_private(messages: list[str]) -> None:

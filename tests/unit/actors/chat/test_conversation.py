@@ -161,7 +161,7 @@ async def test_a_small_memory_is_shown_whole_but_not_to_a_guest(
 ) -> None:
     monkeypatch.setattr(retrieval, "MAX_MEMORIES", 1)
     await world.upload("ana", "chat.txt", CHAT, shared=False)
-    await world.upload("ana", "notes.txt", "Between us, the shed leaks.", shared=False)
+    await world.upload("ana", "notes.txt", "Between us, I love sheds.", shared=False)
     *chat, note = await list_passages(world)
     assert [(message["date"], message["text"]) for message in chat] == [
         ("Thu 2026-04-30", f"Stop number {n} it is.") for n in range(6)

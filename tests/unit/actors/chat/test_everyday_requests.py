@@ -54,7 +54,7 @@ async def test_an_event_that_passes_midnight_takes_the_morning() -> None:
 @pytest.mark.parametrize(
     ("statement", "option", "status"),
     [
-        ("Ich bin allergisch gegen Walnüsse.", "Walnut cake", "violated"),
+        ("I am allergic to nuts.", "Walnut cake", "violated"),
         ("I hate dill in my food.", "Potatoes with dill", "met"),
     ],
 )

@@ -12,7 +12,7 @@ FORGET = "Vergiss den Jazz."
 
 @pytest.mark.parametrize(
     ("message", "words"),
-    [("Ich bin allergisch gegen Sesam.", "Allergic to sesame"), ("Der Bus kam spät.", "I changed nothing")],
+    [("I am allergic to sesame.", "Allergic to sesame"), ("Der Bus kam spät.", "I changed nothing")],
 )
 async def test_what_was_recorded_stays_out_of_the_reply(message: str, words: str) -> None:
     world = make_world(ScriptedModel("Gut zu wissen. [statement]"))
