@@ -101,6 +101,7 @@ class AssistantTurns:
         self.skipped: Counter[str] = Counter()
         self._options = options
         self._collector = MessageCollector()
+        self._warnings: tuple[str, ...] = ()
 
     def add(self, role: str, text: str, time: object = None, member: str = "") -> None:
         """Add a turn of the user or the assistant. One with another role or without text is counted in `skipped`.
@@ -128,6 +129,12 @@ class AssistantTurns:
         thread = clean_name(self.title)
         self._collector.add(ExportedMessage(author, text, at, own=own, thread=thread, fallback_name="me"))
 
+    def add_preamble(self, text: str) -> None:
+        """Add what stands above the first turn. It may be a note or a page's menu, so it is only searchable."""
+        if text.strip():
+            self._collector.add(ExportedMessage("", text, None, own=False, fallback_name="Above the conversation"))
+            self._warnings = ("The text above the first turn is searchable, but was left out of the profile.",)
+
     def build_document(self, name: str, media_type: str) -> ParsedDocument:
         """Return the document, or raise `RejectedInputError` if there are no turns.
 
@@ -135,7 +142,7 @@ class AssistantTurns:
             name: The name of the uploaded file.
         """
         document = build_chat_document(name, media_type, "assistant", self._collector, self._options)
-        return document.with_skipped(self.skipped)
+        return document.replace(warnings=self._warnings).with_skipped(self.skipped)
 
     def _parse_time(self, time: object) -> datetime | None:
         """Parse ISO 8601, or Unix time in seconds or milliseconds. Return None if it is invalid."""
@@ -162,7 +169,7 @@ class AssistantTextParser:
         pattern = _PERPLEXITY_QUESTION if logo else _find_role_pattern(content) or _ROLE_HEADING
         preamble, *parts = pattern.split(content[logo.end() if logo else 0 :])
 
-        turns.skipped["Lines above the first turn"] = sum(bool(line.strip()) for line in preamble.splitlines())
+        turns.add_preamble(preamble)
         for user, text in zip(parts[::2], parts[1::2], strict=True):
             if logo:
                 turns.add("user", user)

@@ -26,7 +26,6 @@ from ingestion.parsers.meetings.turns import build_meeting_document
 from ingestion.parsers.ratings import add_ratings, find_layouts, has_ratings, normalize_field
 
 _MAX_ROWS = 20_000
-_MAX_COLUMN_LENGTH = 60
 _TIME_FIELD = re.compile(r"(?:start|end)? ?(?:time|timestamp|timecode)?")
 _UNREAD_RATINGS = (
     "Ratings that may not be yours are searchable, but were left out of the profile. "
@@ -165,7 +164,7 @@ def _format_row(header: Cells, row: Cells) -> str:
     cells = [(column, cell) for column, cell in zip_longest(header[: len(row)], row, fillvalue="") if cell]
     if is_form(header):
         return "\n".join(_format_answer(column, cell) for column, cell in cells)
-    return ", ".join(f"{column[:_MAX_COLUMN_LENGTH].strip()}: {cell}" if column else cell for column, cell in cells)
+    return ", ".join(f"{column}: {cell}" if column else cell for column, cell in cells)
 
 
 def _format_answer(column: str, cell: str) -> str:

@@ -81,6 +81,13 @@ def test_answers_in_a_saved_conversation_are_not_the_users(text: str) -> None:
     assert OTHER in document.text
 
 
+def test_text_above_a_saved_conversation_is_searchable() -> None:
+    document = parse("chat.md", f"The key is under the mat.\n\nYou said:\n{OWN}\n\nChatGPT said:\n{OTHER}")
+    assert document.items[0].text == "The key is under the mat."
+    assert own_words(document) == OWN
+    assert "above the first turn" in document.left_out[0]
+
+
 MEMORY = {"conversations_memory": "She has a severe sesame allergy.", "project_memories": {"p1": "She repairs boats."}}
 
 

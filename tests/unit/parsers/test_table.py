@@ -93,3 +93,9 @@ def test_own_row_is_found_in_list_but_not_log(more: str, own: list[str]) -> None
         "list.csv", f"Who,Dish\nTom,pie\nAna,soup{more}".encode(), make_parse_options(names=(ANA.name,))
     )
     assert [item.text for item in document.items if item.author == "Ana"] == own
+
+
+def test_long_column_name_stays_whole() -> None:
+    column = "Foods that the kitchen at the summer camp by the lake must on no account serve"
+    document = parse_file("a.csv", f"Tent,{column}\n4,peanuts\n5,fish\n".encode(), make_parse_options())
+    assert f"{column}: peanuts" in document.text
