@@ -44,12 +44,7 @@ def convert_office_file(data: bytes, options: dict[str, Any]) -> dict[str, Any]:
 
     renderer = _TextRenderer(skipped)
     if kind in ("xlsx", "ods"):
-        sheets = renderer.render_sheets(document.blocks)
-        rows = [_list_distinct(row) for _, table in sheets for row in table]
-        rows = [row for row in rows if row]
-        if {len(row) for row in rows} == {1} and rows[0][0].endswith((".", "!")):  # Notes, not a column with a header.
-            return {"text": "\n".join(row[0] for row in rows), "skipped": skipped}
-        return {"sheets": sheets, "skipped": skipped}
+        return {"sheets": renderer.render_sheets(document.blocks), "skipped": skipped}
 
     body = renderer.render(document.blocks)
     notes = [renderer.render(note.blocks) for note in document.notes if note.id in renderer.cited_notes]

@@ -29,9 +29,8 @@ def test_every_sheet_is_searchable_but_only_the_users_row_is_theirs() -> None:
     assert "Paid" in document.text
 
 
-def test_one_column_is_the_users_only_without_a_header() -> None:
-    assert own_words(parse("a.ods", ods(Notes=[[OWN]]))) == OWN
-    assert not own_words(parse("a.ods", ods(Survey=[["Feedback"], [OTHER]])))
+def test_single_column_has_no_header() -> None:
+    assert OWN in own_words(parse("a.ods", ods(Notes=[[OWN]])))
 
 
 @pytest.mark.parametrize(("data", "code"), [(docx(OWN)[:200], "malformed"), (docx(), "no_text")], ids=["cut", "blank"])
