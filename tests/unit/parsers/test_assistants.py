@@ -42,7 +42,7 @@ EXPORTS = {
 def test_only_the_users_turns_are_theirs(name: str) -> None:
     document = parse(name, EXPORTS[name])
     assert own_words(document) == OWN
-    assert [item.text for item in document.items if not item.own] == [OTHER]
+    assert [item.text for item in document.items if item.author == "Assistant"] == [OTHER]
 
 
 def test_skipped_files_and_branches_are_reported() -> None:
