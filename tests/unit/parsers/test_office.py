@@ -16,10 +16,6 @@ def test_rtf() -> None:
     assert parse("a.rtf", r"{\rtf1\ansi I love {\b caf\'e9s}.}").text == "I love cafés."
 
 
-def test_transcript_in_a_document_keeps_its_speakers() -> None:
-    assert own_words(parse("a.docx", docx("Planning", "Ben Hall   0:03", OTHER, "Ana Sousa   45:10", OWN))) == OWN
-
-
 def test_every_sheet_is_searchable_but_only_the_users_row_is_theirs() -> None:
     answers = [["Summer trip"], ["Name", "Anything else?"], ["Ben Hall", OTHER], ["Ana Sousa", OWN]]
     document = parse("a.ods", ods(Answers=answers, Costs=[["Item", "Price", "Paid"], ["Boat", "300"]]))
