@@ -181,7 +181,7 @@ class ProfileEditor:
         async with self._values_lock:
             is_importing = await dependencies.is_importing(self._uid)
             imports = await dependencies.check_imports(self._uid)
-            self._fold.is_importing = is_importing or any(source.cause != "unattributed" for source in imports.unread)
+            self._fold.is_importing = is_importing or bool(imports.unread)
             await self._memory.refresh()
             if not (force or self._fold.state.value_summary.is_due(self._fold.profile)):
                 return

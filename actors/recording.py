@@ -103,6 +103,7 @@ class Recorder:
             report = ExtractionFinished(source=str(source.id), statements=0, unread=extraction.unread.get(number, ()))
             if number == 0:
                 report = report.replace(cautions=sorted(extraction.cautions), cost=sum(costs, Cost()))
+            report = report.replace(is_set_aside=number in extraction.failed)
             events += self._build_outcome(source, _select_statements(extraction, number), report)
 
         written = await self._journal.append(events, first.transaction_id, fence=fence)
@@ -136,11 +137,9 @@ class Recorder:
     async def set_aside(self, event_ids: Sequence[str], fence: Fence) -> None:
         """Put those of these events that are pending on the person's list of unread text. Raises Fenced."""
         pending = [await self._load(id) for id in event_ids if id in self._fold.state.unextracted]
-        extraction = await self._extractor.mark_unread(await self._build_sources(pending), self._author)
-        for number, source in enumerate(pending):
+        for source in pending:
             report = ExtractionFinished(source=str(source.id), statements=0, is_set_aside=True)
-            events = self._build_events(source, _select_statements(extraction, number), report)
-            await self._journal.append(events, source.transaction_id, fence=fence)
+            await self._journal.append(self._build_events(source, (), report), source.transaction_id, fence=fence)
 
     @property
     def _author(self) -> Author:
@@ -197,11 +196,11 @@ class Recorder:
         self, source: StoredEvent, statements: Sequence[Statement], report: ExtractionFinished
     ) -> list[NewEvent]:
         """Build the events that finish a message, or set it aside. Setting it aside again changes nothing."""
-        if not any(statement.is_set_aside for statement in statements):
+        if not report.is_set_aside:
             return [*self._retract_set_aside(source, statements), *self._build_events(source, statements, report)]
 
         is_new = report.source not in self._fold.state.set_aside
-        return self._build_events(source, statements if is_new else (), report.replace(is_set_aside=True))
+        return self._build_events(source, statements if is_new else (), report)
 
     def _build_events(
         self, source: StoredEvent, statements: Sequence[Statement], report: ExtractionFinished
@@ -221,14 +220,15 @@ class Recorder:
     def _retract_set_aside(self, source: StoredEvent, statements: Sequence[Statement]) -> list[NewEvent]:
         """Build the event, if any is needed, that retracts what a message gave when it was set aside.
 
-        That is its unread sentences, and the entries that its new `statements` repeat, unless they were corrected.
+        That is the entries that its new `statements` repeat, unless they were corrected.
         """
-        ids = self._list_statement_ids(f"{source.id}{_SET_ASIDE}", self._fold.state.set_aside.get(str(source.id), 0))
+        earlier = self._fold.state.set_aside.get(str(source.id))
+        ids = self._list_statement_ids(f"{source.id}{_SET_ASIDE}", earlier.statements) if earlier else []
         repeated = {statement.key for statement in statements}
         outdated = []
         for id in ids:
             old = self._fold.statements.get(id)
-            if old and (old.is_unread or (old.key in repeated and id not in self._fold.state.corrected)):
+            if old and old.key in repeated and id not in self._fold.state.corrected:
                 outdated.append(id)
         if not outdated:
             return []
@@ -256,7 +256,8 @@ class Recorder:
 
         If it has not been extracted, the result says only whether it is still waiting.
         """
-        key = _make_report_key(event_id)
+        name = event_id + (_SET_ASIDE if event_id in self._fold.state.set_aside else "")
+        key = _make_report_key(name)
         last = self._last_report
         stored = last if last and last.key == key else await self._journal.find(self._stream, key)
         if stored is None or not isinstance(stored.event, ExtractionFinished):
@@ -264,16 +265,15 @@ class Recorder:
 
         report = stored.event
         profile = self._fold.profile
-        ids = self._list_statement_ids(event_id, report.statements)
+        ids = self._list_statement_ids(name, report.statements)
         by_id = {entry.id: entry for entry in profile.entries}
         entries = tuple(by_id.pop(id) for id in ids if id in by_id)
-        stated = [self._fold.statements[id] for id in ids if id in self._fold.statements]
         return ProfileUpdate(
             entries=entries,
             ended=tuple(old for old in by_id.values() if any(_was_ended_by(old, new) for new in entries)),
             protected=tuple(old for old in by_id.values() if any(_resists(old, new) for new in entries)),
             unread=report.unread or (),
-            has_dropped=any(statement.is_unread for statement in stated),
+            has_dropped=report.is_set_aside,
             cautions=frozenset(report.cautions),
             cost=report.cost,
         )

@@ -273,7 +273,9 @@ class TwinMemory:
 
         messages: dict[int, UnreadCause] = {}
         for id in self._list_waiting_messages():
-            messages[self.fold.state.unextracted[id]] = "waiting" if id in self._stalled_messages else "awaited"
+            messages[self.fold.state.unextracted[id]] = "unread" if id in self._stalled_messages else "awaited"
+        for message in self.fold.state.set_aside.values():
+            messages[message.version] = "failed"
 
         queued = self.fold.state.unread.select_queued(imports.unread, messages)
         unread = sorted([*self.fold.profile.unread_sources, *queued], key=lambda source: source.since)
@@ -287,7 +289,7 @@ class TwinMemory:
 
     async def has_unread_text(self) -> bool:
         """Return whether the person has yet to answer a question about unread text."""
-        return bool((await self.check_reading()).unread) or self.fold.profile.has_unread
+        return bool((await self.check_reading()).unread)
 
     async def has_ended_doubt(self, since: datetime) -> bool:
         """Return whether the person has answered for unread text `since` then, and none is left."""
@@ -360,7 +362,8 @@ class TwinMemory:
             self._is_over_budget = isinstance(error, LlmOverBudget)
             self._stalled_messages.update(event_ids)
             log.warning("a message is left to the queue", extra={"error": type(error).__name__})
-            await self._dependencies.queue_messages(self.principal.uid, event_ids)
+        if unread := self.recorder.list_unread(event_ids):  # Also those that were read only in part.
+            await self._dependencies.queue_messages(self.principal.uid, unread)
 
     async def _extract(
         self, event_ids: Sequence[str], *, states_nothing: bool = False, may_set_aside: bool = False

@@ -89,7 +89,7 @@ def build_personal_facts(person: str, name: str, events: Iterable[StoredEvent]) 
     for stored in events:
         event = stored.event
         match event:
-            case PreferenceStated(statement=statement) if not statement.is_unread:
+            case PreferenceStated(statement=statement):
                 facts += _build_preference_facts(owner, stored, statement)
             case ChoiceMade(decision=decision) if decision.follows_advice:
                 facts.append(_build_choice_fact(owner, str(stored.id), decision))
@@ -97,8 +97,7 @@ def build_personal_facts(person: str, name: str, events: Iterable[StoredEvent]) 
                 facts.append(_build_choice_fact(owner, event.ids[0], decision))
             case Corrected(statements=corrected):
                 for id, statement in corrected.items():
-                    if not statement.is_unread:
-                        facts.append(_build_statement_fact(owner, id, statement))
+                    facts.append(_build_statement_fact(owner, id, statement))
             case AppointmentImported(busy=busy):
                 facts.append(_build_busy_fact(owner, stored, busy))
             case CalendarCovered(live_id=None):  # A live one can become stale.

@@ -709,7 +709,7 @@ WITH RECURSIVE call AS (
     UNION ALL
     SELECT next.* FROM queued, LATERAL (
         SELECT q.person, q.transaction_id, q.state, q.sha256 FROM text_queue q
-        WHERE q.person = queued.person AND q.sha256 IS NOT NULL AND q.state IN ('waiting', 'paused', 'skipped')
+        WHERE q.person = queued.person AND q.sha256 IS NOT NULL AND q.state IN ('waiting', 'paused', 'skipped', 'failed')
           AND (q.transaction_id, q.state) > (queued.transaction_id, queued.state)
         ORDER BY q.transaction_id, q.state LIMIT 1) next
 ), unfinished AS (

@@ -20,6 +20,8 @@ from parley.events.twin import PreferenceStated, Retracted
 from parley.identity import twin_address
 from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.profile.extraction import Author, Caution
+from parley.profile.sources import identify_source
+from parley.profile.unread import ReadingStatus, UnreadSource
 from scenarios.volatile_journal import VolatileJournal
 
 
@@ -156,6 +158,18 @@ class VolatileTextQueue:
         """Return the earlier version of each file that has one, by SHA-256, and the IDs of the unread texts."""
         links = select_events(self._events, FilesLinked)
         return {link.sha256: link.earlier for link in links if link.sha256 in files}, set(self.texts)
+
+    def list_failed(self) -> list[StoredEvent[Any]]:
+        """List the events of the texts on which the LLM has failed."""
+        return self._load([id for id, text in self.texts.items() if text.state == "failed"])
+
+    async def check_imports(self, _person: str) -> ReadingStatus:
+        """Return the files of those texts as unread sources."""
+        unread = [
+            UnreadSource(id=identify_source(text.transaction_id), file=text.event.name, since=text.version, cause="failed")
+            for text in self.list_failed()
+        ]
+        return ReadingStatus(unread=unread)
 
     async def measure(self, state: TextState) -> dict[str, Any]:
         """Count nothing: only a server resumes an interrupted import."""

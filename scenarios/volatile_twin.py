@@ -109,7 +109,6 @@ class _NotingExtractor:
 
     def __init__(self, extractor: PreferenceExtractor, unread: list[str]) -> None:
         self._extract = extractor.extract
-        self.mark_unread = extractor.mark_unread
         self._unread = unread
 
     async def extract(
@@ -176,6 +175,7 @@ class VolatileTwin:
             request_reader=AdviceReader(build_parser(model)),
             default_mode="speak_for_me",
             releases_all=True,
+            check_imports=self.importer.queue.check_imports,
             open_workspace=self._open_workspace,
         )
         self.twin = Twin(Principal(person.uid, person.name, person.aliases, person.timezone), dependencies)

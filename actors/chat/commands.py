@@ -424,7 +424,7 @@ class CommandRunner:
 
         earlier = [source for source in sources if source.event_id != str(self.message.id)]
         event_ids, left = _cut_sentences(earlier, sentences)
-        ids = (*(entry.id for entry in entries), *self._find_unread(sentences), *event_ids)
+        ids = (*(entry.id for entry in entries), *event_ids)
         retraction = Forgotten(
             ids=ids,
             remainders=tuple(left),
@@ -453,11 +453,6 @@ class CommandRunner:
         ended = {entry.id for entry in self.fold.profile.entries if entry.links and entry.ended_by in ids}
         remaining = self.fold.build_profile_without(ids).current if ended else ()
         return [entry for entry in remaining if entry.id in ended]
-
-    def _find_unread(self, sentences: Set[str]) -> list[str]:
-        """Return the IDs of the unread sentences, also dismissed ones, that quote any with these fingerprints."""
-        unread = {id: statement for id, statement in self.fold.statements.items() if statement.is_unread}
-        return [id for id, statement in unread.items() if not sentences.isdisjoint(_split_sentences(statement.quote))]
 
     async def _choose(self, keys: Sequence[str] = ()) -> CommandResult:
         """Record that the owner takes an option of the session's latest advice, or ask which if it is not exactly one.

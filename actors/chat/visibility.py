@@ -63,17 +63,15 @@ class _View:
 
         entries = fold.profile.entries
         self._hidden = [entry for entry in entries if fold.profile.corrected.get(entry.id) == "not_any_more"]
-        secrets = []
         if projects is not None:
             self._hidden += [
                 entry for entry in entries if entry.private or entry.scope.project not in (None, *projects)
             ]
             held = fold.state.projects.keys() & fold.state.consolidation.held
             self._hidden += [entry for entry in entries if entry.id in held]
-            secrets = [statement for statement in fold.statements.values() if statement.is_unread and statement.private]
 
         self._hidden_sources = SourceIndex(self._hidden)
-        self._withheld = fold.state.silenced | fingerprint_statements([*self._hidden, *secrets])
+        self._withheld = fold.state.silenced | fingerprint_statements(self._hidden)
         self.profile = self._select_profile(fold.profile if projects is None else fold.build_shared_profile(projects))
 
     def build_passages(self, found: Retrieved) -> list[ChatPassage]:
@@ -140,7 +138,6 @@ class _View:
             corrected=profile.corrected,
             tuning=profile.tuning,
             value_summary=profile.value_summary,
-            unread=profile.unread if self._is_owner else (),
             unread_sources=profile.unread_sources if self._is_owner else (),
             titles={id: title for id, title in self._fold.profile.titles.items() if id in projects},
         )

@@ -8,7 +8,6 @@ from parley.profile.calendars import CalendarSpan, KnownBusy
 from parley.profile.decisions import OwnChoice
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.sources import POSTED
-from parley.profile.unread import UnreadSentence
 from parley.profile.value_summary import ValueStatement
 from parley.records import Evidence, Span
 from parley.text.quotation import name_or_default
@@ -36,12 +35,6 @@ def cite_statement(evidence_id: str, statement: Statement) -> Evidence:
         valid_from=statement.known_start,
         span=statement.span,
     )
-
-
-def cite_unread(sentence: UnreadSentence) -> Evidence:
-    """Cite a sentence that gave no entry."""
-    source = "document" if sentence.source_file else "chat"
-    return Evidence(id=sentence.id, source=source, quote=sentence.quote, whose="own", source_file=sentence.source_file)
 
 
 def cite_decision(evidence_id: str, decision: OwnChoice) -> Evidence:

@@ -22,7 +22,7 @@ class ConsolidationState(BaseModel):
     def apply(self, event_id: str, event: Event) -> None:
         """Note the entry that the next event of the twin's stream adds, or those that it consolidates."""
         match event:
-            case PreferenceStated() if not event.statement.is_unread:
+            case PreferenceStated():
                 self.pending.add(event_id)
                 if event.is_held or event.copy_of in self.held:
                     self.held.add(event_id)

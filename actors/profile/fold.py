@@ -52,7 +52,6 @@ from parley.profile.claims import identify_claim
 from parley.profile.decisions import AnswerRating, OwnChoice
 from parley.profile.entries import Change, Correction, Profile, ProfileEntry, Statement
 from parley.profile.sources import COMMENT
-from parley.profile.unread import Unread, UnreadSentence
 from parley.profile.wording import word_statement
 from parley.records import Span
 from parley.rooms.debate import DisclosureChange, SpeakingMode
@@ -92,6 +91,13 @@ class _LastMessage(BaseModel):
     session: UUID  # a hash
     transaction: str
     announces_secret: bool = False
+
+
+class _SetAside(BaseModel):
+    """The journal `version` at which the LLM failed on some of a message, and how many `statements` that gave."""
+
+    version: int
+    statements: int
 
 
 class _CalendarFile(BaseModel):
@@ -152,7 +158,7 @@ class FoldState(BaseModel):
     confidential_transactions: frozenset[str] = frozenset()
     unconfided: dict[str, str] = Field(default_factory=dict)  # those without their `Confided` event yet, by its key
     unextracted: dict[str, int] = Field(default_factory=dict)  # the versions of unread messages, posts and choices
-    set_aside: dict[str, int] = Field(default_factory=dict)  # unreadable messages, with their number of statements
+    set_aside: dict[str, _SetAside] = Field(default_factory=dict)
     posts: dict[str, str] = Field(default_factory=dict)  # the `WordsPosted` that state each entry
     hidden_posts: frozenset[str] = frozenset()  # those that a project's owner has hidden
     unposted: frozenset[str] = frozenset()  # entries that went with their post, and that the projections still hold
@@ -178,7 +184,7 @@ class Snapshot(BaseModel):
     read_at: datetime | None
     unanswered: set[str]
     unextracted: set[str]
-    set_aside: dict[str, int]
+    set_aside: dict[str, _SetAside]
     shared_with: set[str]
     has_deferred_items: bool
     checked_version: int
@@ -252,7 +258,7 @@ class ProfileFold:
         state.read_at = snapshot.read_at
         state.unanswered = {key: sent for key, sent in state.unanswered.items() if str(sent.id) in snapshot.unanswered}
         state.unextracted = {id: version for id, version in state.unextracted.items() if id in snapshot.unextracted}
-        state.set_aside = {id: count for id, count in snapshot.set_aside.items() if id in found}
+        state.set_aside = {id: aside for id, aside in snapshot.set_aside.items() if id in found}
         state.shared_with = snapshot.shared_with
         state.has_deferred_items = snapshot.has_deferred_items
         state.told.checked_version = snapshot.checked_version
@@ -267,7 +273,7 @@ class ProfileFold:
             event_id = str(stored.id)
             event = stored.event
             state.unread.apply(event_id, stored)
-            is_unread = event_id in state.unread.offline
+            is_unread = event_id in state.unread.unclear
             is_about_profile = is_unread or not isinstance(event, _Texts | _Reports | _RoomReports)
             if is_about_profile or (isinstance(event, Disclosed) and not state.told.covers(event.record)):
                 state.lasting.add(event_id)
@@ -305,11 +311,9 @@ class ProfileFold:
             profile = self._build_profile(lambda _: True)
             expiries = [entry.valid_until for entry in profile.current if entry.valid_until]
             self._next_expiry = min(expiries, default=None)
-            unconfirmed = state.unread.select_unconfirmed(self.statements)
             self._profile = profile.replace(
                 value_summary=state.value_summary.list_statements(profile, state.forgotten),
-                unread=self._list_unread(unconfirmed),
-                unread_sources=tuple(dict.fromkeys(unconfirmed.values())),
+                unread_sources=state.unread.list_unconfirmed(),
                 titles=self._titles,
             )
         return self._profile
@@ -326,7 +330,7 @@ class ProfileFold:
     def build_file_profile(self, files: Collection[str], without: Collection[str] = ()) -> Profile:
         """Return the part of the profile that some files touch, as if those `without` had stated nothing.
 
-        It has their appointments and unread sentences, and all statements on their subjects. Files are SHA-256 hashes.
+        It has their appointments, and all statements on their subjects. Files are SHA-256 hashes.
         """
 
         def is_in(span: Span | None, documents: Collection[str]) -> bool:
@@ -338,9 +342,8 @@ class ProfileFold:
         shown = {id for id, statement in related.items() if not is_in(statement.span, without)}
         shown.update(id for id, appointment in self.state.busy.items() if is_in(appointment.busy.span, files))
 
-        unread = [sentence for sentence in self.profile.unread if is_in(sentence.span, files)]
         profile = self._build_profile(lambda id: id in shown)
-        return profile.replace(unread=unread, titles=self._titles)
+        return profile.replace(titles=self._titles)
 
     def build_shared_profile(self, projects: frozenset[str]) -> Profile:
         """Return a guest's view: the entries shared with these projects, without private ones or any reason."""
@@ -407,7 +410,7 @@ class ProfileFold:
 
         What a project already knows stays as it is, and so does what the person has entered in the form since.
         """
-        statements = {id: statement for id, statement in self.statements.items() if not statement.is_unread}
+        statements = dict(self.statements)
         confided = [statement for statement in statements.values() if statement.private and statement.confidential]
         confided.sort(key=lambda statement: statement.stated_at)
         secrets = {identify_claim(statement): statement for statement in confided}
@@ -421,26 +424,6 @@ class ProfileFold:
             if statement.origin != "form" or statement.stated_at < secret.stated_at:
                 statements[entry_id] = statement.inherit_privacy([secret]).restrict(secret.audience)
         return statements
-
-    def _list_unread(self, unconfirmed: Collection[str]) -> list[UnreadSentence]:
-        """List the unread sentences that no answer has settled, each once, where it was last written.
-
-        Args:
-            unconfirmed: The journal IDs of the unread texts that no confirmation of limits covers.
-        """
-        found: dict[str, UnreadSentence] = {}
-        for id, statement in self.statements.items():
-            value = statement.value
-            if isinstance(value, Unread) and id in unconfirmed:
-                found[value.fingerprint] = UnreadSentence(
-                    id=id,
-                    quote=statement.quote,
-                    source_file=statement.source_file,
-                    span=statement.span,
-                    confidential=statement.confidential,
-                    failed=value.failed,
-                )
-        return list(found.values())
 
     def _list_calendars(self, is_visible: Callable[[str], bool]) -> tuple[CalendarSpan, ...]:
         """List the periods that the visible calendars cover, or none if any calendar is stale.
@@ -514,7 +497,7 @@ class ProfileFold:
             case ExtractionFinished(source=source):
                 self._stop_waiting({source})
                 if event.is_set_aside and source not in state.forgotten:
-                    state.set_aside[source] = event.statements
+                    state.set_aside[source] = _SetAside(version=stored.version, statements=event.statements)
             case ItemImported(deferred=True) | ChunkImported(deferred=True):
                 state.has_deferred_items = True
             case AppointmentImported(busy=busy, revision=revision) if not revision.arrived_late:
@@ -712,7 +695,7 @@ class ProfileFold:
         """Take these messages off the lists of those that await extraction or were set aside."""
         state = self.state
         state.unextracted = {id: version for id, version in state.unextracted.items() if id not in ids}
-        state.set_aside = {id: count for id, count in state.set_aside.items() if id not in ids}
+        state.set_aside = {id: aside for id, aside in state.set_aside.items() if id not in ids}
 
     def _change_consent(self, change: DisclosureChange) -> None:
         """Store a person's mode in a project or, if their consent has ended, drop all that they allowed there."""

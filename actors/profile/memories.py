@@ -94,7 +94,7 @@ def _project_event(person: str, stored: StoredEvent) -> Iterator[NewMemory]:
             yield from _project_chunk(stored, event)
         case ItemImported() if not event.revision.arrived_late:
             yield from _project_item(person, stored, event)
-        case PreferenceStated() if not event.statement.is_unread:
+        case PreferenceStated():
             yield _project_statement(person, stored, event)
         case ChoiceMade(decision=decision):
             yield NewMemory(

@@ -36,27 +36,15 @@ def merge_readings(
     """Compare a text's newly `found` statements with its `old` ones. Return those to add, and the IDs to retract.
 
     Entries that the person has `corrected` stay. A new statement is as private as the old ones from its place.
-    Where the LLM has failed, the old entries stay too.
     """
-    failed = [statement.span for statement in found if statement.is_set_aside]
-    still_unread = {(statement.key, statement.span) for statement in found if statement.is_unread}
-    kept = {}
-    for id, statement in old.items():
-        is_not_reread = not statement.is_unread and any(spans_overlap(statement.span, span) for span in failed)
-        if is_not_reread or (statement.key, statement.span) in still_unread:
-            kept[id] = (statement.key, statement.span)
-
-    old = {id: statement for id, statement in old.items() if id not in kept}
-    found = [statement for statement in found if (statement.key, statement.span) not in kept.values()]
-    entries = [statement for statement in old.values() if not statement.is_unread]
+    entries = old.values()
     new = []
     for statement in found:
         overlapping = (entry for entry in entries if spans_overlap(entry.span, statement.span))
         new.append(statement.inherit_privacy(overlapping))
 
     added = [statement for statement in new if not any(_is_same(statement, entry) for entry in entries)]
-    replaced = (id for id, statement in old.items() if statement.is_unread or _is_replaced(statement, entries, new))
-    return added, [id for id in replaced if id not in corrected or old[id].is_unread]
+    return added, [id for id in old if id not in corrected and _is_replaced(old[id], entries, new)]
 
 
 def _is_same(first: Statement, second: Statement) -> bool:

@@ -1,28 +1,22 @@
 """The questions that a twin asks its person because of text that it has not read or understood."""
 
 from collections.abc import Iterator, Sequence
-from textwrap import shorten
 
-from actors.profile.citations import cite_entries, cite_unread
+from actors.profile.citations import cite_entries
 from parley.profile.entries import Profile
 from parley.profile.lines import describe_entry
 from parley.profile.unread import UnreadCause, UnreadSource
 from parley.rooms.outcomes import Question
 
 CONFIRM = "that is all"
-DISMISS = "dismiss"
 TRY_AGAIN = "try again"
 
 _WAS_UNREAD = "A room closed before your twin had read all your text."
 _CAUSES: dict[UnreadCause, str] = {
     "awaited": "Your twin is still reading {}.",
-    "waiting": "Your twin has not yet read everything in {}.",
-    "skipped": "Your twin has skipped text in {}, as you chose.",
-    "unattributed": "Your twin does not know which words are yours in {}.",
     "failed": "Your twin could not read everything in {}.",
-    "unclear": "Your twin did not understand everything in {}.",
+    "unread": "Your twin has not read or understood everything in {}.",
 }
-_MAX_NAMED = 3  # passages in one question
 
 
 def ask_about_unread(profile: Profile, sources: Sequence[UnreadSource], *, holds_up_decision: bool) -> list[Question]:
@@ -42,12 +36,10 @@ def _ask_to_confirm_limits(profile: Profile, sources: Sequence[UnreadSource]) ->
 
     The ID names the latest of its sources, so that an answer does not cover one that came meanwhile.
     """
-    failed = profile.unread[:_MAX_NAMED]
     limits = [entry for entry in profile.limits if entry.value.disclosure in ("food", "access") and not entry.unused]
     known = "; ".join(dict.fromkeys(describe_entry(entry, profile) for entry in limits))
 
     lines = list(_explain_causes(sources)) or [_WAS_UNREAD]
-    lines += [f"Not read: “{shorten(sentence.quote, 200, placeholder='…')}”" for sentence in failed]
     lines.append(f"The allergies, diets and access needs that it knows: {known or 'none'}.")
     in_doubt = "results about food or a place are" if sources else "that room's result is"
     lines.append(f"Is that all? Until you answer, {in_doubt} provisional.")
@@ -57,8 +49,8 @@ def _ask_to_confirm_limits(profile: Profile, sources: Sequence[UnreadSource]) ->
         kind="limits",
         title="Your limits",
         text="\n".join(lines),
-        answers=(CONFIRM, TRY_AGAIN) if any(sentence.failed for sentence in profile.unread) else (CONFIRM,),
-        evidence=(*cite_entries(limits), *map(cite_unread, failed)),
+        answers=(CONFIRM, TRY_AGAIN) if any(source.cause == "failed" for source in sources) else (CONFIRM,),
+        evidence=cite_entries(limits),
     )
 
 

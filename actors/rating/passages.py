@@ -19,7 +19,6 @@ from parley.profile.claims import list_untrue
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.matching import Passage
 from parley.profile.tastes import Preference
-from parley.profile.unread import Unread
 from parley.profile.withheld import fingerprint_clauses, fingerprint_statements, remove_withheld
 from parley.records import Memory
 from parley.text.quotation import FIRST_PERSON, split_quotable
@@ -162,15 +161,7 @@ class _VisibleText:
         self._withheld_turns = {*fold.state.unextracted, *fold.state.set_aside, *profile.corrected}
         self._confidential_transactions = fold.state.confidential_transactions
         self._is_importing = fold.is_importing
-
-        unread = [statement for statement in fold.statements.values() if statement.is_unread]
-        statements = (*profile.entries, *unread)
-        self._private_spans = [statement.span for statement in statements if statement.private and statement.span]
-        self._unread_files = {
-            statement.span.document
-            for statement in unread
-            if isinstance(statement.value, Unread) and statement.value.failed == "many" and statement.span
-        }
+        self._private_spans = [entry.span for entry in profile.entries if entry.private and entry.span]
 
     def is_searchable(self, memory: Memory) -> bool:
         """Return whether a memory is a text or a chat statement, and is neither forgotten nor withheld from this use.
@@ -198,12 +189,12 @@ class _VisibleText:
         return self._use == "ballot" or (bool(data.get("may_count")) and not is_confidential)
 
     def _may_be_private(self, memory: Memory) -> bool:
-        """Return whether an imported text overlaps a private statement, or is from a file that could not be read.
+        """Return whether an imported text overlaps a private statement.
 
         A text that was journaled before its extraction is not marked as private itself.
         """
         data = memory.metadata
-        return data["sha256"] in self._unread_files or any(
+        return any(
             span.document == data["sha256"] and span.start < data["end"] and data["start"] < span.end
             for span in self._private_spans
         )

@@ -46,6 +46,7 @@ class ClaimHistory:
         self._unshared: dict[str, datetime] = {}  # like `_silenced`, for what was ended or made private
         self._by_claim: defaultdict[object, list[Statement]] = defaultdict(list)
         self._by_sentence: defaultdict[str, dict[str, list[Statement]]] = defaultdict(dict)  # and then by file
+        self._messages: defaultdict[str, list[Statement]] = defaultdict(list)  # by each key that they state or end
         for id, stated in self._stated.items():
             if id not in self._discarded:
                 self._index(stated, self._corrected.get(id, stated))
@@ -57,7 +58,7 @@ class ClaimHistory:
     def _apply(self, stored: StoredEvent) -> None:
         """Fold one event into the statements, their corrections and the standing requests to forget."""
         match event := stored.event:
-            case PreferenceStated(statement=statement) if not statement.is_unread:
+            case PreferenceStated(statement=statement):
                 self._stated[str(stored.id)] = statement
                 if event.copy_of:  # Only the words of the original were forgotten.
                     self._discarded.add(event.copy_of)
@@ -103,13 +104,17 @@ class ClaimHistory:
         return bool(self._removed_limits) and not self._removed_limits.isdisjoint(fingerprint_texts([text]))
 
     def _index(self, stated: Statement, current: Statement) -> None:
-        """Index the `current` form of a statement by the claim and sentences with which it was first `stated`."""
+        """Index the `current` form of a statement by the claim, sentences and keys with which it was first `stated`."""
         self._by_claim[identify_claim(stated)].append(current)
         if stated.span:
             for sentence in stated.sentences or fingerprint_statements([stated]):
                 self._by_sentence[sentence].setdefault(stated.span.document, []).append(current)
                 if current.correction and (current.private or _is_taken_back(current)):
                     self._unshared[sentence] = current.correction.at
+
+        if stated.dated_by == "message" and not _is_removed(current):
+            for key in {stated.key, *stated.supersedes}:
+                self._messages[key].append(current)
 
     def settle(self, source: SourceText, found: Sequence[ExtractedStatement]) -> list[ExtractedStatement]:
         """Return the statements `found` in a file's text, adjusted to what the person has corrected or forgotten.
@@ -138,15 +143,11 @@ class ClaimHistory:
 
         From the `settled` sentences, which they have corrected, only a hard limit that was missed before is kept.
         """
-        has_new_words = any(sentence not in settled for sentence in quoted)
-        if statement.is_unread:
-            return statement if has_new_words else None
-
         earlier: list[Statement] = []
         for sentence in quoted:
             if sentence in settled:
                 earlier += self._list_entries(sentence.fingerprint)
-        if has_new_words:
+        if any(sentence not in settled for sentence in quoted):
             earlier = [entry for entry in earlier if entry.value.disclosure == statement.value.disclosure]
 
         statement = statement.replace(sentences=[sentence.fingerprint for sentence in quoted])
@@ -155,14 +156,25 @@ class ClaimHistory:
     def _hide_if_silenced(self, extracted: ExtractedStatement) -> ExtractedStatement:
         """Hide a statement's quote if this import found a claim that the person has removed in the same sentence."""
         statement = extracted.statement
-        is_silenced = any(sentence in self._newly_silenced for sentence in statement.sentences)
-        if is_silenced and not statement.is_unread:
+        if any(sentence in self._newly_silenced for sentence in statement.sentences):
             return extracted.replace(statement=statement.hide_words(self._author.timezone))
         return extracted
 
     def _list_entries(self, sentence: str) -> list[Statement]:
         """List the statements taken from the sentence with this fingerprint, in the last file that had it."""
         return next(reversed(self._by_sentence.get(sentence, {}).values()), [])
+
+    def _find_correction_time(self, entry: Statement) -> datetime:
+        """Return when an entry was last corrected, or contradicted in a message or a form. Otherwise `NEVER`."""
+        messages = self._messages.get(entry.key, ()) if entry.dated_by != "message" else ()
+        later = (message for message in messages if message.stated_at >= entry.stated_at)
+        times = [message.stated_at for message in later if identify_claim(message) != identify_claim(entry)]
+        return max([*times, entry.correction.at if entry.correction else NEVER])
+
+    def _is_lifted(self, entry: Statement) -> bool:
+        """Return whether an entry no longer applies: it was taken back, set to unused, or contradicted in a message."""
+        is_contradicted = self._find_correction_time(entry.replace(correction=None)) > NEVER
+        return _is_taken_back(entry) or entry.unused or is_contradicted
 
     def _is_settled(self, sentence: LocatedSentence, since: datetime) -> bool:
         """Return whether the person forgot a sentence or corrected its entries after `since`, so it is not reread.
@@ -171,7 +183,7 @@ class ClaimHistory:
         """
         if sentence.words > 1 and self._silenced.get(sentence.fingerprint, NEVER) > since:
             return True
-        times = map(_get_correction_time, self._list_entries(sentence.fingerprint))
+        times = map(self._find_correction_time, self._list_entries(sentence.fingerprint))
         return sentence.words >= _MIN_WORDS and max(times, default=NEVER) > since
 
     def _repeat_entries(self, settled: Sequence[LocatedSentence], written_at: datetime) -> list[ExtractedStatement]:
@@ -193,7 +205,7 @@ class ClaimHistory:
         if not statement.value.is_hard or any(entry.key == statement.key for entry in earlier):
             return None
         statement = statement.inherit_privacy(earlier)
-        if any(entry.value.is_hard and _is_lifted(entry) for entry in earlier):  # It may be that one.
+        if any(entry.value.is_hard and self._is_lifted(entry) for entry in earlier):  # It may be that one.
             return _keep_unheard(statement) if statement.is_vital else None
         return self.apply_corrections(statement)
 
@@ -213,10 +225,10 @@ class ClaimHistory:
                 statement = restrictions.apply(statement)
         statement = statement.inherit_privacy(entry for entry in known if entry.correction and entry.confidential)
 
-        last = max(reversed(known), key=_get_correction_time, default=None)
-        if last and _get_correction_time(last) > since:
-            is_new = last not in unchanged and statement.stated_at > _get_correction_time(last)
-            is_restated = statement.is_vital and is_new and _is_lifted(last)
+        last = max(reversed(known), key=self._find_correction_time, default=None)
+        if last and self._find_correction_time(last) > since:
+            is_new = last not in unchanged and statement.stated_at > self._find_correction_time(last)
+            is_restated = statement.is_vital and is_new and self._is_lifted(last)
             return _keep_unheard(statement) if is_restated else self._follow(statement, last)
 
         line = max(statement.sentences[-1:] or sentences, default="")
@@ -241,12 +253,12 @@ class ClaimHistory:
         a wider audience.
         """
         if _is_removed(corrected):
-            return self._silence(statement, _get_correction_time(corrected))
+            return self._silence(statement, self._find_correction_time(corrected))
 
         copy = statement.replace(unused=corrected.unused, correction=corrected.correction).restrict(corrected.audience)
         if _is_taken_back(corrected):
             copy = copy.revise(copy.replace(valid_until=corrected.valid_until))
-            self._unshared |= dict.fromkeys(statement.sentences, _get_correction_time(corrected))
+            self._unshared |= dict.fromkeys(statement.sentences, self._find_correction_time(corrected))
         if corrected.span and corrected.correction:
             copy = copy.replace(status=corrected.status, value=corrected.value)
         if corrected.quote == statement.quote:
@@ -302,16 +314,6 @@ def _is_removed(entry: Statement) -> bool:
 def _is_taken_back(entry: Statement) -> bool:
     """Return whether an entry was ended, or marked as "not me" or "not any more"."""
     return entry.was_ended or (entry.correction is not None and entry.correction.change in ("not_me", "not_any_more"))
-
-
-def _is_lifted(entry: Statement) -> bool:
-    """Return whether an entry was taken back, or set to unused."""
-    return _is_taken_back(entry) or entry.unused
-
-
-def _get_correction_time(entry: Statement) -> datetime:
-    """Return when an entry was last corrected, or else `NEVER`."""
-    return entry.correction.at if entry.correction else NEVER
 
 
 def _keep_unheard(statement: Statement) -> Statement:

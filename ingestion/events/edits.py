@@ -116,8 +116,7 @@ class EarlierVersion:
                 paragraphs[bisect_right(starts, statement.span.start) - 1].statements.append(statement)
 
         for paragraph, (start, end) in zip(paragraphs, pairwise([*starts, len(data)]), strict=True):
-            is_unread = any(chunk.start < end and start < chunk.end for chunk in self._unread)
-            if not (is_unread or any(statement.is_unread for statement in paragraph.statements)):
+            if not any(chunk.start < end and start < chunk.end for chunk in self._unread):
                 yield paragraph
 
 
@@ -188,6 +187,7 @@ async def extract_changes(
         unread=_join_parts(extraction.unread, origins),
         private=_join_parts(extraction.private, origins),
         doubts=_join_parts(extraction.doubts, origins),
+        failed={origins[part] for part in extraction.failed},
     )
 
 

@@ -88,7 +88,7 @@ def build_preference_event(
         revision=revision,
         project=upload.project,
         connection=upload.connection,
-        is_held=statement.origin == "llm" and not statement.is_unread,
+        is_held=statement.origin == "llm",
     )
     key = f"preference:{place}:{shorten_key(statement.key)}" + (":ended" if statement.is_ending else "")
     if statement.wording:  # One sentence can say several things about one subject, and to different audiences.

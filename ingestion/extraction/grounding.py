@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from difflib import SequenceMatcher
 from functools import cached_property
-from typing import Annotated, Literal, NamedTuple
+from typing import Annotated, NamedTuple
 from weakref import WeakValueDictionary
 from zoneinfo import ZoneInfo
 
@@ -33,9 +33,7 @@ from parley.profile.food import Allergy
 from parley.profile.scope import Scope
 from parley.profile.tastes import Leaning
 from parley.profile.time import parse_moment
-from parley.profile.unread import Unread
 from parley.profile.values import ProfileValue, ValueClaim
-from parley.profile.withheld import fingerprint_sentence
 from parley.records import Value
 from parley.text.credentials import has_credentials, mask_secrets
 from parley.text.sentences import ByteOffsets, split_sentences
@@ -85,7 +83,7 @@ class ByteRange(NamedTuple):
     end: int
 
 
-def overlap(first: ExtractedStatement, other: ExtractedStatement) -> bool:
+def overlap(first: "ExtractedStatement | ByteRange", other: "ExtractedStatement | ByteRange") -> bool:
     """Return whether two quotes share any bytes of the same text."""
     return first.source == other.source and first.start < other.end and other.start < first.end
 
@@ -158,15 +156,6 @@ class Segment(NamedTuple):
         offsets = self.parent.structure.offsets
         return ByteRange(self.parent.index, offsets[self.start], offsets[self.end])
 
-    def mark_unread(self, failed: Literal["one"] | None = None) -> ExtractedStatement:
-        """Return the private statement that these words were not understood, or that the LLM has `failed` on them."""
-        words = Segment(self.parent, self.end - len(self.text.lstrip()), self.start + len(self.text.rstrip()))
-        value = Unread(fingerprint=fingerprint_sentence(words.text), failed=failed)
-        at = self.parent.source.written_at
-        statement = Statement(value=value, quote=words.text, origin="llm", stated_at=at, valid_from=at)
-        source, start, end = words.byte_range
-        return ExtractedStatement(statement=statement.make_private(), source=source, start=start, end=end)
-
 
 @dataclass
 class GroundedBatch:
@@ -180,7 +169,7 @@ class GroundedBatch:
         known: Entries whose secrecy or softness passes to their repetitions, whether it saw them or not.
         statements: The accepted claims.
         problems: What is wrong with each of the other claims, worded for the LLM.
-        unread: An `Unread` statement for each of those that may be a limit or a secret.
+        unread: The sentence of each of those that may be a limit or a secret.
         names: The entity type of each name that the LLM has listed.
         doubts: By the index of a text whose writer the LLM is unsure of, the names in it.
         cautions: What the person should know about the reading.
@@ -195,7 +184,7 @@ class GroundedBatch:
     known: Sequence[Statement] = ()
     statements: list[ExtractedStatement] = field(default_factory=list[ExtractedStatement])
     problems: list[str] = field(default_factory=list[str])
-    unread: list[ExtractedStatement] = field(default_factory=list[ExtractedStatement])
+    unread: list[Segment] = field(default_factory=list[Segment])
     names: dict[str, str] = field(default_factory=dict[str, str])
     doubts: dict[int, list[str]] = field(default_factory=dict[int, list[str]])
     cautions: set[Caution] = field(default_factory=set[Caution])
@@ -238,9 +227,11 @@ class GroundedBatch:
         """Take over what this repair has left out of an `earlier` answer: valid statements, and unread sentences."""
         known = {(found.source, found.statement.key) for found in earlier.statements}
         added = [found for found in self.statements if (found.source, found.statement.key) not in known]
-        answered = [*added, *self.unread]
+        answered = [*added, *(sentence.byte_range for sentence in self.unread)]
         if len(answered) < len(earlier.problems):
-            self.unread += [lost for lost in earlier.unread if not any(overlap(lost, place) for place in answered)]
+            self.unread += [
+                lost for lost in earlier.unread if not any(overlap(lost.byte_range, place) for place in answered)
+            ]
 
         repeated = {(found.source, found.statement.key) for found in self.statements}
         self.statements += [
@@ -253,15 +244,14 @@ class GroundedBatch:
         self.mixes_files |= earlier.mixes_files
 
     def _reject(self, claim: Mapping[str, object], error: Exception) -> None:
-        """Note what is wrong with a claim. If it may be a limit or a secret, its sentence is unread and private."""
+        """Note what is wrong with a claim. If it may be a limit or a secret, its sentence is unread."""
         quote = str(claim.get("quote", ""))
         self.problems.append(f"the statement that quotes {quote!r}: {describe_problem(error)}")
         is_open = claim.get("audience") == "group" and not claim.get("private")
         if is_open and claim.get("kind") in _NEVER_LIMITS:
             return
 
-        sentence = _guess_sentence(f"{quote} {claim.get('object', '')}", self.segments)
-        self.unread.append(sentence.mark_unread())
+        self.unread.append(_guess_sentence(f"{quote} {claim.get('object', '')}", self.segments))
 
     def _add_claim(self, claim: ValueClaim) -> None:
         """Record a claim as a statement. Raises ValueError if wrong."""

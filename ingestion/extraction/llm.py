@@ -90,8 +90,7 @@ async def _read_batch(
     if not reader.set_aside:
         return reader.results
 
-    unread = [sentence.mark_unread(failed="one") for sentence in reader.set_aside]
-    return [*reader.results, GroundedBatch(reader.set_aside, (), ZoneInfo(author.timezone), unread=unread)]
+    return [*reader.results, GroundedBatch(reader.set_aside, (), ZoneInfo(author.timezone), unread=reader.set_aside)]
 
 
 def _build_segment(source: SourceText) -> Segment:

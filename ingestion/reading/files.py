@@ -86,17 +86,11 @@ class FileReader:
             for file in await self._queue.list_files([texts[-1].id]):
                 await self._stores.documents.report_cautions(file, extraction.cautions)
 
-        failed = {texts[found.source].id for found in extraction.statements if found.statement.is_set_aside}
+        failed = {texts[index].id for index in extraction.failed}
         await write_dead_letters(
             self._stores, self._author.uid, [text for text in batch if text.id in failed], BAD_PASSAGE
         )
         await self._commit(batch, texts, extraction, failed)
-
-    async def set_aside(self, failed: Sequence[QueuedText]) -> None:
-        """Put texts of one file on the person's list of unread text."""
-        texts = await self._load(failed)
-        extraction = await self._extractor.mark_unread([text.source for text in texts], self._author)
-        await self._commit(failed, texts, extraction, {text.id for text in texts})
 
     async def _ask_about_authors(self, texts: Sequence[StoredText], extraction: Extraction) -> Extraction:
         """Ask the person about the documents whose author the LLM is unsure of, and keep only those as doubts.
@@ -266,14 +260,14 @@ class _ProfileUpdate:
             for statement in added:
                 new = text.build_event(statement, upload)
                 yield new
-                if statement.private and not statement.is_set_aside and self._project and (old or is_rereading):
+                if statement.private and self._project and (old or is_rereading):
                     yield self._withhold(new, upload.person.uid, self._project)
 
-            if retracted:
+            if retracted and text.id not in failed:  # The LLM may have failed on their very sentence.
                 key = f"retracted:reread:{hash_parts(*retracted)}"
                 yield build_event(upload.person, key, self._now, Retracted(ids=tuple(retracted)))
 
-            stated = [*statements, *(earlier for earlier in old.values() if not earlier.is_unread)]
+            stated = [*statements, *old.values()]
             if not is_rereading and text.id not in failed:
                 quotes = [statement.span for statement in stated if statement.private]
                 withheld = [(span.start, span.end) for span in quotes if span]

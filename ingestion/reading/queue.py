@@ -21,7 +21,6 @@ from ingestion.steps.stores import IngestionStores
 from memory.journal.text_queue import QueuedFile, QueuedText, TextState
 from parley.errors import LlmError, LlmUnavailable, is_outage
 from parley.profile.extraction import PreferenceExtractor
-from parley.profile.unread import MAX_LISTED_FAILURES
 from parley.system.concurrency import finish_all
 from parley.system.log import bind_scope
 
@@ -86,15 +85,9 @@ class QueueReader:
             await self._queue.mark(failed, "failed")
             await self._queue.mark(set(ids).difference(failed), None)
 
-        async def set_aside(batch: Batch) -> None:
-            """Have the twin list these messages as unread, and mark them as failed."""
-            ids = [text.id for text in batch]
-            await twin.set_messages_aside(ids)
-            await self._queue.mark(ids, "failed")
-
         batch = await self._queue.list_messages()
         if batch:
-            await self._read_batch(batch, read, set_aside)
+            await self._read_batch(batch, read, twin)
             await self._end_step()
         return bool(batch)
 
@@ -126,7 +119,7 @@ class QueueReader:
     async def read_batches(self, batches: Sequence[Batch], list_known: ListKnown) -> None:
         """Read batches of imported text at once, and set aside those that cannot be read."""
         files = FileReader(self._stores, await self._stores.registry.get_person(self._person), self._extractor)
-        read = partial(self._read_batch, read=partial(files.read, list_known), set_aside=files.set_aside)
+        read = partial(self._read_batch, read=partial(files.read, list_known))
         reading = asyncio.create_task(finish_all(map(read, batches)))
         await finish_all([reading, self._read_small_uploads_beside(reading, batches, read)])
 
@@ -214,9 +207,7 @@ class QueueReader:
             if not await self._stores.documents.count_unread_files(self._person):
                 return
 
-    async def _read_batch(
-        self, batch: Batch, read: Callable[[Batch], Awaitable[None]], set_aside: Callable[[Batch], Awaitable[None]]
-    ) -> None:
+    async def _read_batch(self, batch: Batch, read: Callable[[Batch], Awaitable[None]], twin: ReadingTwin | None = None) -> None:
         """Read a batch, or set all of it aside if the LLM fails whatever the words. An outage is raised."""
         try:
             with bind_scope(twin=self._person):
@@ -224,11 +215,9 @@ class QueueReader:
         except LlmUnavailable:
             raise
         except LlmError as error:
-            await write_dead_letters(self._stores, self._person, batch, str(error))
+            await self._set_aside(twin, batch, str(error))
             for texts in group_by_file(batch):
-                await set_aside(texts)
-                if len(texts) > MAX_LISTED_FAILURES:  # The rest would fare no better.
-                    await self._queue.set_file_aside(texts[0])
+                await self._queue.set_file_aside(texts[0])  # The rest would fare no better.
         except Exception as error:
             if is_outage(error):
                 raise
@@ -236,7 +225,14 @@ class QueueReader:
             parts = group_by_file(batch) if batch[0].sha256 else [[message] for message in batch]
             if len(parts) > 1:  # That confines a bug to the file or message that triggers it.
                 for part in parts:
-                    await self._read_batch(part, read, set_aside)
+                    await self._read_batch(part, read, twin)
             else:
-                await write_dead_letters(self._stores, self._person, batch, _INTERNAL_ERROR)
-                await set_aside(batch)
+                await self._set_aside(twin, batch, _INTERNAL_ERROR)
+
+    async def _set_aside(self, twin: ReadingTwin | None, batch: Batch, reason: str) -> None:
+        """Mark texts as failed, with a dead letter by which they can be tried again. Messages need their `twin`."""
+        await write_dead_letters(self._stores, self._person, batch, reason)
+        ids = [text.id for text in batch]
+        if twin:
+            await twin.set_messages_aside(ids)
+        await self._queue.mark(ids, "failed")

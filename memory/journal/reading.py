@@ -21,7 +21,7 @@ class UnfinishedUpload(Value):
     queued_chars: int
     is_over_allowance: bool
     file: str
-    state: Literal["waiting", "paused", "skipped", "unattributed", "held"]
+    state: Literal["waiting", "paused", "skipped", "failed", "unattributed", "held"]
 
     @property
     def is_large(self) -> bool:
@@ -45,7 +45,7 @@ def summarise_reading(uploads: Sequence[UnfinishedUpload]) -> ReadingStatus:
     for upload in uploads:
         if upload.state != "held":
             source = identify_source(upload.transaction_id, upload.connection)
-            cause = "waiting" if upload.state == "paused" else upload.state
+            cause = "failed" if upload.state == "failed" else "unread"
             if upload.state == "waiting" and not (upload.is_large or upload.is_over_allowance):
                 cause = "awaited"
             unread.append(UnreadSource(id=source, file=upload.file, since=upload.since_version, cause=cause))

@@ -287,7 +287,7 @@ class FileRecord(FileContents):
         """Return the parser's warnings, followed by what went wrong during extraction."""
         warnings = super().list_warnings() + [_CAUTIONS[caution] for caution in self.cautions]
         if self.unread:
-            warnings.append(f"Passages that the LLM could not read: {self.unread:,}. Check them in your profile.")
+            warnings.append(f"Passages that the LLM could not read: {self.unread:,}. You can try again in your inbox.")
         return warnings
 
 

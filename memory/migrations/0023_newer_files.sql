@@ -27,9 +27,19 @@ UPDATE event SET payload = payload - 'items' WHERE kind = 'document_imported' AN
 UPDATE event SET payload = payload - 'replaces' WHERE kind = 'files_linked';
 UPDATE event SET payload = payload - 'is_continuation' WHERE kind = 'files_repeated';
 
--- A limit that a file states again has no question of its own. An open one joins the confirmation of limits.
-UPDATE event SET payload = payload #- '{statement,value,is_restated}'
-WHERE kind = 'preference_stated' AND payload #> '{statement,value}' ? 'is_restated';
+-- Unread text is no longer stored as statements. The queue knows what has failed, and it may yet be read.
+DROP INDEX text_queue_unread;
+CREATE INDEX text_queue_unread ON text_queue (person, transaction_id, state)
+    WHERE sha256 IS NOT NULL AND state IN ('waiting', 'paused', 'skipped', 'failed');
+
+-- Each such statement leaves its source in doubt until its person confirms their limits, unless it was read after all.
+UPDATE event
+SET (kind, payload) = (SELECT marker ->> 'kind', marker FROM (SELECT CASE
+    WHEN is_retracted(id) THEN '{"kind": "erased"}'
+    WHEN file_of(payload) IS NULL THEN '{"kind": "message_unread"}'
+    ELSE jsonb_build_object('kind', 'file_unread', 'sha256', file_of(payload), 'connection', payload -> 'connection',
+                            'name', coalesce(payload #>> '{statement,source_file}', '')) END AS marker) converted)
+WHERE kind = 'preference_stated' AND payload #>> '{statement,value,type}' = 'unread';
 UPDATE event SET kind = 'limits_confirmed', payload = '{"kind": "limits_confirmed", "sources": []}' WHERE kind = 'unread_dismissed';
 
 DELETE FROM snapshot;

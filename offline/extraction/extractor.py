@@ -15,7 +15,6 @@ from zoneinfo import ZoneInfo
 from pydantic import ValidationError
 
 from ingestion.extraction.entry_dates import find_entry_dates
-from ingestion.extraction.job import mark_failed
 from ingestion.extraction.spans import CharSpan, overlaps
 from offline.extraction.clauses import make_word_set
 from offline.extraction.descriptions import SubjectTracker
@@ -48,10 +47,6 @@ class OfflineExtractor:
     ) -> Extraction:
         """Find what the author states about themselves, without an LLM, by `extract_sync` in a worker thread."""
         return await asyncio.to_thread(self.extract_sync, texts, author, known)
-
-    async def mark_unread(self, texts: Sequence[SourceText], author: Author) -> Extraction:
-        """Return an `Unread` statement for each text that could not be read or stored."""
-        return mark_failed(texts)
 
     def extract_sync(
         self, texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry] = ()

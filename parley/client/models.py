@@ -1664,8 +1664,6 @@ class ProfileOut(Model):
     entries: list[ProfileEntryOut]
     categories: dict[str, str]
     """The title of each category, in the order for a list."""
-    unread: list[UnreadSentence]
-    """Passages that the LLM failed to read, or that restate a limit."""
     questions: list[parley.rooms.outcomes.Question]
     """What the twin asks about unread text, and about changes of mind."""
     manner: Manner
@@ -2759,23 +2757,6 @@ class Understanding(Model):
     """The options that exceed the project's budget."""
 
 
-class UnreadSentence(Model):
-    """A text on which the LLM failed. It is private.
-
-    Attributes:     id: Its journal ID.     quote: Its words.     source_file: The name of its file. None for a
-    message.     span: The position of the quote in that file.     confidential: The person asked for secrecy,
-    so an entry for it should be private.     failed: Set if the LLM has failed on this `one` text, or on `many`
-    for which it stands.
-    """
-
-    id: str
-    quote: str
-    source_file: str | None = None
-    span: parley.records.Span | None = None
-    confidential: bool = False
-    failed: Literal["one", "many"] | None = None
-
-
 class UploadOut(Model):
     """An accepted upload. Poll GET /uploads/{id} for its progress."""
 
@@ -2796,8 +2777,6 @@ class UploadReview(Model):
     """The most important entries, hard limits first."""
     release: SourceRelease | None
     """What could be said from it, and where. Null if it is shared."""
-    unread: list[UnreadSentence]
-    """Passages that the LLM failed to read."""
     asks_for_limits: bool
     """Some text was not understood. Answer your question of kind `limits`."""
     notice: str

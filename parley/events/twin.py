@@ -22,7 +22,7 @@ from parley.rooms.recommendations import RecommendationRecord
 
 
 class PreferenceStated(ProjectScoped):
-    """The person stated something about themselves. The event's ID is that of the profile entry or unread sentence.
+    """The person stated something about themselves. The event's ID is that of the profile entry.
 
     Attributes:
         topic: The key of its value, by which an import finds what was said about the same thing.
@@ -82,7 +82,7 @@ class ExtractionFinished(Event):
     Attributes:
         source: That message, post or choice.
         statements: Their number. If they were cited, erasing one would erase this event and repeat the extraction.
-        is_set_aside: It could not be read, so its statements mark it as unread. A redrive reads it again.
+        is_set_aside: Some or all of it could not be read. A redrive reads it again.
         unread: The characters [start, end) of each sentence that was not understood. Up to 0.3.0, it was not stored.
     """
 

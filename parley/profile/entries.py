@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterable, Mapping
 from datetime import datetime, timedelta
 from functools import cached_property
-from typing import Annotated, Any, Literal, Self, get_args, override
+from typing import Any, Literal, Self, get_args, override
 
 from pydantic import AwareDatetime, Field
 
@@ -15,7 +15,7 @@ from parley.profile.food import Allergy
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope, name_category
 from parley.profile.sources import POSTED
-from parley.profile.unread import Unread, UnreadSentence, UnreadSource
+from parley.profile.unread import UnreadSource
 from parley.profile.value_summary import ValueStatement
 from parley.profile.values import ProfileValue
 from parley.records import Span, Value
@@ -68,7 +68,7 @@ class Statement(Value):
     """One thing that a person stated about themselves.
 
     Attributes:
-        value: What was stated, or `Unread` if that was not understood.
+        value: What was stated.
         quote: The person's words, verbatim. For a form entry, the description of the value, and the reason.
         status: `confirmed` if the person entered or approved the value, `suggested` if it was extracted. Both count.
         origin: What produced the value.
@@ -94,7 +94,7 @@ class Statement(Value):
             profile may have that of its subject instead.
     """
 
-    value: Annotated[ProfileValue | Unread, Field(discriminator="type")]
+    value: ProfileValue
     quote: str
     status: EntryStatus = "suggested"
     origin: EntryOrigin
@@ -177,16 +177,6 @@ class Statement(Value):
     def known_start(self) -> datetime | None:
         """`valid_from`, or None if that is only the time of an upload."""
         return self.valid_from if self.is_dated or self.valid_from != self.stated_at else None
-
-    @property
-    def is_set_aside(self) -> bool:
-        """Whether it marks a text on which the LLM has failed."""
-        return isinstance(self.value, Unread) and self.value.failed is not None
-
-    @property
-    def is_unread(self) -> bool:
-        """Whether it only marks a sentence that was not understood."""
-        return self.value.type == "unread"
 
     @property
     def is_ending(self) -> bool:
@@ -300,7 +290,6 @@ class ProfileEntry(Statement):
     """
 
     id: str
-    value: ProfileValue
     superseded_at: datetime | None = None
     ended_by: str | None = Field(default=None, exclude=True)
     view: str | None = Field(default=None, exclude=True)
@@ -349,8 +338,7 @@ class Profile(Value):
         corrected: The person's latest correction of each entry.
         tuning: How their ratings adjust the twin's voice.
         value_summary: Their values and trade-offs. It must not reach anything that others read.
-        unread: The sentences that they are asked about, oldest first. The same holds for these.
-        unread_sources: The sources for which they have yet to confirm their limits, oldest first.
+        unread_sources: The sources that were not wholly understood, and that no confirmation of limits covers.
         titles: What to call each project to which an entry is limited, by ID.
     """
 
@@ -365,7 +353,6 @@ class Profile(Value):
     corrected: dict[str, Change] = Field(default_factory=dict)
     tuning: Manner = Manner()
     value_summary: tuple[ValueStatement, ...] = ()
-    unread: tuple[UnreadSentence, ...] = ()
     unread_sources: tuple[UnreadSource, ...] = ()
     titles: dict[str, str] = Field(default_factory=dict)
 
@@ -410,7 +397,7 @@ class Profile(Value):
     @property
     def has_unread(self) -> bool:
         """Whether unread text may state a limit that the twin lacks, and the person has yet to say."""
-        return bool(self.unread_sources or self.unread)
+        return bool(self.unread_sources)
 
     @cached_property
     def soft_limits(self) -> tuple[ProfileEntry, ...]:

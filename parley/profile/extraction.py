@@ -56,7 +56,7 @@ class SourceText(Value):
         to_assistant: The text is a prompt for another AI assistant, so it may hold pasted material.
         to_twin: The author wrote it to their twin, whose reply shows what was recorded.
         is_imported: It is from a file. An LLM reads it without the profile, and its entries are consolidated later.
-        may_be_set_aside: A sentence on which the LLM fails is searched for, which takes time, and marked as unread.
+        may_be_set_aside: A sentence on which the LLM fails is searched for, which takes time, and left out.
         is_recent: It was imported within a day of being written, so that "in two hours" can still matter.
         ahead_of_history: Older texts are read later, so offline rules keep a denial that ends nothing yet.
         file: The number of its file, if several are read together. Each must keep its statements without the others.
@@ -126,6 +126,7 @@ class Extraction(Value):
         unread: By the index of a text, the characters [start, end) of its sentences that were not wholly understood
             without an LLM. A text without any is left out.
         private: Likewise, the UTF-8 bytes that must not be shared, although no private statement may quote them.
+        failed: The indices of the texts with a sentence that an LLM has refused, or gave no usable answer about.
         doubts: By the index of a text whose writer an LLM was unsure of, the names in it that may be the author's.
         asks_secrecy: An LLM found that a text asks to keep other parts of its file secret.
         is_provisional: No LLM has read the texts, so they are kept for one to read.
@@ -135,6 +136,7 @@ class Extraction(Value):
     names: dict[str, str] = Field(default_factory=dict)
     unread: dict[int, tuple[tuple[int, int], ...]] = Field(default_factory=dict)
     private: dict[int, tuple[tuple[int, int], ...]] = Field(default_factory=dict)
+    failed: frozenset[int] = frozenset()
     doubts: dict[int, tuple[str, ...]] = Field(default_factory=dict)
     asks_secrecy: bool = False
     is_provisional: bool = False
@@ -181,6 +183,3 @@ class PreferenceExtractor(Protocol):
         Raises:
             LlmError: The LLM has failed.
         """
-
-    async def mark_unread(self, texts: Sequence[SourceText], author: Author) -> Extraction:
-        """Return an `Unread` statement for each text that has failed for good."""

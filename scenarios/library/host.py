@@ -203,7 +203,7 @@ class VolatileRoomHost:
         """Ask for a new ballot from each twin whose entries, calendar or unread text have changed."""
         for uid, twin in self._twins.items():
             profile = await twin.twin.memory.profile()
-            known = (profile.entries, profile.busy, profile.has_unread)
+            known = (profile.entries, profile.busy, await twin.twin.memory.has_unread_text())
             if known != self._counted.get(uid, known):
                 await self._rooms.submit(self._id, ProfileChanged(person=uid), key=new_transaction())
             self._counted[uid] = known

@@ -8,6 +8,8 @@ from typing import Self
 from pydantic import AwareDatetime, BaseModel, Field, ValidationError, model_validator
 
 from memory.journal.text_queue import QueuedText
+from pydantic_core import from_json, to_json
+from parley.events.older import convert_file_event
 from parley.identity import twin_address
 from parley.journal import StoredEvent
 from parley.people import Person
@@ -80,7 +82,10 @@ def read_twin(path: Path) -> SavedTwin:
         raise ValueError(f"{path} has format {header.parley_twin}, and this Parley reads {FORMAT}. Upgrade Parley.")
 
     try:
-        return SavedTwin.model_validate_json(data)
-    except ValidationError:
+        saved = from_json(data)
+        for stored in saved["events"]:
+            stored["event"] = convert_file_event(stored["event"])
+        return SavedTwin.model_validate_json(to_json(saved))
+    except (ValidationError, LookupError, TypeError):
         advice = "Load it with the version that saved it, or make the twin again."
         raise ValueError(f"{path} is damaged, or from a newer Parley. {advice}") from None

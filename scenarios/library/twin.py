@@ -16,6 +16,9 @@ from offline.chat.generator import ABILITIES, ONLY_SEARCHED
 from parley.chat import Receipt, append_receipts
 from parley.errors import LlmError
 from parley.identity import UID_PATTERN, derive_id, new_transaction
+from parley.events.chat import MessageSent
+from parley.events.twin import ChoiceMade, WordsPosted
+from parley.journal import select
 from parley.people import Person
 from parley.profile.categories import describe_counts
 from parley.profile.entries import Profile
@@ -160,7 +163,7 @@ class Twin:
         with explain_bad_input():
             self._warn_of_import(run_blocking(self._import_files(files)))
 
-        if self.profile.has_unread:
+        if self._has_unread_text():
             self._warn_of_unread()
         elif files and not (self.core.model or self.profile.current or self.profile.busy):
             warn(f"{self.name}'s twin found no view or limit. {_OFFLINE}")
@@ -183,7 +186,7 @@ class Twin:
                 advice = "Test it with: parley doctor"
             raise LlmError(f"The LLM gave no usable answer. {advice}")
 
-        if self.unread != unread and self.profile.has_unread:
+        if self.unread != unread and self._has_unread_text():
             self._warn_of_unread()
 
         receipts = tuple(receipt.replace(text=_omit_the_page(receipt.text)) for receipt in answer.receipts)
@@ -226,7 +229,7 @@ class Twin:
 
     @property
     def set_aside(self) -> list[str]:
-        """The passages that the LLM refuses or fails on. The twin works without them until `retry_set_aside`."""
+        """The messages and parts of files with a sentence on which the LLM fails. See `retry_set_aside`."""
         return run_blocking(self._list_set_aside())
 
     def retry_set_aside(self) -> list[str]:
@@ -267,8 +270,8 @@ class Twin:
 
     @property
     def unread(self) -> list[str]:
-        """The sentences that were not wholly understood, since the limits were last confirmed."""
-        sentences = [*self.core.unread, *(sentence.quote for sentence in self.profile.unread)]
+        """The texts that were not wholly understood, since the limits were last confirmed."""
+        sentences = [*self.core.unread, *(self.set_aside if self._has_unread_text() else ())]
         return list(dict.fromkeys(" ".join(sentence.split()) for sentence in sentences))
 
     @property
@@ -343,11 +346,18 @@ class Twin:
         await self.core.twin.memory.observe([])
         return report
 
+    def _has_unread_text(self) -> bool:
+        """Return whether the person has yet to confirm their limits for some text."""
+        return run_blocking(self.core.twin.memory.has_unread_text())
+
     async def _list_set_aside(self) -> list[str]:
-        """Return the passages that gave no entries."""
-        statements = self.core.twin.memory.fold.statements.values()
-        unread = [statement.quote for statement in statements if statement.is_set_aside]
-        return list(dict.fromkeys(unread))
+        """Return the texts that the LLM has not read in full."""
+        texts = [stored.event.text for stored in self.core.importer.queue.list_failed()]
+        failed = self.core.twin.memory.fold.state.set_aside
+        for stored in select(await self.core.read_events(), MessageSent, ChoiceMade, WordsPosted):
+            if str(stored.id) in failed:
+                texts.append(_get_words(stored.event))
+        return list(dict.fromkeys(text.strip() for text in texts))
 
     async def _collect_state(self) -> SavedTwin:
         """Return the journal, and the little that the twin keeps beside it, without what it has forgotten."""
@@ -373,6 +383,13 @@ class Twin:
 
         self.core.journal.restore(saved.events)
         await self.core.twin.memory.observe([])
+
+
+def _get_words(event: MessageSent | ChoiceMade | WordsPosted) -> str:
+    """Return what the person wrote in a message, as the reason for a choice, or in a comment."""
+    if isinstance(event, MessageSent):
+        return event.content
+    return event.own_words if isinstance(event, ChoiceMade) else event.text
 
 
 def _describe_profile(profile: Profile) -> list[str]:

@@ -26,7 +26,6 @@ from parley.profile.claims import identify_view
 from parley.profile.description import join_phrases
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Allergy, Diet
-from parley.profile.unread import UnreadSentence
 from serving.api.profile_view import ProfileEntryOut, present_entry
 from serving.api.schema import Schema
 from serving.services import Services
@@ -87,7 +86,6 @@ class UploadReview(Schema):
     authorship: list[SpeakerGroup] = Field(description="Whose words were read. Open questions come first.")
     learned: list[ProfileEntryOut] = Field(description="The most important entries, hard limits first.")
     release: SourceRelease | None = Field(description="What could be said from it, and where. Null if it is shared.")
-    unread: list[UnreadSentence] = Field(description="Passages that the LLM failed to read.")
     asks_for_limits: bool = Field(description="Some text was not understood. Answer your question of kind `limits`.")
     notice: str = Field(description="What reading without an LLM leaves out. Empty if an LLM read all files.")
     totals: list[str] = Field(description="Sentences about what `learned` does not list, such as busy times.")
@@ -140,7 +138,6 @@ async def build_review(services: Services, upload: StoredUpload, *, is_all_read:
         authorship=group_speakers(authored),
         learned=[present_entry(entry, profile) for entry in difference.learned],
         release=None if upload.project else await twin.call(ProfileEditor.get_release, upload.source),
-        unread=list(profile.unread),
         asks_for_limits=any(source.id == upload.source and source.cause != "awaited" for source in reading.unread),
         notice=_READ_OFFLINE if is_offline and files else "",
         totals=difference.totals + merge_notes(_explain_no_effect(others, new, quoted)),

@@ -34,7 +34,6 @@ from parley.profile.plain_views import widen_plain_view
 from parley.profile.scope import Scope
 from parley.profile.tastes import Leaning
 from parley.profile.time import Availability
-from parley.profile.unread import UnreadSentence
 from parley.profile.value_summary import TwinSummary
 from parley.profile.values import ProfileValue
 from parley.rooms.debate import Source
@@ -119,7 +118,7 @@ class ProfileOut(Schema):
     style: WritingStyle = Field(description="Measurements of their writing style.")
     entries: list[ProfileEntryOut]
     categories: dict[EntryCategory, str] = Field(description="The title of each category, in the order for a list.")
-    unread: list[UnreadSentence] = Field(description="Passages that the LLM failed to read, or that restate a limit.")
+
     questions: list[Question] = Field(description="What the twin asks about unread text, and about changes of mind.")
     manner: Manner = Field(description="How their ratings adjust the twin's speaking style.")
     tendencies: list[str] = Field(description="Patterns in their own decisions.")
@@ -352,7 +351,6 @@ async def get_profile(
         style=style,
         entries=entries,
         categories=CATEGORY_TITLES,
-        unread=list(stored.unread),
         questions=await list_twin_questions(services, uid),
         manner=stored.tuning,
         tendencies=list(describe_tendencies(choices)),

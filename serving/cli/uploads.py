@@ -6,7 +6,6 @@ from contextlib import ExitStack
 from dataclasses import dataclass, field
 from datetime import date
 from pathlib import Path
-from textwrap import shorten
 from typing import Literal
 
 from rich.console import Console
@@ -335,9 +334,6 @@ def _describe_unread(review: models.UploadReview) -> list[str]:
     if review.asks_for_limits:
         lines.append("Please confirm your allergies, diets and access needs in your inbox on the web page.")
         lines.append("Until then, results about food or a place are provisional.")
-    if review.unread:
-        lines.append("Your inbox asks about these sentences, which may state a limit:")
-        lines += _truncate([f"“{shorten(sentence.quote, 600)}”" for sentence in review.unread])
     return lines
 
 

@@ -476,9 +476,9 @@ def _is_from_file_or_post(stored: StoredEvent) -> bool:
 
 
 def _may_state_vital_limit(sentences: frozenset[str], events: list[StoredEvent]) -> bool:
-    """Return whether the events quote any of these fingerprints for an allergy or an access need, or as unread."""
+    """Return whether the events quote any of these fingerprints for an allergy or an access need."""
     statements = [stated.statement for stated in select_events(events, PreferenceStated)]
-    vital = [statement for statement in statements if statement.is_vital or statement.is_unread]
+    vital = [statement for statement in statements if statement.is_vital]
     return not sentences.isdisjoint(fingerprint_statements(vital))
 
 

@@ -48,11 +48,11 @@ from parley.events.twin import (
 from parley.identity import derive_event_id, derive_id, new_transaction, twin_address
 from parley.journal import StoredEvent, select
 from parley.profile.sources import identify_source
+from parley.events.older import convert_file_event
 from serving.composition import Adapters
 from serving.portability.export import FORMAT, JOURNAL, MANIFEST, ExportedUpload, Manifest, ManifestHeader
 from serving.portability.older_exports import (
     convert_stored_event,
-    drop_file_questions,
     drop_removed_fields,
     find_text_state,
     rename_tags,
@@ -242,7 +242,7 @@ class ExportImporter:
                 stored = from_json(line if self.manifest.format == FORMAT else rename_tags(line))
                 if stored["event"]["kind"] in _LOCAL_KINDS:
                     continue
-                stored["event"] = drop_file_questions(stored["event"])
+                stored["event"] = convert_file_event(stored["event"])
                 if stored["event"]["kind"] == "preference_stated":
                     stored["event"].setdefault("is_legacy", True)  # Exports of up to 0.4.0 lack it.
                 if self.manifest.format == FORMAT:

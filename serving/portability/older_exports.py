@@ -12,17 +12,12 @@ from pydantic_core import to_json
 
 from memory.journal.text_queue import TextState
 from parley.events.imports import ChunkImported, TextImported
+from parley.events.older import mark_unread
 from parley.journal import StoredEvent
 from parley.profile.sources import CONVERSATION
-from parley.profile.withheld import fingerprint_sentence
 
 type Payload = dict[str, Any]
 
-_FILE_FIELDS = {
-    "document_imported": "items",
-    "files_linked": "replaces",
-    "files_repeated": "is_continuation",
-}
 
 
 def drop_removed_fields(line: bytes) -> bytes:
@@ -30,13 +25,6 @@ def drop_removed_fields(line: bytes) -> bytes:
     return re.sub(rb',"has_stated_part":(?:true|false)', b"", line)
 
 
-def drop_file_questions(event: Payload) -> Payload:
-    """Return an event of up to 0.4.0 without what served the questions about newer files, as migration 0023 does."""
-    if event["kind"] == "unread_dismissed":
-        return {"kind": "limits_confirmed", "sources": []}
-    if event["kind"] == "preference_stated":
-        event["statement"]["value"].pop("is_restated", None)
-    return {name: value for name, value in event.items() if name != _FILE_FIELDS.get(event["kind"])}
 
 
 def rename_tags(line: bytes) -> bytes:
@@ -61,6 +49,8 @@ def convert_stored_event(stored: Payload) -> StoredEvent | None:
         return None  # They concern the projects of that server.
 
     if event["kind"] == "preference_stated":
+        if _may_be_vital_limit(event["statement"]):
+            stored["event"] = mark_unread(event["statement"])
         event["statement"] = _convert_statement(event["statement"])
     if event["kind"] == "recommended":
         for advice in event["recommendation"]["advice"]:
@@ -89,7 +79,7 @@ def find_text_state(text: TextImported, reader: str | None) -> TextState | None:
 
 
 def _convert_statement(statement: Payload) -> Payload:
-    """Return a statement of 0.2.0 in today's form. A suspected limit becomes an unread sentence or a fact."""
+    """Return a statement of 0.2.0 in today's form. A suspected limit becomes a fact."""
     if statement.get("source_file") == "a shared chat":
         # Another member uploaded these words. Like a project's message, they must never end an allergy.
         statement = statement | {"source_file": CONVERSATION}
@@ -100,10 +90,15 @@ def _convert_statement(statement: Payload) -> Payload:
 
     if not _is_suspected_limit(statement):
         return statement
-    value = statement["value"]
-    if value["topic"] in ("food", "access") and statement["valid_until"] is None:
-        return statement | {"value": {"type": "unread", "fingerprint": fingerprint_sentence(value["text"])}}
-    return statement | {"value": {"type": "fact", "text": value["text"]}}
+    return statement | {"value": {"type": "fact", "text": statement["value"]["text"]}}
+
+
+def _may_be_vital_limit(statement: Payload) -> bool:
+    """Return whether a statement of 0.2.0 is a suspected limit on food or access that has not ended."""
+    is_open = _is_suspected_limit(statement) and statement["valid_until"] is None
+    return is_open and statement["value"]["topic"] in ("food", "access")
+
+
 
 
 def _is_suspected_limit(statement: Payload) -> bool:

@@ -443,7 +443,7 @@ def _make_reading_key(person: str, basis: str) -> str:
 def _comes_from_reading(event: Event) -> bool:
     """Return whether an event is one of those that an LLM brings as it reads files and consolidates their entries."""
     if isinstance(event, PreferenceStated):
-        return event.is_held or (event.statement.is_unread and event.statement.file is not None)
+        return event.is_held
     return isinstance(event, EntriesLinked)
 
 

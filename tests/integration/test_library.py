@@ -155,7 +155,7 @@ def test_a_refused_sentence_harms_only_itself(llm: CountingEndpoint) -> None:
         ana = Twin("Ana", f"I never want any fuss. {REFUSED}")
     with pytest.raises(LlmError, match="other words"):
         ana.ask("How do I talk about the assault?")
-    assert ana.unread == [REFUSED, "How do I talk about the assault?"]
+    assert ana.unread == [f"I never want any fuss. {REFUSED}", "How do I talk about the assault?"]
 
     llm.calls.clear()
     assert ana.ask("Hello").text == "Good morning."

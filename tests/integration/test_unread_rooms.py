@@ -118,10 +118,8 @@ async def ana(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> Member:
     return Member(harness, uid, twin, TextQueue(harness.adapters.postgres, uid), checks)
 
 
-@pytest.mark.parametrize(
-    ("state", "words"), [("waiting", "not yet read"), ("paused", "not yet read"), ("skipped", "has skipped")]
-)
-async def test_a_history_leaves_a_meal_provisional_until_the_answer(ana: Member, state: TextState, words: str) -> None:
+@pytest.mark.parametrize("state", ["waiting", "paused", "skipped", "failed"])
+async def test_a_history_leaves_a_meal_provisional_until_the_answer(ana: Member, state: TextState) -> None:
     await ana.upload()
     await ana.queue.move("waiting", state)
     room = await ana.count()
@@ -129,7 +127,7 @@ async def test_a_history_leaves_a_meal_provisional_until_the_answer(ana: Member,
     assert room.status == "closed"
     assert [(check.kind, check.person) for check in room.result.pending] == [("unread", None)]
     assert ("still reading" in room.record.model_dump_json()) == (state == "waiting")
-    assert words in question.text
+    assert "everything in result.json" in question.text
 
     await ana.confirm()
     assert not (await ana.count()).result.provisional
@@ -150,7 +148,7 @@ async def test_a_file_without_a_known_author_is_unread(ana: Member) -> None:
     data = telegram(message(1, "Kit", "Prawns harm me."), message(2, "Robin", "I know."))
     await ana.upload(NewFile("result.json", "application/json", data))
     [question] = await ana.list_questions()
-    assert "which words are yours in result.json" in question.text
+    assert "everything in result.json" in question.text
     assert (await ana.count()).result.provisional
 
 

@@ -9,6 +9,7 @@ from pydantic_core import from_json
 
 from actors.profile.validity import resolve_entries
 from parley.profile.sources import CONVERSATION
+from parley.events.older import convert_file_event
 from serving.portability.older_exports import convert_stored_event, rename_tags
 from tests.e2e.twin_exports import SAVED_EXPORT
 
@@ -46,7 +47,7 @@ def test_a_vote_for_a_number_keeps_its_label() -> None:
 
 @pytest.mark.parametrize(
     ("topic", "status", "expected"),
-    [("food", "suggested", "unread"), ("travel", "suggested", "fact"), ("food", "confirmed", "limit")],
+    [("travel", "suggested", "fact"), ("food", "confirmed", "limit")],
 )
 def test_a_suspected_limit_is_none_unless_it_was_confirmed(topic: str, status: str, expected: str) -> None:
     words = "Must get the EpiPen renewed."
@@ -60,9 +61,21 @@ def test_a_suspected_limit_is_none_unless_it_was_confirmed(topic: str, status: s
     assert stated.statement.value.type == corrected.statements[ID].value.type == expected
 
 
+def test_a_suspected_limit_on_food_leaves_the_limits_in_doubt() -> None:
+    value = {"type": "limit", "text": "EpiPen.", "topic": "food", "excludes": []}
+    statement = {"value": value, "origin": "offline", "status": "suggested", "valid_until": None}
+    assert convert_event({"kind": "preference_stated", "statement": statement}).kind == "message_unread"
+
+
+def test_an_unread_statement_leaves_only_the_name_of_its_file() -> None:
+    statement = {"value": {"type": "unread"}, "quote": "EpiPen.", "span": {"document": "ab"}, "source_file": "a.md"}
+    converted = convert_file_event({"kind": "preference_stated", "statement": statement})
+    assert converted == {"kind": "file_unread", "sha256": "ab", "name": "a.md"}
+
+
 def test_entries_start_as_self_and_hard_limits_as_mediator() -> None:
     events = [stored["event"] for stored in read_saved_events() if stored["event"]["kind"] == "preference_stated"]
-    statements = [convert_event(event).statement for event in events]
+    statements = [event.statement for event in map(convert_event, events) if event.kind == "preference_stated"]
     assert {(statement.value.is_hard, statement.audience) for statement in statements} == {
         (True, "mediator"),
         (False, "self"),

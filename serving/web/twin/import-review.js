@@ -22,7 +22,7 @@ export function renderReview(me, review, projects, reload) {
   const speakers = authorship.filter((group) => !group.needs_answer).map((group) => renderSpeakers(me, group, reload));
   return [
     renderPart("Please answer", questions, 2),
-    (review.asks_for_limits || review.unread.length > 0) &&
+    review.asks_for_limits &&
       h("p.asked", "Your twin may have missed a limit. Please answer its question at the top of this page."),
     review.release?.entries > 0 && renderPart(WHERE, [renderReleaseForm(me, [review.release], projects, reload)]),
     renderPart("Whose words were read", speakers),

@@ -48,29 +48,27 @@ def write_diary(special: dict[int, str]) -> SourceText:
     return write("".join(f"## Day {day}\n\nCafé at nine. {special.get(day, 'It rained.')}\n\n" for day in range(40)))
 
 
-async def read(model: Filter, *texts: SourceText) -> list[tuple[str, bool]]:
-    """Return the words at each statement's place, and whether they are set aside."""
+async def read(model: Filter, *texts: SourceText) -> tuple[list[str], set[int]]:
+    """Return the words at each statement's place, and the indices of the texts that are set aside."""
     extraction = await build_extractor(model).extract(texts, Author(uid="ana", name="Ana"))
-    return [
-        (texts[found.source].text.encode()[found.start : found.end].decode(), found.statement.is_set_aside)
-        for found in extraction.statements
-    ]
+    quotes = [texts[found.source].text.encode()[found.start : found.end].decode() for found in extraction.statements]
+    return quotes, set(extraction.failed)
 
 
 @pytest.mark.parametrize("error", [REFUSAL, TIMEOUT, LlmTooLarge("It never stops."), LlmUnavailable("", status=504)])
 @pytest.mark.parametrize("day", [0, 17, 39])
 async def test_an_allergy_beside_a_bad_sentence_is_learned(error: LlmError, day: int) -> None:
-    assert await read(Filter(error), write_diary({day: f"{BAD} {SESAME}"})) == [(BAD, True), (SESAME, False)]
+    assert await read(Filter(error), write_diary({day: f"{BAD} {SESAME}"})) == ([SESAME], {0})
 
 
-async def test_many_bad_sentences_are_each_found() -> None:
+async def test_many_bad_sentences_are_each_passed_over() -> None:
     diary = write_diary(dict.fromkeys(range(0, 40, 2), BAD) | {39: SESAME})
-    assert await read(Filter(REFUSAL), diary) == [*[(BAD, True)] * 20, (SESAME, False)]
+    assert await read(Filter(REFUSAL), diary) == ([SESAME], {0})
 
 
 @pytest.mark.parametrize("field", ["context", "question"])
 async def test_somebody_elses_bad_message_does_not_cost_the_reply(field: str) -> None:
-    assert await read(Filter(REFUSAL), write("Hi."), write(SESAME, **{field: BAD})) == [(SESAME, False)]
+    assert await read(Filter(REFUSAL), write("Hi."), write(SESAME, **{field: BAD})) == ([SESAME], set())
 
 
 async def test_a_reply_keeps_its_question_if_an_earlier_message_is_at_fault() -> None:
@@ -110,5 +108,5 @@ async def test_batches_that_hang_one_after_another_are_no_outage() -> None:
     model = Hanging(TIMEOUT)
     results = await asyncio.gather(*(read(model, write(BAD)) for _ in range(8)))
     await queue.limiter.close()
-    assert results == [[(BAD, True)]] * 8
+    assert results == [([], {0})] * 8
     assert model.calls == 16

@@ -189,11 +189,10 @@ async def test_an_invalid_limit_counts_as_unread_and_costs_no_other_statement(ti
     answer = [claim("like", "Karting", "karting"), claim("unavailable", "are out") | times]
     text = source("Karting is fun. Holidays are out.", is_imported=True)
 
-    liked, lost = (await build_extractor(ScriptedExtraction(answer, answer)).extract([text], ANA)).statements
+    extraction = await build_extractor(ScriptedExtraction(answer, answer)).extract([text], ANA)
 
-    assert liked.statement.value == KARTING
-    assert lost.statement.is_unread
-    assert lost.statement.quote == "Holidays are out."
+    assert [found.statement.value for found in extraction.statements] == [KARTING]
+    assert extraction.failed == {0}
 
 
 @pytest.mark.parametrize("is_repaired", [True, False])
@@ -204,17 +203,16 @@ async def test_a_limit_that_a_repair_leaves_out_is_unread(is_repaired: bool) -> 
 
     extraction = await build_extractor(model).extract([source("Karting is fun, but sesame closes my throat.")], ANA)
 
-    assert [found.statement.is_unread for found in extraction.statements] == [False, not is_repaired]
+    assert (len(extraction.statements), extraction.failed) == ((2, set()) if is_repaired else (1, {0}))
 
 
-async def test_a_misquoted_secret_keeps_its_sentence_private() -> None:
+async def test_a_misquoted_secret_leaves_its_text_unread_and_so_unshared() -> None:
     answer = [claim("like", "Karting", "karting"), claim("fact", "I've big debts", "Has debts") | {"audience": "self"}]
     text = source("Karting is fun. I have big debts. It rains.", is_imported=True)
 
-    _, lost = (await build_extractor(ScriptedExtraction(answer, answer)).extract([text], ANA)).statements
+    extraction = await build_extractor(ScriptedExtraction(answer, answer)).extract([text], ANA)
 
-    assert lost.statement.quote == "I have big debts."
-    assert lost.statement.private
+    assert extraction.failed == {0}
 
 
 async def test_an_import_is_not_read_again_for_one_invented_taste() -> None:

@@ -172,7 +172,7 @@ async def test_the_organiser_does_not_wait_for_a_call(
 async def test_a_room_waits_for_text_that_is_being_read(scene: Scene, monkeypatch: pytest.MonkeyPatch) -> None:
     with monkeypatch.context() as patch:
         reading = ReadingStatus(
-            unread=[UnreadSource(id="upload", file="a.md", since=1, cause="waiting")], is_awaited=True
+            unread=[UnreadSource(id="upload", file="a.md", since=1, cause="unread")], is_awaited=True
         )
         patch.setattr(scene.twins["cara"].memory, "check_reading", lambda: asyncio.sleep(0, reading))
         room = await scene.decide(*MENU)

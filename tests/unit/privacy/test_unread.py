@@ -11,13 +11,9 @@ from offline.chat.generator import NOTHING_READ
 from parley.cost import Cost
 from parley.errors import LlmOverBudget, LlmUnavailable
 from parley.events.imports import DocumentImported
-from parley.events.twin import ExtractionFinished, LimitsConfirmed, PreferenceStated, TwinEvent, WordsPosted
+from parley.events.twin import ExtractionFinished, LimitsConfirmed, TwinEvent, WordsPosted
 from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent
-from parley.profile.entries import Statement
-from parley.profile.sources import identify_source
-from parley.profile.unread import Unread
-from parley.records import Span
 from parley.rooms.submissions import ProfileChanged
 from serving.projection.recounts import has_changed
 from tests.unit.actors.chat.support import send
@@ -188,19 +184,15 @@ async def test_only_its_author_is_reminded_of_it(group: Group) -> None:
     assert "a limit may be missing" not in await group.world.ask("ana", "what can't you eat?", "m1", "ben")
 
 
-@pytest.mark.parametrize(("connection", "kinds"), [(None, []), ("website/blog", ["limits"])])
-async def test_an_answer_covers_what_later_fails_in_an_upload(
-    group: Group, connection: str | None, kinds: list[str]
-) -> None:
-    now = group.world.clock.now()
-    await append(group, LimitsConfirmed(sources=[identify_source("import", connection)]))
+async def test_a_message_that_fails_after_a_confirmation_asks_again(group: Group) -> None:
+    await append(group, LimitsConfirmed(sources=["told"]))
+    post = await append(group, WordsPosted(project=PROJECT, text=SENTENCE))
+    await group.twins["ana"].memory.set_messages_aside([post])
 
-    value = Unread(fingerprint="f", failed="one")
-    span = Span(document="a" * 64, start=0, end=len(SENTENCE))
-    statement = Statement(value=value, quote=SENTENCE, span=span, origin="llm", stated_at=now, valid_from=now)
-    event = PreferenceStated(statement=statement, connection=connection)
-    await group.world.journal.append([NewEvent(stream="twin/ana", key="f", occurred_at=now, event=event)], "import")
-    assert await list_kinds(group) == kinds
+    [question] = await (await group.world.twin("ana")).editor.list_questions()
+    assert question.answers == ("that is all", "try again")
+    await confirm(group)
+    assert await list_kinds(group) == []
 
 
 @pytest.mark.parametrize(("error", "status"), [(LlmUnavailable, "open"), (LlmOverBudget, "closed")])

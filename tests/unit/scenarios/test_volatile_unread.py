@@ -25,4 +25,4 @@ async def test_a_possible_limit_counts_as_unread(answer: dict[str, object]) -> N
     file = GivenFile("a.md", b"Tea is nice. Sesame closes my throat.")
     await twin.import_files([file])
 
-    assert (await twin.twin.memory.profile()).has_unread
+    assert await twin.twin.memory.has_unread_text()

@@ -168,15 +168,15 @@ def test_a_passage_stays_set_aside_until_a_retry_reads_it(llm: ScriptedLlm, file
     ana.save(file)
 
     ana = Twin.load(file)
-    assert ana.set_aside == [REFUSED]
+    assert ana.set_aside == [f"I love chess. {REFUSED}"]
     assert Twin("Ben").set_aside == []
-    assert ana.retry_set_aside() == [REFUSED]
+    assert ana.retry_set_aside() == [f"I love chess. {REFUSED}"]
 
     llm.refused = None
     llm.calls.clear()
     assert ana.retry_set_aside() == []
     assert sorted(entry.quote for entry in ana.profile.entries) == ["I love chess.", REFUSED, "I love rowing."]
-    assert not ana.profile.has_unread
+    assert not ana.unread
     assert "rowing" not in str(llm.list_prompts("ExtractionResponse"))
 
 
