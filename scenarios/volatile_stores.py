@@ -166,7 +166,9 @@ class VolatileTextQueue:
     async def check_imports(self, _person: str) -> ReadingStatus:
         """Return the files of those texts as unread sources."""
         unread = [
-            UnreadSource(id=identify_source(text.transaction_id), file=text.event.name, since=text.version, cause="failed")
+            UnreadSource(
+                id=identify_source(text.transaction_id), file=text.event.name, since=text.version, cause="failed"
+            )
             for text in self.list_failed()
         ]
         return ReadingStatus(unread=unread)

@@ -207,7 +207,9 @@ class QueueReader:
             if not await self._stores.documents.count_unread_files(self._person):
                 return
 
-    async def _read_batch(self, batch: Batch, read: Callable[[Batch], Awaitable[None]], twin: ReadingTwin | None = None) -> None:
+    async def _read_batch(
+        self, batch: Batch, read: Callable[[Batch], Awaitable[None]], twin: ReadingTwin | None = None
+    ) -> None:
         """Read a batch, or set all of it aside if the LLM fails whatever the words. An outage is raised."""
         try:
             with bind_scope(twin=self._person):

@@ -357,9 +357,9 @@ class Profile(Value):
     titles: dict[str, str] = Field(default_factory=dict)
 
     def without_passages(self) -> "Profile":
-        """Return the profile without the text that no LLM has read: appointments' titles, and what it failed on."""
+        """Return the profile without the text that no LLM has read: appointments' titles."""
         busy = [known.replace(busy=known.busy.replace(title="")) for known in self.busy]
-        return self.replace(busy=tuple(busy), unread=())
+        return self.replace(busy=tuple(busy))
 
     @cached_property
     def current(self) -> tuple[ProfileEntry, ...]:

@@ -6,9 +6,9 @@ from tempfile import NamedTemporaryFile
 from typing import Self
 
 from pydantic import AwareDatetime, BaseModel, Field, ValidationError, model_validator
+from pydantic_core import from_json, to_json
 
 from memory.journal.text_queue import QueuedText
-from pydantic_core import from_json, to_json
 from parley.events.older import convert_file_event
 from parley.identity import twin_address
 from parley.journal import StoredEvent

@@ -15,9 +15,9 @@ from negotiation.shared.names import quote_unsafe_name
 from offline.chat.generator import ABILITIES, ONLY_SEARCHED
 from parley.chat import Receipt, append_receipts
 from parley.errors import LlmError
-from parley.identity import UID_PATTERN, derive_id, new_transaction
 from parley.events.chat import MessageSent
 from parley.events.twin import ChoiceMade, WordsPosted
+from parley.identity import UID_PATTERN, derive_id, new_transaction
 from parley.journal import select
 from parley.people import Person
 from parley.profile.categories import describe_counts
@@ -354,9 +354,8 @@ class Twin:
         """Return the texts that the LLM has not read in full."""
         texts = [stored.event.text for stored in self.core.importer.queue.list_failed()]
         failed = self.core.twin.memory.fold.state.set_aside
-        for stored in select(await self.core.read_events(), MessageSent, ChoiceMade, WordsPosted):
-            if str(stored.id) in failed:
-                texts.append(_get_words(stored.event))
+        messages = select(await self.core.read_events(), MessageSent, ChoiceMade, WordsPosted)
+        texts += [_get_words(stored.event) for stored in messages if str(stored.id) in failed]
         return list(dict.fromkeys(text.strip() for text in texts))
 
     async def _collect_state(self) -> SavedTwin:

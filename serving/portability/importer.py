@@ -29,6 +29,7 @@ from parley.errors import RequestError
 from parley.events.base import Erased, Event, ProjectScoped
 from parley.events.chat import MessageSent
 from parley.events.imports import ChunkImported, DocumentImported, ItemImported
+from parley.events.older import convert_file_event
 from parley.events.twin import (
     ChoiceMade,
     ConsentChanged,
@@ -48,7 +49,6 @@ from parley.events.twin import (
 from parley.identity import derive_event_id, derive_id, new_transaction, twin_address
 from parley.journal import StoredEvent, select
 from parley.profile.sources import identify_source
-from parley.events.older import convert_file_event
 from serving.composition import Adapters
 from serving.portability.export import FORMAT, JOURNAL, MANIFEST, ExportedUpload, Manifest, ManifestHeader
 from serving.portability.older_exports import (

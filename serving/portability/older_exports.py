@@ -19,12 +19,9 @@ from parley.profile.sources import CONVERSATION
 type Payload = dict[str, Any]
 
 
-
 def drop_removed_fields(line: bytes) -> bytes:
     """Remove from a line of JSON what the ratings in recommendations had up to 0.4.0."""
     return re.sub(rb',"has_stated_part":(?:true|false)', b"", line)
-
-
 
 
 def rename_tags(line: bytes) -> bytes:
@@ -97,8 +94,6 @@ def _may_be_vital_limit(statement: Payload) -> bool:
     """Return whether a statement of 0.2.0 is a suspected limit on food or access that has not ended."""
     is_open = _is_suspected_limit(statement) and statement["valid_until"] is None
     return is_open and statement["value"]["topic"] in ("food", "access")
-
-
 
 
 def _is_suspected_limit(statement: Payload) -> bool:

@@ -451,8 +451,6 @@ async def test_an_edited_note_is_read_whole_if_its_earlier_version_was_not(ana: 
     assert await ana.list_subjects() == ["bebop", "raw fish"]
 
 
-
-
 async def test_an_edit_does_not_bring_back_a_forgotten_entry(ana: Writer) -> None:
     await ana.upload("note", *FILLER, SUSHI)
     await ana.drain()

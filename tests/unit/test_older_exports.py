@@ -8,8 +8,8 @@ import pytest
 from pydantic_core import from_json
 
 from actors.profile.validity import resolve_entries
-from parley.profile.sources import CONVERSATION
 from parley.events.older import convert_file_event
+from parley.profile.sources import CONVERSATION
 from serving.portability.older_exports import convert_stored_event, rename_tags
 from tests.e2e.twin_exports import SAVED_EXPORT
 
