@@ -22,11 +22,6 @@ from parley.journal import NewEvent, select_events
 from parley.text.credentials import find_credentials
 from parley.text.sentences import ByteOffsets
 
-_UNATTRIBUTED_TABLE = (
-    "No row of this table is known to be yours, so it is only searchable. "
-    "To add your own answers or comments to your profile, upload them as a text file."
-)
-
 
 def build_document_events(
     document: ParsedDocument, upload: UploadContext, wordpieces: Wordpieces, previous_ends: Sequence[int] = ()
@@ -143,17 +138,13 @@ def summarize_contents(
         found = len(chunks)
         owned = 0 if has_no_author(document) else sum(map(_has_own_passage, chunks))
 
-    left_out = document.left_out
-    if document.source == "table" and not (owned or document.items):
-        left_out += (_UNATTRIBUTED_TABLE,)
-
     times = list(_iter_times(document, upload))
     return FileContents(
         found=found,
         owned=owned,
         since=min(times, default=None),
         until=max(times, default=None),
-        left_out=left_out,
+        left_out=document.left_out,
         needs_answer=items.authorship.speakers.needs_answer,
     )
 

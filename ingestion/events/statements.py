@@ -20,7 +20,8 @@ _NOTE_CONTEXT = "A note on one calendar event"
 def build_document_source(document: ParsedDocument, upload: UploadContext) -> SourceText:
     """Return the whole text, dated by its header or else by its upload."""
     at = to_aware_datetime(document.dated, upload.timezone) if document.dated else upload.uploaded_at
-    return SourceText(text=document.text, written_at=at, dated_by="header" if document.dated else "upload")
+    dated_by = "header" if document.dated else "upload"
+    return SourceText(text=document.text, written_at=at, dated_by=dated_by, is_unattributed=document.is_records)
 
 
 def collect_sources(document: ParsedDocument, upload: UploadContext) -> list[SourceText]:

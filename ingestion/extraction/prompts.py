@@ -17,7 +17,7 @@ of writing. Mornings are 05:00-12:00, afternoons 12:00-18:00, evenings 17:30-23:
 - The whole of a position on what a group should do: each proposal, argument, doubt, concession, and how far they \
 would go.
 - What has ended or changed, if need be as a fact: "Is no longer vegan". Omit what the same file ends.
-- Each secret or intimate matter, if need be as a fact: what you omit may be shared with its file.
+- Each secret or intimate matter, if need be as a fact, or it may be shared.
 - No other anecdotes, and no moods, figures of speech, hypotheticals, requests or unticked boxes. An empty \
 list is fine.
 

@@ -7,6 +7,7 @@ import re
 from functools import lru_cache
 
 from ingestion.extraction.spans import flatten
+from memory.encoders.tokenizer import count_tokens
 from offline.extraction.fields import is_field
 from offline.extraction.people import is_about_others, is_person_name, refers_to_author
 from offline.extraction.unread import blank_quoted
@@ -15,6 +16,7 @@ from parley.text.quotation import FIRST_PERSON
 
 _FOREIGN = re.compile(
     r"\b(?:wrote|writes|said|says|sent|texted|replied|posted|schrieb)\b[^\n:.]{0,80}:(?!\d)"
+    r"|\bwhat (?!I )\w+ (?:wrote|said|sent)\b"
     r"|\b(?:forwarded|original) message\b|\b(?:RT|via) @|<(?:blockquote|document|file|attachment)\b|\[quote\b|-->"
     r"|^\W*(?:von|sent|subject|source|guest ?book)\b ?[:\n]|^\W*from:.*@"
     r"|^\W*\w+[_\d]\w*, \d"  # a forum's user name before a date
@@ -23,7 +25,7 @@ _FOREIGN = re.compile(
 )
 _WRITER = re.compile(
     r"(?:(?:^|\b(?i:post|essay|written|posted) |, )(?i:by|von|par):? "
-    r"|(?i:author|creator|verfasser|photos|name(?: is)?)[:| ]+"
+    r"|(?i:author|creator|verfasser|photos|\bname(?: is)?)[:|\[ ]+"
     r"|^ *- ?(?=\w+ [A-Z]\w+\s*\Z)|© ?\d* |,\r?\n(?=\w+(?: [A-Z]\w+)?\r?$))([A-Z]\w+(?: [A-Z][\w.]+)*)",
     re.MULTILINE,
 )
@@ -52,7 +54,7 @@ def may_hold_other_voices(source: SourceText, author: Author) -> bool:
 def _shows_other_writer(text: str, author: Author) -> bool:
     """Return whether a text has a mail's or a chat's marks, a byline, or a line that is headed by somebody else."""
     flat = flatten(text)
-    if _FOREIGN.search(flat) or any(not refers_to_author(name, author) for name in _WRITER.findall(flat)):
+    if _FOREIGN.search(text) or any(not refers_to_author(name, author) for name in _WRITER.findall(flat)):
         return True
 
     lines = [line.strip() for line in flat.splitlines() if line.strip()]
@@ -69,10 +71,15 @@ def _shows_other_writer(text: str, author: Author) -> bool:
 
 
 def _names_another(label: str, author: Author) -> bool:
-    """Return whether a short label, heading or signature names another person: "Ben Hall 10", "My son"."""
+    """Return whether a short label, heading or signature names another person: "Ben Hall", "My son"."""
     words = label.split()
     if len(words) > _MAX_LABEL_WORDS or refers_to_author(label, author):
         return False
     if is_about_others(label):
         return "I" not in words
-    return not FIRST_PERSON.search(label) and any(map(is_person_name, _CAPITALISED.findall(label)))
+    if FIRST_PERSON.search(label):
+        return False
+
+    names = _CAPITALISED.findall(label)
+    are_rare = len(names) > 1 and all(count_tokens(f" {name.lower()}") > 1 for name in names)  # "Nkechi Obi"
+    return are_rare or any(map(is_person_name, names))

@@ -173,4 +173,4 @@ def _split_sentences(flat: str, block: Block, heading: str) -> Iterator[LayoutSe
             yield LayoutSegment(start, end, value, label, heading)
         if label and not (is_field(label) or FIRST_PERSON.search(label)):
             return
-        heading = ""
+        heading = text if is_field(text) else ""  # "Any allergies? Nuts."

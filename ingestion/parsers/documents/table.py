@@ -168,8 +168,8 @@ def _format_row(header: Cells, row: Cells) -> str:
 
 
 def _format_answer(column: str, cell: str) -> str:
-    """Format a form's question as the label of its answer: "Any allergies: nuts"."""
-    return f"{column.removesuffix('?')}: {cell}"
+    """Format a form's question or label and its answer as one line."""
+    return f"{column} {cell}" if column.endswith("?") else f"{column}: {cell}"
 
 
 def _detect_dialect(text: str) -> type[csv.Dialect] | str:

@@ -12,6 +12,7 @@ from ingestion.parsers.meetings.spoken_turn import SpokenTurn
 
 _VOICE = re.compile(r"<v(?:\.[^\s>]+)?\s([^<>]+)>|</v>")  # Teams. webvtt-py reports only a cue's first voice.
 _TAG = re.compile(r"<[^<>]*>")
+_PHRASE_END = re.compile(r" [a-z]+$")
 _IDENTIFIER = re.compile(r'\d+ "(.+)" \(\d+\)')  # Webex
 _LABEL = re.compile(
     r"(?P<change>>>|- )?\s*(?:\[(?P<square>[^\]]{1,60})\]:?|\((?P<round>[^)]{1,60})\)(?::|$)"
@@ -57,7 +58,7 @@ def _restore_sentences(turns: list[SpokenTurn]) -> list[SpokenTurn]:
     """
     if 2 * sum(bool(turn.speaker) for turn in turns) > len(turns):
         return turns
-    phrases = {turn.speaker for turn in turns if " " in turn.speaker and turn.speaker.split()[-1].islower()}
+    phrases = {turn.speaker for turn in turns if _PHRASE_END.search(turn.speaker)}
     return [SpokenTurn("", f"{turn.speaker}: {turn.text}") if turn.speaker in phrases else turn for turn in turns]
 
 

@@ -35,6 +35,11 @@ BYLINES = [
     "Dear Mia,\n\n{words}\n\nYours,\n{name}\n\nPS: Write back soon.",
 ]
 PASTED = [
+    "Got this from Ben: Hi. I love golf.",
+    "Look:\n[12/06, 10:15] +49 151 2345678: Hi\nI love golf.",
+    "| name | likes |\n|---|---|\n| Tom | golf |",
+    "Likes:\n- [x] chess\n- [ ] golf",
+    "## Xiadani Quispe\nCan I come?\n\n## Nkechi Okonjo\nI love golf.",
     "On Tue, 3 May 2026, Tom Reed <t@x.example> wrote:\n> I love golf.\n\nI love chess.",
     "I love chess.\n\nOn Tue, 3 May 2026 at 10:12, Tom Reed wrote:\n\nI love golf.",
     "I love chess.\n\nAm 3. Mai 2026 um 10:12 schrieb Tom Reed:\n\nI love golf.",
@@ -117,7 +122,7 @@ def test_pasted_words_are_not_the_authors(text: str) -> None:
     [
         "# Ana Sousa\n\n{}",
         "# Summer Plans\n\n{}",
-        "Buenos Aires, 3 May 2026\n\n{}",
+        "Lisbon, 3 May 2026\n\n{}",
         "{} Ben knows that.",
         "{}\n\n> I love golf.",
         "{}\n\nBest,\nAna",
@@ -133,6 +138,11 @@ def test_a_request_covers_the_messages_around_it(wording: str) -> None:
     assert list_open(extraction) == ["I love tea."]
     assert [found.statement.confidential for found in extraction.statements] == [False, True, True]
     assert extraction.private.keys() == {2, 3, 4, 5}
+
+
+def test_a_question_on_a_form_labels_its_answer() -> None:
+    [found] = extract("Name: Ana Sousa\nAny allergies? Celery").statements
+    assert found.statement.value.key == "allergy:celery"
 
 
 def test_a_friends_request_covers_the_answer() -> None:

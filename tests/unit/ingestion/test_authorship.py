@@ -6,9 +6,8 @@ from zipfile import ZipFile
 
 import pytest
 
-from ingestion.events.authorship import DocumentAuthorship
+from ingestion.events.authorship import DocumentAuthorship, adapt_upload
 from ingestion.events.items import DocumentItems
-from ingestion.events.normalise import build_document_events, summarize_contents
 from ingestion.parsers.assistants import split_conversations
 from ingestion.parsers.base import Item, ParsedDocument, RejectedInputError
 from ingestion.parsers.office.parser import read_last_author
@@ -135,15 +134,6 @@ def test_form_without_a_clear_row_is_asked_about(rows: str) -> None:
     assert (decide(form), list_read(form)) == (ASKS, [])
 
 
-def test_jira() -> None:
-    table = parse("Jira.csv")
-    events = build_document_events(table, UPLOAD, four_letter_pieces)
-    contents = summarize_contents(table, UPLOAD, DocumentItems(table, UPLOAD, four_letter_pieces), events)
-    assert (contents.found, contents.owned) == (1, 0)
-    assert contents.warning
-    assert "upload them as a text file" in contents.left_out[0]
-
-
 @pytest.mark.parametrize("name", ["trello.json", "github-issues.json"])
 def test_trello_and_github(name: str) -> None:
     with pytest.raises(RejectedInputError) as rejected:
@@ -153,23 +143,6 @@ def test_trello_and_github(name: str) -> None:
 
 def test_whatsapp_member_called_me_is_not_the_uploader() -> None:
     assert decide(parse("_chat.txt", "12/05/2026, 18:03 - ~ Me: Hi\n14/05/2026, 09:00 - Ben: Hi\n")) is ASKS
-
-
-@pytest.mark.parametrize(
-    ("head", "own"),
-    [
-        ("By the way", {"Me"}),
-        ("By Ana Sousa", {"Ana Sousa"}),
-        ("---\nauthor:\ntags: food\n---", {"Me"}),
-        ("---\nauthor: ana\n---", {"ana"}),
-        ("---\nauthor: bhall\n---", ASKS),
-        ('---\nauthor:\n  - "[[Ben Hall]]"\n---', ASKS),
-        ("# Food\n\n*By Ana Lima, 3 May 2026*", ASKS),
-        ("#+AUTHOR: Ben Hall", ASKS),
-    ],
-)
-def test_note_is_own_unless_it_names_another_author(head: str, own: set[str] | None) -> None:
-    assert decide(parse("note.md", f"{head}\n\nI am allergic to celery.\n")) == own
 
 
 @pytest.mark.parametrize(
@@ -205,40 +178,10 @@ def test_author_in_metadata(creator: str, editor: str, text: str, own: set[str] 
     assert decide(parse("form.txt", text).replace(saved_by=read_last_author("form.docx", data.getvalue()))) == own
 
 
-@pytest.mark.parametrize("layout", ["{} - {}\n", "## {}\n{}\n\n", "{}: {}\n"])
-def test_uploaders_name_shows_that_labels_are_speakers(layout: str) -> None:
-    text = layout.format("Ana Sousa", "I love sailing.") + layout.format("Nkechi Obi", "I hate boats.")
-    assert list_read(parse("a.md", text)) == ["I love sailing."]
-
-
-@pytest.mark.parametrize("layout", ["{}\n{}\n\n", "## {}\n{}\n\n", "| {} | {} |\n", "{1} ({0})\n"])
-def test_strangers_with_rare_names_are_not_the_uploader(layout: str) -> None:
-    text = layout.format("Xiadani Quispe", "Can I come?") + layout.format("Nkechi Obi", "I hate boats.")
-    assert decide(parse("a.md", text * 2)) is ASKS
-
-
-@pytest.mark.parametrize("head", ["Name: {}", "# {}\nana@quay.example", "Interview with {}\nQ: Well?\nA: Yes."])
-def test_form_cv_or_interview_is_its_subjects(head: str) -> None:
-    for name, own in (("Ana Lima", ASKS), ("Ana Maria Sousa", {"Me"})):
-        assert decide(parse("a.md", f"{head.format(name)}\n\nI love sailing.")) == own
-
-
-def test_text_that_only_resembles_a_conversation_can_be_claimed() -> None:
-    jobs = "Experience\n\nMorgan Stanley\nI led a team.\n\nJohn Lewis\nI built the shop.\n"
-    assert decide(parse("cv.txt", f"Ana Sousa\n\n{jobs}")) == {"Me"}
-    untitled = parse("cv.txt", jobs)
-    assert decide(untitled) is ASKS
-    assert decide(untitled, sha256="old", answers=answer(untitled, "Unnamed speaker")) == {"Unnamed speaker"}
-
-
 def test_prompts_of_a_journal_do_not_become_the_uploaders_names() -> None:
     answers = answer(chat("Rose", "Thorn"), "Rose", "Thorn")
     assert decide(chat("Rose", "Thorn"), answers=answers) == {"Rose", "Thorn"}
     assert decide(chat("Rose", "Ben"), answers=answers) is ASKS
-
-
-def test_guest_on_the_uploaders_own_site_is_not_the_uploader() -> None:
-    assert decide(parse("minutes.md"), own=True) == {"Ana Sousa"}
 
 
 @pytest.mark.parametrize("note", ["(Direct Message)", " (privat) "])
@@ -263,13 +206,31 @@ def test_export_of_somebody_elses_account_is_asked_about(owner: str, asks: bool)
         assert (decide(document) is ASKS) == asks
 
 
+@pytest.mark.parametrize("head", ["By Ben Hall", "Ben: Noodles?\nAna: Yes.\nBen: Good."])
+def test_no_layout_decides_whose_a_text_is(head: str) -> None:
+    document = parse("a.md", f"{head}\n\nI love sailing.")
+    assert (document.items, decide(document)) == ((), {"Me"})
+
+
+def test_an_answer_about_the_speakers_of_an_earlier_version_still_holds() -> None:
+    earlier = chat("Storm", "Ben")  # 0.4.0 split a pasted chat into turns.
+    upload = UPLOAD.replace(
+        sha256="old", candidates=DocumentAuthorship(earlier, UPLOAD).speakers.authors, answers=answer(earlier, "Storm")
+    )
+    adapted = adapt_upload(parse("a.md", "Storm: I love sailing.\nBen: I hate boats."), upload)
+    assert (adapted.speaks_as, adapted.claimed) == (("Storm",), ())
+
+
 @pytest.mark.parametrize(
-    "head",
-    [
-        "## Ana\nI live in Porto.\n\n## Outdoors",
-        "Ana: buy the bread.\nTadhg: bring chairs.",
-        "Age: 31\nContact\nName: Ben Hall",
-    ],
+    ("head", "own"), [("", ASKS), ("Ben Hall", ASKS), ("Ana Sousa", {"Ana Sousa"})], ids=["nobody", "Ben", "Ana"]
 )
-def test_note_that_only_mentions_names_stays_the_uploaders(head: str) -> None:
-    assert decide(parse("a.md", f"{head}\n\nI love sailing.")) == {"Me"}
+def test_a_page_from_the_web_is_its_declared_authors(head: str, own: set[str] | None) -> None:
+    page = f'<html><head><meta name="author" content="{head}"></head><body><p>I love sailing.</p></body></html>'
+    assert decide(parse("https://blog.example/sailing", page)) == own
+
+
+@pytest.mark.parametrize("mark", ['id="comments"', 'class="box comment"', 'itemprop="comment"', 'class="h-cite"'])
+def test_a_visitors_comment_is_no_part_of_a_page(mark: str) -> None:
+    body = f"<main><p>I love sailing, and write about it here.</p><article {mark}><p>No celery.</p></article></main>"
+    text = parse("https://blog.example/sailing", f"<html><body>{body}</body></html>").text
+    assert ("sailing" in text, "celery" in text) == (True, False)

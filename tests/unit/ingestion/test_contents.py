@@ -48,7 +48,6 @@ def test_calendar_and_plain_note_count_as_own() -> None:
     ("name", "data", "expected"),
     [
         ("result.json", ACCOUNT, "Nothing in it was read as your own words"),
-        ("a.md", b"> I love tea.", "Nothing in it was read as your own words"),
         ("a.ics", calendar(), "The file has no content"),
     ],
 )
@@ -60,8 +59,3 @@ def test_file_without_own_content_warns(name: str, data: bytes, expected: str) -
 
 def test_unparsed_file_has_no_warning() -> None:
     assert FileContents().warning is None
-
-
-def test_table_is_not_counted_as_own() -> None:
-    table = contents("pot.csv", b"item,price,who\nstrings,31,Ana\ndiesel,22,Ben\n")
-    assert (table.found, table.owned) == (1, 0)

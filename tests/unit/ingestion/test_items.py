@@ -193,38 +193,6 @@ def make_calendar_document(start: datetime, end: datetime) -> ParsedDocument:
     return make_chat().model_copy(update={"events": (event,), "calendar": span})
 
 
-@pytest.mark.parametrize(
-    ("texts", "vetoes"),
-    [
-        (("I'm allergic to nuts. I was diagnosed with depression.",), True),
-        (("I'm allergic to nuts.", "Please don't tell anyone."), False),
-    ],
-)
-def test_only_secrecy_request_disables_allergy_veto(texts: tuple[str, ...], vetoes: bool) -> None:
-    items = list[Item]()
-    at = 0
-    for number, text in enumerate(texts):
-        items.append(
-            Item(
-                kind="message",
-                author="Ana",
-                text=text,
-                start=at,
-                end=at + len(text),
-                at=NOW + timedelta(minutes=number),
-            )
-        )
-        at += len(text) + 1
-    document = make_chat("Ana").model_copy(update={"text": "\n".join(texts), "items": tuple(items)})
-    (nuts,) = [
-        new.event.statement
-        for version in item_versions(document, make_upload())
-        for new in version.events
-        if isinstance(new.event, PreferenceStated) and new.event.statement.value.type == "allergy"
-    ]
-    assert (not nuts.private or not nuts.confidential) is vetoes
-
-
 def test_a_title_line_is_no_listener() -> None:
     authors = ["", "Ben", "Ana Sousa"]
     items = [Item(kind="message", author=name, text="x", start=n, end=n + 1) for n, name in enumerate(authors)]

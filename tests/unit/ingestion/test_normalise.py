@@ -3,12 +3,11 @@
 import pytest
 
 from ingestion.events.chat import build_message_event
-from ingestion.parsers.registry import parse_file
 from parley.events.imports import AppointmentImported, CalendarCovered
 from parley.events.twin import PreferenceStated
 from parley.journal import select
 from tests.unit.ingestion.normalising import events, turn
-from tests.unit.parsers.builders import NOW, calendar, make_parse_options, pdf
+from tests.unit.parsers.builders import NOW, calendar, pdf
 
 
 def test_note_becomes_a_document_its_chunk_and_its_preferences() -> None:
@@ -67,39 +66,7 @@ def test_only_the_persons_own_turn_is_marked_for_extraction(role: str) -> None:
     assert new.event.needs_extraction is (role == "person")
 
 
-def test_calendar_note_gives_private_unshared_statements_that_outlast_its_event() -> None:
-    note = "I am allergic to celery. I can pay 30 euros at most."
-    data = calendar(*[f"SUMMARY:Lunch\nDESCRIPTION:{note}\nDTSTART:20260610T100000Z\nDTEND:20260610T110000Z"] * 2)
-    (found,) = (new.event for new in select(events("c.ics", data, project="trip"), PreferenceStated))
-    assert (found.statement.value.allergen, found.statement.private, found.project) == ("celery", True, None)
-    assert (
-        parse_file("c.ics", data, make_parse_options())
-        .text.encode()[found.statement.span.start :]
-        .startswith(b"I am allergic")
-    )
-
-
-def test_pasted_text_is_flagged() -> None:
-    pasted = "Otto wrote: I live in Porto.\nI love fado."
+def test_only_a_block_quote_is_labelled_as_pasted() -> None:
+    pasted = "Olá.\n> I live\n> in Porto.\nOtto wrote: I love fado."
     new = build_message_event(turn("person", pasted))
-    assert [pasted.encode()[slice(*span)] for span in new.event.pasted] == [b"Otto wrote: I live in Porto."]
-
-
-@pytest.mark.parametrize(
-    "line",
-    [
-        "Otto wrote: I live in Porto.",
-        "Otto wrote to me: I live in Porto.",
-        "My friend Otto told me: I live in Porto.",
-        "Otto says: I live in Porto.",
-        "Otto's message: I live in Porto.",
-    ],
-)
-def test_reported_speech_is_attributed_to_others(line: str) -> None:
-    new = build_message_event(turn("person", line))
-    assert new.event.pasted == ((0, len(line)),)
-
-
-def test_self_quotation_stays_own() -> None:
-    new = build_message_event(turn("person", "As I said: I live in Porto."))
-    assert not new.event.pasted
+    assert [pasted.encode()[slice(*span)] for span in new.event.pasted] == [b"> I live\n> in Porto."]

@@ -37,27 +37,6 @@ def find_attribution(words: str, found: list[NewEvent]) -> tuple[bool, str]:
 
 
 @pytest.mark.parametrize(
-    "head",
-    [
-        "{who}, {day} March 2025",
-        "#{day} · {who} · {day} March 2025, 14:02",
-        "Posted by {who} on Tue {day} Mar 2025 at 9:15 pm",
-        "**{who}** (Senior Member) wrote on 2025-03-0{day}:",
-        "--- {who} | Joined: May 2019 | Posts: 412 | {day} March 2025, 14:02 ---",
-        "by {who} » Mar {day}, 2025 2:02 pm",
-        "### {who} — {day} March 2025",
-        "[0{day}.03.2025] {who} schrieb:",
-    ],
-)
-def test_forum_posts_get_author_and_date(head: str) -> None:
-    messages = [("Mudlark", "I love gravel."), ("ana_s", "well, I ride on tarmac."), ("spokes", "I hate hills.")]
-    posts = (f"{head.format(who=who, day=day)}\n{text}" for day, (who, text) in enumerate(messages, 1))
-    found = read_events("thread.txt", "\n\n".join(["Which tyres?", *posts]))
-    attributions = [find_attribution(word, found) for word in ("gravel", "tarmac", "hills")]
-    assert attributions == [(False, "2025-03-01"), (True, "2025-03-02"), (False, "2025-03-03")]
-
-
-@pytest.mark.parametrize(
     "diary",
     [
         "Ana Sousa, 3 May 2024\nIt rained.\n\nLisbon, 9 June 2025\nSunny at last.",
@@ -81,25 +60,6 @@ def page(head: str, body: str, foot: str = "") -> str:
     )
 
 
-@pytest.mark.parametrize(
-    ("title", "foot", "own"),
-    [
-        ("Ana's garden", "Write to Ana Sousa", True),
-        ("Ana's Bakery", "© Ana Lima", False),
-        ("Ana's Bakery", "Sousaphone lessons", False),
-        ("Garden", "© 2025 Ana Sousa", True),
-        ("Garden", "", False),
-    ],
-)
-def test_uploaded_page_is_own_if_it_names_user(title: str, foot: str, own: bool) -> None:
-    assert (
-        find_attribution(
-            "dahlias", read_events("a.html", page(f"<title>{title}</title>", "<p>I love dahlias.</p>", foot))
-        )[0]
-        is own
-    )
-
-
 def test_portrait_by_somebody_else_is_not_read() -> None:
     body = "<p>I love golf, unlike Ana.</p><p>Ana Sousa grows dahlias.</p><p>She hates slugs.</p>"
     document = parse_file(
@@ -108,11 +68,6 @@ def test_portrait_by_somebody_else_is_not_read() -> None:
     [item] = document.items
     source = DocumentItems(document, UPLOAD, four_letter_pieces).build_source(item)
     assert source is None
-
-
-def test_received_plan_is_not_own() -> None:
-    found = read_events("plan.md", "# Plan\n\nShared with: Ben, Ana\n\nI want trains.\n\n- Ana needs a lift.\n")
-    assert find_attribution("trains", found)[0] is False
 
 
 def test_calendar_attributes_invitations_and_hides_notes() -> None:

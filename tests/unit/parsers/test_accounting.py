@@ -130,7 +130,7 @@ def test_every_parser_of_records_has_a_writer() -> None:
     covered.add(find_parser("calendar.csv", write_outlook_calendar(("15.06.2026", 2)).encode()))
     tested_above = {"PdfParser", "IcsParser", "GoogleCalendarParser"}
     single_record = {"PictureParser", "VoiceNoteParser", "LinkedInPageParser", "ClaudeMemoryParser"}
-    always_reject = {"UnsupportedHtmlChatParser", "UnsupportedTextChatParser"}
+    always_reject = {"UnsupportedHtmlChatParser"}
     assert {
         type(parser).__name__ for parser in PARSERS if parser not in covered
     } == tested_above | single_record | always_reject

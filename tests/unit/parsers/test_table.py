@@ -24,12 +24,13 @@ def test_cells_are_labelled_by_column(border: str) -> None:
     ]
 
 
-def test_plain_table_is_not_extracted() -> None:
+def test_a_plain_table_is_left_to_an_llm() -> None:
     document = parse_file("guests.csv", b"Guest,Remark\nTom,I am vegan\n", make_parse_options())
     upload = UploadContext(
         person=Author(uid="ana", name="Ana"), sha256="ab" * 32, name="guests.csv", size=1, uploaded_at=NOW
     )
-    assert collect_sources(document, upload) == []
+    [source] = collect_sources(document, upload)
+    assert source.is_unattributed
 
 
 def test_header_only_table_is_rejected() -> None:

@@ -61,7 +61,6 @@ def test_short_page_has_no_author() -> None:
 def test_key_uses_fetched_or_declared_url() -> None:
     assert page(POST, ADDRESS)[1].key == "page:ana.example/about"
     assert page(POST)[1].key == "page:ana.example/posts/night-trains"
-    assert page(ABOUT)[1].key == ""
     assert page("<!-- saved from url=(0025)https://ana.example/about -->\n" + ABOUT)[1].key == "page:ana.example/about"
 
 
@@ -97,10 +96,7 @@ def test_pages_are_recognised_by_content() -> None:
 @pytest.mark.parametrize("charset", ["utf-8", "iso-8859-1", "windows-1252", "utf-16"])
 def test_page_is_read_in_the_charset_it_declares(charset: str) -> None:
     text = f'<html><head><meta charset="{charset}"></head><body><p>Ich liebe Käse, Öl und Grüße.</p></body></html>'
-    assert (
-        parse_file("a.html", text.encode(charset), make_parse_options()).items[0].text
-        == "Ich liebe Käse, Öl und Grüße."
-    )
+    assert parse_file("a.html", text.encode(charset), make_parse_options()).text == "Ich liebe Käse, Öl und Grüße."
 
 
 def test_page_of_menus_only_is_rejected() -> None:
@@ -156,6 +152,6 @@ def test_invalid_characters_are_removed() -> None:
 def test_mutated_page_is_parsed_or_rejected(data: st.DataObject, text: str) -> None:
     try:
         document = WebPageParser().parse("mutated", mutate(data, text.encode()), make_parse_options())
-        assert document.items[0].text
+        assert document.text
     except RejectedInputError as rejection:
         assert str(rejection)

@@ -213,7 +213,7 @@ def test_poll_keeps_only_question() -> None:
 
 
 def test_me_is_user() -> None:
-    document = parse_chat("chat.md", "[2026-06-13 21:25:10] Me: I love tea\n[2026-06-13 21:26:10] Ben: ok\n")
+    document = parse_chat("chat.txt", "[2026-06-13 21:25:10] Me: I love tea\n[2026-06-13 21:26:10] Ben: ok\n")
     assert [item.own for item in document.items] == [True, None]
 
 

@@ -165,7 +165,7 @@ MESSAGE_WRITERS: dict[str, Writer] = {
         ),
         PAGE,
     ),
-    "transcript.txt": as_text(lambda e: f"[10:{e.number}] {e.author}: {e.line}"),
+    "zoom.txt": as_text(lambda e: f"10:{e.number}:00 From {e.author} to Everyone:\n\t{e.line}"),
     "mail.mbox": as_text(
         lambda e: (
             f"From a@example Mon Mar  2 10:00:00 2026\nFrom: a@mail.example\n"
