@@ -25,6 +25,7 @@ class Owner:
     async def import_offline(self, form: str, *texts: str, project: str | None = None) -> None:
         place = await receive(self.harness, self.uid, build_file(form, self.uid, *texts), project)
         await IngestionPipeline(build_ingestion_stores(self.harness.adapters)).import_file(place)
+        await self.harness.read_offline(self.uid)
 
     async def reread(self, model: ScriptedExtraction) -> str:
         await self.queue.move("offline", "again")

@@ -6,17 +6,14 @@ from unittest.mock import patch
 import pytest
 import pytest_asyncio
 
-from ingestion.pipeline import IngestionPipeline
-from memory.journal.uploads import NewFile
 from memory.retrieval.namespace import Namespace
 from parley.events.imports import AppointmentImported, ItemImported
-from parley.events.project import PassageShared, PassagesReplaced
+from parley.events.project import PassageShared
 from parley.events.twin import PreferenceStated, Retracted
 from parley.identity import new_transaction, person_group, project_address
-from parley.journal import select, select_events
+from parley.journal import select_events
 from parley.people import Person as Registered
-from serving.ingestion_composition import build_ingestion_stores
-from tests.integration.imports import events, load_knowledge, message, receive, telegram
+from tests.integration.imports import events, load_knowledge, message, telegram
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 HOUR = 3600  # The ID of a test message is also its time in seconds.
@@ -144,7 +141,7 @@ async def test_message_before_secrecy_request_is_not_shared(harness: TwinHarness
     await harness.project("band", uid)
     secret = "I'm going to leave the band in June. I hate karaoke."
     secrecy_request = "Please don't tell anyone."
-    lines = ["I love fado.", secret, secrecy_request, "I mean it.", "See you on Monday."]
+    lines = ["I love fado.", "Hm.", secret, secrecy_request, "I mean it.", "Really.", "See you on Monday."]
     chat = telegram(*(message(n * HOUR, "Wanda", text) for n, text in enumerate(lines, 1)), name="Band")
     await harness.upload(uid, "band.json", chat, project="band")
     shared = await harness.adapters.journal.read(project_address("band"))
@@ -156,32 +153,16 @@ async def test_message_before_secrecy_request_is_not_shared(harness: TwinHarness
     } == {True}
 
 
-@pytest.mark.parametrize("order", ["012", "210", "021"])
-async def test_secrecy_request_reaches_the_other_files_of_its_chat(harness: TwinHarness, order: str) -> None:
-    uid = await harness.person(f"synced{order}")
-    twin = await harness.activate(uid)
+async def test_a_request_for_secrecy_covers_the_next_sync_of_its_chat(harness: TwinHarness) -> None:
+    uid = await harness.person("synced")
     await harness.project(uid, uid)
-    name = uid.title()
-    syncs = {
-        "0": telegram(message(1, name, "I love fado."), message(HOUR, name, "I hate karaoke.")),
-        "1": telegram(message(2 * HOUR, name, "oh and keep that to yourself")),
-        "2": telegram(message(3 * HOUR, name, "I love bingo.")),
-    }
+    messages = [message(1, "Synced", "Keep this to yourself"), message(2, "Synced", "I hate karaoke.")]
+    await harness.upload(uid, "club.json", telegram(messages[0]), project=uid)
+    await harness.upload(uid, "club.json", telegram(*messages), project=uid)
 
-    pipeline = IngestionPipeline(build_ingestion_stores(harness.adapters))
-    files = [NewFile(name="club.json", media_type="application/json", data=syncs[number]) for number in order]
-    keys = [await receive(harness, uid, file, project=uid) for file in files]
-    for key in keys * 2:  # The second time, only those run that were queued again.
-        await pipeline.import_file(key)
-
-    await harness.project_everything()
-    confidential = {entry.quote: entry.confidential for entry in (await twin.memory.profile()).current}
-    assert confidential == {"I love fado.": False, "I hate karaoke.": True, "I love bingo.": True}
-
-    shared = await harness.adapters.journal.read(project_address(uid))
-    withdrawn = {id for event in select_events(shared, PassagesReplaced) for id in event.ids}
-    texts = [passage.event.text for passage in select(shared, PassageShared) if str(passage.id) not in withdrawn]
-    assert texts == ["I love fado."]
+    [stated] = await events(harness, uid, PreferenceStated)
+    assert stated.event.statement.confidential
+    assert not select_events(await harness.adapters.journal.read(project_address(uid)), PassageShared)
 
 
 async def test_later_export_does_not_make_private_message_public(

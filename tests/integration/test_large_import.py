@@ -105,7 +105,6 @@ async def owner(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> Upload
     monkeypatch.setattr("ingestion.steps.planning._MAX_MESSAGES_AT_ONCE", 6)
     monkeypatch.setattr("memory.journal.reading_choice.LARGE_IMPORT_CHARS", 300)
     monkeypatch.setattr("ingestion.reading.queue.MAX_BATCH_CHARS", 1)
-    monkeypatch.setattr("ingestion.reading.queue._OFFLINE_BATCH_CHARS", 1)
     monkeypatch.setattr("ingestion.reading.queue._MAX_GATHER_S", 0)
     uid = await harness.person(f"p{new_transaction()[-12:]}")
     postgres = harness.adapters.postgres

@@ -89,7 +89,7 @@ class Uploader:
         upload = await adapters.documents.create_upload(
             NewUpload(self.uid, project, [file], new_transaction(), **origin)
         )
-        stores = build_ingestion_stores(adapters, has_llm="reading" in origin)
+        stores = build_ingestion_stores(adapters)
         outcome = await IngestionPipeline(stores).import_file(FileKey(upload=upload, place=0))
         assert not outcome.again, outcome.reason
         await imports.drain(self.harness, self.uid, None)

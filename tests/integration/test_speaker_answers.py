@@ -59,6 +59,7 @@ async def settle(harness: TwinHarness, uid: str) -> list[str]:
     await make_eraser(harness).catch_up()
     for file in await list_files(harness, uid):
         assert not (await IngestionPipeline(build_ingestion_stores(harness.adapters)).import_file(file)).again
+    await harness.read_offline(uid)
     stated = select_events(await harness.adapters.journal.read(twin_address(uid)), PreferenceStated)
     return sorted(fact.statement.quote for fact in stated)
 
@@ -107,14 +108,6 @@ async def test_erasing_the_answered_export_keeps_a_later_one(harness: TwinHarnes
     first, _ = await list_files(harness, uid)
     await make_eraser(harness).erase(ErasureTarget(what="upload", name=first.upload))
     assert await settle(harness, uid) == ["I love jazz.", "I love tea."]
-
-
-async def test_note_under_a_pen_name_is_read_after_the_answer(harness: TwinHarness) -> None:
-    uid = await harness.person("writer")
-    note = await harness.upload(uid, "note.md", "By Mia Kern\n\nI love tea.\n")
-    assert (note.needs_answer, await settle(harness, uid)) == (True, [])
-    assert await answer(harness, uid, note, "Mia Kern") == ["I love tea."]
-    assert await answer(harness, uid, note) == []
 
 
 async def test_a_newer_version_of_a_disowned_note_is_not_taken_as_theirs(harness: TwinHarness) -> None:
@@ -201,12 +194,10 @@ async def test_a_chosen_name_settles_the_llms_next_doubt(harness: TwinHarness) -
     ],
     ids=["unknown chat", "byline", "below a chat"],
 )
-async def test_rereading_covers_what_the_layout_hid_offline(harness: TwinHarness, text: str) -> None:
+async def test_an_llm_later_reads_what_was_unclear_without_one(harness: TwinHarness, text: str) -> None:
     uid = await harness.person(f"p{new_transaction()[-12:]}")
     await harness.upload(uid, "note.txt", text)
     assert await settle(harness, uid) == []
 
     await TextQueue(harness.adapters.postgres, uid).move("offline", "again")
-    await harness.adapters.documents.leave_speakers_to_llm(uid)
     assert await read_with(harness, uid, ScriptedExtraction([TEA])) == ["preference:tea"]
-    assert await harness.adapters.documents.measure_unjudged_files(uid) == {}

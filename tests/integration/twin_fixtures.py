@@ -13,6 +13,7 @@ from actors.twin import Twin
 from graph.graphiti_graph import GraphitiGraph
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from ingestion.pipeline import IngestionPipeline
+from ingestion.reading.queue import QueueReader
 from memory.journal.decisions import DecisionStore
 from memory.journal.leases import PostgresSnapshots
 from memory.journal.uploads import FileKey, FileRecord, NewFile, NewUpload
@@ -94,14 +95,22 @@ class TwinHarness:
     async def upload(
         self, uid: str, name: str, content: str | bytes, project: str | None = None, own: bool | None = None
     ) -> FileRecord:
-        """Ingest a file into the journal without projecting it, and return its status."""
+        """Import a file and read it without an LLM, without projecting it, and return its status."""
         data = content.encode() if isinstance(content, str) else content
         file = NewFile(name=name, media_type="text/markdown", data=data, own=own)
         upload = await self.adapters.documents.create_upload(NewUpload(uid, project, [file], new_transaction()))
         assert not (
             await IngestionPipeline(build_ingestion_stores(self.adapters)).import_file(FileKey(upload=upload, place=0))
         ).again
+        await self.read_offline(uid)
         return (await self.adapters.documents.get_upload(upload)).files[0]
+
+    async def read_offline(self, uid: str) -> None:
+        """Read a person's queued files without an LLM."""
+        twin = Twin(Principal(uid, uid.title(), (), "UTC"), self.build_dependencies())  # It only reads: no lease.
+        reader = QueueReader(build_ingestion_stores(self.adapters), uid, build_extractor(None))
+        while await reader.read_files(twin.memory):
+            pass
 
     async def say(
         self, uid: str, text: str, session: str, message: str, sender: str | None = None

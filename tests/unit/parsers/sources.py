@@ -124,11 +124,11 @@ def maps_places(stars: Mapping[str, int | None]) -> str:
 
 
 def list_own_texts(document: ParsedDocument, person: str) -> list[str]:
-    """Return the texts from which the profile of the person with this name would be extracted."""
+    """Return the texts that their format shows to be those of the person with this name."""
     author = Author(uid="uploader", name=person)
     upload = UploadContext(
         person=author, sha256="", name=document.name, size=0, uploaded_at=datetime(2027, 1, 1, tzinfo=UTC)
     )
     items = DocumentItems(document, upload, lambda _: [])
     sources = (*collect_sources(document, upload), *map(items.build_source, document.items))
-    return [source.text for source in sources if source]
+    return [source.text for source in sources if source and not source.is_unattributed]

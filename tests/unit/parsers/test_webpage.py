@@ -137,12 +137,12 @@ def test_bombs_are_rejected_with_a_reason(hostile: str, code: str) -> None:
 
 def test_page_of_backslashes_and_blanks_takes_no_quadratic_time() -> None:
     text = "<html><body><p>I like it.*" + "\\" * 400_000 + " \t" * 400_000 + "</p></body></html>"
-    assert page(text)[1].text.startswith("I like it.")
+    assert page(text, ADDRESS)[1].text.startswith("I like it.")
 
 
 def test_invalid_characters_are_removed() -> None:
     text = "<html><body><blockquote>I like &#xD800; tea\x00 and &#1; cake \x0b now</blockquote><p>It is true.</p>"
-    words = page(text)[1].text
+    words = page(text, ADDRESS)[1].text
     assert "cake" in words
     assert not any(mark in words for mark in "\x00\x01\x0b")
 
