@@ -15,7 +15,7 @@ from dataclasses import dataclass
 from tests.unit.parsers.builders import calendar, pdf
 from tests.unit.parsers.samples import chat_exports as exports
 from tests.unit.parsers.samples import chat_pages as pages
-from tests.unit.parsers.samples import discord, linkedin, mail, sms, telegram, transcript, twitter, whatsapp
+from tests.unit.parsers.samples import discord, linkedin, mail, sms, telegram, twitter, whatsapp
 from tests.unit.parsers.samples import google_calendar as google
 from tests.unit.parsers.samples import linkedin_page as profile
 from tests.unit.parsers.samples import webpage as website
@@ -75,7 +75,10 @@ SAMPLES: tuple[tuple[str, bytes], ...] = (
     ("letter.eml", mail.EML.encode()),
     ("inbox.mbox", mail.MBOX.encode()),
     ("sms.xml", sms.BACKUP.encode()),
-    ("talk.txt", transcript.PLAIN.encode()),
+    (
+        "talk.txt",
+        b'10:01:02 From Ana to Everyone:\n\tHi\n10:01:09 From Ben to Ana(privat):\n\tReplying to "Hi"\n\n\tHo\n',
+    ),
     ("notes.md", NOTES.encode()),
 )
 _PAYLOADS = (

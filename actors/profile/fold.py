@@ -24,6 +24,7 @@ from parley.events.imports import (
     DocumentImported,
     EntitiesFound,
     ItemImported,
+    TextWithheld,
 )
 from parley.events.twin import (
     ChoiceMade,
@@ -60,7 +61,7 @@ from parley.text.credentials import has_credentials
 _MAX_RATINGS = 50
 
 _Texts = MessageSent | MessageAnswered | SessionSummarised | WordsPosted | ItemImported | ChunkImported | Erased
-_Reports = DocumentImported | EntitiesFound | ExtractionFinished
+_Reports = DocumentImported | EntitiesFound | TextWithheld | ExtractionFinished
 _RoomReports = Disclosed | Explained | Recommended | ResultRemembered
 """These three make up most of a journal, and leave the profile as it is."""
 

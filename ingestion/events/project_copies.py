@@ -34,6 +34,11 @@ def build_passage_key(person: str, source: TextImported) -> str:
     return f"context:{person}:item:{shorten_key(source.revision.item)}:{source.revision.digest}"
 
 
+def make_withheld_key(text: NewEvent) -> str:
+    """Return the key of the `TextWithheld` event that a chunk or item may have."""
+    return f"withheld:{shorten_key(text.key, 400)}"
+
+
 def _share_text(stream: str, person: str, new: NewEvent, source: TextImported) -> Iterator[NewEvent]:
     """Yield a project's events for the public passages of one chunk or item, each with its speaker and date."""
     if isinstance(source, ChunkImported):

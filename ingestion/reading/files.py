@@ -14,6 +14,7 @@ from ingestion.events.authorship import add_doubt
 from ingestion.events.claims import ClaimHistory
 from ingestion.events.edits import extract_changes, find_edits, load_earlier_versions
 from ingestion.events.mentions import build_name_events
+from ingestion.events.project_copies import make_withheld_key
 from ingestion.events.stored_texts import StatementIndex, StoredText, rebuild_texts
 from ingestion.events.upload import UploadContext, build_event
 from ingestion.events.versions import hash_parts
@@ -25,7 +26,7 @@ from memory.journal.file_queries import FileQueries
 from memory.journal.text_queue import READ_TEXT_TASK, QueuedFile, QueuedText, TextState
 from parley.errors import SyncError
 from parley.events.base import ByteRange
-from parley.events.imports import FileUnread
+from parley.events.imports import FileUnread, TextWithheld
 from parley.events.project import SentencesWithheld
 from parley.events.twin import PreferenceStated, Retracted
 from parley.identity import project_address, twin_address
@@ -267,12 +268,16 @@ class _ProfileUpdate:
                 key = f"retracted:reread:{hash_parts(*retracted)}"
                 yield build_event(upload.person, key, self._now, Retracted(ids=tuple(retracted)))
 
+            ranges = [(text.start + start, text.start + end) for start, end in private.get(text, ())]
+            if ranges:
+                event = TextWithheld(sha256=upload.sha256, name=upload.name, ranges=ranges)
+                yield build_event(upload.person, make_withheld_key(text.stored), self._now, event)
+
             stated = [*statements, *old.values()]
             if not is_rereading and text.id not in failed:
                 quotes = [statement.span for statement in stated if statement.private]
                 withheld = [(span.start, span.end) for span in quotes if span]
-                withheld += [(text.start + start, text.start + end) for start, end in private.get(text, ())]
-                yield from text.build_project_copies(upload, withheld, self._claims)
+                yield from text.build_project_copies(upload, [*withheld, *ranges], self._claims)
 
     def _withhold(self, stated: NewEvent[PreferenceStated], person: str, project: str) -> NewEvent:
         """Build the event that hides a private statement's sentences from a project.

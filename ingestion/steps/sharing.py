@@ -4,12 +4,12 @@ from collections.abc import Sequence
 
 from ingestion.events.claims import ClaimHistory
 from ingestion.events.normalise import mark_private
-from ingestion.events.project_copies import build_shared_events
+from ingestion.events.project_copies import build_shared_events, make_withheld_key
 from ingestion.events.versions import ItemVersion, find_private_items, find_settled, list_item_ids
 from ingestion.steps.parsing import ParsedFile
 from ingestion.steps.stores import IngestionStores
 from parley.events.base import ByteRange
-from parley.events.imports import ChunkImported, ItemImported
+from parley.events.imports import ChunkImported, ItemImported, TextWithheld
 from parley.events.twin import PreferenceStated
 from parley.journal import NewEvent, StoredEvent, select, select_events
 
@@ -43,6 +43,8 @@ class ProjectSharer:
 
         unread = await self._postpone_unread(stored)
         quotes = await self._load_private_quotes(stored)
+        for ranges in (await self._load_withheld(stored)).values():
+            quotes += ranges
         read = [chunk for chunk in select(stored, ChunkImported) if str(chunk.id) not in unread]
         await self.share([mark_private(chunk, quotes) for chunk in read])
 
@@ -57,7 +59,8 @@ class ProjectSharer:
 
         # Read them again, because statements may have arrived before the queue was asked.
         stored = await self._stores.journal.read_items(self._stream, item_ids)
-        await self.share(_select_shareable(versions, stored, unread))
+        withheld = await self._load_withheld(select(stored, ItemImported))
+        await self.share(_select_shareable(versions, stored, unread | withheld.keys()))
 
     async def _postpone_unread(self, stored: Sequence[StoredEvent]) -> set[str]:
         """Return the IDs of the texts that still await extraction, and see to it that they are shared later.
@@ -69,6 +72,12 @@ class ProjectSharer:
         of_other_uploads = {str(text.id) for text in stored if text.transaction_id != self._job.transaction_id}
         await queue.share_later(self._job, unread & of_other_uploads)
         return unread
+
+    async def _load_withheld(self, texts: Sequence[StoredEvent]) -> dict[str, Sequence[ByteRange]]:
+        """Return the ranges that looked private when these texts were read without an LLM, by the ID of the text."""
+        ids = {make_withheld_key(text): str(text.id) for text in texts}
+        events = await self._stores.open_history(self._job.person).read_keys(ids.keys())
+        return {ids[stored.key]: stored.event.ranges for stored in select(events, TextWithheld)}
 
     async def _load_private_quotes(self, chunks: Sequence[StoredEvent]) -> list[ByteRange]:
         """Return the byte ranges that private statements quote in the file of these stored chunks."""
@@ -84,10 +93,10 @@ class ProjectSharer:
 
 
 def _select_shareable(
-    versions: Sequence[ItemVersion], stored: Sequence[StoredEvent], unread: set[str]
+    versions: Sequence[ItemVersion], stored: Sequence[StoredEvent], held_back: set[str]
 ) -> list[NewEvent]:
-    """Return the events of the items that are not private, erased or unread, going by what is `stored` of them."""
-    private = find_private_items(stored, unread)
+    """Return the events of the items that are not private, erased or `held_back`, going by what is `stored`."""
+    private = find_private_items(stored, held_back)
     stored_texts = {item.key: item.event.text for item in select(stored, ItemImported)}
     current = find_settled(stored)
 

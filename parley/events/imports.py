@@ -94,6 +94,13 @@ class FileUnread(FileEvent):
     connection: str | None = None
 
 
+class TextWithheld(FileEvent):
+    """The bytes in `ranges` of a chunk or item looked secret or sensitive without an LLM, so no upload shares them."""
+
+    kind: Literal["text_withheld"] = "text_withheld"
+    ranges: tuple[ByteRange, ...]
+
+
 class _TextImported(FileEvent, ProjectScoped):
     text: str
     start: int
@@ -310,6 +317,7 @@ class FilesRepeated(ProjectScoped):
 ImportEvent = (
     DocumentImported
     | FileUnread
+    | TextWithheld
     | ChunkImported
     | ItemImported
     | EntitiesFound

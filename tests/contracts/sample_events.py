@@ -13,6 +13,7 @@ from parley.events.imports import (
     FilesLinked,
     FilesRepeated,
     FileUnread,
+    TextWithheld,
 )
 from parley.events.project import (
     DocumentShared,
@@ -145,6 +146,7 @@ def list_twin_events() -> list[JournalEvent]:
         Confided(),
         MessageUnread(),
         FileUnread(sha256="a" * 64, name="notes.md"),
+        TextWithheld(sha256="a" * 64, name="notes.md", ranges=[(0, 12)]),
         LimitsConfirmed(sources=["told"]),
         PostHidden(post=ID),
         EntriesLinked(later=ID, earlier=ID, relation="ends"),

@@ -116,10 +116,10 @@ async def test_private_text_is_not_shared_with_project(harness: TwinHarness) -> 
     await harness.activate(uid)
     await harness.project("garden", uid)
     secret = "Between us: I can't stand the neighbours. Please don't tell anyone."
-    confession = [message(HOUR, "Tara", "Guess what."), message(HOUR + 1, "Tara", secret)]
+    confession = [message(HOUR + n, "Tara", text) for n, text in enumerate(["Oh.", "Guess what.", secret])]
     chat = telegram(message(1, "Tara", "I love tulips."), message(2, "Ben", "Roses!"), *confession)
     await harness.upload(uid, "r.json", chat, project="garden")
-    note = b"I like oaks.\n\nPlease don't tell anyone, but I hate gardening.\n\nI like birches.\n"
+    note = b"I like oaks.\n\nIt rained.\n\nPlease don't tell anyone, but I hate gardening.\n\nI like birches.\n"
     await harness.upload(uid, "note.md", note, project="garden")
     shared = await harness.adapters.journal.read(project_address("garden"))
     texts = [(record.event.text, record.event.speaker) for record in shared if isinstance(record.event, PassageShared)]
@@ -165,13 +165,25 @@ async def test_a_request_for_secrecy_covers_the_next_sync_of_its_chat(harness: T
     assert not select_events(await harness.adapters.journal.read(project_address(uid)), PassageShared)
 
 
+async def test_a_note_keeps_its_secret_when_a_later_upload_shares_it(harness: TwinHarness) -> None:
+    uid = await harness.person("resharer")
+    await harness.project(uid, uid)
+    note = "The hall is booked.\n\nI leave in June.\n\nPlease don't tell anyone."
+    await harness.upload(uid, "note.md", note)
+    await harness.upload(uid, "note.md", note, project=uid)
+
+    shared = select_events(await harness.adapters.journal.read(project_address(uid)), PassageShared)
+    assert [passage.text for passage in shared] == ["The hall is booked."]
+
+
 async def test_later_export_does_not_make_private_message_public(
     harness: TwinHarness,
 ) -> None:
     uid = await harness.person("yara")
     await harness.activate(uid)
     await harness.project("choir", uid)
-    messages = [message(1, "Yara", "I love fado."), message(HOUR, "Yara", "I'm going to leave the choir in June.")]
+    texts = ["I love fado.", "Well.", "I'm going to leave the choir in June."]
+    messages = [message(number, "Yara", text) for number, text in enumerate(texts, 1)]
     await harness.upload(
         uid, "all.json", telegram(*messages, message(HOUR + 1, "Yara", "Please don't tell anyone."), name="C")
     )

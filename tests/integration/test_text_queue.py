@@ -228,12 +228,12 @@ async def test_refused_text_is_unread_until_it_is_redriven(ana: Writer, form: st
     await ana.write(form, text)
     await ana.drain()
     assert await ana.has_failed()
-    assert await ana.list_subjects() == ["celery"]
+    assert await ana.list_subjects() == []
     assert not await ana.twin.memory.has_waiting_text()
     assert not await ana.list_shared()
     await ana.redrive()
     assert not await ana.has_failed()
-    assert set(await ana.list_subjects()) == {"celery", "raw fish"}
+    assert set(await ana.list_subjects()) == {"raw fish"}
 
 
 @pytest.mark.parametrize("form", ["export", "posts"])
