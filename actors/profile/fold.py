@@ -390,7 +390,10 @@ class ProfileFold:
         self._relinked.clear()
 
         if changed or not statements:
-            affected = links.keep_secrets(select_affected(statements, changed, links.list_linked_keys(known)))
+            affected = statements
+            if self._resolved:
+                affected = select_affected(statements, changed, links.list_linked_keys(known))
+            affected = links.keep_secrets(affected)
             self._inheriting.update(id for id, statement in affected.items() if statement is not statements[id])
             worded = {id: self._fill_wording(statement) for id, statement in affected.items()}
             resolved = resolve_entries(worded, self.state.read_at, links)

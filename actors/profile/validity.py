@@ -96,10 +96,11 @@ class _Resolver:
         self._answers = {(own, self._views.get(other, other)): said for (own, other), said in links.answers.items()}
 
         self._members: dict[Claim, list[ProfileEntry]] = defaultdict(list)
+        self._subjects = {id: list_subjects(statement) for id, statement in ordered}
         self._by_subject: dict[str, list[str]] = defaultdict(list)
         for id, entry in self._entries.items():
             self._members[self._get_view(id)].append(entry)
-            for subject in list_subjects(entry):
+            for subject in self._subjects[id]:
                 self._by_subject[subject].append(id)
 
         self._drops: dict[str, Drop] = {}
@@ -182,7 +183,7 @@ class _Resolver:
 
     def _list_neighbours(self, entries: Iterable[ProfileEntry], views: Iterable[Claim] = ()) -> list[ProfileEntry]:
         """List the entries on the subjects of these, and those of the `views`, oldest first."""
-        subjects = {subject for entry in entries for subject in list_subjects(entry)}
+        subjects = {subject for entry in entries for subject in self._subjects[entry.id]}
         ids = {id for subject in subjects for id in self._by_subject[subject]}
         ids.update(member.id for view in views for member in self._members[view])
         return [self._entries[id] for id in sorted(ids - self._absent, key=self._positions.__getitem__)]
@@ -230,8 +231,8 @@ class _Resolver:
                 break
             elif other.begins_later and not self._has_passed(end):
                 entry = entry.replace(valid_until=end, was_ended=not entry.is_temporary, links=[link])
-            else:
-                return entry.replace(superseded_at=end, ended_by=other.id, links=[link])
+            else:  # Most entries of an old twin end here, and validating each again would slow its waking.
+                return entry.model_copy(update={"superseded_at": end, "ended_by": other.id, "links": (link,)})
 
         if entry.is_ending or (entry.valid_until and self._has_passed(entry.valid_until)):
             return entry.replace(superseded_at=entry.valid_until, links=())
