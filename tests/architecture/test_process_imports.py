@@ -1,14 +1,28 @@
 """Each process of a server loads only what it uses: every import costs start-up time and memory."""
 
+import os
 import subprocess
 import sys
 
 import pytest
 
 from parley.settings import REPOSITORY
+from tests.fakes.scripted import ScriptedEndpoint
 
 STORE_CLIENTS = {"mem0", "graphiti_core", "neo4j", "onnxruntime"}
-ON_FIRST_USE = {"a2a", "authlib", "autogen_core", "boto3", "highspy", "mcp", "openai", "ray", "scipy", "spacy"}
+ON_FIRST_USE = {
+    "a2a",
+    "authlib",
+    "autogen_core",
+    "boto3",
+    "highspy",
+    "mcp",
+    "offline",
+    "openai",
+    "ray",
+    "scipy",
+    "spacy",
+}
 APPLICATION = {"actors.twin", "negotiation", "numpy"}
 PARSERS = "ingestion.parsers.registry"
 
@@ -31,3 +45,24 @@ def test_a_process_starts_without_the_libraries_of_others(process: str) -> None:
     code = f"import sys, {entry_points}; print(*sys.modules)"
     loaded = subprocess.check_output([sys.executable, "-c", code], cwd=REPOSITORY, text=True).split()
     assert set(loaded) & (unwanted | STORE_CLIENTS | ON_FIRST_USE) == set()
+
+
+WITH_LLM = """
+import sys
+from parley import Twin, decide
+
+ana = Twin("Ana", "I am allergic to peanuts. I love sushi.")
+ben = Twin("Ben", "I love satay.")
+ana.ask("What can't I eat?")
+for mode in ("debate", "poll"):
+    assert decide("Dinner: satay or sushi?", [ana, ben], mode=mode).winner
+print(*sys.modules)
+"""
+
+
+def test_with_an_llm_nothing_of_offline_is_loaded() -> None:
+    with ScriptedEndpoint() as llm:
+        environment = {**os.environ, **llm.environment}
+        loaded = subprocess.check_output([sys.executable, "-c", WITH_LLM], cwd=REPOSITORY, env=environment, text=True)
+    assert "negotiation.debate" in loaded.split()
+    assert "offline" not in loaded.split()
