@@ -25,6 +25,10 @@ from parley.schedule import Interval, expand
 PROFILE_LINK = PageLink(label="Your profile", fragment="#/profile")
 LIMITS_LINK = PageLink(label="The form for limits", fragment="#/limits")
 
+USE_THE_PAGE = (
+    "For advice, ask “Thai or pizza?” or press “Recommend”. For how I voted, press “Explain a result”. "
+    "To open a room, vote or change your profile, use the page."
+)
 USE_THE_FORM = "use the form for limits"
 NOTHING_RECORDED = (
     "I changed nothing in your profile, but I keep the message for search. "

@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 
-from actors.chat.confirmation import NOTHING_RECORDED, PROFILE_LINK, USE_THE_FORM
+from actors.chat.confirmation import NOTHING_RECORDED, PROFILE_LINK, USE_THE_FORM, USE_THE_PAGE
 from actors.chat.interface import AnswerRequest, CommandTarget, Reply, Selection, TextSink
 from actors.chat.toolbox import DONT_KNOW
 from actors.chat.workspace import ListWaiting, Recommend, join_results
@@ -24,14 +24,10 @@ from parley.ports import Embedder, Tool
 from parley.text.quotation import split_quotable
 from parley.text.words import collect_stems, split_words
 
-_USE_THE_PAGE = (
-    "For advice, ask “Thai or pizza?” or press “Recommend”. For how I voted, press “Explain a result”. "
-    "To open a room, vote or change your profile, use the page."
-)
-ONLY_SEARCHED = f"Without an LLM I can only search for that. {_USE_THE_PAGE}"
+ONLY_SEARCHED = f"Without an LLM I can only search for that. {USE_THE_PAGE}"
 ABILITIES = (
     "Without an LLM I answer plain questions, such as “What do you know about me?”, “Am I free on 16 May?”, "
-    f"“What did we decide?” or “What is waiting?”, and only search for the rest. {_USE_THE_PAGE}"
+    f"“What did we decide?” or “What is waiting?”, and only search for the rest. {USE_THE_PAGE}"
 )
 NOTHING_READ = (
     "I changed nothing in your profile. Without an LLM I read only plain statements, such as “I am vegan”. "

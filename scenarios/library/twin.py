@@ -8,11 +8,10 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Self, override
 
-from actors.chat.confirmation import USE_THE_FORM
+from actors.chat.confirmation import USE_THE_FORM, USE_THE_PAGE
 from actors.profile.link_review import EntryLink, list_links
 from ingestion.folders import list_files, name_file
 from negotiation.shared.names import quote_unsafe_name
-from offline.chat.generator import ABILITIES, ONLY_SEARCHED
 from parley.chat import Receipt, append_receipts
 from parley.errors import LlmError
 from parley.events.chat import MessageSent
@@ -38,7 +37,7 @@ if TYPE_CHECKING:
     from scenarios.library.agent import TwinAgent
 
 _FILE_NAME = re.compile(r"\S*(/\S*|\.[a-z]{2,4})")
-_OFFLINE = "Without an LLM, a twin understands only plain sentences, such as “I love pizza” and “What do I like?”"
+_OFFLINE = "I understand plain sentences, such as “I love pizza” and “What do I like?”"
 _HOW_TO_CONFIRM = (
     "See `twin.unread`, or print the twin. If an allergy, diet or access need is missing, add it in plain words, "
     'as in `twin.learn("I am vegan.")`. Then call `twin.confirm_limits()`. '
@@ -46,8 +45,7 @@ _HOW_TO_CONFIRM = (
 )
 _HOW_TO_RETRY = "`twin.retry_set_aside()` gives the LLM another try."
 _WITHOUT_THE_PAGE = {
-    ABILITIES: _OFFLINE,
-    ONLY_SEARCHED: _OFFLINE,
+    USE_THE_PAGE: _OFFLINE,
     USE_THE_FORM: "state the limit in a plain sentence of its own",
 }
 _MAX_UNREAD_SHOWN = 10
