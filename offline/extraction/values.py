@@ -7,14 +7,14 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
-from typing import Literal, NamedTuple
+from typing import Literal, NamedTuple, get_args
 from zoneinfo import ZoneInfo
 
 from offline.extraction.clauses import has_preposition, is_known_thing, make_word_set, split_items
 from offline.extraction.people import is_about_others, is_person_name
 from offline.extraction.privacy import is_sensitive
 from offline.text.foods import translate_food
-from offline.text.labels import read_label
+from offline.text.labels import categorise_terms, read_label
 from offline.text.numerals import digitise_numbers
 from offline.text.prices import parse_bare_price
 from offline.text.tables import FOOD_SECTIONS, find_section, load_tables, normalise
@@ -432,8 +432,9 @@ def _categorize(item: str, lead: str) -> Category | None:
     """Guess the category of a liked or disliked thing from its name, or else from the words that `lead` up to it."""
     if category := _find_category(item):
         return category
-    if find_section(translate_food(item)) in FOOD_SECTIONS:
-        return "food"
+    kinds = categorise_terms(read_label(translate_food(item)).terms)
+    if listed := [category for category in get_args(Category) if category in kinds]:
+        return listed[0]
     if split_words(item)[0].endswith("ing"):
         return "activity"
     return None if "and" in split_words(lead) else _find_category(lead)

@@ -53,7 +53,7 @@ def _find_broken(data: Json, text: str) -> list[int]:
 
 
 def _add_world_knowledge(option: Json) -> str:
-    """Return what an LLM would know of a dish: what is in it, and the diets that it breaks. The tables stand in for that."""
+    """Return what is in a dish, and the diets that it breaks. The tables stand in for an LLM's knowledge."""
     contents = read_label(", ".join([option.get("text", ""), *option.get("contains", ())])).contents.certain
     diets = [name for name, diet in load_tables().diets.items() if diet.excludes & contents]
     foods = [term for term in contents if load_tables().sections[term] in INGREDIENT_SECTIONS]

@@ -66,7 +66,7 @@ def exclude(*foods: str) -> list[ProfileValue]:
         ("Five hours is my ceiling.", [Capacity(amount=5, per="total")]),
         ("My budget for meals is €30.", [PriceLimit(amount=30, currency="EUR", category="food")]),
         ("I love Thai food", [Preference(subject="Thai food", score=1, category="food")]),
-        ("I hate jazz because it never ends.", [Preference(subject="jazz", score=-1)]),
+        ("I hate jazz because it never ends.", [Preference(subject="jazz", score=-1, category="activity")]),
         ("Dietary requirements: vegan, nut allergy, no pork", [VEGAN, NUT, *exclude("pork")]),
         ("We don't eat pork.", exclude("pork")),
         ("We can't spend more than £3000.", [PriceLimit(amount=3000, currency="GBP", per="group")]),
