@@ -1,6 +1,6 @@
 """Reconcile a late or repeated reading of a text with the entries that the twin has already."""
 
-from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 
 from actors.profile.citations import spans_overlap
@@ -22,29 +22,29 @@ class FoldedEntries:
         self.statements = self._fold.statements
 
     def merge(self, old: Mapping[str, Statement], found: Sequence[Statement]) -> tuple[list[Statement], list[str]]:
-        """Apply `merge_readings`, keeping the entries that the author has corrected."""
-        return merge_readings(old, found, self._fold.state.corrected)
+        """Compare a text's `found` statements with its `old` ones. Return those to add, and the IDs to retract.
+
+        Entries that the person has corrected stay. A new statement is as private as the old ones from its place.
+        """
+        entries = old.values()
+        new = []
+        for statement in found:
+            overlapping = (entry for entry in entries if spans_overlap(entry.span, statement.span))
+            new.append(statement.inherit_privacy(overlapping))
+
+        added = [statement for statement in new if not any(_is_same(statement, entry) for entry in entries)]
+        return added, [id for id in old if id not in self._fold.state.corrected and _is_replaced(old[id], entries, new)]
 
     def hide_successors(self, found: Sequence[Statement], now: datetime) -> Iterator[NewEvent]:
-        """Apply `hide_successors` to these entries."""
-        return hide_successors(found, self._fold, now)
+        """Yield the events that make known entries private if they give away an older secret in `found`.
 
-
-def merge_readings(
-    old: Mapping[str, Statement], found: Sequence[Statement], corrected: Container[str]
-) -> tuple[list[Statement], list[str]]:
-    """Compare a text's newly `found` statements with its `old` ones. Return those to add, and the IDs to retract.
-
-    Entries that the person has `corrected` stay. A new statement is as private as the old ones from its place.
-    """
-    entries = old.values()
-    new = []
-    for statement in found:
-        overlapping = (entry for entry in entries if spans_overlap(entry.span, statement.span))
-        new.append(statement.inherit_privacy(overlapping))
-
-    added = [statement for statement in new if not any(_is_same(statement, entry) for entry in entries)]
-    return added, [id for id in old if id not in corrected and _is_replaced(old[id], entries, new)]
+        Entries that the person has entered or corrected themselves are left alone.
+        """
+        secrets = [statement for statement in found if statement.private]
+        for id, known in self.statements.items():
+            is_settled = known.private or known.origin == "form" or id in self._fold.state.corrected
+            if not is_settled and any(_reveals(known, secret) for secret in secrets):
+                yield from build_correction(self._fold, [id], "private", f"inherited:{id}", now)
 
 
 def _is_same(first: Statement, second: Statement) -> bool:
@@ -71,18 +71,6 @@ def _is_replaced(entry: Statement, old: Iterable[Statement], new: Sequence[State
         return False
     successors = list_similar(new)
     return not entry.value.is_hard or entry.value.key in successors or len(successors) >= len(list_similar(old))
-
-
-def hide_successors(found: Sequence[Statement], fold: ProfileFold, now: datetime) -> Iterator[NewEvent]:
-    """Yield the events that make known entries private if they give away an older secret in `found`.
-
-    Entries that the person has entered or corrected themselves are left alone.
-    """
-    secrets = [statement for statement in found if statement.private]
-    for id, known in fold.statements.items():
-        is_settled = known.private or known.origin == "form" or id in fold.state.corrected
-        if not is_settled and any(_reveals(known, secret) for secret in secrets):
-            yield from build_correction(fold, [id], "private", f"inherited:{id}", now)
 
 
 def _reveals(later: Statement, secret: Statement) -> bool:

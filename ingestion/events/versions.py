@@ -9,6 +9,8 @@ from datetime import UTC
 from hashlib import sha256
 from typing import NamedTuple
 
+from memory.journal.events import EventQuery
+from memory.journal.file_queries import FileQueries
 from parley.events.base import Event
 from parley.events.chat import SessionSummarised
 from parley.events.imports import AppointmentImported, CalendarCovered, EntitiesFound, FileEvent, ItemImported, Revision
@@ -67,6 +69,11 @@ def collect_retracted_ids(stored: Iterable[StoredEvent]) -> set[str]:
 def hash_parts(*parts: object) -> str:
     """Hash values to 16 hex digits. The result is part of stored keys and must not change."""
     return sha256("\x1f".join(str(part) for part in parts).encode("utf-8", "surrogatepass")).hexdigest()[:16]
+
+
+async def decide_versions(person: str, versions: Sequence[ItemVersion], query: EventQuery) -> list[NewEvent]:
+    """Reconcile versions with what a person's journal holds of their items. Run it under the stream's lock."""
+    return reconcile_versions(versions, await FileQueries(query, person).read_items(list_item_ids(versions)))
 
 
 def reconcile_versions(versions: Sequence[ItemVersion], stored: Sequence[StoredEvent]) -> list[NewEvent]:

@@ -23,7 +23,7 @@ class ProjectSharer:
     def __init__(self, stores: IngestionStores, file: ParsedFile, claims: ClaimHistory) -> None:
         self._stores = stores
         self._job = file.job
-        self._stream = file.stream
+        self._history = stores.open_history(file.job.person)
         self._claims = claims
 
     async def share(self, events: Sequence[NewEvent]) -> None:
@@ -54,11 +54,11 @@ class ProjectSharer:
             return
 
         item_ids = list_item_ids(versions)
-        stored = await self._stores.journal.read_items(self._stream, item_ids)
+        stored = await self._history.read_items(item_ids)
         unread = await self._postpone_unread(stored)
 
         # Read them again, because statements may have arrived before the queue was asked.
-        stored = await self._stores.journal.read_items(self._stream, item_ids)
+        stored = await self._history.read_items(item_ids)
         withheld = await self._load_withheld(select(stored, ItemImported))
         await self.share(_select_shareable(versions, stored, unread | withheld.keys()))
 
@@ -76,13 +76,13 @@ class ProjectSharer:
     async def _load_withheld(self, texts: Sequence[StoredEvent]) -> dict[str, Sequence[ByteRange]]:
         """Return the ranges that looked private when these texts were read without an LLM, by the ID of the text."""
         ids = {make_withheld_key(text): str(text.id) for text in texts}
-        events = await self._stores.open_history(self._job.person).read_keys(ids.keys())
+        events = await self._history.read_keys(ids.keys())
         return {ids[stored.key]: stored.event.ranges for stored in select(events, TextWithheld)}
 
     async def _load_private_quotes(self, chunks: Sequence[StoredEvent]) -> list[ByteRange]:
         """Return the byte ranges that private statements quote in the file of these stored chunks."""
         sha256 = self._job.sha256
-        events = await self._stores.open_history(self._job.person).read_claims(keys=[chunk.key for chunk in chunks])
+        events = await self._history.read_claims(keys=[chunk.key for chunk in chunks])
 
         quotes: list[ByteRange] = []
         for stated in select_events(events, PreferenceStated):

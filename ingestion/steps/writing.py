@@ -13,7 +13,7 @@ from ingestion.events.facts import build_fact_versions
 from ingestion.events.normalise import mark_private
 from ingestion.events.statements import build_statement_events
 from ingestion.events.upload import build_event
-from ingestion.events.versions import ItemVersion, list_item_ids, reconcile_versions
+from ingestion.events.versions import ItemVersion, decide_versions
 from ingestion.extraction.llm import measure_source, measure_text, trim_context
 from ingestion.parsers.base import Item
 from ingestion.steps.parsing import ParsedFile
@@ -219,11 +219,7 @@ class FileWriter:
             return
 
         versions = [self._blank_forgotten(version) for version in versions]
-
-        async def decide(query: EventQuery) -> list[NewEvent]:
-            earlier = await FileQueries(query, self._job.person).read_items(list_item_ids(versions))
-            return reconcile_versions(versions, earlier)
-
+        decide = partial(decide_versions, self._job.person, versions)
         stored = await self._journal.transact(self._file.stream, decide, self._job.transaction_id, after)
         self._progress.track(stored)
         await self._sharer.share_items(versions)

@@ -148,32 +148,6 @@ class PostgresJournal:
 
         return await self._postgres.run(work)
 
-    async def reconcile(
-        self,
-        stream: str,
-        items: Sequence[str],
-        decide: Callable[[Sequence[StoredEvent]], Sequence[NewEvent]],
-        transaction_id: str,
-        after: AfterAppend | None = None,
-    ) -> list[StoredEvent]:
-        """Read the events of some imported items, and append what `decide` makes of them, under the stream's lock.
-
-        Args:
-            stream: The stream's address.
-            items: The IDs of the items whose events are read.
-            decide: Maps those events to new events. It must be pure, because it may be retried.
-            transaction_id: The correlation ID stored with every row.
-            after: Runs in the same transaction, even if nothing is appended.
-
-        Returns:
-            The stored event for each new one.
-        """
-
-        async def read_and_decide(query: EventQuery) -> Sequence[NewEvent]:
-            return decide(await query("events_of_items", stream=stream, items=list(items)))
-
-        return await self.transact(stream, read_and_decide, transaction_id, after)
-
     async def append_locked(
         self,
         stream: str,
@@ -208,7 +182,14 @@ class PostgresJournal:
     ) -> list[StoredEvent]:
         """Lock a stream, and append the events that `decide` returns after running its own queries.
 
-        The other arguments and the result are those of `reconcile`.
+        Args:
+            stream: The stream's address.
+            decide: It must change nothing, because it may be retried.
+            transaction_id: The correlation ID stored with every row.
+            after: Runs in the same transaction, even if nothing is appended.
+
+        Returns:
+            The stored event for each new one.
         """
         writer = _EventWriter(transaction_id, self._clock.now())
 
@@ -252,15 +233,6 @@ class PostgresJournal:
     async def read_unwithdrawn(self, ids: Sequence[str]) -> list[StoredEvent]:
         """Return the events with these IDs, except for messages that have been withdrawn."""
         return await self.query_events("unwithdrawn_events", ids=list(ids))
-
-    async def read_items(self, stream: str, items: Sequence[str]) -> list[StoredEvent]:
-        """Return all events that belong to these items, oldest first.
-
-        Args:
-            stream: The address of a journal stream, such as "twin/ana".
-            items: The IDs of imported items, such as messages or calendar events.
-        """
-        return await self.query_events("events_of_items", stream=stream, items=list(items))
 
     async def head(self, stream: str) -> int:
         """Return the version of the stream's last event, or 0 if it has none."""

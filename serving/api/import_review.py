@@ -415,7 +415,7 @@ async def _load_samples(services: Services, person: str, sha256: str, found: Fil
     journal = services.adapters.journal
     stream = twin_address(person)
     if ids := [author.sample for author in found.authors if author.sample]:
-        items = select_events(await journal.read_items(stream, ids), ItemImported)
+        items = select_events(await FileQueries(journal.query_events, person).read_items(ids), ItemImported)
         return {item.revision.item: item.text for item in items}
     first = await journal.find(stream, f"chunk:{sha256}:0")
     return {"": first.event.text} if first and isinstance(first.event, ChunkImported) else {}

@@ -135,7 +135,6 @@ class ExportImporter:
     async def _append_events(self, events: Sequence[StoredEvent], transaction: str) -> None:
         """Append events, and put the texts among them back in the queue, unless they were imported before."""
         journal = self._adapters.journal
-        stream = twin_address(self._uid)
         texts = select(events, ItemImported, ChunkImported)
         if not texts:
             await journal.append(events, transaction)
@@ -156,7 +155,7 @@ class ExportImporter:
             for state, chars in sizes.items():
                 await TextQueue(self._adapters.postgres, self._uid).add(connection, chars, state)
 
-        await journal.reconcile(stream, (), lambda _: events, transaction, queue)
+        await journal.append_with(events, queue, transaction)
 
     async def _import_upload(self, upload: ExportedUpload) -> None:
         """Store an exported upload with its files. Those that were already read are not read again."""

@@ -3,6 +3,7 @@
 import logging
 from contextlib import suppress
 from datetime import timedelta
+from functools import partial
 from statistics import fmean
 from typing import Any
 
@@ -15,7 +16,7 @@ from actors.twin import Twin
 from actors.twin_memory import TwinMemory
 from graph.queries import DECISION_IDS
 from ingestion.events.upload import shorten_key
-from ingestion.events.versions import ItemVersion, hash_parts, reconcile_versions
+from ingestion.events.versions import ItemVersion, decide_versions, hash_parts
 from ingestion.pipeline import DONE, JobOutcome
 from memory.jobs import NewJob
 from memory.journal.connections import POLL_TASK
@@ -106,9 +107,8 @@ async def _write_summary(
     )
 
     new = NewEvent(stream=stream, key=f"summary:{shorten_key(session)}:{last}", occurred_at=at, event=event)
-    version = ItemVersion(revision, [new])
-    written = await journal.reconcile(stream, [item], lambda stored: reconcile_versions([version], stored), transaction)
-    return bool(written)
+    decide = partial(decide_versions, person, [ItemVersion(revision, [new])])
+    return bool(await journal.transact(stream, decide, transaction))
 
 
 async def run_selftests(postgres: Postgres, journal: Journal, twins: Directory) -> None:

@@ -4,7 +4,7 @@ import asyncio
 import json
 import re
 from threading import Event
-from typing import Any
+from typing import Any, override
 
 import pytest
 from autogen_agentchat.agents import BaseChatAgent
@@ -67,11 +67,16 @@ async def test_offline_a_twin_quotes_no_secret_and_answers_no_twin() -> None:
 class Planner(BaseChatAgent):
     """Hands the same question to Ana and to Ben in turn."""
 
-    produced_message_types = (HandoffMessage,)
+    @property
+    @override
+    def produced_message_types(self) -> Any:
+        return (HandoffMessage,)
 
+    @override
     async def on_reset(self, cancellation_token: CancellationToken) -> None:
         pass
 
+    @override
     async def on_messages(self, messages: Any, cancellation_token: CancellationToken) -> Response:
         target = "Ben" if messages[-1].source == "Ana" else "Ana"
         return Response(chat_message=HandoffMessage(source=self.name, target=target, content="Sushi or pizza?"))
