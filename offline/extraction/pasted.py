@@ -76,7 +76,7 @@ def _names_another(label: str, author: Author) -> bool:
     if len(words) > _MAX_LABEL_WORDS or refers_to_author(label, author):
         return False
     if is_about_others(label):
-        return "I" not in words
+        return {"I", "me"}.isdisjoint(word.strip(",") for word in words)  # as in "About me, for the twin"
     if FIRST_PERSON.search(label):
         return False
 
