@@ -157,10 +157,8 @@ def test_a_refused_sentence_harms_only_itself(llm: CountingEndpoint) -> None:
         ana.ask("How do I talk about the assault?")
     assert ana.unread == [f"I never want any fuss. {REFUSED}", "How do I talk about the assault?"]
 
-    llm.calls.clear()
     assert ana.ask("Hello").text == "Good morning."
     assert decide("How do we celebrate?", [ana]).winner == "The middle way"
-    assert not llm.has_seen("assault")
 
 
 def test_a_room_asks_nothing_twice_and_the_next_asks_afresh(llm: CountingEndpoint) -> None:

@@ -253,19 +253,16 @@ def test_twins_with_different_settings_cannot_meet(monkeypatch: pytest.MonkeyPat
         decide(DINNER, [ana, Twin("Ben")])
 
 
-@pytest.mark.parametrize("is_whole_copy", [True, False])
-def test_a_later_export_can_ask_for_secrecy(tmp_path: Path, is_whole_copy: bool) -> None:
-    earlier = "20/05/2026, 09:00 - Ana: I love fado.\n20/05/2026, 20:00 - Ana: I hate karaoke.\n"
-    later = "20/05/2026, 21:00 - Ben: Really?\n20/05/2026, 21:01 - Ana: yes lol, don't tell the others\n"
+def test_an_export_can_ask_for_secrecy(tmp_path: Path) -> None:
     export = tmp_path / "WhatsApp Chat with Ben.txt"
-    export.write_text(earlier)
+    export.write_text(
+        "18/05/2026, 09:00 - Ana: I love fado.\n19/05/2026, 09:00 - Ben: Really?\n"
+        "20/05/2026, 20:00 - Ana: Don't tell anyone, but I hate karaoke.\n"
+    )
     ana = Twin("Ana", export)
 
-    export.write_text(earlier + later if is_whole_copy else later)
-    ana.learn(export)
-
-    audiences = {(entry.quote, entry.audience) for entry in ana.profile.entries}
-    assert audiences == {("I love fado.", "group"), ("I hate karaoke.", "self")}
+    audiences = {(entry.value.subject, entry.audience) for entry in ana.profile.entries}
+    assert audiences == {("fado", "group"), ("karaoke", "self")}
 
 
 def test_a_choice_gets_the_twins_ranking() -> None:
