@@ -1,6 +1,5 @@
 """Validate a request for a room, and build its configuration."""
 
-import re
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 from math import ceil
@@ -17,7 +16,7 @@ from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest, Q
 from parley.attributes import RoomRules, Topic
 from parley.context import ProjectContext
 from parley.errors import RequestError
-from parley.identity import UID_PATTERN, derive_id
+from parley.identity import derive_id, is_uid
 from parley.issues import Issue
 from parley.issues.request import IssueRequest
 from parley.issues.yes_no import type_standard_answers
@@ -311,7 +310,7 @@ def _check_people(request: RoomRequest, environment: RoomEnvironment) -> None:
 
     if duplicate := find_duplicate(people):
         raise RequestError(f"{duplicate} is listed twice", what_to_do="name every participant once")
-    if wrong := [uid for uid in people if not re.fullmatch(UID_PATTERN, uid)]:
+    if wrong := [uid for uid in people if not is_uid(uid)]:
         raise RequestError(f"{wrong[0]!r} is not a person's id", what_to_do="ids are a-z, 0-9, _ and -, at most 64")
     if unknown := [uid for uid in people if uid not in environment.names]:
         raise RequestError(

@@ -129,6 +129,11 @@ def derive_sample_id(person: str) -> str:
     return _SAMPLE_PREFIX + derive_id("sample", person).hex[:16]
 
 
+def is_uid(text: str) -> bool:
+    """Return whether a text has the form of the ID of a person, project or room."""
+    return re.fullmatch(UID_PATTERN, text) is not None
+
+
 def is_sample(id: str) -> bool:
     """Return whether an ID is that of a sample project, or of one of its invented people."""
     return id.startswith(_SAMPLE_PREFIX)

@@ -3,7 +3,6 @@
 Tagging is a job of its own, so a twin can answer from a file before its entities are known.
 """
 
-import re
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from itertools import groupby
 
@@ -19,10 +18,10 @@ from parley.identity import twin_address
 from parley.journal import NewEvent, StoredEvent, select
 from parley.system.log import bind_scope
 from parley.text.sentences import ByteOffsets
+from parley.text.words import LETTERS
 
 TEXTS_PER_JOB = 60  # Keeps jobs short, so that other work can run in between.
 _TEXTS_PER_READ = 2000
-_WORD = re.compile(r"[^\W\d_]{2,}")
 
 
 ExtractEntities = Callable[[Sequence[str]], Awaitable[Sequence[EntityExtraction]]]
@@ -120,7 +119,7 @@ def select_texts[T: NewEvent[TextImported]](sources: Sequence[T]) -> list[T]:
     if not _is_bulk(sources):
         return list(sources)
 
-    words = [set(_WORD.findall(source.event.text)) if _is_message(source) else set[str]() for source in sources]
+    words = [set(LETTERS.findall(source.event.text)) if _is_message(source) else set[str]() for source in sources]
     seen = {word for of_source in words for word in of_source if word.islower()}
 
     selected: list[T] = []

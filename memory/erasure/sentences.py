@@ -23,7 +23,7 @@ class SentenceRedactor:
 
     def __init__(self, texts: Iterable[str]) -> None:
         parts = [part for text in texts for part in split_quotable(text)]
-        sentences = {part.strip() for part in parts if re.search(r"\w", part)}
+        sentences = {part.strip() for part in parts if PIECE.search(part)}
         self.filters = ["%".join(["", *PIECE.findall(sentence), ""]) for sentence in sentences]
         self._longest_words: set[str] = {max(PIECE.findall(sentence), key=len) for sentence in sentences}
 

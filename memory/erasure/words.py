@@ -1,12 +1,12 @@
 """Takes a person's words out of their twin's events. A server and the library both run this."""
 
-import re
 from collections.abc import Callable, Iterable
 
 from memory.erasure.payloads import dump_event, get_event_id
 from memory.erasure.references import blank_answer
 from memory.erasure.rewrite import EventRewrite
 from memory.erasure.sentences import SentenceRedactor
+from parley.events.base import is_event_id
 from parley.events.chat import MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported, ChunkImported, ItemImported
 from parley.events.project import MessagePosted, PassageShared
@@ -16,12 +16,11 @@ from parley.journal import StoredEvent, select
 HAS_SEVERAL_SENTENCES = (
     ChunkImported | ItemImported | PassageShared | MessagePosted | WordsPosted | Forgotten | Retracted
 )
-_UUID = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 
 
 async def load_own_events(rewrite: EventRewrite, stream: str, ids: Iterable[str]) -> list[StoredEvent]:
     """Load the events behind these evidence IDs, ignoring any that are not in this stream."""
-    found = await rewrite.load_events([id for id in map(get_event_id, ids) if _UUID.fullmatch(id)])
+    found = await rewrite.load_events([id for id in map(get_event_id, ids) if is_event_id(id)])
     return [stored for stored in found if stored.stream == stream]
 
 

@@ -3,7 +3,6 @@
 All of it is read from what is stored with a memory, so nothing has to be embedded again.
 """
 
-import re
 from array import array
 from collections import defaultdict
 from collections.abc import Callable, Iterator
@@ -16,6 +15,7 @@ from numpy.typing import NDArray
 from memory.retrieval.query import has_name
 from parley.records import Memory
 from parley.schedule import DateRange
+from parley.text.words import ISO_DAY
 
 type Days = NDArray[np.intp]
 """The ordinals of the days on which memories were written, or `UNDATED`."""
@@ -24,8 +24,6 @@ type _Conversation = tuple[str, str]
 """A file's name and a thread in it."""
 
 UNDATED = 0
-
-_ISO_DAY = re.compile(r"\d{4}-\d\d-\d\d")
 
 
 class Catalogue:
@@ -135,6 +133,6 @@ def _find_conversation(memory: Memory) -> _Conversation:
 def _read_appointments(agenda: str) -> Iterator[DateRange]:
     """Yield the days of each appointment in a calendar's text, which the import writes as a line with ISO dates."""
     for line in agenda.splitlines():
-        if days := _ISO_DAY.findall(line):
+        if days := ISO_DAY.findall(line):
             with suppress(ValueError):  # a booking number that only looks like a date
                 yield DateRange(date.fromisoformat(min(days)), date.fromisoformat(max(days)))

@@ -10,6 +10,7 @@ from datetime import date
 
 from parley.schedule import DateRange
 from parley.text.locale import MONTH, MONTHS, UNAMBIGUOUS_MONTH, WEEKDAY, join_locales, load_locales
+from parley.text.words import ISO_DAY
 
 TIME_WORD = re.compile(
     rf"\b(?:\d{{4}}|\d{{1,2}}[:.]\d{{2}}|{UNAMBIGUOUS_MONTH}|{WEEKDAY}"
@@ -18,7 +19,6 @@ TIME_WORD = re.compile(
 )
 """Any word that may answer "when?", in any letter case. Retrieval uses it as a ranking feature."""
 
-_ISO_DAY = re.compile(r"\d{4}-\d\d-\d\d")
 _DAY = rf"\d\d?(?:{join_locales(lambda locale: locale.ordinal_endings)})?\b"
 _DATE = re.compile(
     rf"\b(?P<lead>(?:in|of|from|to|and|between|early|mid|late)[ -])?(?:(?P<day_before>{_DAY})\.? (?:of )?)?"
@@ -34,7 +34,7 @@ def find_periods(question: str, today: date) -> list[DateRange]:
     During January, "in January" may mean last year's too.
     """
     periods: list[DateRange] = []
-    for day in _ISO_DAY.findall(question):
+    for day in ISO_DAY.findall(question):
         with suppress(ValueError):  # a number that only looks like a date
             periods.append(DateRange(date.fromisoformat(day), date.fromisoformat(day)))
 

@@ -108,13 +108,12 @@ def to_first_person(text: str, owner_names: Sequence[str]) -> str:
 
 
 def strip_names(text: str, names: Sequence[str]) -> str:
-    """Remove the names from the text, with their possessive endings and vocative commas, unless nothing is left."""
+    """Return a text for keyword search: without the names and their possessive endings, unless nothing is left."""
     pattern = _compile_names(tuple(names), _is_lower_case(text))
     if pattern is None:
         return text
-    stripped = _strip_addressees(text, pattern)
-    stripped = pattern.sub(lambda match: match[0] if _is_ordinary_word(match, stripped) else " ", stripped)
-    return re.sub(r"\s+([,.!?;:])", r"\1", " ".join(stripped.split())).strip(" ,") or text
+    stripped = pattern.sub(lambda match: match[0] if _is_ordinary_word(match, text) else " ", text)
+    return " ".join(stripped.split()).strip(" ,") or text
 
 
 def _strip_addressees(text: str, pattern: re.Pattern[str]) -> str:

@@ -4,6 +4,8 @@ import re
 from collections.abc import Iterable, Mapping
 from unicodedata import normalize
 
+from parley.text.quotation import QUOTE_MARKS
+
 MAX_NAME_LENGTH = 60
 _NAME = re.compile(r"(?:\w{1,2}\.|[\w'\u2019-]+)(?:,? (?:\w{1,2}\.|[\w'\u2019-]+)){0,4}")
 """Up to five words; a dot only after an initial or a title: "Dr. Ana M. de Sousa"."""
@@ -16,7 +18,7 @@ def quote_unsafe_name(name: str) -> str:
     if len(line) <= MAX_NAME_LENGTH and _NAME.fullmatch(line):
         return line
 
-    unquoted = re.sub(r'[“”„«»"]', "", line)
+    unquoted = QUOTE_MARKS.sub("", line)
     return f"“{unquoted[:MAX_NAME_LENGTH].strip()}”"
 
 

@@ -3,6 +3,7 @@
 "Honestly I don't really like jazz any more" becomes the clause "i like jazz", with a negation on "like".
 """
 
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property, lru_cache
@@ -12,7 +13,13 @@ from typing import NamedTuple
 from offline.text.labels import read_label
 from offline.text.prices import parse_bare_price
 from offline.text.tables import find_section
-from parley.text.words import TOKEN, split_words
+from parley.text.words import split_words
+
+_TOKEN = re.compile(
+    r"[€£$₹¥]\s?\d[\d.,]*\d|[€£$₹¥]\s?\d+|\d{1,2}:\d{2}|\d+(?:[.,/-]\d+)*(?:st|nd|rd|th|am|pm|k|h|km|kg)?(?!\w)|[€£$₹¥%]|"
+    r"[^\W_]+(?:[-'&.+/#][^\W_]+)*[+#]*|\S"
+)
+"""A word, a price, a number with its suffix, or a punctuation mark."""
 
 
 def make_word_set(text: str) -> frozenset[str]:
@@ -174,7 +181,7 @@ class Clause:
 def tokenize(sentence: str) -> tuple[ClauseToken, ...]:
     """Split a sentence into words and punctuation, with contractions and fixed phrases normalised."""
     tokens: list[ClauseToken] = []
-    for match in TOKEN.finditer(sentence):
+    for match in _TOKEN.finditer(sentence):
         tokens += [ClauseToken(word, *match.span()) for word in _expand_contraction(match[0].lower())]
 
     words = tuple(token.word for token in tokens)

@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 from dateutil.easter import easter
 
-from ingestion.parsers.dates.date_forms import MissingYear
+from ingestion.parsers.dates.date_forms import MissingYear, look_up_pattern
 from ingestion.parsers.dates.weekdays import find_weekdays, take_weekdays
 from offline.text.temporal.dates import take_dates
 from offline.text.temporal.hours import (
@@ -37,7 +37,6 @@ from parley.text.locale import (
     join_locales,
     join_patterns,
     load_locales,
-    look_up_pattern,
 )
 from parley.text.words import fold_text, split_words
 

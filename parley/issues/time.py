@@ -1,6 +1,5 @@
 """When? A question whose candidates are days, hours or series of meetings."""
 
-import re
 from datetime import date, datetime, timedelta
 from typing import Literal, override
 from zoneinfo import ZoneInfo
@@ -10,8 +9,7 @@ from pydantic import AwareDatetime
 from parley.issues.base import MAX_CANDIDATES, ListIssue, describe_interval
 from parley.options import Candidate
 from parley.schedule import span_days
-
-_ISO_DATE = re.compile(r"\d{4}-\d{2}-\d{2}")
+from parley.text.words import ISO_DAY
 
 
 class TimeIssue(ListIssue):
@@ -54,7 +52,7 @@ class TimeIssue(ListIssue):
 
         An ID such as `2026-06-13` stands for that whole day, whatever else the candidate says.
         """
-        if _ISO_DATE.fullmatch(proposed.id):
+        if ISO_DAY.fullmatch(proposed.id):
             try:
                 proposed = make_day_candidate(date.fromisoformat(proposed.id), timezone)
             except (ValueError, OverflowError):

@@ -3,7 +3,6 @@
 People mix languages, so most patterns match all locales at once, both as written and in folded form.
 """
 
-import re
 import tomllib
 from collections.abc import Callable, Iterable, Mapping
 from functools import cache
@@ -204,11 +203,3 @@ def parse_month(name: str) -> int | None:
     if wanted in MONTHS:
         return MONTHS[wanted]
     return next((number for month, number in MONTHS.items() if len(wanted) > 2 and month.startswith(wanted)), None)
-
-
-def look_up_pattern[Value](table: Mapping[str, Value], text: str) -> Value:
-    """Return the value of the first regex key that matches the whole text, or raise `KeyError`."""
-    for pattern, value in table.items():
-        if re.fullmatch(pattern, text) or re.fullmatch(fold_text(pattern), text):
-            return value
-    raise KeyError(text)

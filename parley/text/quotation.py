@@ -17,7 +17,7 @@ NON_LATIN_END = re.compile(rf"[{NON_LATIN_STOPS}]++[」』\uff09”\u2019)*]*+")
 """Such marks, with any brackets that close after them."""
 
 _BOUNDARY = re.compile(r"(?<=[.!?])\s+(?![a-z\d])|\n+|; (?=I\b)")
-_QUOTE_MARKS = re.compile(r'["“”„«»]')
+QUOTE_MARKS = re.compile(r'["“”„«»]')
 _SENTENCE_END = re.compile(r"[!?]\s|(?<=\w{5})\.\s")  # "Dr. Wolf", "J. R. Lee" and "St. Pauli" do not match
 _LINE_END = re.compile(r"[\x00-\x1f\x7f\x85\u2028\u2029]")
 _MAX_NAME_LENGTH = 80
@@ -25,7 +25,7 @@ _MAX_NAME_LENGTH = 80
 
 def quote_text(text: str) -> str:
     """Put the text on one line in double quotes, replacing any inner ones with single quotes."""
-    return f'"{_QUOTE_MARKS.sub("'", " ".join(text.split()))}"'
+    return f'"{QUOTE_MARKS.sub("'", " ".join(text.split()))}"'
 
 
 def split_quotable(text: str) -> Iterator[str]:
@@ -106,4 +106,4 @@ def name_or_default(name: str, default: str) -> str:
 @lru_cache(maxsize=1024)
 def _looks_like_statement(name: str) -> bool:
     """Return whether a name has a first-person pronoun, a quotation mark, a sentence's end or a line break."""
-    return any(pattern.search(name) for pattern in (FIRST_PERSON, _QUOTE_MARKS, _SENTENCE_END, _LINE_END))
+    return any(pattern.search(name) for pattern in (FIRST_PERSON, QUOTE_MARKS, _SENTENCE_END, _LINE_END))

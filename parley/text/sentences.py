@@ -1,5 +1,8 @@
 # ruff: noqa: RUF001  long patterns with typographic punctuation
-"""Split text into sentences. All results are character offsets into the unchanged text."""
+"""Split text into sentences. All results are character offsets into the unchanged text.
+
+This splitter knows abbreviations, and may be improved. That of `parley.text.quotation` may not: journals depend on it.
+"""
 
 import re
 from itertools import accumulate
@@ -11,8 +14,9 @@ QUESTION_MARKS = ("?", "\uff1f", "\u061f")
 """The Latin, full-width and Arabic one."""
 
 
-ABBREVIATION = re.compile(rf"(?:\b(?:{join_locales(lambda locale: locale.abbreviations)}|[A-Z])|\d)\.$", re.IGNORECASE)
+_ABBREVIATION = re.compile(rf"(?:\b(?:{join_locales(lambda locale: locale.abbreviations)}|[A-Z])|\d)\.$", re.IGNORECASE)
 _MONTH_AFTER_ORDINAL = re.compile(join_month_prefixes(locale for locale in load_locales() if locale.dotted_ordinals))
+_NUMBERED = re.compile(r"\bno\. +\d", re.IGNORECASE)  # "No. 12"; any other "no." is an answer
 _SENTENCE_END = re.compile(
     r"(?<![.!?…])[.!?…]++[\"'”’)\]*_]*+(?=\s)|\n(?=\s*[-•])|(?<=\S)\s*[\U0001F300-\U0001FAFF\u2600-\u27BF\uFE0F]{1,32}+(?=\s+[A-Z])"
     rf"|{NON_LATIN_END.pattern}"
@@ -32,29 +36,24 @@ def split_sentences(text: str, start: int, end: int) -> list[tuple[int, int]]:
     return found
 
 
-_DAY_AND_MONTH = re.compile(r"(?<![\w.€£$])[0-3]?\d\.(?:0?[1-9]|1[0-2])\.$")  # "am 5.1. kann ich"
-_NUMBERED = re.compile(r"\bno\. +\d", re.IGNORECASE)  # "No. 12"; any other "no." is an answer
-
-
 def _ends_sentence(text: str, mark: re.Match[str], end: int) -> bool:
     """Return whether a punctuation mark ends a sentence, unlike the dot of an abbreviation, ordinal or date."""
+    before = text[max(0, mark.start() - 8) : mark.start() + 1]
     after = text[mark.end() : min(end, mark.end() + 12)].lstrip()
     if _NUMBERED.match(text, max(0, mark.start() - 2), end):
         return False
 
-    if mark.group()[:1] in ".…" and after[:1].islower() and not re.match(r"i\b|i'", after):
-        if mark.group().startswith(("..", "…")) or _DAY_AND_MONTH.search(text, max(0, mark.start() - 6), mark.end()):
-            return False
-        return not ABBREVIATION.search(text[max(0, mark.start() - 8) : mark.start() + 1])
+    # Some people write all in lower case, so that alone does not continue a sentence.
+    if mark[0][0] in ".…" and after[:1].islower() and not re.match(r"i\b", after):
+        return not (mark[0].startswith(("..", "…")) or _ABBREVIATION.search(before))
+    if mark[0] != ".":
+        return True
 
-    if mark.group() == ".":
-        before = text[max(0, mark.start() - 8) : mark.start() + 1]
-        if re.search(r"(?:a\.m|p\.m|etc)\.$", before, re.I):
-            return after[:1].isupper()
-        if re.search(r"\d\.$", before):
-            return not (after[:1].isdigit() or _MONTH_AFTER_ORDINAL.match(after))
-        return not ABBREVIATION.search(before)
-    return True
+    if before.lower().endswith(("a.m.", "p.m.", "etc.")):  # These abbreviations often end a sentence too.
+        return after[:1].isupper()
+    if before[-2:-1].isdecimal():  # "am 3. Mai", but "I pay up to 30. More is too much."
+        return not (after[:1].isdigit() or _MONTH_AFTER_ORDINAL.match(after))
+    return not _ABBREVIATION.search(before)
 
 
 def _append_trimmed(found: list[tuple[int, int]], text: str, start: int, end: int) -> None:

@@ -12,20 +12,14 @@ from Stemmer import Stemmer
 WORD = re.compile(r"[^\W_]+(?:'[^\W_]+)?")
 """One word of a folded text: letters and digits, perhaps with an apostrophe inside."""
 
-COMPOUND = re.compile(r"[^\W_]+(?:['-][^\W_]+|(?<=\d)[.,:]\d+)*")
-"""A word including inner punctuation: "well-known", "18:30"."""
-
 PIECE = re.compile(r"\w+")
 """A run of word characters. "I'm" has two."""
 
 LETTERS = re.compile(r"[^\W\d_]+")
 """A run of letters."""
 
-TOKEN = re.compile(
-    r"[€£$₹¥]\s?\d[\d.,]*\d|[€£$₹¥]\s?\d+|\d{1,2}:\d{2}|\d+(?:[.,/-]\d+)*(?:st|nd|rd|th|am|pm|k|h|km|kg)?(?!\w)|[€£$₹¥%]|"
-    r"[^\W_]+(?:[-'&.+/#][^\W_]+)*[+#]*|\S"
-)
-"""A word, a price, a number with its suffix, or a punctuation mark."""
+ISO_DAY = re.compile(r"\d{4}-\d\d-\d\d")
+"""What looks like a day in ISO 8601. It may be none, as "2026-13-45" is."""
 
 _CJK_CHARACTER = re.compile(r"([\u3040-\u30ff\u3400-\u9fff])")
 _NOTE_MARK = re.compile(r"(?<=\d)[⁰¹²³⁴-⁹₀-₉]+|[⁰¹²³⁴-⁹₀-₉]{1,3}(?=\d)")  # NFKD would turn "50¹" into "501".

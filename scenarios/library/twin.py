@@ -16,7 +16,7 @@ from parley.chat import Receipt, append_receipts
 from parley.errors import LlmError
 from parley.events.chat import MessageSent
 from parley.events.twin import ChoiceMade, WordsPosted
-from parley.identity import UID_PATTERN, derive_id, new_transaction
+from parley.identity import derive_id, is_uid, new_transaction
 from parley.journal import select
 from parley.people import Person
 from parley.profile.categories import describe_counts
@@ -417,7 +417,7 @@ def _describe_profile(profile: Profile) -> list[str]:
 def _derive_uid(name: str) -> str:
     """Return a person's ID: "mary-ann" for "Mary Ann", and a hash for a name with other characters."""
     uid = "-".join(name.lower().split())
-    return uid if re.fullmatch(UID_PATTERN, uid) else derive_id("person", uid).hex[:12]
+    return uid if is_uid(uid) else derive_id("person", uid).hex[:12]
 
 
 def _omit_the_page(text: str) -> str:

@@ -18,7 +18,7 @@ from joserfc.errors import ClaimError, InvalidClaimError, JoseError
 from joserfc.jwk import Key, OctKey
 
 from parley.errors import RequestError
-from parley.identity import UID_PATTERN, derive_id, is_sample
+from parley.identity import derive_id, is_sample, is_uid
 from parley.settings import AuthSettings
 
 _KEY_CACHE_S = 300.0
@@ -294,7 +294,7 @@ def _read_caller(claims: Mapping[str, Any], person_claim: str, *, trust_person_s
 def _derive_uid(name: str) -> str:
     """Return the name if it is a valid UID and not reserved, or else a hash of it. No two names share a UID."""
     is_reserved = is_sample(name) or re.fullmatch(_DERIVED_UID_PREFIX + "[0-9a-f]{32}", name)
-    if re.fullmatch(UID_PATTERN, name) and not is_reserved:
+    if is_uid(name) and not is_reserved:
         return name
     return _DERIVED_UID_PREFIX + hashlib.sha256(name.encode()).hexdigest()[:32]
 

@@ -1,6 +1,5 @@
 """Find the person or the project that a command names."""
 
-import re
 import shlex
 from collections.abc import Mapping
 from difflib import get_close_matches
@@ -73,9 +72,9 @@ def require_one(typed: str, matches: list[str], names: Names) -> str:
 
 def is_id(typed: str) -> bool:
     """Return whether a text has the form of an ID."""
-    from parley.identity import UID_PATTERN
+    from parley.identity import is_uid
 
-    return re.fullmatch(UID_PATTERN, typed) is not None
+    return is_uid(typed)
 
 
 def _match_people(typed: str, people: Names) -> list[str]:

@@ -1,6 +1,5 @@
 """Shows rooms as A2A tasks. A task is built from the journal on every read, under the permissions of that moment."""
 
-import re
 from contextlib import suppress
 from datetime import UTC, datetime
 
@@ -11,7 +10,7 @@ from a2a.utils.task import validate_page_size
 
 from memory.journal.receipts import RoomTask
 from parley.errors import RequestError
-from parley.identity import UID_PATTERN, derive_id
+from parley.identity import derive_id, is_uid
 from serving.api.reports import RoomReport, get_room
 from serving.api.rooms import find_room_task, get_record_markdown, get_room_details, list_room_tasks
 from serving.integrations.agent_tool import ToolCall
@@ -31,7 +30,7 @@ _STATES = {
 
 async def load_task(room: str, call: ToolCall) -> Task:
     """Return a room as a task. Raises TaskNotFoundError alike if it is missing and if it is somebody else's."""
-    if not re.fullmatch(UID_PATTERN, room):
+    if not is_uid(room):
         raise TaskNotFoundError
     try:
         listed = await find_room_task(call.services, call.access, room)

@@ -9,7 +9,7 @@ import pytest
 
 from parley.settings import REPOSITORY
 from parley.text.locale import MONTHS, SHORT_WEEKDAYS, WEEKDAYS, load_locales
-from parley.text.words import COMPOUND, LETTERS, PIECE, WORD
+from parley.text.words import LETTERS, PIECE, WORD
 from tests.architecture.dead_names import DeadNames
 from tests.architecture.tracked_files import list_tracked_files
 
@@ -65,7 +65,7 @@ def test_word_lists_are_only_in_locale_files() -> None:
 
 
 def test_word_patterns_are_not_duplicated() -> None:
-    again = re.compile("|".join(f"r[\"']{re.escape(regex.pattern)}[\"']" for regex in (WORD, COMPOUND, PIECE, LETTERS)))
+    again = re.compile("|".join(f"r[\"']{re.escape(regex.pattern)}[\"']" for regex in (WORD, PIECE, LETTERS)))
     assert [name for name, text in read_product_sources().items() if again.search(text)] == ["parley/text/words.py"]
 
 

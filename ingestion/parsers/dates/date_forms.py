@@ -16,7 +16,6 @@ from parley.text.locale import (
     join_locales,
     join_patterns,
     load_locales,
-    look_up_pattern,
     unit_word,
 )
 from parley.text.words import fold_text
@@ -190,3 +189,11 @@ def _compile_spelled_day() -> re.Pattern[str]:
     period = rf"{WEEKDAY}|{unit_word('weekend')}|{unit_word('week')}"
     month = rf"{date_word('of')} {MONTH}|{UNAMBIGUOUS_MONTH}(?![ -](?:{period})\b)"
     return re.compile(rf"\b(?<!\ba ){day}(?=(?:{another})? (?:{month})\b)", re.IGNORECASE | re.ASCII)
+
+
+def look_up_pattern[Value](table: Mapping[str, Value], text: str) -> Value:
+    """Return the value of the first regex key that matches the whole text, or raise `KeyError`."""
+    for pattern, value in table.items():
+        if re.fullmatch(pattern, text) or re.fullmatch(fold_text(pattern), text):
+            return value
+    raise KeyError(text)

@@ -21,6 +21,7 @@ from ingestion.parsers.dates.date_forms import (
     digitise_days,
     fits_context,
     list_candidate_years,
+    look_up_pattern,
     parse_day,
     parse_ordinal,
     resolve_range,
@@ -38,7 +39,6 @@ from parley.text.locale import (
     day_word,
     join_patterns,
     load_locales,
-    look_up_pattern,
     unit_word,
 )
 

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from functools import cache
 from typing import Literal, NamedTuple
 
+from ingestion.parsers.dates.date_forms import look_up_pattern
 from offline.text.numerals import digitise_counts
 from parley.text.locale import (
     MONTH,
@@ -14,7 +15,6 @@ from parley.text.locale import (
     join_locales,
     join_patterns,
     load_locales,
-    look_up_pattern,
 )
 
 DAY_MINUTES = 24 * 60
