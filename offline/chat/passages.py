@@ -7,7 +7,7 @@ from actors.chat.interface import AnswerRequest, ChatPassage, Reply
 from actors.chat.toolbox import SEARCH_LABEL
 from actors.matching.similarity import SimilarityService
 from actors.profile.citations import cite_entries, contains_words, introduce_author, may_answer_for_owner
-from offline.text.numerals import digitise_numbers
+from offline.text.numerals import digitise_counts
 from offline.text.sentence_types import keep_statements
 from parley.errors import RetrievalError
 from parley.profile.description import format_day
@@ -76,7 +76,7 @@ async def _score_excerpts(query: str, excerpts: Sequence[_Excerpt], similarity: 
             scores[index] += _ALL_WORDS_BONUS
         if 0 < measure_overlap(query, passage.evidence.quote) < 1:
             scores[index] -= _NEAR_MISS_PENALTY
-        if needs_number and not any(map(str.isdigit, digitise_numbers(text.lower(), minimum=1))):
+        if needs_number and not any(map(str.isdigit, digitise_counts(text.lower()))):
             scores[index] -= _NO_NUMBER_PENALTY
     return scores
 

@@ -8,7 +8,7 @@ from offline.extraction.clauses import CAUSES, CONTRASTS, PAST_VERBS, PREPOSITIO
 from offline.extraction.people import is_about_others, is_person_name
 from offline.extraction.values import SEVERITIES, ExtractionContext, Finding
 from offline.text.labels import read_label
-from offline.text.numerals import digitise_numbers
+from offline.text.numerals import digitise_counts
 from offline.text.prices import parse_prices
 from offline.text.tables import INGREDIENT_SECTIONS, find_section, load_tables
 from parley.profile.food import Allergy, Diet
@@ -144,7 +144,7 @@ def changes_subject(remark: Clause) -> bool:
 def _mentions_somebody(remark: Clause) -> bool:
     """Check whether a remark brings in another person. A count, as in "mother of two", describes the author."""
     names = [word for word in remark.text.split() if word.istitle()]
-    is_count = any(map(str.isdecimal, digitise_numbers(remark.text, minimum=2).split()))
+    is_count = any(word.isdecimal() and word != "1" for word in digitise_counts(remark.text).split())
     return any(map(is_person_name, names)) or (is_about_others(remark.text) and not is_count)
 
 

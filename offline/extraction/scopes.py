@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator
 from offline.extraction.clauses import Clause, make_clause, make_word_set, split_items
 from offline.extraction.values import ExtractionContext, Finding
 from offline.text.labels import find_categories
-from offline.text.numerals import digitise_numbers
+from offline.text.numerals import digitise_counts
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
 from parley.profile.time import Availability
@@ -72,7 +72,7 @@ def _list_occasions(text: str, context: ExtractionContext) -> list[str]:
     """Return the names in "lunch or dinner". Numbers, units and times are no occasions, but meals are."""
     if not (names := split_items(text)):
         return []
-    words = split_words(digitise_numbers(text, minimum=1))
+    words = split_words(digitise_counts(text))
     if words[-1].removesuffix("s") in _NOT_OCCASIONS or any(word == "per" or word[0].isdigit() for word in words):
         return []
     if context.parse_times(text).intervals or (context.is_time(text) and "food" not in find_categories(text)):

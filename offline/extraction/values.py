@@ -15,7 +15,7 @@ from offline.extraction.people import is_about_others, is_person_name
 from offline.extraction.privacy import is_sensitive
 from offline.text.foods import translate_food
 from offline.text.labels import categorise_terms, read_label
-from offline.text.numerals import digitise_numbers
+from offline.text.numerals import digitise_counts
 from offline.text.prices import parse_bare_price
 from offline.text.tables import FOOD_SECTIONS, find_section, load_tables, normalise
 from offline.text.times import ParsedTimes, parse_times
@@ -246,13 +246,13 @@ def read_price_limit(text: str, context: ExtractionContext) -> list[Finding]:
 
 def read_budget(text: str, context: ExtractionContext) -> list[Finding]:
     """Read an amount that is known to be money, with or without a currency."""
-    number = digitise_numbers(text).replace(",", "")
+    number = text.replace(",", "")
     return [Finding(PriceLimit(amount=number))] if number.isdecimal() else read_price_limit(text, context)
 
 
 def read_capacity(text: str, _: ExtractionContext) -> list[Finding]:
     """Read a limit on workload, such as "four hours a week" or "at most two tasks". Any other text gives nothing."""
-    match = _WORKLOAD.fullmatch(digitise_numbers(_AT_MOST.sub("", text.lower()), minimum=1))
+    match = _WORKLOAD.fullmatch(digitise_counts(_AT_MOST.sub("", text.lower())))
     if match is None:
         return []
     fields = {"amount": match[1], "unit": "hours" if match[2] else "tasks", "per": match[3] or "total"}

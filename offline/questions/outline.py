@@ -7,10 +7,9 @@ from itertools import groupby
 from typing import Literal
 
 from offline.questions.lists import OR, ListItem, has_alternatives, remove, search, split, split_items
-from offline.questions.times import is_qualifier, is_time, read_time, share_month
+from offline.questions.times import is_length, is_time, read_time, share_month
 from offline.text.numerals import parse_count
 from offline.text.prices import parse_prices
-from offline.text.temporal.zones import remove_zones
 from offline.text.times import TimePattern
 from parley.text.locale import MONTH, WEEKDAY
 from parley.text.words import STOP_WORDS
@@ -30,7 +29,7 @@ _SPLITS_WORK = (
     r"\bwho\b.{1,25}\b(?:what|which)\b|\b(?:split|divide|share|assign|distribute)\b.{0,25}"
     r"\b(?:tasks|work|chores|jobs|roles|among us)\b"
     r"|\b(?:tasks|chores|jobs)\b.{0,15}\beach of us"
-    r"|^(?:the )?(?:tasks|chores|jobs)(?: for .*)?$|\b(?:split|divide) up\b"
+    r"|^(?:the )?(?:tasks|chores|jobs)(?: for .*)?$|\b(?:split|divide) up\b|^split(?:$| (?:over|by|within) )"
 )
 _LIST_LEAD = (
     r"^(?:(?:the |our )?(?:options|choices|candidates|tasks|jobs)(?: are| include)|(?:we|they) (?:need|have)(?: to)?"
@@ -216,12 +215,12 @@ class _Reader:
         items = split_items(remove(rf"{_LIST_LEAD}|{_PLAN_LEAD}|^{_MODAL} .{{1,40}}? be ", text)) or [ListItem(text)]
         if search(_PLAN_LEAD, text):
             items = [item._replace(label=remove(rf"{_LIGHT_VERB}(?:the |an? )?", item.label)) for item in items]
-        items = self._take_qualifiers(items, text)
         times = self._read_times(items)
         items = times or self._take_shared_ending(items)
 
         prose = r"\b(?:i|we|you|it|is|are|was|has|have|will|would|can|must|should|not|if|both|all)\b|n't|^no "
-        is_prose = any(search(prose, item.label) or len(item.label.split()) > 9 for item in items)
+        labels = [item.label for item in items if not any(map(is_length, item.facts))]  # "paint it (2 h)" is a task
+        is_prose = any(search(prose, label) or len(label.split()) > 9 for label in labels)
         trails = has_alternatives(text) and len(split(",", split(OR, text)[-1])) > 1 and not items[0].facts
         if (trails and not times) or is_prose:
             self.outline.unclear.append(text)
@@ -231,24 +230,6 @@ class _Reader:
         topic.source = text
         if topic.name == "day" and all(search(rf"^{MONTH}$", item.label) for item in items):
             topic.name = "month"
-
-    def _take_qualifiers(self, items: list[ListItem], text: str) -> list[ListItem]:
-        """Move the qualifiers of time at the end of a list to the headings, and return the items without them.
-
-        What follows the last alternative in "Mondays or Fridays, until June" applies to all of them.
-        """
-        trailing = split(",", split(OR, text)[-1])[1:] if has_alternatives(text) else []
-        while len(items) > 2 and items[-1].label in trailing and is_qualifier(items[-1].text, self._today):
-            self.outline.headings.append(items.pop().text)
-
-        label = items[-1].label
-        ending = search(r" (from|until|starting|every|weekly|for)\b.*", label)
-        if ending and is_qualifier(ending[0].strip(), self._today) and ending[1] not in items[0].label.split()[1:]:
-            head = read_time(label[: ending.start()], self._today)
-            if head.weekdays and not (head.dates or head.rest):
-                self.outline.headings.append(ending[0].strip())
-                items[-1] = items[-1]._replace(label=label[: ending.start()])
-        return items
 
     def _find_topic(self, items: list[ListItem], *, are_times: bool) -> IssueOutline:
         """Return the topic without a list that these items answer, adding a new one if none fits."""
@@ -294,7 +275,7 @@ class _Reader:
         times = [item._replace(label=label) for item, label in zip(items, labels, strict=True)]
         patterns = [read_time(item.text, self._today) for item in times]
         if read_time(labels[-1], self._today).hours and not any(pattern.hours for pattern in patterns[:-1]):
-            hours = search(r"(?:(?:at|from) )?\d\S*(?: ?(?:-|to) ?\d\S*)?(?: [ap]m)?$|\w+$", remove_zones(labels[-1]))
+            hours = search(r"(?:(?:at|from) )?\d\S*(?: ?(?:-|to) ?\d\S*)?(?: [ap]m)?$|\w+$", labels[-1])
             last_hours = hours[0] if hours else ""
             ending = last_hours if patterns[-1].has_days else times.pop().text
             shared = f"{ending} {shared}"

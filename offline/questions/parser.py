@@ -1,11 +1,13 @@
 """The offline question parser. It reads common forms, and reports the rest as unused instead of guessing."""
 
 import asyncio
+import re
 from collections.abc import Iterator, Sequence
+from datetime import timedelta
 from typing import override
 
 from negotiation.shared.parsing.budget import mark_as_budget
-from negotiation.shared.parsing.given import check_given, get_given_kind, is_yes_no, merge_issue
+from negotiation.shared.parsing.given import check_given, get_given_kind, is_yes_no, make_period, merge_issue
 from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
 from negotiation.shared.parsing.issues import (
     make_candidate,
@@ -19,8 +21,9 @@ from negotiation.shared.parsing.issues import (
 from offline.questions.lists import (
     OR,
     ListItem,
+    drop_dots,
     has_alternatives,
-    normalise_notation,
+    parse_item,
     remove,
     search,
     split,
@@ -35,28 +38,24 @@ from offline.questions.outline import (
     build_outline,
     name_topic,
 )
-from offline.questions.rules import RuleReader
-from offline.questions.task_plan import read_period, read_task_plan
 from offline.questions.times import (
-    complete_positions,
     find_occasion,
+    find_other_notation,
     find_unread_times,
-    find_unread_zones,
     find_window,
-    find_zone,
-    is_qualifier,
+    has_unread_length,
+    is_length,
     is_time,
-    only_mentions_past,
     place_items,
     read_time,
 )
 from offline.text.detect import detect_language
 from offline.text.durations import parse_minutes
 from offline.text.labels import read_label
+from offline.text.numerals import COUNT, parse_count
 from offline.text.prices import parse_prices
-from offline.text.temporal.zones import find_zones, remove_zones
 from offline.text.topics import find_topics
-from parley.attributes import OptionAttributes
+from parley.attributes import OptionAttributes, RoomRules
 from parley.errors import RequestError
 from parley.issues import Issue, IssueKind
 from parley.issues.assignment import AssignmentIssue
@@ -77,6 +76,8 @@ _COURTESY = (
     r"^(?:hi|hey|hello|dear|thanks?|cheers|(?:kind|best) regards|let (?:me|us) know|vote|help me"
     r"|looking forward|(?:i )?can't wait)\b"
 )
+_MOST_TASKS = rf"^at most ({COUNT}) tasks? (?:each|per person)\.?$"
+_WELCOME = r"^(?:other|more) (?:ideas|options|suggestions)(?: are)? welcome[.!]?$"
 _KINDS: dict[IssueKind | None, TopicKind] = {
     "choice": "one",
     "subset": "some",
@@ -103,7 +104,7 @@ def parse_question(request: ParseRequest) -> ParsedQuestion:
 
 
 def _read_question(request: ParseRequest) -> ParsedQuestion:
-    """Parse a question into issues, rules and a budget, without an LLM. What is not understood goes into `unused`.
+    """Parse a question into issues, without an LLM. What is not understood goes into `unused`.
 
     Foods and access stay in the labels and facts, where the offline matcher looks them up.
 
@@ -111,50 +112,42 @@ def _read_question(request: ParseRequest) -> ParsedQuestion:
         RequestError: The given issues are invalid, or the question asks who does what and lists no tasks.
     """
     check_given(request.issues)
-    given_issues = request.issues
-    request, unread = normalise_notation(request)
-    unread += find_unread_zones(request)
-    zone = find_zone(request.question, request.timezone)
-    request = request.replace(timezone=zone, question=complete_positions(request.question))
-
-    reader = RuleReader(request)
-    sentences = list(filter(None, map(reader.take_rules, split_sentences(request.question))))
-    plan = read_task_plan(sentences, request)
-    if plan and not request.issues:
-        return ParsedQuestion(
-            issues=number_duplicates(plan.tasks),
-            timezone=request.timezone,
-            parsed_by="rules",
-            rules=reader.rules,
-            hours=reader.hours,
-            period=plan.period,
-            unused=tuple(plan.unused),
-        )
-
-    outline = build_outline(plan.unused if plan else sentences, request.today)
+    rules, sentences = _take_rules(split_sentences(drop_dots(request.question)))
+    outline = build_outline(sentences, request.today)
     if request.issues:
         outline = _adopt_given(outline, request)
     elif not outline.topics:
         outline = QuestionOutline(topics=[IssueOutline("answer", "one")], unclear=sentences)
-    elif detect_language(split_words(remove_zones(request.question))) not in ("en", ""):
+    elif detect_language(split_words(request.question)) not in ("en", ""):
         outline.unclear = sentences
-    _attach_facts(outline, given=bool(request.issues))
 
     builder = _IssueBuilder(outline, request)
     issues = [issue for topic in outline.topics for issue in builder.build(topic)]
-    merged = tuple(merge_issue(given, issue, request) for given, issue in zip(given_issues, issues, strict=False))
+    merged = tuple(merge_issue(given, issue, request) for given, issue in zip(request.issues, issues, strict=False))
+    unused = [*builder.find_unused(merged or issues), *find_other_notation(request), *builder.find_unread(issues)]
     return ParsedQuestion(
         issues=merged or number_duplicates(issues),
         timezone=request.timezone,
         parsed_by="rules",
         title="" if search(_COURTESY, outline.title) else outline.title[:1].upper() + outline.title[1:],
-        rules=reader.rules,
-        hours=reader.hours,
-        period=plan.period if plan else builder.find_period(merged or issues),
-        optional=tuple(reader.optional),
-        budget=reader.budget,
-        unused=tuple(dict.fromkeys([*builder.find_unused(merged or issues), *unread, *builder.find_unread(issues)])),
+        rules=rules,
+        period=builder.find_period(merged or issues),
+        unused=tuple(dict.fromkeys(unused)),
     )
+
+
+def _take_rules(sentences: Sequence[str]) -> tuple[RoomRules, list[str]]:
+    """Return the rules "At most one task each" and "Other ideas are welcome", and the other sentences."""
+    rules = RoomRules()
+    others = []
+    for sentence in sentences:
+        if most := search(_MOST_TASKS, sentence):
+            rules = rules.replace(max_tasks_each=parse_count(most[1]))
+        elif search(_WELCOME, sentence):
+            rules = rules.replace(other_options_welcome=True)
+        else:
+            others.append(sentence)
+    return rules, others
 
 
 def _adopt_given(outline: QuestionOutline, request: ParseRequest) -> QuestionOutline:
@@ -202,38 +195,19 @@ def _make_given_topic(given: IssueRequest, listed: Sequence[ListItem], request: 
     return IssueOutline(name, kind, items=items)
 
 
-def _attach_facts(outline: QuestionOutline, *, given: bool) -> None:
-    """Make a sentence that starts with the name of one option a fact about that option.
-
-    Free text never rewrites an option that was `given`: such a sentence is reported as unused instead.
-    """
-    for texts in (outline.background, outline.remarks):
-        for text in list(texts):
-            named = []
-            for topic in outline.topics:
-                named += [(topic.items, place) for place, item in enumerate(topic.items) if _mentions(text, item.label)]
-            if len(named) != 1 or search(r"\b(?:out|closed|booked|must|only|if)\b", text):
-                continue
-
-            items, index = named[0]
-            label = items[index].label
-            opening = " ".join(text.split()[: len(label.split()) + 1])
-            if _mentions(opening, label):
-                if given:
-                    outline.unclear.append(text)
-                else:
-                    items[index] = ListItem(label, (*items[index].facts, text))
-                texts.remove(text)
-
-
 def _mentions(text: str, label: str) -> bool:
     """Return whether a text has all the words of a label, apart from articles."""
     name = set(split_words(label)) - {"the", "a"}
     return bool(name) and name <= set(split_words(text))
 
 
+def _strip_task(item: ListItem) -> ListItem:
+    """Return a task without its order: "then the roof" is "roof"."""
+    return item._replace(label=parse_item(remove("^then ", item.label)).label)
+
+
 class _IssueBuilder:
-    """Turns an outline's topics into issues, with the time and price that the rest of the question gives them."""
+    """Turns an outline's topics into issues, with the time that the rest of the question gives them."""
 
     def __init__(self, outline: QuestionOutline, request: ParseRequest) -> None:
         self._outline = outline
@@ -243,12 +217,6 @@ class _IssueBuilder:
 
         asks_for_time = any(topic.kind == "time" for topic in outline.topics)
         self._occasion = None if asks_for_time else find_occasion(self._context, request)
-
-        priced = [text for text in (*outline.headings, *outline.background, *outline.remarks) if parse_prices(text)]
-        is_shared = len(priced) == 1 and (
-            priced[0] in outline.headings or search(r"\b(?:both|all|either)\b", priced[0])
-        )
-        self._price_text = priced[0] if is_shared and not search(f"{_RESTRICTS}|budget|spend|max", priced[0]) else ""
 
     def build(self, topic: IssueOutline) -> list[Issue]:
         """Build a topic's issue, or one for each of its tasks."""
@@ -276,10 +244,16 @@ class _IssueBuilder:
 
     def find_period(self, issues: Sequence[Issue]) -> Period | None:
         """Return the days that the question names, if it only shares out hours of work that have no fixed time."""
-        if all(isinstance(issue, AssignmentIssue) and issue.hours and not issue.is_fixed for issue in issues):
-            after_hours = [topic.name.partition(")")[2] for topic in self._outline.topics if topic.kind == "task"]
-            return read_period(", ".join([self._context, *after_hours]), self._request)
-        return None
+        if not all(isinstance(issue, AssignmentIssue) and issue.hours and not issue.is_fixed for issue in issues):
+            return None
+
+        today = self._request.today
+        after_hours = [topic.name.partition(")")[2] for topic in self._outline.topics if topic.kind == "task"]
+        text = ", ".join([self._context, *after_hours])
+        window = find_window("", re.sub(rf" over (?={COUNT} )", " over the next ", text), today)
+        if window.last is None or window.last < today:
+            return None
+        return make_period(window.first or min(window.last, today + timedelta(days=1)), window.last)
 
     def find_unused(self, issues: Sequence[Issue]) -> Iterator[str]:
         """Yield the parts of the question that may restrict the result, but are in none of the issues.
@@ -293,10 +267,9 @@ class _IssueBuilder:
         yield from outline.unclear
         yield from (topic.name for topic in outline.topics if topic.kind == "task" and search(_RESTRICTS, topic.name))
         for text in (*outline.background, *outline.headings, *outline.remarks):
-            has_price = bool(parse_prices(text)) and not (text == self._price_text and options)
-            if has_price or (search(_RESTRICTS, text) and not self._is_detail(text)):
+            if parse_prices(text) or (search(_RESTRICTS, text) and not self._is_detail(text)):
                 yield text
-            elif text not in outline.headings and text != self._price_text and not self._is_detail(text):
+            elif text not in outline.headings and not self._is_detail(text):
                 is_chatter = search(_COURTESY, text) or len(split_words(text)) <= 2
                 may_list = is_open and len(split_items(text)) > 1
                 if self._names_something(text, options) or (not is_chatter and (text in outline.remarks or may_list)):
@@ -306,10 +279,11 @@ class _IssueBuilder:
             yield from (topic.source for topic in outline.topics if topic.items and self._is_inconsistent(topic))
 
     def find_unread(self, issues: Sequence[Issue]) -> Iterator[str]:
-        """Yield the texts about each choice of a time that say more than was parsed.
+        """Yield the texts about times that say more than was parsed.
 
         Issues for which the planner gave a start or a recurrence are skipped.
         """
+        today = self._request.today
         names = {topic.name for topic in self._outline.topics if topic.kind == "time"}
         typed = {
             given.name
@@ -317,8 +291,11 @@ class _IssueBuilder:
             if any(option.start or option.attributes.recurrence for option in given.options)
         }
         for issue in issues:
-            if issue.name not in typed and (issue.name in names or issue.subject_kind == "time"):
-                yield from find_unread_times(issue.candidates, self._context_parts, self._request)
+            if issue.name in typed:
+                continue
+            if issue.name in names or issue.subject_kind == "time":
+                yield from find_unread_times(issue.candidates, self._context_parts, today)
+            yield from (option.description for option in issue.list_subjects() if has_unread_length(option, today))
 
     def _get_name(self, topic: IssueOutline) -> str:
         """Return the name for a topic's issue.
@@ -364,10 +341,7 @@ class _IssueBuilder:
         """Return whether a remark only gives the time or the length: "It has to be in May", "8pm as usual"."""
         filler = r"\b(?:it|is|has to|must|be|takes|starts|sometime|please|both|as usual|only|about|we need)\b"
         bare = remove(filler, text)
-        today = self._request.today
-        if find_zones(text):
-            bare = remove(r"\b(?:all|times|are|in)\b", remove_zones(text))
-        return is_time(bare, today) or (is_qualifier(bare, today) and not parse_prices(bare))
+        return is_time(bare, self._request.today) or is_length(bare)
 
     def _make_candidates(self, items: Sequence[ListItem]) -> list[Candidate]:
         """Build a candidate for each item, with its time and prices.
@@ -376,13 +350,10 @@ class _IssueBuilder:
         """
         groups = [[item] for item in items] if self._request.issues else [items]
         times = [when for group in groups for when in place_items(group, self._context, self._request)]
-        dated = [item for item, when in zip(items, times, strict=True) if when]
-        if all(only_mentions_past(item.text, self._request.today) for item in dated):
-            times = [None for _ in items]
 
         candidates = []
         for item, when in zip(items, times, strict=True):
-            prices = parse_prices(item.text) or parse_prices(self._price_text)
+            prices = parse_prices(item.text)
             categories = ("time",) if is_time(item.label, self._request.today) else ()
             attributes = OptionAttributes(categories=categories, prices=tuple(prices[:8]))
             candidates.append(make_candidate(item.label, item.facts, when or self._occasion, attributes))
@@ -408,11 +379,17 @@ class _IssueBuilder:
         about_all = [text for text in (self._context, tasks[-1].text) if search(r"\beach\b", text)]
         common = parse_minutes(", ".join(about_all))
         issues: list[Issue] = []
-        for item, task in zip(tasks, self._make_candidates(tasks), strict=True):
+        for item, task in zip(tasks, self._make_candidates(list(map(_strip_task, tasks))), strict=True):
             minutes = parse_minutes(item.text) or common
-            allowed = people or self._find_people(", ".join(fact for fact in item.facts if not parse_minutes(fact)))
-            issues.append(make_task(task, minutes / 60 if minutes else None, allowed, self._request))
-            if not allowed and any(map(self._request.find_participant, split_words(" ".join(item.facts)))):
+            others = [fact for fact in item.facts if not parse_minutes(fact)]
+            allowed = people or self._find_people(", ".join(others))
+            issue = make_task(task, minutes / 60 if minutes else None, allowed, self._request)
+            if issues and search("^then ", item.label):
+                issue = issue.replace(after=(issues[-1].name,))
+            issues.append(issue)
+
+            names_person = not allowed and any(map(self._request.find_participant, split_words(" ".join(others))))
+            if names_person or search(rf"\b(?:after|before|due|by)\b|{_RESTRICTS}", " ".join(others)):
                 self._outline.unclear.append(item.text)
         return issues
 

@@ -2,35 +2,24 @@
 
 import re
 from collections.abc import Iterator, Sequence
-from contextlib import suppress
 from datetime import date, timedelta
 from functools import lru_cache
-from typing import NamedTuple
 
-from dateutil.relativedelta import relativedelta
 from dateutil.tz import datetime_exists
 
 from ingestion.parsers.dates.date_forms import NUMBER
 from negotiation.shared.parsing.given import MAX_DURATION
 from negotiation.shared.parsing.interface import ParseRequest
 from negotiation.shared.parsing.issues import Hours, TimeWindow, When
-from offline.questions.lists import ListItem, remove, search, split
+from offline.questions.lists import ListItem, drop_dots, remove, search, split
 from offline.text.durations import parse_minutes, remove_durations
-from offline.text.numerals import parse_count
+from offline.text.numerals import COUNT, parse_count
 from offline.text.prices import remove_prices
-from offline.text.temporal.hours import CLOCK, DAY_MINUTES, find_clock_times
-from offline.text.temporal.zones import ZoneMention, find_zones, remove_zones
+from offline.text.temporal.hours import CLOCK, DAY_MINUTES
 from offline.text.times import TimePattern, parse_time_pattern, place_pattern
 from parley.options import Candidate
-from parley.schedule import DEFAULT_MINUTES, DateRange, Interval, Recurrence, start_series, to_time
-from parley.text.locale import MONTH, WEEKDAY, WEEKDAYS, date_word, get_locale, join_locales, join_patterns
-from parley.text.zone_names import list_abbreviations, look_up_zone
-
-COUNT = rf"(?:[1-9]\d?|{join_locales(lambda locale: locale.numbers)})"
-_ORDINALS = get_locale("en").ordinals
-_FREQUENCIES = {"day": "DAILY", "week": "WEEKLY", "month": "MONTHLY"}
-_ADVERBS = {frequency.lower(): (frequency, 1) for frequency in _FREQUENCIES.values()}
-_ADVERBS |= {"fortnightly": ("WEEKLY", 2), "biweekly": ("WEEKLY", 2), "quarterly": ("MONTHLY", 3)}
+from parley.schedule import DEFAULT_MINUTES, DateRange, Interval, Recurrence, start_series
+from parley.text.locale import MONTH, WEEKDAY, WEEKDAYS, join_patterns
 
 _EVENING = (18 * 60, 22 * 60)
 _REST_OF_WEEK = timedelta(days=6)
@@ -43,90 +32,24 @@ _PLAIN_TIME = (
     rf"{DATE}|{CLOCK}|\b(?:on|in|this|next) (?:{WEEKDAY}s?|{MONTH}|weekend)\b|\bat \d\d?$"
     r"|\b(?:tomorrow|tonight|today|morning|afternoon|evening)"
 )
-_HALF_DAY = re.compile(
-    rf"((?:\b\d{{4}}|\b{MONTH}|\b{join_patterns(WEEKDAYS)}s?|\b{MONTH} \d\d?\w*|-\d\d-\d\d),? +|^)([ap])m\b",
-    re.IGNORECASE,
-)
-_BOUND_AFTER_CLOCK = re.compile(rf"({CLOCK})(?= until (?:{DATE}))", re.IGNORECASE)
-_RECENT = timedelta(days=60)  # a name with such a date and no year looks back, not ten months ahead
 DAYS = rf"\b(?<!in )(?<!next )({COUNT})[ -]days?\b"
 """A regex for the length of an event in days."""
-_PLACE_AFTER_CLOCK = re.compile(rf"(?i:{CLOCK}) \(?(?:in )?([A-Z]\w+(?: [A-Z]\w+)?)\)?")
-_BOUND = "|".join(map(date_word, ("until", "from", "starting", "before", "after")))
-_QUANTITY = (
-    rf"\b(?:{COUNT}|half(?: a)?|per|every)[ -](?:(?:day|week|month|year)s?|fortnight)\b|(?:week|month)ly|\btwice\b"
+_SERIES = rf"\b(?:every|weekly|regular|recurring|{WEEKDAY}s|weekdays)\b"
+_RECENT = timedelta(days=60)  # a name with such a date and no year looks back, not ten months ahead
+_ZONE = r"(?:(?-i:(?!OR|[AP]M)[A-Z]{2,5}\b|in [A-Z]\w+(?: [A-Z]\w+)?|[A-Z]\w+/\w+)|(?:my|your|local) time)"
+_OTHER_NOTATION = (
+    rf"\b(?:UTC|GMT)\b|(?:{CLOCK}|\d-\d\d?),? \(?(?!in {MONTH}\b){_ZONE}"
+    r"|(?<=[a-z\d,] |.\()(?-i:[A-Z]\w+) time\b|\d\d:\d\d(?:Z|\+\d\d)|T\d\d:\d\d(?::\d\d)?[Z+-]"
+    r"|(?<![\d/])[0-3]?\d/[0-3]?\d(?:/\d+)?(?![\d/])|\d\./\d"
+    rf"|\b(?:first|second|third|[a-z]+th) of {MONTH}\b|\d\w\w of (?:this|next) month"
+    r"|\bw/c\b|\bweek (?:commencing|beginning|starting|\d+)|\b(?:half past|quarter past|quarter to) \w+"
 )
-_CADENCE = re.compile(
-    rf"\b(?:(?<!-)(?P<adverb>bi-weekly|{'|'.join(_ADVERBS)})"
-    rf"|(?<!of )(?:every|each|once a) (?:(?P<step>other|{COUNT}) )?(?P<unit>day|week|month)s?"
-    rf"|(?:for )?(?P<count>{COUNT}) (?:times|sessions)(?! (?:a|per) ))\b",
-    re.IGNORECASE,
+"""A time zone, a date with slashes (whose day and month may be in either order), or another form that is not read."""
+_OTHER_PERIOD = (
+    rf"\b(?:{COUNT}|half(?: a)?|per|a|every(?: other)?)[ -](?:(?:day|night|week|month|year)s?|times|sessions)\b"
+    rf"|\b(?:twice|daily|biweekly|fortnight(?:ly)?|monthly|quarterly|overnight|spring|summer|autumn|winter)\b"
 )
-_LENGTH = re.compile(rf"\bfor (?:the next )?({COUNT}) (week|month)s?\b", re.IGNORECASE)
-_POSITION = re.compile(rf"\b{join_patterns(_ORDINALS)} {WEEKDAY}s?\b(?! (?:of|in)\b)", re.IGNORECASE)
-
-
-class Cadence(NamedTuple):
-    """What a text says about repetition. The frequency is empty if it names none."""
-
-    frequency: str = ""
-    interval: int = 1
-    times: int | None = None
-    length: relativedelta | None = None
-
-    @property
-    def repeats(self) -> bool:
-        """Whether it names a frequency or a number of times."""
-        return bool(self.frequency or self.times)
-
-
-def _read_cadence(text: str) -> Cadence:
-    """Read "fortnightly", "every 3 weeks", "8 times" and "for 6 weeks". Of two values, the later one holds."""
-    cadence = Cadence()
-    for match in _CADENCE.finditer(text.lower()):
-        if match["count"]:
-            cadence = cadence._replace(times=parse_count(match["count"]))
-        elif match["adverb"]:
-            frequency, interval = _ADVERBS[match["adverb"].replace("-", "")]
-            cadence = cadence._replace(frequency=frequency, interval=interval)
-        else:
-            interval = parse_count(match["step"] or "1") or 2
-            cadence = cadence._replace(frequency=_FREQUENCIES[match["unit"]], interval=interval)
-
-    if length := _LENGTH.search(text.lower()):
-        unit = relativedelta(weeks=1) if length[2] == "week" else relativedelta(months=1)
-        cadence = cadence._replace(length=unit * (parse_count(length[1]) or 1))
-    return cadence
-
-
-def _remove_cadence(text: str) -> str:
-    """Remove frequencies and counts. A length stays, because it may be that of a stay."""
-    return _CADENCE.sub(" ", text)
-
-
-def complete_positions(question: str) -> str:
-    """Rewrite "first Monday" as "first Monday of the month" in a question about a monthly meeting."""
-    is_monthly = _read_cadence(question).frequency == "MONTHLY"
-    return _POSITION.sub(r"\g<0> of the month", question) if is_monthly else question
-
-
-def _apply_cadence(recurrence: Recurrence, cadence: Cadence, earliest: date) -> Recurrence:
-    """Return the recurrence with the cadence's interval, count and length, as a series from `earliest`.
-
-    Raises ValueError if the cadence does not fit the days, as in "monthly on Mondays".
-    """
-    rule = recurrence.rrule
-    if cadence.frequency not in rule and cadence[:2] != ("DAILY", 1):
-        raise ValueError("the frequency does not fit the days")
-    if cadence.interval > 1 and "INTERVAL" not in rule:
-        rule += f";INTERVAL={cadence.interval}"
-    if cadence.times:
-        rule += f";COUNT={cadence.times}"
-
-    last = recurrence.last_day
-    if cadence.length:
-        last = (recurrence.first_day or earliest) + cadence.length - timedelta(days=1)
-    return start_series(recurrence.replace(rrule=rule, last_day=last), earliest)
+"""A length, a frequency or a season."""
 
 
 @lru_cache(maxsize=1024)
@@ -136,46 +59,21 @@ def read_time(text: str, today: date, minutes: int | None = None) -> TimePattern
     Args:
         minutes: The duration to assume if the text states none. Defaults to `DEFAULT_MINUTES`.
     """
-    text = _unbracket(_remove_cadence(remove_zones(text))).replace(" ,", ",")
-    text = _BOUND_AFTER_CLOCK.sub(r"\1,", text)
-    text = _HALF_DAY.sub(lambda match: match[1] + ("morning" if match[2] in "aA" else "afternoon"), text)
-    clauses = split("[,;]", text)
+    clauses = split("[,;]", _unbracket(drop_dots(text)).replace(" ,", ","))
     kept = ", ".join(clause for clause in clauses if not search(_NOT_ATTENDED, clause))
-
-    length = min(parse_minutes(kept) or minutes or DEFAULT_MINUTES, 24 * 60)
+    length = min(parse_minutes(kept) or minutes or DEFAULT_MINUTES, DAY_MINUTES)
     pattern = parse_time_pattern(remove_durations(remove_prices(kept)), today, "next", length)
+    if search(rf"{CLOCK}|\b(?:at|after) \w+\W*$|\d-\d", kept):
+        return pattern
 
-    if not search(rf"{CLOCK}|\b(?:at|after|before) \w+\W*$|\d-\d", kept):  # nobody meets from 5:00 for "morning"
-        parts = (
-            _EVENING if start >= 17 * 60 else (max(start, min(540, end - 60)), end) for start, end in pattern.hours
-        )
-        pattern = pattern._replace(hours=tuple(parts))
-    if (parse_minutes(kept) or minutes) and search(rf"\bfrom {CLOCK}(?! ?-| to| until| till)", kept):
-        pattern = pattern._replace(hours=tuple((start, start + length) for start, _ in pattern.hours))
-    return pattern._replace(hours=tuple(_close_hours(hours, kept, length) for hours in pattern.hours))
+    # Nobody meets from 5:00 for "morning".
+    parts = (_EVENING if start >= 17 * 60 else (max(start, min(540, end - 60)), end) for start, end in pattern.hours)
+    return pattern._replace(hours=tuple(parts))
 
 
-def _close_hours(hours: Hours, text: str, length: int) -> Hours:
-    """Correct hours that reach midnight only because the text leaves one end open.
-
-    A meeting at 23:00 runs past midnight, and one "before noon" does not start at midnight.
-    """
-    start, end = hours
-    clocks = find_clock_times(text.lower())
-    if end == DAY_MINUTES and any(clock.kind == "at" and clock.start == start for clock in clocks):
-        return start, start + length
-    if not start and any(clock.kind == "before" for clock in clocks):
-        return max(0, min(540, end - 60)), end
-    return hours
-
-
-def is_qualifier(text: str, today: date) -> bool:
-    """Return whether the text only adds a zone, a length, a frequency or a first or last day to some time."""
-    pattern = read_time(f"12:00, {_LENGTH.sub(' ', text)}", today)
-    is_open_ended = all(days.first == date.min or days.last == date.max for days in pattern.dates)
-    is_bound = is_open_ended or search("^(?:starting|from) ", text)
-    is_plain = not (pattern.rest or pattern.weekdays or read_time(text, today).hours or search(_NOT_ATTENDED, text))
-    return bool(is_bound) and is_plain
+def is_length(text: str) -> bool:
+    """Return whether the text only says how long something takes: "for 3 hours", unlike "20 min walk"."""
+    return bool(parse_minutes(text)) and remove_durations(text).strip().lower() in ("", "for")
 
 
 def is_time(text: str, today: date) -> bool:
@@ -246,7 +144,7 @@ def place_items(items: Sequence[ListItem], context: str, request: ParseRequest) 
     shared = read_time(context, today)
     labels = share_month([item.label for item in items], context)
     if len(items) > 1 and not any(parse_minutes(item.text) for item in items[:-1]):
-        minutes = minutes or parse_minutes(", ".join(fact for fact in items[-1].facts if is_qualifier(fact, today)))
+        minutes = minutes or parse_minutes(", ".join(filter(is_length, items[-1].facts)))
 
     patterns = (read_time(label, today) for label in labels if is_time(label, today))
     dated = (pattern for pattern in patterns if pattern.has_days)
@@ -255,10 +153,9 @@ def place_items(items: Sequence[ListItem], context: str, request: ParseRequest) 
     times: list[When] = []
     for label, item, period in zip(labels, items, _share_period(labels, today), strict=True):
         parts = [part for part in (label, *item.facts) if _states_time(part, today, is_day_fixed=day is shared)]
-        qualifiers = [fact for fact in item.facts if fact not in parts and is_qualifier(fact, today)]
-        text = ", ".join([*parts, *qualifiers])
-        own = read_time(_drop_past_mention(text, today), today, minutes)
-        if not (own.has_days or own.hours):
+        text = ", ".join([*parts, *filter(is_length, item.facts)])
+        own = read_time(text, today, minutes)
+        if not (own.has_days or own.hours) or _only_mentions_past(text, today):
             times.append(None)
             continue
 
@@ -266,10 +163,7 @@ def place_items(items: Sequence[ListItem], context: str, request: ParseRequest) 
             own = own._replace(dates=period)
         day = own if own.has_days else day
         hours = own.hours or _read_hours(item.text, today) or _read_hours(context, today)
-        local = request.in_zone(find_zone(item.text, request.timezone))
-        when = _place_item((day or own)._replace(hours=hours), text, context, local)
-        is_foreign = isinstance(when, Recurrence) and local.timezone != request.timezone
-        times.append(when.replace(timezone=local.timezone) if when and is_foreign else when)
+        times.append(_place_item((day or own)._replace(hours=hours), text, context, request))
     return times
 
 
@@ -283,8 +177,7 @@ def find_occasion(context: str, request: ParseRequest) -> When:
     if not _is_fixed(pattern, context) and (pattern.has_days or not search(CLOCK, context)):
         return None
     pattern = pattern._replace(hours=_read_hours(context, request.today))
-    repeats = bool(search(_REPEATS, context))
-    return _place_series(pattern, "", context, request) or _place(pattern, pattern, request, repeats=repeats)
+    return _place_item(pattern, context, "", request)
 
 
 def find_window(name: str, context: str, today: date) -> TimeWindow:
@@ -303,46 +196,14 @@ def find_window(name: str, context: str, today: date) -> TimeWindow:
     hours = _read_hours(f"{name}, {context}", today)
     weekdays = frozenset[int]() if first == last else pattern.weekdays
     span = (max(hours[0][0], min(8 * 60, hours[0][1] - 60)), hours[-1][1]) if hours else None
-
-    cadence = _read_cadence(context)
-    if cadence.frequency == "WEEKLY":
-        first, until = _find_bounds(context, today)
-        first = max(first, today + timedelta(days=1))
-        with suppress(ValueError):
-            series = _apply_cadence(Recurrence(rrule="FREQ=WEEKLY", last_day=until), cadence, first)
-            window = TimeWindow(first, series.last_day, rrule=series.rrule)
     return window._replace(weekdays=weekdays, hours=span, minutes=parse_minutes(context), days=_count_days(context))
 
 
-def only_mentions_past(text: str, today: date) -> bool:
-    """Return whether the text's date is part of a name and already over, as in "the minutes of 3 May"."""
+def _only_mentions_past(text: str, today: date) -> bool:
+    """Return whether the text's dates are part of a name and already over, as in "the minutes of 3 May"."""
     pattern = read_time(text, today - _RECENT)
-    if pattern.hours or not (pattern.dates and search(DATE, text)) or _isolate_times(text, today):
-        return False
-    return all(days.last < today for days in pattern.dates)
-
-
-def _isolate_times(text: str, today: date) -> str:
-    """Return the parts of the text that are a time and nothing else."""
-    clauses = split(r"[,;]|\. ", _unbracket(text))
-    parts = [*split(" on ", "".join(clauses[:1])), *clauses[1:]]  # "Gala on 13 June", not "Spa, expires on 13 June"
-    return ", ".join(part for part in parts if is_time(part, today))
-
-
-def _drop_past_mention(text: str, today: date) -> str:
-    """Drop a past date that is only part of a name: of "the minutes of 3 May on 12 June", keep "12 June"."""
-    stated = _isolate_times(text, today)
-    return stated if search(DATE, stated) and only_mentions_past(text.replace(stated, ""), today) else text
-
-
-def find_zone(text: str, own: str) -> str:
-    """Return the IANA name of the first zone that the text states, or else `own`."""
-    return next((zone for mention in find_zones(text) for zone in list_meanings(mention, own)), own)
-
-
-def list_meanings(mention: ZoneMention, own: str) -> tuple[str, ...]:
-    """Return the zones that a name may mean to somebody in the zone `own`: "IST" is not India's time in Dublin."""
-    return (own,) if mention.text.upper() in list_abbreviations(own) - {"GMT"} else mention.zones
+    is_name = pattern.rest and not (pattern.hours or search(rf"\bon (?:the )?(?:{DATE})", text))
+    return bool(is_name and search(DATE, text)) and all(days.last < today for days in pattern.dates)
 
 
 def _unbracket(text: str) -> str:
@@ -399,14 +260,16 @@ def _place(pattern: TimePattern, shared: TimePattern, request: ParseRequest, *, 
 
 
 def _place_item(pattern: TimePattern, text: str, context: str, request: ParseRequest) -> When:
-    """Put an item's time on the calendar: as a series, a span between two moments, or else a plain time."""
+    """Put an item's time on the calendar. A series, such as "Mondays 10:00", starts with its next occurrence."""
     shared = read_time(context, request.today)
-    if when := _place_series(pattern, text, context, request) or _place_ends(text, shared, request):
-        return when
-
-    repeats = bool(search(_REPEATS, text) or search(r"\b(?:every|weekly|regular)\b", context))
+    is_regular = search(_SERIES, f"{context}, {text}") or search("MONTHLY|INTERVAL", pattern.rrule)
+    is_series = bool(is_regular and pattern.weekdays and not pattern.dates)
+    repeats = is_series or bool(search(_REPEATS, text))
     repeats |= not (pattern.dates or shared.dates) and bool(search("weekend", text))  # which one is not stated
     when = _place(pattern, shared, request, repeats=repeats)
+
+    if isinstance(when, Recurrence) and is_series:
+        return start_series(when, request.today + timedelta(days=1))
     if isinstance(when, Interval) and when.end - when.start == timedelta(days=1):
         return Interval(start=when.start, end=when.start + timedelta(days=_count_days(context)))
     return when
@@ -414,121 +277,53 @@ def _place_item(pattern: TimePattern, text: str, context: str, request: ParseReq
 
 def _count_days(text: str) -> int:
     """Return the length in days that a text states, or 1."""
-    length = search(DAYS, _remove_cadence(text))
+    length = search(DAYS, text)
     return (parse_count(length[1].lower()) or 1) if length else 1
 
 
-def _place_ends(text: str, shared: TimePattern, request: ParseRequest) -> Interval | None:
-    """Return the interval in "16 March 14:00 to 18 March 12:00", or None unless each end has a day and a clock time.
-
-    `shared` is the time that the rest of the question states.
-    """
-    ends = re.split(r" (?:to|until|[-\u2013]) ", text)
-    patterns = [read_time(end, request.today) for end in ends if search(CLOCK, end)]
-    if len(patterns) != 2 or not all(pattern.has_days and pattern.hours for pattern in patterns):
-        return None
-
-    first = _place(patterns[0], shared, request, repeats=False)
-    if not isinstance(first, Interval):
-        return None
-
-    afterwards = shared._replace(dates=(DateRange(first.start.date(), date.max),))
-    last = _place(patterns[1], afterwards, request, repeats=False)
-    if isinstance(last, Interval) and timedelta() < last.start - first.start < MAX_DURATION:
-        return Interval(start=first.start, end=last.start)
-    return None
+def find_other_notation(request: ParseRequest) -> Iterator[str]:
+    """Yield the time zones and other unread notation in a question, and in its options that have no typed time."""
+    options = [option for issue in request.issues for option in issue.options if not option.start]
+    for text in (request.question, *(" ".join((option.label, *option.facts)) for option in options)):
+        yield from (match[0] for match in re.finditer(_OTHER_NOTATION, text, re.IGNORECASE))
 
 
-def _place_series(pattern: TimePattern, text: str, context: str, request: ParseRequest) -> Recurrence | None:
-    """Return the dated series that a text and its context describe, or None if they describe none.
-
-    A single date starts a series only if its own text says so: "the weekly call: 1 or 4 March" may be one call.
-    """
-    cadence = _read_cadence(f"{context}, {text}")
-    tomorrow = request.today + timedelta(days=1)
-    if not pattern.has_days and (shared := read_time(context, request.today)).weekdays:
-        pattern = shared._replace(hours=pattern.hours)
-
-    is_regular = search(rf"\b(?:every|{WEEKDAY}s|regular|recurring)\b", context)
-    is_plural = search(rf"\b(?:every|{WEEKDAY}s|weekdays)\b", text) or is_regular
-    if not (cadence.repeats or (pattern.weekdays and is_plural) or search("MONTHLY|INTERVAL", pattern.rrule)):
-        return None
-
-    rule = pattern.rrule
-    if pattern.dates and pattern.dates[0].first == pattern.dates[0].last:
-        if not (_read_cadence(text).repeats or is_plural or cadence.times or cadence.length):
-            return None
-        rule = rule if pattern.weekdays else f"FREQ={cadence.frequency}"
-    elif not (pattern.weekdays or cadence.frequency):
-        return None
-
-    first, last = _find_bounds(f"{context}, {text}", request.today)
-    start = to_time(pattern.hours[0][0]) if pattern.hours else None
-    end = to_time(pattern.hours[-1][1]) if pattern.hours else None
-    try:
-        days = Recurrence(rrule=rule, first_day=max(first, tomorrow), last_day=last, start_time=start, end_time=end)
-        return _apply_cadence(days, cadence, tomorrow)
-    except ValueError:
-        return None
-
-
-def _find_bounds(text: str, today: date) -> tuple[date, date | None]:
-    """Return the first and last day that a text gives a series: by default, today and None. A lone day is the first."""
-    text = re.sub(r"(?i)\bstarting(?: in| on| from)?\b", "from", _LENGTH.sub(" ", text))
-    dates = [days for clause in split("[,;]", _unbracket(text)) for days in read_time(clause, today).dates]
-    first = max((days.first for days in dates), default=today)
-    return first, min((days.last for days in dates if days.first != days.last != date.max), default=None)
-
-
-def find_unread_zones(request: ParseRequest) -> Iterator[str]:
-    """Yield the names of zones that are unknown or ambiguous."""
-    options = [option for issue in request.issues for option in issue.options]
-    given = (" ".join((option.label, *option.facts)) for option in options if not option.start)
-    for text in (request.question, *given):
-        yield from (mention.text for mention in find_zones(text) if len(list_meanings(mention, request.timezone)) != 1)
-        for place in _PLACE_AFTER_CLOCK.finditer(text):  # "9am in Tokyo" may or may not be Tokyo's time
-            zones = look_up_zone(f"{place[1]} time")
-            if zones and not find_zones(text) and list_abbreviations(zones[0]) != list_abbreviations(request.timezone):
-                yield place[0]
-
-
-def find_unread_times(options: Sequence[Candidate], context: Sequence[str], request: ParseRequest) -> Iterator[str]:
+def find_unread_times(options: Sequence[Candidate], context: Sequence[str], today: date) -> Iterator[str]:
     """Yield the options of a choice of times, and the texts around it, that say more than the options' values."""
-    has_several_zones = len({mention.zones for mention in find_zones(request.question)}) > 1
-    for option in options:
-        zones = len(find_zones(option.description))
-        if zones > 1 or (has_several_zones and not zones) or _is_partly_read(option, request.today):
-            yield option.description
-    yield from (text for text in context if _says_more(text, options, request.today))
+    yield from (option.description for option in options if _is_partly_read(option, today))
+
+    are_series = bool(options) and all(option.series for option in options)
+    for text in context:
+        pattern = read_time(text if any(map(_has_hours, options)) else remove(DAYS, text), today)
+        if are_series:  # It has no first or last day of its own.
+            says_more = pattern.dates or search(rf"\b(?:until|from|starting|every (?:other|{COUNT}))\b", text)
+        else:
+            says_more = search(r"\b(?:every|weekly)\b", text)
+        if says_more or search(_OTHER_PERIOD, pattern.rest):
+            yield text
+
+
+def has_unread_length(option: Candidate, today: date) -> bool:
+    """Return whether an option has got a single day, although it may last longer: "Malta, 5 nights, 12 March"."""
+    is_one_day = option.start and option.end and option.end - option.start <= timedelta(days=1)
+    rest = read_time(option.description, today).rest
+    return bool(is_one_day and search(rf"\b{COUNT}[ -](?:day|night|week)s?\b|overnight|fortnight", rest))
 
 
 def _is_partly_read(option: Candidate, today: date) -> bool:
     """Return whether an option's text says something about its time that its values lack, or that is ambiguous."""
-    pattern = read_time(_LENGTH.sub(" ", option.label) if option.series else option.label, today)
+    pattern = read_time(option.label, today)
     lost_date = search(DATE, option.label) and not pattern.dates  # 30 February
     minutes = parse_minutes(option.description)  # "14h30" is read as a length, which a whole day does not use
     lost_hours = (search(CLOCK, option.label) or (minutes and minutes < DAY_MINUTES)) and not _has_hours(option)
     is_midnight = search(r"(?<!to )(?<!til )(?<!-)midnight", option.label)  # at the start or the end of that day?
     is_in_clock_change = option.start and not datetime_exists(option.start)
-
     if pattern.rest or lost_date or lost_hours or is_midnight or is_in_clock_change:
         return True
-    if _has_skipped_time(option.description, today):
-        return True
-    if option.series:
-        return not all(is_qualifier(fact, today) for fact in option.facts)
-    if _read_cadence(option.description).repeats:
-        return True
-    return bool(search(_QUANTITY, read_time(option.description, today).rest))
 
-
-def _says_more(text: str, options: Sequence[Candidate], today: date) -> bool:
-    """Return whether a text beside the options states a repetition, a length or a bound that they do not have."""
-    if options and all(option.series for option in options):
-        rest = read_time(_LENGTH.sub(" ", text), today).rest
-        return bool(search(rf"{_QUANTITY}|\b(?:{COUNT}|{_BOUND})\b(?![:-])", rest))
-    rest = read_time(text if any(map(_has_hours, options)) else remove(DAYS, text), today).rest
-    return _read_cadence(text).repeats or bool(options and search(_QUANTITY, rest))
+    whole = read_time(option.description, today)
+    has_bounds = option.attributes.recurrence and (whole.dates or "INTERVAL" in whole.rrule)
+    return bool(has_bounds or search(_OTHER_PERIOD, whole.rest)) or _has_skipped_time(option.description, today)
 
 
 def _has_hours(option: Candidate) -> bool:

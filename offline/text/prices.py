@@ -1,9 +1,8 @@
-"""Parse prices such as "€40 a head", "1.200 Euro total" and "two hundred pounds per night"."""
+"""Parse prices such as "€40 a head", "1.200 Euro total" and "200 pounds per night"."""
 
 import re
 from decimal import Decimal
 
-from offline.text.numerals import digitise_numbers
 from parley.attributes import Price, PriceUnit
 from parley.text.words import fold_text
 
@@ -58,7 +57,7 @@ def parse_prices(text: str) -> list[Price]:
     An extra may be optional, so "€35 plus €15" gives 35 and 50.
     `per` is None unless the words beside the amount state it. "$" is read as USD.
     """
-    plain = fold_text(digitise_numbers(text.lower()))
+    plain = fold_text(text)
     matches = list(_PRICE.finditer(plain))
 
     prices: list[Price] = []
@@ -82,7 +81,7 @@ def parse_prices(text: str) -> list[Price]:
 
 def parse_bare_price(text: str) -> Price | None:
     """Parse a text that is one price with its units and nothing else. Of a range, return the upper end."""
-    rest, count = _PRICE.subn(" ", fold_text(digitise_numbers(text.lower())))
+    rest, count = _PRICE.subn(" ", fold_text(text))
     for pattern in _UNIT_PATTERNS.values():
         rest = pattern.sub(" ", rest)
     if count != 1 or rest.strip(" ,."):
@@ -91,7 +90,7 @@ def parse_bare_price(text: str) -> Price | None:
 
 
 def remove_prices(text: str) -> str:
-    """Replace each price that is written in digits with a space."""
+    """Replace each price with a space."""
     return _PRICE.sub(" ", text)
 
 

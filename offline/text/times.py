@@ -8,17 +8,15 @@ from zoneinfo import ZoneInfo
 
 from dateutil.easter import easter
 
-from ingestion.parsers.dates.date_forms import MissingYear, look_up_pattern
+from ingestion.parsers.dates.date_forms import MissingYear
 from ingestion.parsers.dates.weekdays import find_weekdays, take_weekdays
-from offline.text.temporal.dates import take_dates
+from offline.text.numerals import digitise_counts
+from offline.text.temporal.dates import normalise_ranges, take_dates
 from offline.text.temporal.hours import (
     Minutes,
-    digitise_clock_times,
     find_clock_times,
-    split_day_compounds,
     take_parts_of_day,
 )
-from offline.text.temporal.spans import normalise_ranges
 from parley.schedule import (
     DEFAULT_MINUTES,
     WEEKDAY_CODES,
@@ -36,14 +34,13 @@ from parley.text.locale import (
     get_locale,
     join_locales,
     join_patterns,
-    load_locales,
 )
 from parley.text.words import fold_text, split_words
 
 _SYNONYMS = {"midnight": "24:00", "tonight": "today evening", "weeknight": "weekday evening"}
 _ORDINALS = get_locale("en").ordinals
 _WEEKDAY = join_patterns(WEEKDAYS)
-_HOLIDAYS = {name: when for locale in load_locales() for name, when in locale.holidays.items()}
+_HOLIDAYS = get_locale("en").holidays
 _HOLIDAY = re.compile(rf"\b{join_patterns(_HOLIDAYS)}\b")
 _SEPARATOR = re.compile(rf"([,;] (?:and |or )?| (?:{date_word('and')}|{date_word('or')}) )")
 _ISO_SEPARATOR = re.compile(r"(?<=-\d\d)t(?=\d\d:)")
@@ -167,7 +164,7 @@ def _build_time(
 
 def _normalise(text: str) -> str:
     """Fold a text, separate days from their hours, and replace words such as "tonight" with plainer ones."""
-    plain = _ISO_SEPARATOR.sub(" ", split_day_compounds(" ".join(fold_text(text).split())))
+    plain = _ISO_SEPARATOR.sub(" ", " ".join(fold_text(text).split()))
     for written, meant in _SYNONYMS.items():
         plain = plain.replace(written, meant)
     return plain
@@ -175,7 +172,7 @@ def _normalise(text: str) -> str:
 
 def _find_holiday(name: str, today: date) -> date:
     """Return the next date of a named holiday, from today on."""
-    when = look_up_pattern(_HOLIDAYS, name)
+    when = _HOLIDAYS[name]
     years = (today.year, today.year + 1)
     days = (easter(year) + timedelta(days=when) if isinstance(when, int) else date(year, *when) for year in years)
     return next(day for day in days if day >= today)
@@ -214,7 +211,7 @@ def _take_hours(text: str, minutes: int, *, is_dated: bool) -> tuple[list[Minute
     (`is_dated`), a bare "10-12" at its end counts too.
     """
     text = _NIGHTS_AS_UNIT.sub(r"\g<0>_", text)
-    digits = digitise_clock_times(text)
+    digits = digitise_counts(text)
 
     clocks = []
     for clock in find_clock_times(digits):

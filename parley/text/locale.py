@@ -52,12 +52,10 @@ class Locale(BaseModel):
     detect: DetectionWords
     days: Mapping[str, tuple[str, ...]]  # today, tomorrow ...; `plural`: endings of weekdays; weekday, weekend: groups
     units: Mapping[str, tuple[str, ...]]  # day, week, weekend, month, year
-    seasons: Mapping[str, tuple[int, int]]  # first and last month
-    ordinals: Mapping[str, int]  # from 0; -1 is the last
-    numerals: Mapping[str, int]  # simple numerals only: "drei" and "zehn", not "dreizehn"
+    ordinals: Mapping[str, int] = {}  # from 0; -1 is the last
+    numerals: Mapping[str, int]  # up to twelve
     around: Mapping[str, tuple[str, ...]]  # words before, between and after dates
     hours: Mapping[str, tuple[str, ...]]  # words before and after clock times; `whole`: of a 24-hour clock
-    lengths: Mapping[str, tuple[str, ...]] = {}  # nights, days, weeks: the units of a stay
     parts_of_day: Mapping[str, tuple[float, float]]  # from and to, in hours
     holidays: Mapping[str, int | tuple[int, int]] = {}  # days from Easter Sunday; or month and day
     counts: Mapping[str, int] = {}  # other words that count: "couple"
@@ -66,10 +64,7 @@ class Locale(BaseModel):
     short_weekdays: tuple[str, ...] = ()  # from Monday; a weekday only beside a date or a time: "so", "do"
     numbers_that_are_words: tuple[str, ...] = ()  # "ein" is an article too
     counted: tuple[str, ...] = ()  # units other than currencies; a number before one is not a time
-    fractions_of_hours: Mapping[str, int] = {}  # minutes from the hour that follows: "half past" 30, "halb" -30
-    number_idioms: Mapping[str, str] = {}  # pattern with groups -> plain numerals: "two grand"
     ordinal_endings: tuple[str, ...] = ()  # after digits: "rd"
-    days_spelled: tuple[str, ...] = ()  # of a month, from its first: "tenth"
     dotted_ordinals: bool = False  # "3. Mai": the dot does not end a sentence
     abbreviations: tuple[str, ...] = ()  # their dot does not end a sentence
     connectors: tuple[str, ...] = ()  # a line that ends in one continues on the next
@@ -86,8 +81,8 @@ class Locale(BaseModel):
 
     @property
     def numbers(self) -> dict[str, int]:
-        """The words that count days, weeks and hours: numerals up to twelve, and `counts`."""
-        return {**{name: value for name, value in self.numerals.items() if value <= 12}, **self.counts}
+        """The words that count days, weeks and hours: `numerals` and `counts`."""
+        return {**self.numerals, **self.counts}
 
 
 @cache
@@ -104,7 +99,7 @@ _REQUIRED_KEYS = {
     "days": "today, tomorrow, day after tomorrow, plural, weekday, weekend",
     "units": "day, week, weekend, month, year",
     "around": "to, and, or, between, article, of, before, until, after, from, inside, this, next, coming, within, on, "
-    "early, mid, late, week_of",
+    "early, mid, late",
     "hours": "at, before, after, clock, noon",
 }
 
@@ -167,8 +162,6 @@ MONTHS: Mapping[str, int] = _number_names((locale.months for locale in load_loca
 WEEKDAYS: Mapping[str, int] = _number_names((locale.weekdays for locale in load_locales()), 0)
 """The weekday number, 0 (Monday) to 6, by lower-case singular name."""
 
-SHORT_WEEKDAYS: Mapping[str, int] = _number_names((locale.short_weekdays for locale in load_locales()), 0)
-"""The same for names that are weekdays only beside a date or a time."""
 
 MONTH = join_patterns(MONTHS)
 UNAMBIGUOUS_MONTH = join_patterns(

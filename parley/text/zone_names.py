@@ -25,11 +25,6 @@ def look_up_zone(name: str) -> tuple[str, ...]:
     return _load_abbreviations().get(key) or _load_names().get(key, ())
 
 
-def look_up_region(name: str) -> tuple[str, ...] | None:
-    """Return the zone of a region that is named without "time", such as "Pacific" or "US Eastern"."""
-    return _name_regions("en", "long").get(f"{name.lower().removeprefix('us ')} time")
-
-
 def list_abbreviations(zone: str) -> set[str]:
     """Return the letters of an IANA zone in winter and in summer, such as "CET" and "CEST"."""
     return {str(ZoneInfo(zone).tzname(season)) for season in _SEASONS}

@@ -8,7 +8,7 @@ from itertools import chain
 import pytest
 
 from parley.settings import REPOSITORY
-from parley.text.locale import MONTHS, SHORT_WEEKDAYS, WEEKDAYS, load_locales
+from parley.text.locale import MONTHS, WEEKDAYS, load_locales
 from parley.text.words import LETTERS, PIECE, WORD
 from tests.architecture.dead_names import DeadNames
 from tests.architecture.tracked_files import list_tracked_files
@@ -16,7 +16,7 @@ from tests.architecture.tracked_files import list_tracked_files
 REQUIREMENTS = "docs/reference/requirements.md"
 VOCABULARIES: dict[str, set[str]] = {
     "months": set(MONTHS),
-    "weekdays": {*WEEKDAYS, *SHORT_WEEKDAYS},
+    "weekdays": {*WEEKDAYS},
     "numerals": {name for locale in load_locales() for name in locale.numerals},
     "currencies": {name.removesuffix("s?") for locale in load_locales() for name in locale.currencies},
     "people": {name for locale in load_locales() for name in locale.people},

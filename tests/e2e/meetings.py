@@ -21,9 +21,9 @@ class Team:
     ben: str
     cleo: str
 
-    def open(self, *times: str, what: str = "budget meeting", remark: str = "", **body: Any) -> State:
+    def open(self, *times: str, what: str = "budget meeting", **body: Any) -> State:
         body = {"project": self.project, "participants": [self.ana, self.ben], "mode": "poll", **body}
-        question = body.pop("question", f"When is the {what}: {' or '.join(times or (EARLY, LATE))}? {remark}")
+        question = body.pop("question", f"When is the {what}: {' or '.join(times or (EARLY, LATE))}?")
         return self.client.open_room(question=question, **body)
 
     def wait(self, room: State, results: int = 1) -> State:

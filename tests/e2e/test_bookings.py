@@ -122,9 +122,8 @@ def test_decision_moves_only_when_it_is_reopened(team: Team) -> None:
 def test_optional_person_blocks_no_time_until_they_are_required(team: Team) -> None:
     team.block(team.ana, 16)
     team.block(team.cleo, 17)
-    remark = "Ana and Ben are required, Cleo is optional."
     seat = f"participants/{team.cleo}"
-    room = team.decide(EARLY, NEXT_DAY, remark=remark, participants=[team.ana, team.ben, team.cleo])
+    room = team.decide(EARLY, NEXT_DAY, optional=[team.cleo], participants=[team.ana, team.ben, team.cleo])
     assert (room["winner"], room["people"]["optional"], room["result"]["provisional"]) == (NEXT_DAY, [team.cleo], False)
     assert "budget" not in team.client.ask(team.cleo, f"Am I free on {NEXT_DAY}?")["answer"].lower()
     team.send(room, "POST", "reopen", closes_at="2026-06-10T09:00:00Z")

@@ -10,13 +10,8 @@ from parley.schedule import SUPPORTED_YEARS, DateRange
 from parley.text.locale import (
     MONTH,
     MONTHS,
-    UNAMBIGUOUS_MONTH,
-    WEEKDAY,
     date_word,
     join_locales,
-    join_patterns,
-    load_locales,
-    unit_word,
 )
 from parley.text.words import fold_text
 
@@ -160,40 +155,3 @@ def fits_context(first: date, last: date, context: DateContext) -> bool:
             return last >= context.on - RECENT_PAST
         case "latest":
             return first <= context.on
-
-
-def digitise_days(text: str) -> str:
-    """Rewrite spelled-out days before a month: "the third of April" becomes "the 3rd of April"."""
-
-    def convert(match: re.Match[str]) -> str:
-        """Write one spelled-out day in digits, with its ordinal ending or a dot."""
-        word = match[0].lower()
-        ending = re.search(rf"{join_locales(lambda locale: locale.ordinal_endings)}$", word)
-        return f"{look_up_pattern(_load_spelled_days(), word)}{ending[0] if ending else '.'}"
-
-    return _compile_spelled_day().sub(convert, text)
-
-
-@cache
-def _load_spelled_days() -> dict[str, int]:
-    """Map the pattern of each spelled-out day of a month, such as "tenth", to its number, in all locales."""
-    return {name: day for locale in load_locales() for day, name in enumerate(locale.days_spelled, 1)}
-
-
-@cache
-def _compile_spelled_day() -> re.Pattern[str]:
-    """Compile the regex for a spelled-out day before a month, but not "a third of May" or "first April weekend"."""
-    day = join_patterns(_load_spelled_days())
-    article = date_word("article")
-    another = rf" (?:{date_word('to')}|{date_word('and')}|{date_word('or')}) (?:{article} )?{day}"
-    period = rf"{WEEKDAY}|{unit_word('weekend')}|{unit_word('week')}"
-    month = rf"{date_word('of')} {MONTH}|{UNAMBIGUOUS_MONTH}(?![ -](?:{period})\b)"
-    return re.compile(rf"\b(?<!\ba ){day}(?=(?:{another})? (?:{month})\b)", re.IGNORECASE | re.ASCII)
-
-
-def look_up_pattern[Value](table: Mapping[str, Value], text: str) -> Value:
-    """Return the value of the first regex key that matches the whole text, or raise `KeyError`."""
-    for pattern, value in table.items():
-        if re.fullmatch(pattern, text) or re.fullmatch(fold_text(pattern), text):
-            return value
-    raise KeyError(text)

@@ -18,17 +18,15 @@ from ingestion.parsers.dates.date_forms import (
     Groups,
     MissingYear,
     build_date_pattern,
-    digitise_days,
     fits_context,
     list_candidate_years,
-    look_up_pattern,
     parse_day,
     parse_ordinal,
     resolve_range,
     suffix_groups,
 )
-from offline.text.numerals import parse_count
-from offline.text.temporal.spans import extend_range, normalise_ranges
+from offline.text.numerals import COUNT, parse_count
+from offline.text.temporal.hours import CLOCK, PART_OF_DAY, hour_word
 from parley.schedule import SUPPORTED_YEARS, DateRange
 from parley.text.locale import (
     MONTH,
@@ -37,8 +35,8 @@ from parley.text.locale import (
     WEEKDAYS,
     date_word,
     day_word,
+    get_locale,
     join_patterns,
-    load_locales,
     unit_word,
 )
 
@@ -48,9 +46,21 @@ _CYCLE = 610  # days within which each day of a month falls on each weekday
 _SOON = timedelta(days=120)  # People name the month of any later date.
 
 _ARTICLE = rf"(?:{date_word('article')} )?"
-_ORDINALS = {name: number for locale in load_locales() for name, number in locale.ordinals.items()}
-_NUMBERS = {name: number for locale in load_locales() for name, number in locale.numbers.items()}
-_SEASONS = {name: months for locale in load_locales() for name, months in locale.seasons.items()}
+_ORDINALS = get_locale("en").ordinals
+
+_DATE = re.sub(r"\?P<\w+>", "?:", build_date_pattern())
+_WEEKDAY = rf"(?:\b{join_patterns(WEEKDAYS)}\b\.?(?: {PART_OF_DAY})?,? {_ARTICLE})"
+_HOURS = rf"(?:,? (?:{hour_word('at')} )?(?:{CLOCK}|{PART_OF_DAY}))"
+_RANGE = re.compile(
+    rf"(?P<weekday>{_WEEKDAY})?(?<![\d:.])(?P<first>{_DATE}|(?(weekday){NUMBER}|(?!)))(?P<hours>{_HOURS})?"
+    rf"(?: ?[-\u2013\u2014] ?|,? {date_word('to')} ){_WEEKDAY}?(?P<last>{_DATE})(?(hours){_HOURS}?)"
+)
+_LAST_WEEKDAY = re.compile(rf"(^(?:{date_word('until')}|{date_word('before')}) ){_WEEKDAY}(?={_DATE})")
+_JOINED = rf"(?:,? (?:{date_word('and')}|{date_word('or')}) |, ?| ?[/&+] ?)(?(weekday){_WEEKDAY}?)"
+_LISTED_DAY = re.compile(
+    rf"(?P<weekday>{_WEEKDAY})?\b(?<!\d[:.])(?P<day>{NUMBER})(?=(?:{_JOINED}{NUMBER})*?{_JOINED}(?P<last>{NUMBER})"
+    rf"(?P<month> (?:{date_word('of')} )?{MONTH})\b)"
+)
 
 type _Form = tuple[str, Callable[[Groups, DateContext], DateRange | None]]
 type _CompiledForm = tuple[re.Pattern[str], Callable[[Groups, DateContext], DateRange | None]]
@@ -68,20 +78,16 @@ def take_dates(text: str, today: date, missing_year: MissingYear = "near") -> tu
         The distinct ranges, longer forms first, and the remaining text.
     """
     found: list[DateRange] = []
-    rest = normalise_ranges(digitise_days(text))
+    rest = normalise_ranges(text)
     context = DateContext(today, missing_year)
 
     for expression, parse in _compile_forms():
         while match := expression.search(rest):
             parts = {name: part for name, part in match.groupdict().items() if part}
             days = parse(parts, context)
-            before = rest[: match.start()]
-            after = rest[match.end() :]
             if days is not None:
-                leading = f"{before}{parts['from']} " if "from" in parts else before
-                before, days, after = extend_range(leading, days, after) or (before, days, after)
                 found.append(days)
-            rest = f"{before}{' ' if days else '_'}{after}"
+            rest = f"{rest[: match.start()]}{' ' if days else '_'}{rest[match.end() :]}"
 
     match sorted(found):  # "from 15 January until March"
         case [DateRange(date.min, last), DateRange(first, date.max)] if first <= last:
@@ -90,7 +96,22 @@ def take_dates(text: str, today: date, missing_year: MissingYear = "near") -> tu
             return list(dict.fromkeys(found)), rest
 
 
-def find_month_end(day: date) -> date:
+def normalise_ranges(text: str) -> str:
+    """Reduce each range in a lower-case text to its two dates, and write each listed day as a full date.
+
+    The weekdays and hours in "Monday 2 March 9am to Friday 13 March" would otherwise filter the days between.
+    """
+    text = _RANGE.sub(r"\g<first> to \g<last>", _LAST_WEEKDAY.sub(r"\1", text))
+    return text if re.search(rf"\b{date_word('between')}\b", text) else _LISTED_DAY.sub(_add_month, text)
+
+
+def _add_month(listed: re.Match[str]) -> str:
+    """Add its month to the "4" in "4 and 11 june". Days must ascend, unlike in "room 12, 1 july"."""
+    is_day = parse_ordinal(listed["day"]) < parse_ordinal(listed["last"])
+    return listed[0] + listed["month"] if is_day else listed[0]
+
+
+def _find_month_end(day: date) -> date:
     """Return the last day of the month that contains `day`."""
     return (day.replace(day=28) + timedelta(days=4)).replace(day=1) - _DAY
 
@@ -108,6 +129,22 @@ def _parse_date_range(parts: Groups, context: DateContext) -> DateRange | None:
     return None if first is None or last is None else resolve_range(first, last, context)
 
 
+def _parse_stay(parts: Groups, context: DateContext) -> DateRange | None:
+    """Parse "2 March for three nights" or "two weeks from 2 March". A night ends on the next day."""
+    if (start := _parse_single_date(parts, context)) is None:
+        return None
+    days = (parse_count(parts["count"]) or 1) * (7 if parts.get("weeks") else 1)
+    return DateRange(start.first, start.first + timedelta(days=days if parts.get("nights") else days - 1))
+
+
+def _parse_week_of(parts: Groups, context: DateContext) -> DateRange | None:
+    """Parse "the week of 17 June" as its days from Monday, or "the weekend of 13 June" as its last days."""
+    if (named := _parse_single_date(parts, context)) is None:
+        return None
+    monday = named.first - named.first.weekday() * _DAY
+    return DateRange(min(named.first, monday + 5 * _DAY) if parts.get("weekend") else monday, monday + 6 * _DAY)
+
+
 def _parse_range_in_month(parts: Groups, context: DateContext) -> DateRange | None:
     """Parse a range that names its month only once, such as "5 to 12 June" or "June 5 to 12"."""
     last = parse_day(parts, "_b")
@@ -121,13 +158,13 @@ def _parse_range_in_month(parts: Groups, context: DateContext) -> DateRange | No
 def _parse_open_range(parts: Groups, context: DateContext) -> DateRange | None:
     """Parse "until 3 June" or "after March" as a range whose open end is `date.min` or `date.max`.
 
-    In the past, "the notes from December" means that month only. An invalid date gives None.
+    An invalid date gives None.
     """
     name = parts.get("whole")
     when = context._replace(missing_year="latest") if parts.get("from") == "since" else context
     days = _parse_month({**parts, "month": name}, when) if name else _parse_single_date(parts, when)
-    if days is None or (name and context.missing_year == "latest"):
-        return days
+    if days is None:
+        return None
 
     if parts.get("before") or parts.get("until"):
         return DateRange(date.min, days.first - _DAY if parts.get("before") else days.last)
@@ -150,8 +187,8 @@ def _parse_month(parts: Groups, context: DateContext) -> DateRange | None:
         if year not in SUPPORTED_YEARS:
             continue
         first = date(year, month, 1)
-        if stated_year or fits_context(first, find_month_end(first), context):
-            return DateRange(first, find_month_end(first))
+        if stated_year or fits_context(first, _find_month_end(first), context):
+            return DateRange(first, _find_month_end(first))
     return None
 
 
@@ -173,12 +210,7 @@ def _parse_nth_of_month(parts: Groups, context: DateContext) -> DateRange | None
     if (month := _parse_month(parts, context)) is None:
         return None
 
-    nth = look_up_pattern(_ORDINALS, parts["nth"])
-    if parts.get("half"):
-        if nth:
-            return DateRange(month.first.replace(day=16), month.last)
-        return DateRange(month.first, month.first.replace(day=15))
-
+    nth = _ORDINALS[parts["nth"]]
     if parts.get("week"):
         length = _WEEK * (parse_count(parts.get("many", "1")) or 1)
         first = month.last - length + _DAY if nth < 0 else month.first + nth * length
@@ -191,21 +223,6 @@ def _parse_nth_of_month(parts: Groups, context: DateContext) -> DateRange | None
     if nth >= len(starts):
         return None
     return DateRange(starts[nth], starts[nth] + (timedelta() if parts.get("weekday") else _DAY))
-
-
-def _parse_season(parts: Groups, context: DateContext) -> DateRange | None:
-    """Parse "in summer" as all the days of that season's months."""
-    first, last = look_up_pattern(_SEASONS, parts["season"])
-    stated_year = parts.get("year")
-    # The current winter may have begun last year.
-    years = [int(stated_year)] if stated_year else (context.on.year - 1, *list_candidate_years(context))
-    for year in years:
-        if year not in SUPPORTED_YEARS:
-            continue
-        days = DateRange(date(year, first, 1), find_month_end(date(year + (last < first), last, 1)))
-        if stated_year or fits_context(days.first, days.last, context):
-            return days
-    return None
 
 
 def _parse_relative_day(parts: Groups, context: DateContext) -> DateRange | None:
@@ -235,22 +252,13 @@ def _parse_relative_period(parts: Groups, context: DateContext) -> DateRange | N
     is_next = parts.get("this") is None
     if parts.get("year"):
         return DateRange(date(context.on.year + is_next, 1, 1), date(context.on.year + is_next, 12, 31))
-    first = find_month_end(context.on) + _DAY if is_next else context.on
-    return DateRange(first, find_month_end(first))
-
-
-def _parse_day_of_relative_month(parts: Groups, context: DateContext) -> DateRange | None:
-    """Parse "the 15th of next month"."""
-    month = context.on if parts.get("this") else find_month_end(context.on) + _DAY
-    day = DayOfMonth(month.month, parse_ordinal(parts["day"])).to_date(month.year)
-    return DateRange(day, day) if day else None
+    first = _find_month_end(context.on) + _DAY if is_next else context.on
+    return DateRange(first, _find_month_end(first))
 
 
 def _parse_coming_period(parts: Groups, context: DateContext) -> DateRange | None:
     """Parse "within the next two weeks": from tomorrow on."""
-    number = parts["number"]
-    count = int(number) if number.isdigit() else look_up_pattern(_NUMBERS, number)
-
+    count = parse_count(parts["count"]) or 1
     if parts.get("days"):
         unit_days = 1
     elif parts.get("weeks"):
@@ -258,16 +266,6 @@ def _parse_coming_period(parts: Groups, context: DateContext) -> DateRange | Non
     else:
         unit_days = 30
     return DateRange(context.on + _DAY, context.on + timedelta(days=count * unit_days))
-
-
-def _parse_calendar_week(parts: Groups, context: DateContext) -> DateRange | None:
-    """Parse the number of an ISO week as its days from Monday to Sunday."""
-    for year in list_candidate_years(context):
-        monday = date.fromisocalendar(year, 1, 1) + (int(parts["number"]) - 1) * _WEEK
-        sunday = monday + 6 * _DAY
-        if fits_context(monday, sunday, context):
-            return DateRange(monday, sunday)
-    return None
 
 
 def _parse_coming_weekday(parts: Groups, context: DateContext) -> DateRange | None:
@@ -314,7 +312,7 @@ def _compile_forms() -> tuple[_CompiledForm, ...]:
     weekday = rf"(?P<weekday>{join_patterns(WEEKDAYS)})"
     ordinal_day = rf"(?:{date_word('article')} |(?=\d+[a-z]))(?P<day>\d\d?){ORDINAL}"  # "Monday 8." may be an hour
     nth = join_patterns(_ORDINALS)
-    numbers = join_patterns(_NUMBERS)
+    length = rf"(?P<count>a|{COUNT}) (?:(?P<nights>nights?)|(?P<weeks>{unit_word('week')})|{unit_word('day')})\b"
     bound = "|".join(rf"(?P<{name}>{date_word(name)})" for name in ("before", "until", "after", "from"))
 
     forms: tuple[_Form, ...] = (
@@ -324,9 +322,12 @@ def _compile_forms() -> tuple[_CompiledForm, ...]:
         (rf"{between}{start}{and_}{date_b}", _parse_range_in_month),
         (rf"\b{start}{to}{date_b}", _parse_range_in_month),
         (rf"\b{no_day_before}{month} {start}{joined}(?P<end>{NUMBER})(?![:\d]){year}", _parse_range_in_month),
+        (rf"(?:\bfrom )?{_WEEKDAY}?{build_date_pattern()},? for {length}", _parse_stay),
+        (rf"\b(?<!twice )(?:for )?{length},? (?:from|starting) {_WEEKDAY}?{build_date_pattern()}", _parse_stay),
+        (rf"\b(?:week|(?P<weekend>weekend)) of {_WEEKDAY}?{build_date_pattern()}", _parse_week_of),
         (rf"\b(?:{bound}) {build_date_pattern()}", _parse_open_range),
-        (rf"\b(?P<nth>{nth}) (?:(?:(?P<many>[2-4]|{numbers}) )?(?P<week>{unit_word('week')})"
-         rf"|{unit_word('weekend')}|{weekday}|(?P<half>{date_word('half')})) "
+        (rf"\b(?P<nth>{nth}) (?:(?:(?P<many>{COUNT}) )?(?P<week>{unit_word('week')})"
+         rf"|{unit_word('weekend')}|{weekday}) "
          rf"{date_word('of')} {month}{year}", _parse_nth_of_month),
         (build_date_pattern(), _parse_single_date),
         (rf"\b{weekday},? {ordinal_day}(?:{to}{suffix_groups(f'{weekday},? {ordinal_day}', '_b')})?(?!\w)",
@@ -336,25 +337,21 @@ def _compile_forms() -> tuple[_CompiledForm, ...]:
         (rf"\b(?:{bound}) (?P<whole>{UNAMBIGUOUS_MONTH})\b(?>{year})(?!{to}|'|  )", _parse_open_range),
         (rf"\b(?:{date_word('inside')}) {_ARTICLE}{month}{year}", _parse_month),
         (rf"\b(?P<month>{UNAMBIGUOUS_MONTH})\b{year}", _parse_month),
-        (rf"\b{date_word('inside')} {_ARTICLE}(?P<season>{join_patterns(_SEASONS)})\b{year}", _parse_season),
-        *_list_relative_forms(weekday, numbers),
+        *_list_relative_forms(weekday),
     )  # fmt: skip
     return tuple((re.compile(pattern), parse) for pattern, parse in forms)
 
 
-def _list_relative_forms(weekday: str, numbers: str) -> tuple[_Form, ...]:
-    """Return (pattern, parser) pairs for dates that count from today, given regexes for weekdays and numbers."""
+def _list_relative_forms(weekday: str) -> tuple[_Form, ...]:
+    """Return (pattern, parser) pairs for dates that count from today, given the regex for a weekday."""
     which = rf"(?:(?P<this>{date_word('this')})|(?P<next>{date_word('next')})|(?P<coming>{date_word('coming')}))"
     units = "|".join(rf"(?P<{name}>{unit_word(name)})" for name in ("weekend", "week", "month", "year"))
     return (
         (rf"\b(?:(?P<overmorrow>{day_word('day after tomorrow')})|(?P<today>{day_word('today')})"
          rf"|(?P<tomorrow>{day_word('tomorrow')}))\b", _parse_relative_day),
-        (rf"\b{date_word('within')} {_ARTICLE}(?:{date_word('next')} )?(?P<number>\d{{1,3}}|{numbers}) "
+        (rf"\b{date_word('within')} {_ARTICLE}(?:{date_word('next')} )?(?P<count>{COUNT}) "
          rf"(?:(?P<days>{unit_word('day')})|(?P<weeks>{unit_word('week')})|{unit_word('month')})\b",
          _parse_coming_period),
-        (rf"\b(?P<day>\d\d?){ORDINAL} (?:{date_word('of')} )?{which} {unit_word('month')}\b",
-         _parse_day_of_relative_month),
-        (rf"\b{date_word('calendar_week')} ?(?P<number>[1-4]\d|5[0-3]|0?[1-9])\b", _parse_calendar_week),
         (rf"\b{which} (?:{units})\b", _parse_relative_period),
         (rf"\b{which} {weekday}\b", _parse_coming_weekday),
     )  # fmt: skip

@@ -5,8 +5,6 @@ from collections.abc import Iterator
 from functools import cache
 from typing import Literal, NamedTuple
 
-from ingestion.parsers.dates.date_forms import look_up_pattern
-from offline.text.numerals import digitise_counts
 from parley.text.locale import (
     MONTH,
     WEEKDAYS,
@@ -41,8 +39,6 @@ PART_OF_DAY = rf"{join_locales(lambda locale: locale.parts_of_day)}s?\b"
 _UNIT_WORD = join_locales(lambda locale: (*locale.currencies, *locale.money_slang, *locale.counted))
 _UNIT = re.compile(rf" ?(?:%|{_UNIT_WORD})(?!\w)")
 """A unit that makes the preceding number an amount rather than an hour."""
-_FRACTIONS = {name: minutes for locale in load_locales() for name, minutes in locale.fractions_of_hours.items()}
-_SPOKEN = re.compile(rf"\b({join_patterns(_FRACTIONS)}) ([1-9]\d?)\b")
 
 
 class ClockTime(NamedTuple):
@@ -61,10 +57,10 @@ class ClockTime(NamedTuple):
     chars: tuple[int, int]
 
     def to_minutes(self, length: int = 60) -> Minutes:
-        """Return [from, to) in minutes, clipped to the day. A point in time lasts `length` minutes."""
+        """Return [from, to) in minutes, perhaps into the next day. A point in time lasts `length` minutes."""
         start = 0 if self.kind == "before" else self.start
         end = {"after": DAY_MINUTES, "at": self.start + length}.get(self.kind, self.end)
-        return start, min(end, DAY_MINUTES)
+        return start, end
 
 
 def find_clock_times(text: str, earliest: int = 8) -> list[ClockTime]:
@@ -83,17 +79,6 @@ def _is_late(text: str) -> bool:
     return re.search(rf"{hour_word('late')}\b", text) is not None
 
 
-def digitise_clock_times(text: str) -> str:
-    """Rewrite "half past seven" as "7:30" in a folded text. Other small numbers become digits too."""
-
-    def clock(match: re.Match[str]) -> str:
-        """Write one spoken time, such as "half past 7", as "7:30"."""
-        hour, minute = divmod(int(match[2]) * 60 + look_up_pattern(_FRACTIONS, match[1]), 60)
-        return f"{hour or 12}:{minute:02}"
-
-    return _SPOKEN.sub(clock, digitise_counts(text))
-
-
 def take_parts_of_day(text: str) -> tuple[list[Minutes], str]:
     """Return the hours of words such as "evenings" in a folded text, and the text without those words."""
     found: set[Minutes] = set()
@@ -104,29 +89,12 @@ def take_parts_of_day(text: str) -> tuple[list[Minutes], str]:
     return sorted(found), text
 
 
-def split_day_compounds(text: str) -> str:
-    """Separate a weekday from an attached part of the day: "samstagabends" becomes "samstag abends"."""
-    return _compile_compound().sub(r"\1 ", text)
-
-
-@cache
-def _load_parts_of_day() -> dict[str, tuple[float, float]]:
-    """Map the name of each part of the day, in all locales, to the hours at which it starts and ends."""
-    return {name: hours for locale in load_locales() for name, hours in locale.parts_of_day.items()}
-
-
 @cache
 def _compile_parts_of_day() -> dict[re.Pattern[str], Minutes]:
     """Return one pattern per part of the day, longest first: "early morning" before "morning"."""
-    parts = sorted(_load_parts_of_day().items(), key=lambda part: -len(part[0]))
+    named = [part for locale in load_locales() for part in locale.parts_of_day.items()]
+    parts = sorted(named, key=lambda part: -len(part[0]))
     return {re.compile(rf"\b{join_patterns([name])}s?\b"): (round(at * 60), round(to * 60)) for name, (at, to) in parts}
-
-
-@cache
-def _compile_compound() -> re.Pattern[str]:
-    """Compile the regex for a weekday that is joined to a part of the day, as in "samstagabend"."""
-    parts = join_patterns(name for name in _load_parts_of_day() if name.isalpha())
-    return re.compile(rf"\b({join_patterns(name for name in WEEKDAYS if len(name) > 5)})(?={parts}s?\b)")
 
 
 @cache

@@ -58,8 +58,14 @@ def test_times_are_on_the_viewers_clock_and_follow_their_hours(
         keyless_client.create_person("ida-page-zones", timezone="Europe/Berlin"),
         keyless_client.create_person("lou-page-zones", timezone="America/Los_Angeles"),
     ]
-    question = "When is the call from March 2027 on: Mondays 11:00-12:00 or Mondays 17:00-18:00 Berlin time?"
-    room = keyless_client.decide(keyless_client.create_project("page-zones", *people), question, people)["room_id"]
+    mondays = {"rrule": "FREQ=WEEKLY;BYDAY=MO", "first_day": "2027-03-01", "timezone": "Europe/Berlin"}
+    options = []
+    for start, end in (("11:00", "12:00"), ("17:00", "18:00")):
+        recurrence = mondays | {"start_time": start, "end_time": end}
+        options.append({"label": f"Mondays {start}-{end}", "attributes": {"recurrence": recurrence}})
+    project = keyless_client.create_project("page-zones", *people)
+    issues = [{"name": "day", "kind": "day", "options": options}]
+    room = keyless_client.decide(project, "When is the call?", people, issues=issues)["room_id"]
     tab.page.goto(f"{keyless_server.url}/#/rooms/{room}")
     tab.press("Lou")
     expect(tab.record).to_contain_text("first on Monday 1 March 2027 08:00")

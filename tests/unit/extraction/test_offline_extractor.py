@@ -71,7 +71,7 @@ def exclude(*foods: str) -> list[ProfileValue]:
         ("We don't eat pork.", exclude("pork")),
         ("We can't spend more than £3000.", [PriceLimit(amount=3000, currency="GBP", per="group")]),
         ("I can't take time off in January.", [away(1, 31)]),
-        ("I can spare thirty-two hours.", [Capacity(amount=32, per="total")]),
+        ("I can spare 32 hours.", [Capacity(amount=32, per="total")]),
         ("Ana is vegan.", [VEGAN]),
         ("I don't eat pork any more.", exclude("pork")),
         ("I eat anything but pork.", exclude("pork")),

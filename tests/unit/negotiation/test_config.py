@@ -204,9 +204,12 @@ async def test_unused_parts_are_shown_until_the_planner_confirms() -> None:
 
 
 def test_a_given_rule_replaces_only_the_same_rule_of_the_question() -> None:
-    question = "Who does what: mow, paint? Exactly one task each."
-    rules = make_config(PEOPLE, {"question": question, "rules": {"max_tasks_each": 2}}).proposal.rules
-    assert (rules.min_tasks_each, rules.max_tasks_each) == (1, 2)
+    question = "Who does what: mow, paint? At most one task each."
+    rules = make_config(PEOPLE, {"question": question, "rules": {"min_tasks_each": 1}}).proposal.rules
+    assert (rules.min_tasks_each, rules.max_tasks_each) == (1, 1)
+    assert (
+        make_config(PEOPLE, {"question": question, "rules": {"max_tasks_each": 2}}).proposal.rules.max_tasks_each == 2
+    )
     with pytest.raises(RequestError, match="more than max_tasks_each"):
         make_config(PEOPLE, {"question": question, "rules": {"min_tasks_each": 2}})
 

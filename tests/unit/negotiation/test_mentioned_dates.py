@@ -20,7 +20,6 @@ from tests.unit.parsers.builders import NOW
         ("Shall we go to the concert of 12 June?", 12),
         ("Shall we go to the concert of 12 January?", 12),
         ("Shall we go to the concert of 3 May 2027?", 3),
-        ("The concert of 12 May 2026 or the match of 12 June 2026?", 12),
         ("Shall we meet on the evening of 12 June?", 12),
         ("Shall we go camping on the weekend of 13 June?", 13),
         ("Shall we meet on the 12th of June 2026?", 12),

@@ -197,7 +197,6 @@ def test_issue_window_is_taken_from_question() -> None:
         ("before 20 June", (2026, 6, 2), (2026, 6, 20)),
         ("by 20 June", (2026, 6, 2), (2026, 6, 21)),
         ("on 13 June", (2026, 6, 13), (2026, 6, 14)),
-        ("in winter", (2026, 12, 1), (2027, 3, 1)),
         ("tomorrow", (2026, 6, 2), (2026, 6, 3)),
     ],
 )
@@ -225,7 +224,6 @@ def test_on_its_last_day_this_week_is_that_day() -> None:
         ("Dinner on Friday at 19:00: Roma or Lotus?", ["05 19:00", "05 19:00"]),
         ("Pizza or sushi on Friday?", ["05 00:00", "05 00:00"]),
         ("When is dinner this weekend?", ["06 18:00", "07 18:00"]),
-        ("Call, London time: 5 June 15:00 or 6 June 16:00?", ["05 14:00", "06 15:00"]),
         ("Where in July: Rome or Paris?", [None, None]),
         ("Night train or the museum (closed on Monday)?", [None, None]),
     ],
@@ -237,15 +235,13 @@ def test_each_option_gets_the_time_that_applies_to_it(question: str, starts: lis
     ] == starts
 
 
-def test_options_have_their_own_price_or_the_shared_one() -> None:
+def test_options_have_their_own_price() -> None:
     own = parse_single_issue("Crete (flight, pool, £3400) or camping for £900?").candidates
     assert [(candidate.label, candidate.attributes.prices[0].amount) for candidate in own] == [
         ("Crete", 3400),
         ("camping", 900),
     ]
     assert own[0].facts == ("flight", "pool", "£3400")
-    shared = parse_single_issue("Roma or Lotus? Both are €30 a head.").candidates
-    assert [candidate.attributes.prices[0].per for candidate in shared] == ["person", "person"]
 
 
 def test_two_lists_answer_two_questions_and_their_prices_the_third() -> None:
@@ -260,13 +256,13 @@ def test_a_plan_is_the_subject_of_a_yes_no_question() -> None:
 
 
 def test_tasks_have_hours_times_people_and_rules() -> None:
-    question = "Who does what: mow on Friday (90 min), paint (3 h, Ben)? At most one task each. Ana has 2 hours."
+    question = "Who does what: mow on Friday (90 min), paint (3 h, Ben)? At most one task each."
     parsed = parse_question(make_request(question))
     mow, paint = parsed.issues
     assert mow.subject
     assert mow.subject.start == datetime(2026, 6, 5, tzinfo=UTC)
     assert (mow.hours, paint.hours, labels(paint)) == (1.5, 3, ["Ben"])
-    assert (parsed.rules, parsed.hours, parsed.unused) == (RoomRules(max_tasks_each=1), {"ana": 2}, ())
+    assert (parsed.rules, parsed.unused) == (RoomRules(max_tasks_each=1), ())
 
 
 @pytest.mark.parametrize(
@@ -274,6 +270,12 @@ def test_tasks_have_hours_times_people_and_rules() -> None:
     [
         ("Who does what: mow, paint? Ana and Ben must not work together.", "must not work together"),
         ("Who does what: mow, paint? At most one outdoor task each.", "outdoor task"),
+        ("Who does what: mow (3 h), paint (1 h)? Ana has 2 hours.", "Ana has 2 hours"),
+        ("Who does what: mow (3 h, due 10 June), paint (1 h)?", "due 10 June"),
+        ("Roma (€20) or Lotus (€40)? Our budget is €30 a head.", "budget"),
+        ("Roma or Lotus? Both are €30 a head.", "€30"),
+        ("Roma or Lotus? Roma has no lift.", "no lift"),
+        ("16 June or 17 June? Ben is optional.", "optional"),
         ("Roma or Lotus? Grandma is bringing her dog.", "her dog"),
         ("My cousin is vegan. Roma or Lotus?", "vegan"),
         ("Where can we eat without climbing stairs?", "stairs"),

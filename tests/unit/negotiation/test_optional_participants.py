@@ -1,4 +1,4 @@
-"""Who is optional: from the request, the offline forms, and a scripted LLM answer."""
+"""Who is optional: from the request, and from a scripted LLM answer."""
 
 import json
 from unittest.mock import AsyncMock
@@ -7,7 +7,6 @@ import pytest
 
 from negotiation.shared.parsing.interface import ParseRequest
 from negotiation.shared.parsing.llm import request_issues
-from offline.questions.parser import parse_question
 from parley.errors import LlmError, RequestError
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
 
@@ -17,21 +16,6 @@ QUESTION = "When do we meet: 16 June or 17 June?"
 
 def make_request(remark: str) -> ParseRequest:
     return ParseRequest(question=f"{QUESTION} {remark}", participants=PEOPLE, asked_at=OPENED_AT)
-
-
-@pytest.mark.parametrize(
-    ("remark", "optional"),
-    [
-        ("Ben and Cleo Park are optional.", ("ben", "cleo")),
-        ("Required: Ana, Ben. Optional: Cleo.", ("cleo",)),
-        ("Cleo is not optional.", ()),
-        ("Zoe is optional.", ()),
-        ("Cleo can skip it.", ()),
-    ],
-)
-def test_offline_reads_the_forms_and_reports_anything_else(remark: str, optional: tuple[str, ...]) -> None:
-    parsed = parse_question(make_request(remark))
-    assert (parsed.optional, bool(parsed.unused)) == (optional, not optional)
 
 
 async def test_llm_must_quote_the_question() -> None:

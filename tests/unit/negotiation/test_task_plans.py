@@ -253,22 +253,17 @@ def test_a_date_in_the_question_does_not_make_shifts_of_the_tasks(terms: dict[st
     assert [(task.time, task.period) for task in tasks] == [(None, TWO_WEEKS)] * 2
 
 
-@pytest.mark.parametrize(("heading", "unused"), [("Who does what", ()), ("Split soonish", ("Split soonish",))])
-def test_offline_neither_an_order_nor_an_unread_period_is_lost(heading: str, unused: tuple[str, ...]) -> None:
-    config = configure(question=f"{heading}: the walls (2 h), then the roof (3 h), doors (1 h, after the roof)")
-    assert [task.after for task in config.proposal.tasks] == [(), ("walls",), ("roof",)]
-    assert config.unused == unused
+def test_offline_then_gives_an_order_and_any_other_is_reported() -> None:
+    config = configure(question="Who does what: the walls (2 h), then the roof (3 h), doors (1 h, after the roof)")
+    assert [task.after for task in config.proposal.tasks] == [(), ("walls",), ()]
+    assert config.unused == ("doors, 1 h, after the roof",)
 
 
-async def test_the_offline_form_and_its_correction() -> None:
-    config = configure(
-        question="Split by 20 January:\n- Sand (4 h, Ana, due 10 January)\n"
-        "- Paint (6 h, after sand, not the same person as sand, if it is dry)"
-    )
+async def test_a_correction_replaces_the_order_and_keeps_the_period() -> None:
+    config = configure(question="Split by 20 January:\n- Sand (4 h, Ana)\n- then paint (6 h)")
     sand, paint = config.proposal.tasks
-    assert (sand.assignees, sand.due, sand.period) == ({"ana"}, date(2030, 1, 10), TWO_WEEKS)
-    assert (paint.after, paint.not_same_person, config.unused) == (("Sand",), ("Sand",), ("if it is dry",))
-    [corrected] = (await parse_correction(config, [task("Paint", 3)], OfflineQuestionParser())).issues
+    assert (sand.assignees, sand.period, paint.after, config.unused) == ({"ana"}, TWO_WEEKS, ("Sand",), ())
+    [corrected] = (await parse_correction(config, [task("paint", 3)], OfflineQuestionParser())).issues
     assert (corrected.after, corrected.period) == ((), TWO_WEEKS)
 
 
@@ -277,8 +272,13 @@ async def test_an_llm_gives_the_same_tasks_after_correcting_a_name() -> None:
 
     class ScriptedModel:
         async def complete(self, *_: Any, schema: Any) -> str:
-            design = {"type": "task", "task": {"label": "design the screens"}, "hours": 12}
-            build = {"type": "task", "task": {"label": "build the backend"}, "hours": 20, "after": [next(names)]}
+            design = {"type": "task", "task": {"label": "design the screens", "facts": ["12 h"]}, "hours": 12}
+            build = {
+                "type": "task",
+                "task": {"label": "build the backend", "facts": ["20 h"]},
+                "hours": 20,
+                "after": [next(names)],
+            }
             return schema(
                 issues=[design, build], topics=[], period={"start": MONDAY, "end": "2030-02-17"}
             ).model_dump_json()

@@ -28,38 +28,11 @@ def summarise(parsed: ParsedQuestion) -> list[str]:
 @pytest.mark.parametrize(
     ("options", "first", "second"),
     [
-        ("16 March 2027 1pm ET or 17 March 2027 4pm ET", "27-03-16 17:00 2h", "27-03-17 20:00 2h"),
-        ("16 March 2027 PM or 17 March 2027 AM", "27-03-16 11:00 6h", "27-03-17 08:00 3h"),
-        (
-            "16 March 2027 11:00-12:00 Berlin time or 16 March 2027 17:00-18:00 Berlin time",
-            "27-03-16 10:00 1h",
-            "27-03-16 16:00 1h",
-        ),
         ("June 3, 2028 or June 10, 2028", "28-06-02 22:00 24h", "28-06-09 22:00 24h"),
         ("Jun. 3rd, 2028, 2:30 p.m. or Jun. 10th, 2028, 4 p.m.", "28-06-03 12:30 2h", "28-06-10 14:00 2h"),
-        (
-            "Tuesdays 18:00 or Fridays 18:00 until 4 December",
-            "26-11-24 17:00 2h x2 12-01 17:00",
-            "26-11-27 17:00 2h x2 12-04 17:00",
-        ),
-        ("Thu 4 March 7pm to Sun 7 March 11am or 9 March", "27-03-04 18:00 64h", "27-03-08 23:00 24h"),
-        ("3/4 at 2pm or 3/17 at 4pm", "27-03-04 13:00 2h", "27-03-17 15:00 2h"),
-        ("1 July 9am PST or 1 July 18:00 JST", "27-07-01 16:00 2h", "27-07-01 09:00 2h"),
-        ("1 July 14:00 UTC+5:30 or 2027-07-02T14:00-05:00", "27-07-01 08:30 2h", "27-07-02 19:00 2h"),
-        ("1 July 2pm or 2 July 3pm? All times are Central Time", "27-07-01 19:00 2h", "27-07-02 20:00 2h"),
+        ("Mondays 10:00 or Fridays 14:00", "26-11-23 09:00 2h x53 11-22 09:00", "26-11-27 13:00 2h x53 11-26 13:00"),
         ("1 July 23:00 for 90 minutes or 2 July 3pm (30 min)", "27-07-01 21:00 1.5h", "27-07-02 13:00 0.5h"),
         ("1 July 2pm or 2 July 3pm, for 3 hours", "27-07-01 12:00 3h", "27-07-02 13:00 3h"),
-        ("1 July 14:00 to 3 July 12:00 or 8 July before noon", "27-07-01 12:00 46h", "27-07-08 07:00 3h"),
-        (
-            "Mondays 10:00 ET or Thursdays 14:00 CET, from 1 March, until 31 March",
-            "27-03-01 15:00 2h x5 03-29 14:00",
-            "27-03-04 13:00 2h x4 03-25 13:00",
-        ),
-        (
-            "every other Monday 10:00 or last Friday of the month 14:00, starting 3 March, 3 times",
-            "27-03-08 09:00 2h x3 04-05 08:00",
-            "27-03-26 13:00 2h x3 05-28 12:00",
-        ),
     ],
 )
 def test_notation_is_read(options: str, first: str, second: str) -> None:
@@ -71,6 +44,21 @@ def test_notation_is_read(options: str, first: str, second: str) -> None:
     ("question", "part"),
     [
         ("When: 1 July 14:00 IST or 2 July 14:00 IST?", "IST"),
+        ("When: 1 July 11:00 or 2 July 17:00 Berlin time?", "Berlin time"),
+        ("Call, London time: 5 June 15:00 or 6 June 16:00?", "London time"),
+        ("When: 1 July 2pm or 2 July 3pm? All times are Central Time.", "Central Time"),
+        ("When: 2027-07-01T14:00-05:00 or 2027-07-02T14:00-05:00?", "T14:00-"),
+        ("When: Thu 4 March 7pm to Sun 7 March 11am or 9 March?", "7pm to Sun"),
+        ("When: Mondays 10:00 or Fridays 10:00, from 1 March?", "from 1 March"),
+        ("When: Tuesdays 18:00 or Fridays 18:00 until 4 December?", "December"),
+        ("When: every other Monday 10:00 or Fridays 10:00?", "every other"),
+        ("Find a weekly 30-minute slot in March 2027.", "weekly"),
+        ("When shall we meet in winter?", "winter"),
+        ("When shall we meet on the 8th of next month?", "8th"),
+        ("Dinner on the third of July: pizza or sushi?", "third of July"),
+        ("Dinner on Friday at half past seven: pizza or sushi?", "half past"),
+        ("Malta (12 March, 5 nights) or Rome (19 March)?", "5 nights"),
+        ("Rome, w/c 9 March or Malta?", "w/c"),
         ("When: 1 July 2pm or 2 July 3pm my time?", "my time"),
         ("Dinner on 1 July at 7pm XYZ: pizza or sushi?", "XYZ"),
         ("When: 1 July 9am or 2 July 9am in New York?", "New York"),
@@ -89,14 +77,8 @@ def test_what_is_not_read_is_asked(question: str, part: str) -> None:
     assert part in " ".join(read(question).unused)
 
 
-@pytest.mark.parametrize(("zone", "label"), [("America/Chicago", "3 June 2028"), ("Europe/London", "6 March 2028")])
-def test_numeric_dates_follow_the_country(zone: str, label: str) -> None:
-    parsed = read("When: 6/3/2028 or 6/10/2028?", zone)
-    assert (parsed.issues[0].candidates[0].label, parsed.unused) == (label, ())
-
-
 def test_letters_away_from_a_time_are_no_zone() -> None:
-    assert read("What do we do at Christmas time: yoga or PT?").timezone == "Europe/Berlin"
+    assert read("What do we do on Friday: yoga or PT?").unused == ()
 
 
 async def test_code_computes_the_end_the_zone_and_the_first_date_of_a_series() -> None:
@@ -105,12 +87,11 @@ async def test_code_computes_the_end_the_zone_and_the_first_date_of_a_series() -
     assert summarise(parsed) == ["26-06-08 17:00 0.75h x3 07-06 17:00"]
 
 
-async def test_an_open_weekly_time_gives_series_in_both_modes() -> None:
+async def test_an_open_weekly_time_gives_series() -> None:
     question = "Find a weekly 30-minute slot in March 2027."
     slot = {"first_day": "2027-03-01", "last_day": "2027-03-31", "minutes": 30, "every_weeks": 1}
     parsed = await parse(question, {"issues": [{"type": "open_time", "name": "slot", **slot}]})
     assert parsed.parsed_by == "model"
-    assert summarise(parsed) == summarise(read(question, "UTC"))
     assert summarise(parsed)[0] == "27-03-01 09:00 0.5h x5 03-29 09:00"
 
 
@@ -121,15 +102,6 @@ def test_a_range_across_months_keeps_its_end(days: str) -> None:
 
 def test_a_clock_time_that_looks_like_a_length_is_asked_about() -> None:
     assert len(read("When do we meet: 16 March 2027 14h or 17 March 2027 15h30?").unused) == 2
-
-
-def test_a_participant_marked_in_brackets_is_optional() -> None:
-    request = ParseRequest(
-        question="When do Ana and Cleo (optional) meet: 16 March 2027 or 17 March 2027?",
-        asked_at=datetime(2026, 11, 20, tzinfo=UTC),
-        participants={"ana": "Ana Sousa", "cleo": "Cleo Marsh"},
-    )
-    assert parse_question(request).optional == ("cleo",)
 
 
 @pytest.mark.parametrize(("hours", "is_night"), [("22:00-23:30", False), ("22:30-02:30", True)])

@@ -10,7 +10,7 @@ from parley.settings import REPOSITORY
 
 IMPORTS = """
 from datetime import date
-from offline.text import detect, numerals, times
+from offline.text import detect, times
 from parley.text import sentences
 from offline.text.temporal import dates
 from ingestion.parsers.dates import weekdays, written_dates
@@ -21,7 +21,6 @@ EXPECTED = {
     "written_dates.find_header_date('Woensdag 4 maart 2026: regen', today)": "2026-03-04",
     "*weekdays.find_weekdays('zaterdags')": "5",
     "*times.parse_time_pattern('zaterdag na 18 uur', today)[1:3]": "frozenset({5}) ((1080, 1440),)",
-    "numerals.digitise_numbers('vijfentwintig euro')": "25 euro",
     "sentences.split_sentences('Kaas, bijv. Gouda. Lekker.', 0, 26)": "[(0, 18), (19, 26)]",
     "detect.detect_language('Ik hou niet van vis'.split())": "nl",
 }
