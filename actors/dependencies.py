@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Protocol
 from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerGenerator
 from actors.chat.workspace import Workspace
-from parley.errors import RetrievalError
+from parley.errors import RequestError, RetrievalError, SyncError
 from parley.events.chat import ChatTurn
 from parley.events.twin import ChoiceMade, Explained
 from parley.issues import Issue
@@ -22,6 +22,7 @@ from parley.profile.unread import ReadingStatus
 from parley.records import Fence
 from parley.rooms.debate import SpeakingMode, Withdrawal
 from parley.rooms.question import RoomQuestion
+from parley.text.quotation import name_or_default
 
 if TYPE_CHECKING:  # The jobs' own modules take these dependencies.
     from actors.jobs import TwinJobs
@@ -157,3 +158,11 @@ class TwinDependencies:
     schedule_consolidation: Callable[[str], Awaitable[None]] = _schedule_nothing  # `TwinMemory.consolidate_next`
     schedule_values: Callable[[str], Awaitable[None]] = _schedule_nothing  # `ProfileEditor.refresh_values`
     open_workspace: Callable[[], Awaitable[Workspace]] = _open_no_workspace
+
+
+async def load_name(people: PeopleLookup, uid: str) -> str:
+    """Return a person's name, or their ID if it is not known."""
+    try:
+        return name_or_default((await people.get_person(uid)).name, uid)
+    except (RequestError, SyncError):  # they have left, or the registry is unavailable
+        return uid

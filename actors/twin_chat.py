@@ -27,11 +27,11 @@ from actors.chat.confirmation import (
 from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerRequest, Reply, TextSink, discard_text
 from actors.chat.portrait import count_messages
+from actors.chat.request import build_request
 from actors.chat.retraction import preview_events
 from actors.chat.retrieval import RetrievalRequest, Retrieved
 from actors.chat.tool_calls import parse_call
 from actors.chat.toolbox import Toolbox
-from actors.chat.visibility import build_request
 from actors.chat.workspace import SearchMemory
 from actors.dependencies import Principal, TwinDependencies
 from actors.profile.citations import cite_entries
@@ -51,7 +51,6 @@ from parley.profile.entries import ProfileEntry
 from parley.profile.extraction import ProfileUpdate
 from parley.records import Memory
 from parley.schedule import DateRange
-from parley.text.quotation import split_by_author
 
 log = logging.getLogger(__name__)
 
@@ -155,7 +154,7 @@ class TwinChat:
 
         if is_owner:
             exchange.report("recorded", _report_recorded(exchange, is_statement=reply.is_statement))
-            if reply.leaves_unread:
+            if reply.leaves_unread:  # An LLM never says so: a sentence on which it fails is set aside.
                 _report_unread(exchange)
             await self._add_warnings(exchange, stated, was_importing=was_importing)
         answer = await self._dependencies.answerer.conclude(exchange.answer, _find_last_words(exchange), exchange.sink)
@@ -389,7 +388,7 @@ class TwinChat:
         undo_buffer = exchange.fold.state.undo_buffer
         can_undo = undo_buffer is not None and undo_buffer.next_message in (None, str(exchange.message.id))
         record = partial(self._record_early, exchange)
-        return replace(request, command_text=_keep_own_words(exchange.message), can_undo=can_undo, record=record)
+        return replace(request, command_text=exchange.message.event.own_words, can_undo=can_undo, record=record)
 
     async def _record_early(self, exchange: _Exchange) -> AnswerRequest:
         """Record what the message states while its reply is written, and return the generator's input anew."""
@@ -408,7 +407,7 @@ def _report_unread(exchange: _Exchange) -> None:
     """Say if a message was recorded only in part, and plan the event by which the owner is asked for their limits."""
     if exchange.recorded.entries:
         exchange.report("warning", Answer(text=REST_NOT_RECORDED, links=(LIMITS_LINK,)))
-    if not exchange.fold.state.unread.covers_messages:
+    if not exchange.fold.state.unread.covers_messages:  # One such event stands for all messages.
         exchange.events = [*exchange.events, build_unread_event(exchange.message)]
 
 
@@ -418,12 +417,6 @@ def _precedes(turn: StoredEvent[ChatTurn], message: StoredEvent[MessageSent]) ->
     Messages are answered in order, so every answer belongs to an earlier message.
     """
     return turn.event.role == "twin" or turn.version < message.version
-
-
-def _keep_own_words(message: StoredEvent[MessageSent]) -> str:
-    """Return what the sender typed, without block quotes or a button's label, which may repeat what others wrote."""
-    parts = split_by_author(message.event.content, 0, message.event.pasted)
-    return "" if message.event.tool else "\n".join(text for text, _, _, is_own in parts if is_own)
 
 
 def _report_recorded(exchange: _Exchange, *, is_statement: bool) -> Answer:

@@ -211,7 +211,7 @@ class CommandRunner:
 
     def _has_unrecorded_rest(self) -> bool:
         """Whether the message also tells something that gave no entry, and that is not itself to be forgotten."""
-        if self.recorded.entries or self.command.is_bare_forget:
+        if self.recorded.entries or self.command.is_bare_forget:  # "I said X. Forget that."
             return False
         return bool(collect_stems(self._rest))
 
@@ -256,7 +256,7 @@ class CommandRunner:
         recent = self._find_recent()
         forgets = self.command.action == "forget"
         later: set[str] = set()
-        if forgets:
+        if forgets:  # In "Forget my diet. I am vegan now", the new entry is no target.
             later = {entry.id for entry in self.recorded.entries if not contains_words(self._lead_in, entry.quote)}
 
         sentences = {key: text for source in sources for key, text in source.sentences.items()}
@@ -289,7 +289,10 @@ class CommandRunner:
         return f"{name}: “{entry.wording}”" if self.command.action == "share" else name
 
     async def _list_likeliest(self, candidates: Sequence[CommandTarget]) -> list[CommandTarget]:
-        """List what is closest to the topic first, without what the command would not change."""
+        """List what is closest to the topic first, without what the command would not change.
+
+        The store compares whole passages. Here, "the doctor" finds the one sentence about Dr Patel in them.
+        """
         likeliest = [target for target in candidates if self._would_change(target.entry)][:_MAX_COMPARED]
         if not self.command.topic:
             return likeliest
@@ -321,7 +324,7 @@ class CommandRunner:
         if str(previous.id) in self.fold.state.forgotten:
             return set()
 
-        if answer.evidence and not answer.recorded:
+        if answer.evidence and not answer.recorded:  # After a question, "that" is what the twin answered.
             return {key for cited in answer.evidence for key in (cited.id, *_split_sentences(cited.quote))}
         stated = (entry.id for entry in self.fold.profile.entries if entry.stated_at == previous.occurred_at)
         return {*_split_sentences(previous.event.content), *stated}
@@ -569,18 +572,13 @@ def find_picked(turns: Sequence[StoredEvent[ChatTurn]], message: StoredEvent[Mes
     if answer is None or answer.pick_list is None or turns[-1].version > message.version:  # sent before the list
         return None
 
-    keys = {str(number): key for number, key in enumerate(answer.pick_list.keys, 1)}
-    numbers = [_write_ascii_digits(word) for word in split_words(message.event.content) if word != "and"]
-    if not numbers or not keys.keys() >= set(numbers):
+    keys = dict(enumerate(answer.pick_list.keys, 1))
+    words = [word for word in split_words(message.event.content) if word != "and"]
+    if not words or not all(word.isdecimal() and len(word) < 3 and int(word) in keys for word in words):
         return None
 
     command = Command(action=answer.pick_list.action, quote=message.event.content)
-    return PickedTargets(command, [keys[number] for number in numbers])
-
-
-def _write_ascii_digits(word: str) -> str:
-    """Replace the digits of any script with 0 to 9."""
-    return "".join(str(int(char)) if char.isdecimal() else char for char in word)
+    return PickedTargets(command, [keys[int(word)] for word in words])
 
 
 def _get_last_answer(turns: Sequence[StoredEvent[ChatTurn]]) -> Answer | None:
@@ -644,7 +642,7 @@ def _cut_sentences(sources: Iterable[_Source], sentences: Set[str]) -> tuple[lis
             if rest and not part.is_derived:
                 rests.append((rest, part.evidence.valid_from))
 
-        if not (rests and parts[0].evidence.source_file):
+        if not (rests and parts[0].evidence.source_file):  # A file stays whole, and its sentence is silenced.
             event_ids.append(event_id)
             left += [Remainder(text=text, said_at=at) for text, at in rests if at]
     return event_ids, left

@@ -293,6 +293,7 @@ class _CheckedOutput:
     def build_reply(self) -> Reply:
         """Build the reply from the finished output: its text, its citations and what its tags say of the message."""
         is_supported = self._cited or self._request.results or self.tags & {"unknown", "chat", "no statement"}
+        # A model may forget the tag [statement]. This guess only decides whether a receipt says that nothing changed.
         is_unsupported = not is_supported and not has_question_mark(self._request.message)
         is_statement = self._request.is_owner and ("statement" in self.tags or is_unsupported)
         kind: AnswerKind = "unknown" if "unknown" in self.tags and not self._cited else "generated"

@@ -4,13 +4,13 @@ import asyncio
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from functools import partial
 
-from actors.dependencies import ChatJournal, PeopleLookup, TwinDependencies
+from actors.dependencies import ChatJournal, PeopleLookup, TwinDependencies, load_name
 from actors.profile.citations import PROJECT
 from actors.profile.disclosure import DisclosurePolicy
 from graph.ontology import Relation
 from memory.retrieval.keyword_index import extract_terms
 from parley.context import ContextCitation
-from parley.errors import RequestError, RetrievalError, SyncError
+from parley.errors import RetrievalError, SyncError
 from parley.events.project import MessagePosted, NoteAdded, PassageShared, ProjectText
 from parley.identity import project_group
 from parley.journal import StoredEvent
@@ -21,8 +21,7 @@ from parley.records import Authorship, Evidence
 from parley.rooms.debate import Source
 from parley.rooms.question import RoomQuestion
 from parley.text.credentials import has_credentials, mask_secrets
-from parley.text.quotation import name_or_default
-from parley.text.sentences import split_sentences
+from parley.text.quotation import split_quotable
 
 _MAX_MESSAGES = 8
 _MAX_POSTS = 20
@@ -80,7 +79,7 @@ class SharedContext:
             found = await self._find(TextQuery(policy.project, "own", limit, topic))
             posts: list[Source] = []
             for text in found:
-                if text.is_common:
+                if text.is_common:  # Others uploaded it too, as with minutes, so it is not the person's view.
                     continue
                 withheld = policy.withheld | text.withheld
                 paragraphs = _split_posts(text.stored)
@@ -88,7 +87,7 @@ class SharedContext:
 
             if len(posts) >= _MAX_POSTS or len(found) < limit:
                 return posts[:_MAX_POSTS]
-            limit *= 4
+            limit *= 4  # Too many of the best texts were withheld, or uploaded by others too.
 
     async def load_posts(self, project: str, ids: Collection[str]) -> dict[str, str]:
         """Return at least the paragraphs with these IDs, by ID, unless their text was withdrawn or replaced."""
@@ -120,13 +119,15 @@ class SharedContext:
         """Convert texts to evidence with their authors' names, dropping those of which nothing may be quoted."""
         authors = {_find_person(text.stored.event) for text in found}
         people = [uid for uid in authors if uid]
-        names = dict(zip(people, await asyncio.gather(*map(self.load_name, people)), strict=True))
+        names = dict(
+            zip(
+                people,
+                await asyncio.gather(*(load_name(self._dependencies.people, uid) for uid in people)),
+                strict=True,
+            )
+        )
         cited = [self._cite_text(text, names) for text in found]
         return [evidence for evidence in cited if evidence.quote]
-
-    async def load_name(self, uid: str) -> str:
-        """Return a person's name, or their ID if it is not known."""
-        return await _load_name(self._dependencies.people, uid)
 
     def _cite_text(self, found: FoundText, names: Mapping[str, str]) -> Evidence:
         """Convert a project's note, message or passage to evidence, with its author.
@@ -205,7 +206,7 @@ async def read_conversation(
     lines = []
     for _, match in sorted(by_version.items()):
         message = match.stored.narrow(MessagePosted).event
-        name = await _load_name(people, message.by) if message.by else PLANNER
+        name = await load_name(people, message.by) if message.by else PLANNER
         # On one line, so that nobody's words can pose as another speaker.
         if text := " ".join(remove_withheld(message.text, match.withheld).split()):
             lines.append(ContextCitation(source=str(match.stored.id), quote=f"{name}: {text}"))
@@ -215,14 +216,6 @@ async def read_conversation(
 def _keep_keywords(text: str) -> str:
     """Return a text without its stop words, of which Postgres knows fewer."""
     return " ".join(filter(extract_terms, text.split()))
-
-
-async def _load_name(people: PeopleLookup, uid: str) -> str:
-    """Return a person's name, or their ID if it is not known."""
-    try:
-        return name_or_default((await people.get_person(uid)).name, uid)
-    except (RequestError, SyncError):  # they have left, or the registry is unavailable
-        return uid
 
 
 def _split_posts(text: StoredEvent[ProjectText]) -> Iterator[Source]:
@@ -235,10 +228,9 @@ def _split_posts(text: StoredEvent[ProjectText]) -> Iterator[Source]:
 def _split_paragraphs(text: str) -> Iterator[str]:
     """Yield the paragraphs, and a long one sentence by sentence."""
     for paragraph in text.split("\n\n"):
-        if len(paragraph) > _MAX_POST_CHARS:
-            yield from (paragraph[start:end] for start, end in split_sentences(paragraph, 0, len(paragraph)))
-        elif paragraph.strip():
-            yield paragraph.strip()
+        # These are the sentences that have fingerprints, so a withheld one cannot pass in two halves.
+        pieces = split_quotable(paragraph) if len(paragraph) > _MAX_POST_CHARS else [paragraph]
+        yield from filter(None, map(str.strip, pieces))
 
 
 def _read_passage(passage: PassageShared) -> str:

@@ -7,6 +7,7 @@ from bisect import bisect_right
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
+from functools import partial
 from itertools import accumulate, batched, islice
 from math import ceil, sumprod
 from zoneinfo import ZoneInfo
@@ -14,9 +15,10 @@ from zoneinfo import ZoneInfo
 from actors.chat.decisions import FoundDecision, merge_projects
 from actors.chat.project_context import SharedContext
 from actors.chat.sayable import Sayable
-from actors.dependencies import Principal, TwinDependencies
+from actors.dependencies import Principal, TwinDependencies, load_name
 from actors.profile.citations import contains_words
 from actors.profile.memories import as_stored, build_memories, cite_memory, list_retracted_ids
+from actors.profile.visibility import is_shared_with
 from graph.ontology import twin
 from memory.retrieval.namespace import MemoryQuery, Namespace, is_expired
 from memory.retrieval.query import has_name, strip_names, to_first_person
@@ -30,7 +32,6 @@ from parley.journal import StoredEvent, select, select_events
 from parley.ports import NewMemory
 from parley.records import Evidence, Fact, Memory
 from parley.schedule import DateRange
-from parley.text.credentials import has_credentials
 
 log = logging.getLogger(__name__)
 
@@ -59,7 +60,7 @@ class RetrievalRequest:
     Attributes:
         text: The message.
         session_id: Its chat session.
-        event_id: Its journal ID. A message is not evidence for its own answer.
+        event_id: Its journal ID.
         asker: Its sender.
         projects: The projects that a guest shares with the owner. None for the owner.
         wide: Also retrieve the text around the best memories, which is everything if there is little, and votes.
@@ -86,13 +87,10 @@ class RetrievalRequest:
         return bool(self.period or self.person)
 
     def allows(self, memory: Memory) -> bool:
-        """Whether the sender may see a memory. Guests never see chat messages, private text or credentials."""
-        data = memory.metadata
+        """Whether the sender may see a memory. A message is no evidence for its own answer."""
         if self.projects is None:
-            return data["journal_id"] != self.event_id
-        may_be_private = data.get("private") or data.get("deferred")  # Guests get the project's copy of the latter.
-        is_shared = data["source"] != "chat" and not may_be_private and data.get("project") in self.projects
-        return is_shared and not has_credentials(memory.text)
+            return memory.metadata["journal_id"] != self.event_id
+        return is_shared_with(memory, self.projects)
 
 
 @dataclass
@@ -292,7 +290,9 @@ class Retrieval:
     async def _search_logs(self, titles: Mapping[str, str], query: str, at: datetime) -> list[FoundDecision]:
         """Search the decision logs of projects, given as titles by ID, and interleave the results."""
         logs = [(title, await self._dependencies.find_decisions(id, query, at)) for id, title in titles.items()]
-        return await merge_projects([(title, found) for title, found in logs if found], self.shared.load_name)
+        return await merge_projects(
+            [(title, found) for title, found in logs if found], partial(load_name, self._dependencies.people)
+        )
 
     async def _list_projects(self, request: RetrievalRequest) -> dict[str, str]:
         """Return the titles, by ID, of the owner's projects that the sender may see.

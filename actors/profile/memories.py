@@ -191,7 +191,7 @@ def _project_post(stored: StoredEvent, post: WordsPosted) -> Iterator[NewMemory]
 
 
 def _project_chunk(stored: StoredEvent, chunk: ChunkImported) -> Iterator[NewMemory]:
-    """Yield a memory for each passage of an imported document's chunk, noting which bytes are private."""
+    """Yield a memory for each passage of an imported document's chunk, marked if any of it is private."""
     for part, passage in enumerate(chunk.passages):
         extra = _locate_passage(chunk, part)
         extra |= _omit_none(
@@ -202,9 +202,8 @@ def _project_chunk(stored: StoredEvent, chunk: ChunkImported) -> Iterator[NewMem
             project=chunk.project,
         )
 
-        private = [(start, end) for start, end in chunk.private_ranges if start < passage.end and passage.start < end]
-        if private:
-            extra.update(private=True, private_from=private[0][0], private_to=private[-1][1])
+        if any(start < passage.end and passage.start < end for start, end in chunk.private_ranges):
+            extra["private"] = True
         origin = _describe_origin(stored, "document", passage.written_at)
         yield NewMemory(**origin, text=passage.text, whose=_AUTHORSHIP[passage.own], domain="passage", extra=extra)
 

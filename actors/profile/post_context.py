@@ -3,8 +3,7 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from actors.dependencies import TwinDependencies
-from parley.errors import RequestError
+from actors.dependencies import TwinDependencies, load_name
 from parley.events.project import MessagePosted
 from parley.events.room import MessageWritten, PositionWritten, ResultReached, RoomOpened, Submitted
 from parley.events.twin import WordsPosted
@@ -14,7 +13,6 @@ from parley.posts import PLANNER, make_withdrawal_key
 from parley.profile.extraction import SourceText
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import GuestsAdmitted
-from parley.text.quotation import name_or_default
 
 _POST_CONTEXT_CHARS = 300
 _QUESTION_CHARS = 1000
@@ -45,7 +43,7 @@ class PostContext:
         elif words.room:
             room = await self._journal.read_room(room_address(words.room))
             heading, messages = _read_room(room, words)
-            lines = [await self._name_line(message) for message in messages]
+            lines = [_Line(said.person, await load_name(self._people, said.person), said.text) for said in messages]
         else:
             heading = []
             for id in words.context:
@@ -72,10 +70,6 @@ class PostContext:
             context="\n".join([*heading, *earlier]),
         )
 
-    async def _name_line(self, message: Message) -> _Line:
-        """Return a room's message with the name of its person."""
-        return _Line(message.person, await self._load_name(message.person), message.text)
-
     async def _load_line(self, id: str) -> _Line | None:
         """Load a project's message with its author's name, or return None if it was withdrawn or erased."""
         stored = await self._journal.find_by_id(id)
@@ -84,15 +78,8 @@ class PostContext:
         if await self._journal.find(stored.stream, make_withdrawal_key(id)):
             return None
         by = stored.event.by
-        name = await self._load_name(by) if by else PLANNER
+        name = await load_name(self._people, by) if by else PLANNER
         return _Line(by or "", name, stored.event.text)
-
-    async def _load_name(self, uid: str) -> str:
-        """Return a person's name, or "Somebody" if they were erased."""
-        try:
-            return name_or_default((await self._people.get_person(uid)).name, uid)
-        except RequestError:  # erased meanwhile
-            return "Somebody"
 
 
 def _read_room(events: Sequence[StoredEvent], comment: WordsPosted) -> tuple[list[str], list[Message]]:

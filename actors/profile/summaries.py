@@ -21,7 +21,6 @@ from parley.llm.job import Job
 from parley.llm.masking import mask_messages
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
-from parley.text.quotation import split_by_author
 
 _MIN_MESSAGES = 2
 _MAX_MESSAGE_CHARS = 2_000
@@ -65,12 +64,8 @@ async def summarise_session(
     Raises:
         LlmError: The LLM gave no usable summary.
     """
-    messages = []
-    for turn in select(turns, MessageSent):
-        if turn.event.role == "person" and not turn.event.tool:
-            parts = split_by_author(turn.event.content, 0, turn.event.pasted)
-            text = "\n".join(text for text, _, _, is_own in parts if is_own)
-            messages.append(OwnMessage(str(turn.id), turn.occurred_at, text[:_MAX_MESSAGE_CHARS]))
+    own = [turn for turn in select(turns, MessageSent) if turn.event.role == "person" and not turn.event.tool]
+    messages = [OwnMessage(str(turn.id), turn.occurred_at, turn.event.own_words[:_MAX_MESSAGE_CHARS]) for turn in own]
     if len(messages) < _MIN_MESSAGES:
         return None
 

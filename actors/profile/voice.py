@@ -13,7 +13,6 @@ from parley.events.twin import PreferenceStated, WordsPosted
 from parley.journal import StoredEvent
 from parley.profile.decisions import AnswerRating, Manner, VoiceRequest
 from parley.profile.entries import Profile
-from parley.text.quotation import split_by_author
 from parley.text.style import WritingStyle, describe_style, measure_style
 
 _MAX_SAMPLE_TEXTS = 100
@@ -89,9 +88,8 @@ class WritingSample:
 def extract_own_writing(event: Event) -> str:
     """Return the person's own prose in an event, without pasted text. It may be empty."""
     match event:
-        case MessageSent(role="person", tool=None):
-            parts = split_by_author(event.content, 0, event.pasted)
-            return "\n".join(text for text, _, _, own in parts if own)
+        case MessageSent(role="person"):
+            return event.own_words
         case WordsPosted(pasted=()):
             return event.text
         case ItemImported() if event.is_own_writing and not event.revision.arrived_late:

@@ -11,8 +11,9 @@ from actors.matching.limits import TypedMatcher
 from actors.profile.budget import select_entries, sort_by_ranking
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
+from actors.profile.visibility import hide_unused_words
 from actors.rating.checks import build_bare_request, check_issue, list_match_options
-from actors.rating.passages import LoadNamespace, hide_unused_words, retrieve_passages
+from actors.rating.passages import LoadNamespace, retrieve_passages
 from actors.rating.scores import RatingBuilder, Scorer
 from actors.selection import EntrySelector, join_searches
 from parley.errors import LlmError, LlmFailure

@@ -8,6 +8,7 @@ from parley.chat import Answer, ButtonCall
 from parley.events.base import ByteRange, Event, EventId, ProjectScoped
 from parley.events.imports import Revision
 from parley.profile.decisions import AnswerRating
+from parley.text.quotation import split_by_author
 
 WITHDRAWN_ANSWER = "(This answer may have repeated words that were withdrawn. Ask again for a new one.)"
 
@@ -49,6 +50,12 @@ class MessageSent(_Turn):
     is_edit: bool = False
     is_follow_up: bool = False
     tool: ButtonCall | None = None
+
+    @property
+    def own_words(self) -> str:
+        """What the sender typed, without block quotes or a button's label, which may repeat what others wrote."""
+        parts = split_by_author(self.content, 0, self.pasted)
+        return "" if self.tool else "\n".join(text for text, _, _, is_own in parts if is_own)
 
 
 class MessageAnswered(_Turn):

@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
+from actors.chat.request import build_request
 from actors.chat.retrieval import RetrievalRequest, Retrieved
-from actors.chat.visibility import build_request
 from actors.consolidation.batches import SMALL_REQUEST_CHARS
 from actors.consolidation.consolidator import MANY_ENTRIES, MAX_FAILURES_IN_A_ROW, MAX_REQUEST_CHARS
 from actors.profile.corrections import build_correction

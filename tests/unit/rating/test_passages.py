@@ -8,7 +8,8 @@ import pytest
 
 from actors.matching.context import present_evidence
 from actors.profile.fold import ProfileFold
-from actors.rating.passages import MAX_PASSAGES, Use, retrieve_passages
+from actors.profile.visibility import Use
+from actors.rating.passages import MAX_PASSAGES, retrieve_passages
 from memory.retrieval.namespace import Namespace
 from parley.errors import RetrievalError
 from parley.events.twin import Forgotten
@@ -120,11 +121,6 @@ async def test_an_ending_gives_way_to_the_view_that_was_taken_up_again() -> None
     resumed = state(0.8, stated_at=NOW.replace(hour=10), valid_from=NOW.replace(hour=10))
     [passage] = await retrieve([make_memory("I have given up kayaking. Never again.")], ending, resumed, use="ballot")
     assert passage.updates == (str(resumed.id),)
-
-
-async def test_a_private_span_hides_only_its_paragraph() -> None:
-    [passage] = await retrieve([make_memory(f"{KAYAK}\n\n{POTTERY}", private=True, private_from=0, private_to=5)])
-    assert passage.evidence.quote == POTTERY
 
 
 async def test_forgotten_memories_are_not_even_used_for_the_owner() -> None:

@@ -1,27 +1,25 @@
-"""Remove what was forgotten, corrected or made private before any generator sees it.
-
-Those words can remain in files, in earlier answers and in projections that lag behind the journal.
-"""
+"""Build the request to answer a chat message, from what was retrieved and what its sender may see."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
 
 from actors.chat.interface import AnswerRequest, ChatPassage
 from actors.chat.retrieval import RetrievalRequest, Retrieved
-from actors.profile.citations import PROJECT, SourceIndex, contains_words, spans_overlap
+from actors.profile.citations import PROJECT, SourceIndex, spans_overlap
 from actors.profile.corrections import drop_forgotten_turns
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import make_value_summary_id
+from actors.profile.visibility import VisibleText, list_hidden_from_guest
 from graph.ontology import Relation
 from parley.events.chat import ChatTurn, MessageAnswered
 from parley.journal import StoredEvent
 from parley.ports import ChatMessage
 from parley.profile.claims import list_untrue
-from parley.profile.entries import Profile, ProfileEntry
-from parley.profile.withheld import fingerprint_statements, remove_withheld
+from parley.profile.entries import Profile
+from parley.profile.withheld import remove_withheld
 from parley.records import Evidence, Fact
 from parley.text.quotation import split_quotable
-from parley.text.words import normalise_text, split_words
+from parley.text.words import normalise_text
 
 
 def build_request(search: RetrievalRequest, found: Retrieved, fold: ProfileFold, now: datetime) -> AnswerRequest:
@@ -60,27 +58,16 @@ class _View:
     def __init__(self, fold: ProfileFold, projects: frozenset[str] | None) -> None:
         self._fold = fold
         self._is_owner = projects is None
-
-        entries = fold.profile.entries
-        self._hidden = [entry for entry in entries if fold.profile.corrected.get(entry.id) == "not_any_more"]
-        if projects is not None:
-            self._hidden += [
-                entry for entry in entries if entry.private or entry.scope.project not in (None, *projects)
-            ]
-            held = fold.state.projects.keys() & fold.state.consolidation.held
-            self._hidden += [entry for entry in entries if entry.id in held]
-
-        self._hidden_sources = SourceIndex(self._hidden)
-        self._withheld = fold.state.silenced | fingerprint_statements(self._hidden)
+        self._visible = VisibleText(fold, "chat", () if projects is None else list_hidden_from_guest(fold, projects))
         self.profile = self._select_profile(fold.profile if projects is None else fold.build_shared_profile(projects))
 
     def build_passages(self, found: Retrieved) -> list[ChatPassage]:
         """Return the retrieved texts that are not part of the profile, each once, best first."""
         fold = self._fold
-        excluded = {*fold.state.forgotten, *fold.statements, *(busy.evidence_id for busy in fold.profile.busy)}
-        excluded |= {make_value_summary_id(fold.person), *fold.state.value_summary.own, *fold.state.hidden_posts}
+        in_profile = {*fold.statements, *(busy.evidence_id for busy in fold.profile.busy)}
+        in_profile |= {make_value_summary_id(fold.person), *fold.state.value_summary.own}
         texts = [*found.evidence, *self._convert_facts(found), *found.surrounding]
-        allowed = [text for text in texts if text.id.partition(":")[0] not in excluded]
+        texts = [text for text in texts if text.id.partition(":")[0] not in in_profile]
 
         outdated = SourceIndex(list_untrue(self.profile))
         narrow = SourceIndex(entry for entry in self.profile.current if entry.is_narrow)
@@ -94,14 +81,14 @@ class _View:
                 superseded=outdated.find(text),
                 narrow=narrow.find(text),
             )
-            for text in _drop_copies(self._quote_texts(allowed))
+            for text in _drop_copies(self._quote_texts(texts))
         ]
 
     def build_history(self, turns: Sequence[StoredEvent[ChatTurn]]) -> list[ChatMessage]:
         """Return the turns without forgotten messages and without the answers that may repeat them."""
         history = []
-        for turn in drop_forgotten_turns(turns, self._fold.state.forgotten, self._withheld):
-            text = remove_withheld(_write_turn(turn.event), self._withheld)
+        for turn in drop_forgotten_turns(turns, self._fold.state.forgotten, self._visible.withheld):
+            text = remove_withheld(_write_turn(turn.event), self._visible.withheld)
             if text:
                 history.append(ChatMessage(role="assistant" if turn.event.role == "twin" else "user", content=text))
         return history
@@ -113,7 +100,7 @@ class _View:
                 continue  # other people's votes are read in their room, under their disclosure settings
             if fact.relation == Relation.VOTED and "cast_by" not in fact.attributes:
                 continue  # Until a rebuild, a graph of 0.3.0 calls a twin's ballot its person's vote.
-            if not self._is_withheld(str(fact.attributes.get("quote", ""))):
+            if not self._visible.has_withheld(str(fact.attributes.get("quote", ""))):
                 yield Evidence(
                     id=fact.evidence_id,
                     source="graph",
@@ -124,14 +111,14 @@ class _View:
 
     def _select_profile(self, profile: Profile) -> Profile:
         """Copy a profile field by field, without the entries and words that the sender may not see."""
-        hidden = {entry.id for entry in self._hidden}
+        hidden = {entry.id for entry in self._visible.hidden}
         entries = [entry for entry in profile.entries if entry.id not in hidden]
         projects = {entry.scope.project for entry in entries}
         return Profile(
             person=profile.person,
             name=profile.name,
             timezone=profile.timezone,
-            entries=tuple(self._quote_entry(entry, profile.timezone) for entry in entries),
+            entries=tuple(map(self._visible.quote_entry, entries)),
             busy=profile.busy,
             calendars=profile.calendars,
             decisions=profile.decisions,
@@ -142,21 +129,6 @@ class _View:
             titles={id: title for id, title in self._fold.profile.titles.items() if id in projects},
         )
 
-    def _quote_entry(self, entry: ProfileEntry, timezone: str) -> ProfileEntry:
-        """Return an entry, with its description in place of its quote if that holds something hidden."""
-        if not (self._is_withheld(entry.quote) or self._hidden_sources.overlaps(entry.span)):
-            return entry
-        return entry.hide_words(timezone)
-
-    def _redact(self, evidence: Evidence) -> str:
-        """Return a quote without the sentences that the sender may not see."""
-        text = remove_withheld(evidence.quote, self._withheld)
-        for entry in self._hidden_sources.find(evidence):
-            for sentence in split_quotable(text):  # a quote may be only part of a sentence
-                if contains_words(sentence, entry.quote):
-                    text = text.replace(sentence, "").strip()
-        return text
-
     def _quote_texts(self, texts: Sequence[Evidence]) -> Iterator[Evidence]:
         """Yield the texts without the sentences that the sender may not see.
 
@@ -165,12 +137,8 @@ class _View:
         common = [text.span for text in texts if text.speaker == PROJECT]
         for text in texts:
             is_common = text.whose == "own" and any(spans_overlap(text.span, span) for span in common)
-            quoted = text.replace(quote=self._redact(text))
+            quoted = text.replace(quote=self._visible.redact(text))
             yield quoted.replace(whose="other", speaker=PROJECT) if is_common else quoted
-
-    def _is_withheld(self, text: str) -> bool:
-        """Return whether a text has a sentence that the sender may not see."""
-        return remove_withheld(text, self._withheld) != text
 
 
 def _write_fact(fact: Fact) -> str:
@@ -192,7 +160,7 @@ def _drop_copies(texts: Iterable[Evidence]) -> list[Evidence]:
     """Drop empty texts, repeated ones, and a project's copy of a place in a file that is included already."""
     kept: dict[object, Evidence] = {}
     for text in texts:
-        if split_words(text.quote) and not _is_covered(text, kept.values()):
+        if text.quote and not _is_covered(text, kept.values()):
             kept.setdefault((text.whose, text.speaker, text.valid_from, normalise_text(text.quote)), text)
     return list(kept.values())
 
