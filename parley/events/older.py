@@ -1,4 +1,4 @@
-"""Convert an event of up to 0.4.0, as an export or a saved twin has it, in the way of migration 0023."""
+"""Convert an event of up to 0.4.0, as an export or a saved twin has it, in the way of migrations 0022 and 0023."""
 
 from typing import Any
 
@@ -15,6 +15,8 @@ def convert_file_event(event: dict[str, Any]) -> dict[str, Any]:
         return {"kind": "limits_confirmed", "sources": []}
     if event["kind"] == "preference_stated" and event["statement"]["value"]["type"] == "unread":
         return mark_unread(event["statement"])
+    if event["kind"] == "preference_stated":
+        return {"is_legacy": True} | event  # A later version writes that field.
     return {name: value for name, value in event.items() if name != _REMOVED_FIELDS.get(event["kind"])}
 
 

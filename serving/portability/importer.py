@@ -242,8 +242,6 @@ class ExportImporter:
                 if stored["event"]["kind"] in _LOCAL_KINDS:
                     continue
                 stored["event"] = convert_file_event(stored["event"])
-                if stored["event"]["kind"] == "preference_stated":
-                    stored["event"].setdefault("is_legacy", True)  # Exports of up to 0.4.0 lack it.
                 if self.manifest.format == FORMAT:
                     yield StoredEvent.model_validate_json(drop_removed_fields(to_json(stored)))
                 elif converted := convert_stored_event(stored):

@@ -116,6 +116,21 @@ async def test_only_entries_given_to_the_group_by_hand_stay_released(conninfo: s
         ]
 
 
+async def test_existing_entries_keep_the_earlier_rules(conninfo: str, migrations: Path) -> None:
+    with psycopg.connect(conninfo) as connection:
+        connection.execute((migrations / "0001_format_9.sql").read_bytes())
+        connection.execute("""
+            INSERT INTO stream VALUES ('twin/ana', 2, '');
+            INSERT INTO event
+            SELECT 'twin/ana', version, gen_random_uuid(), kind, version, now(), now(), '', '{}'
+            FROM (VALUES (1, 'preference_stated'), (2, 'corrected')) AS old (version, kind);
+        """)
+
+        connection.execute((migrations / "0022_links.sql").read_bytes())
+        payloads = [payload for (payload,) in connection.execute("SELECT payload FROM event ORDER BY version")]
+        assert payloads == [{"is_legacy": True}, {}]
+
+
 async def test_twins_no_longer_count_as_answers(conninfo: str, migrations: Path) -> None:
     """In 0.3.0, a turnout included confident twins. Here Ana votes twice, and Ben only comments."""
     counted = {"turnout": {"answered": 3, "expected": 3}}

@@ -15,6 +15,7 @@ from actors.profile.forms import Form, plan_form
 from actors.profile.link_review import AGREE, KEEP, ask_about_links, list_links, read_answer
 from parley.errors import RequestError
 from parley.events.base import Event
+from parley.events.older import convert_file_event
 from parley.events.project import SentencesWithheld
 from parley.events.twin import EntriesLinked, LinkAnswered, PreferenceStated, Retracted
 from parley.journal import StoredEvent
@@ -468,6 +469,14 @@ def test_what_had_ended_or_held_in_an_older_journal_stays_so() -> None:
     life.read("allergy", 8, value=PEANUTS, dated_by="upload", is_legacy=True)
 
     assert life.list_used() == ["chat", "high", "allergy"]
+
+
+def test_only_an_event_without_the_mark_is_taken_for_an_older_one() -> None:
+    event = Life("tea").events[0].event.model_dump(mode="json")
+    assert not convert_file_event(event)["is_legacy"]
+
+    del event["is_legacy"]
+    assert convert_file_event(event)["is_legacy"]
 
 
 @pytest.fixture
