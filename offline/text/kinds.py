@@ -1,10 +1,13 @@
 """Tell from the tables whether a thing is of the kind that a question asks for. If they cannot tell, it is not."""
 
-from functools import lru_cache
+from functools import cache, lru_cache
+from zoneinfo import available_timezones
+
+from babel import Locale
 
 from offline.text.labels import read_heading, read_label
 from offline.text.tables import INGREDIENT_SECTIONS, Terms, load_tables, normalise
-from parley.text.zone_names import look_up_zone
+from parley.text.words import fold_text
 
 
 def is_asked_for(thing: str, category: str | None, issue: str, question: str) -> bool:
@@ -19,8 +22,8 @@ def is_asked_for(thing: str, category: str | None, issue: str, question: str) ->
     if asked := _find_asked_kinds(issue, question):
         if head:
             return _find_kind(head) in asked
-        if "destination" in asked:  # the time zones name all countries, and many cities
-            return category in ("place", "travel") or bool(thing[:1].isupper() and look_up_zone(f"{thing} time"))
+        if "destination" in asked:
+            return category in ("place", "travel") or (thing[:1].isupper() and fold_text(thing) in _load_places())
         return category in asked
 
     wanted = _find_head(issue)
@@ -61,3 +64,10 @@ def _find_asked_kinds(issue: str, question: str) -> Terms:
             if f" {name}".endswith(f" {word}") or f" {word} " in f" {heading} ":
                 return kinds
     return frozenset()
+
+
+@cache
+def _load_places() -> set[str]:
+    """Return the folded names of all countries, and of the cities after which time zones are named."""
+    cities = [zone.rpartition("/")[2].replace("_", " ") for zone in available_timezones()]
+    return set(map(fold_text, [*cities, *Locale("en").territories.values()]))

@@ -1,5 +1,6 @@
 """Parse a question with an LLM. It returns typed values; code checks that what it quotes was written."""
 
+import re
 from datetime import date, time
 from decimal import Decimal
 from typing import Annotated, Literal
@@ -52,7 +53,10 @@ from parley.ports import ChatModel
 from parley.records import Value
 from parley.schedule import DEFAULT_MINUTES, WEEKDAY_CODES, Interval, Period, Recurrence, span_days, span_hours, to_time
 from parley.text.words import fold_text, split_words
-from parley.text.zone_names import look_up_zone
+
+_UTC_OFFSET = re.compile(r"(?:UTC|GMT) ?([+-]\d\d?)(?::?00)?", re.IGNORECASE)
+_COMMON_ZONES = {"EST": "America/New_York", "MST": "America/Denver"}
+"""The tz database has zones of these names too, but without the summer time that people mean by them."""
 
 _MAX_SEARCHES = 24
 _MAX_SEARCH_CHARS = 200
@@ -545,9 +549,11 @@ def _to_time(clock: str | None) -> time | None:
 
 
 def _load_zone(name: str) -> ZoneInfo:
-    """Return the zone with an IANA name or an unambiguous common one. Raises ValueError for any other."""
-    zones = () if "/" in name else look_up_zone(name)  # the tz database's own "EST" has no summer time
+    """Return the zone with an IANA name, or with an offset of whole hours. Raises ValueError for any other."""
+    key = _COMMON_ZONES.get(name.upper(), name)
+    if offset := _UTC_OFFSET.fullmatch(name):
+        key = f"Etc/GMT{-int(offset[1]):+}"  # The tz database inverts the sign.
     try:
-        return ZoneInfo(zones[0] if len(zones) == 1 else name)
+        return ZoneInfo(key)
     except (KeyError, ValueError, OSError):
-        raise ValueError(f"{name!r} is not an IANA time zone") from None
+        raise ValueError(f"{name!r} is not an IANA time zone; give one such as Asia/Kolkata") from None
