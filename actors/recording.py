@@ -286,7 +286,6 @@ class Recorder:
                 text=event.own_words, written_at=event.decision.at, context=f"{self._person.name}: {choice}"
             )
 
-        is_importing = self._dependencies.is_importing
         return SourceText(
             text=event.content,
             project=event.project,
@@ -294,7 +293,7 @@ class Recorder:
             written_at=pending.occurred_at,
             is_description=True,
             to_twin=True,
-            ahead_of_history=self._fold.state.has_deferred_items and await is_importing(self._person.uid),
+            ahead_of_history=await self._dependencies.is_importing(self._person.uid),
         )
 
     async def _find_earlier_turns(self, session_id: str, version: int) -> list[ChatTurn]:

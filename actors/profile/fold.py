@@ -163,7 +163,6 @@ class FoldState(BaseModel):
     posts: dict[str, str] = Field(default_factory=dict)  # the `WordsPosted` that state each entry
     hidden_posts: frozenset[str] = frozenset()  # those that a project's owner has hidden
     unposted: frozenset[str] = frozenset()  # entries that went with their post, and that the projections still hold
-    has_deferred_items: bool = False
     forgotten: frozenset[str] = frozenset()  # events to forget, which the projections may still hold
     silenced: frozenset[str] = frozenset()  # fingerprints of sentences that stay in a file but must not be quoted
     undo_buffer: UndoBuffer | None = None  # what the latest undoable "forget" command removed
@@ -187,7 +186,6 @@ class Snapshot(BaseModel):
     unextracted: set[str]
     set_aside: dict[str, _SetAside]
     shared_with: set[str]
-    has_deferred_items: bool
     checked_version: int
     last_message: _LastMessage | None
     unconfided: dict[str, str]
@@ -236,7 +234,6 @@ class ProfileFold:
             unextracted=set(state.unextracted),
             set_aside=state.set_aside,
             shared_with=state.shared_with,
-            has_deferred_items=state.has_deferred_items,
             checked_version=state.told.checked_version,
             last_message=state.last_message,
             unconfided=state.unconfided,
@@ -261,7 +258,6 @@ class ProfileFold:
         state.unextracted = {id: version for id, version in state.unextracted.items() if id in snapshot.unextracted}
         state.set_aside = {id: aside for id, aside in snapshot.set_aside.items() if id in found}
         state.shared_with = snapshot.shared_with
-        state.has_deferred_items = snapshot.has_deferred_items
         state.told.checked_version = snapshot.checked_version
 
     def read(self, events: Iterable[StoredEvent]) -> None:
@@ -502,8 +498,6 @@ class ProfileFold:
                 self._stop_waiting({source})
                 if event.is_set_aside and source not in state.forgotten:
                     state.set_aside[source] = _SetAside(version=stored.version, statements=event.statements)
-            case ItemImported(deferred=True) | ChunkImported(deferred=True):
-                state.has_deferred_items = True
             case AppointmentImported(busy=busy, revision=revision) if not revision.arrived_late:
                 uid = find_event_uid(revision.item)
                 repeats = not revision.item.endswith(":")  # `event:<uid>:<recurrence>`
@@ -606,7 +600,8 @@ class ProfileFold:
     def _add_message(self, stored: StoredEvent, message: MessageSent) -> None:
         """Note a chat message of the person: that it awaits extraction, may undo, or makes something confidential.
 
-        A request for confidentiality applies to the previous message or, if there is none, to the next.
+        A request for confidentiality applies to the previous message or, if there is none, to the next. Only versions
+        up to 0.4.0 marked such requests. An export of 0.2.0 has no `Confided` events, so only this keeps its secrets.
         """
         state = self.state
         event_id = str(stored.id)

@@ -17,14 +17,13 @@ DateOrder = Literal["dmy", "mdy", "ymd"]
 DATE_ORDERS: tuple[DateOrder, ...] = ("dmy", "mdy", "ymd")
 
 SPACE = "[ \u00a0\u202f]"
-DAY = rf"(?P<a>\d{{1,4}})(?P<mark>[./-]){SPACE}?(?P<b>\d{{1,2}})(?P=mark){SPACE}?(?P<c>\d{{1,4}})\.?"
 INVISIBLE_CHARS = "\u200b\u200e\u200f\u202a-\u202e\u2066-\u2069\ufeff"
 INVISIBLE = f"[{INVISIBLE_CHARS}]*"
 DATE = (
     rf"(?P<a>\d{{1,4}}){INVISIBLE}(?P<mark>[./年-]|년){INVISIBLE}{SPACE}?(?P<b>\d{{1,2}}){INVISIBLE}(?:(?P=mark)|[月월]){INVISIBLE}"
     rf"{SPACE}?(?P<c>\d{{1,4}})[.日일]?"
 )
-"""Like `DAY`, but allows invisible characters and Chinese, Japanese or Korean separators."""
+"""A date of three numbers, perhaps with invisible characters or Chinese, Japanese or Korean separators."""
 TIME = (
     rf"(?P<hour>\d{{1,2}})(?:[:.]|{SPACE}?h{SPACE}?)(?P<minute>\d{{2}})"
     rf"(?:(?:[:.]|{SPACE}?min{SPACE}?)(?P<second>\d{{2}})(?:{SPACE}s)?)?"
@@ -69,7 +68,7 @@ _NAMED_TIMESTAMP = re.compile(
 
 
 def get_date_parts(match: re.Match[str]) -> DateParts:
-    """Return the three numbers of a `DAY` or `DATE` match, in written order."""
+    """Return the three numbers of a `DATE` match, in written order."""
     first, second, third = match.group("a", "b", "c")
     return int(first), int(second), int(third)
 
