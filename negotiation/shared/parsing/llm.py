@@ -55,8 +55,13 @@ from parley.schedule import DEFAULT_MINUTES, WEEKDAY_CODES, Interval, Period, Re
 from parley.text.words import fold_text, split_words
 
 _UTC_OFFSET = re.compile(r"(?:UTC|GMT) ?([+-]\d\d?)(?::?00)?", re.IGNORECASE)
-_COMMON_ZONES = {"EST": "America/New_York", "MST": "America/Denver"}
-"""The tz database has zones of these names too, but without the summer time that people mean by them."""
+_COMMON_ZONES = {
+    "EST": "America/New_York",
+    "CST": "America/Chicago",
+    "MST": "America/Denver",
+    "PST": "America/Los_Angeles",
+}
+"""People say "EST" in summer too, but the tz database's own zone of that name has no summer time."""
 
 _MAX_SEARCHES = 24
 _MAX_SEARCH_CHARS = 200

@@ -137,3 +137,13 @@ def test_a_weekday_takes_its_week_from_the_other_options(options: str, days: lis
 )
 def test_a_time_that_cannot_be_placed_is_asked_about(options: str) -> None:
     assert read(f"When do we meet: {options}?").unused
+
+
+@pytest.mark.parametrize(
+    ("zones", "start"),
+    [(["UTC+2"], "11:00"), (["GMT-03:00"], "16:00"), (["PST"], "20:00"), (["India time", "Asia/Kolkata"], "07:30")],
+)
+async def test_a_zone_is_an_offset_or_a_known_name_or_else_is_repaired(zones: list[str], start: str) -> None:
+    times = [{"first_day": "2027-07-01", "start_time": "13:00", "minutes": 60, "timezone": zone} for zone in zones]
+    parsed = await parse("A call at one, their time?", *(choice({"label": "Call", "time": time}) for time in times))
+    assert summarise(parsed) == [f"27-07-01 {start} 1h"]

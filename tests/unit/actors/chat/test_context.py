@@ -5,11 +5,16 @@ from datetime import timedelta
 
 from actors.chat.interface import discard_text
 from actors.chat.llm import LlmAnswerGenerator
+from actors.chat.request import build_request
+from actors.chat.retrieval import RetrievalRequest, Retrieved
+from actors.profile.fold import ProfileFold
 from parley.errors import LlmTooLarge
 from parley.events.chat import MessageSent
 from parley.identity import twin_address
 from parley.journal import select
 from parley.ports import ChatMessage
+from parley.records import Evidence
+from tests.profiles import NOW
 from tests.unit.actors.chat.support import ScriptedModel, make_request, make_world
 
 
@@ -50,3 +55,10 @@ async def test_the_prompt_describes_how_the_person_writes() -> None:
     assert "writes very short sentences" not in model.prompts[-1]
     await world.chat("ana", *(f"trail {number} was muddy" for number in range(8)), "Where is the trail?")
     assert "writes very short sentences, mostly begun in lower case" in model.prompts[-1]
+
+
+def test_a_message_without_words_is_evidence_too() -> None:
+    thumb = Evidence(id="1", source="context", quote="👍", whose="other", speaker="Jo")
+    search = RetrievalRequest("Did Jo agree?", "talk", "2", "ana")
+    request = build_request(search, Retrieved(evidence=[thumb]), ProfileFold("ana", "Ana", "UTC"), NOW)
+    assert [passage.evidence for passage in request.passages] == [thumb]
