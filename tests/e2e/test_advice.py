@@ -65,7 +65,7 @@ IDEAS = {
     FIELDS: [{"label": label, "text": f"Show {label}.", "builds_on": [1]} for label in ("Pronouns", "Hobbies")],
     BARBECUE: [
         make_idea("Corn", "06-06", "06-06"),
-        make_idea("Peanut skewers", "06-13", "06-13"),
+        make_idea("Peanut skewers", "06-13", "06-13", contains=["peanut"]),
         make_idea("Halloumi", "06-13", "06-13"),
     ],
     VACATION: [make_idea("Tyrol", "07-08", "07-14"), make_idea("Algarve", "07-11", "07-17")],
