@@ -155,6 +155,7 @@ async def test_message_before_secrecy_request_is_not_shared(harness: TwinHarness
 
 async def test_a_request_for_secrecy_covers_the_next_sync_of_its_chat(harness: TwinHarness) -> None:
     uid = await harness.person("synced")
+    await harness.activate(uid)
     await harness.project(uid, uid)
     messages = [message(1, "Synced", "Keep this to yourself"), message(2, "Synced", "I hate karaoke.")]
     await harness.upload(uid, "club.json", telegram(messages[0]), project=uid)
@@ -167,6 +168,7 @@ async def test_a_request_for_secrecy_covers_the_next_sync_of_its_chat(harness: T
 
 async def test_a_note_keeps_its_secret_when_a_later_upload_shares_it(harness: TwinHarness) -> None:
     uid = await harness.person("resharer")
+    await harness.activate(uid)
     await harness.project(uid, uid)
     note = "The hall is booked.\n\nI leave in June.\n\nPlease don't tell anyone."
     await harness.upload(uid, "note.md", note)

@@ -116,7 +116,7 @@ async def test_a_repeated_step_adds_no_duplicate(owner: Owner, monkeypatch: pyte
 async def test_overlapping_exports_are_read_once_and_later_edits_apply(owner: Owner) -> None:
     await owner.import_offline("export", OPERA)
     await owner.import_offline("export", OPERA, "Hello.")
-    assert (await owner.reread(CarefulExtraction(FINDS_OPERA))).count(OPERA) == 1
+    assert (await owner.reread(CarefulExtraction(FINDS_OPERA))).count(f">{OPERA}</text>") == 1
     await owner.import_offline("export", JAZZ)
     assert await owner.list_subjects() == ["jazz"]
 
@@ -166,8 +166,8 @@ async def test_only_own_calendar_notes_are_read_and_they_stay_private(owner: Own
     data = f"BEGIN:VCALENDAR\nVERSION:2.0\n{events}END:VCALENDAR\n".encode()
     model = ScriptedExtraction([FINDS_OPERA, claim("like", SUSHI, "raw fish")])
     place = await receive(harness, owner.uid, NewFile(name="a.ics", media_type="text/calendar", data=data))
-    await IngestionPipeline(build_ingestion_stores(adapters)).import_file(place)
     await owner.import_offline("note", JAZZ)
+    await IngestionPipeline(build_ingestion_stores(adapters)).import_file(place)
     await owner.twin.editor.correct((await owner.find(JAZZ)).id, "not_me", new_transaction())
     await drain(harness, owner.uid, model)
     assert (await owner.find(OPERA)).private

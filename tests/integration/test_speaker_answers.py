@@ -57,9 +57,10 @@ async def list_files(harness: TwinHarness, uid: str) -> list[FileKey]:
 async def settle(harness: TwinHarness, uid: str) -> list[str]:
     """Run the background work, as after a restart, and return the quotes of the person's statements."""
     await make_eraser(harness).catch_up()
-    for file in await list_files(harness, uid):
-        assert not (await IngestionPipeline(build_ingestion_stores(harness.adapters)).import_file(file)).again
-    await harness.read_offline(uid)
+    for _ in range(2):  # Reading queues a file again if it waits to share another upload's text.
+        for file in await list_files(harness, uid):
+            assert not (await IngestionPipeline(build_ingestion_stores(harness.adapters)).import_file(file)).again
+        await harness.read_offline(uid)
     stated = select_events(await harness.adapters.journal.read(twin_address(uid)), PreferenceStated)
     return sorted(fact.statement.quote for fact in stated)
 

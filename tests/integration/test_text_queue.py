@@ -75,7 +75,8 @@ class FlakyModel(ScriptedExtraction):
         self.prompts.append(prompt := messages[-1].content)
         if self.error and re.search(f"<text [^<]*{self.trigger}", prompt):
             raise self.error
-        return json.dumps(answer_extraction(prompt, [claim("like", SUSHI, "raw fish"), claim("like", JAZZ, "bebop")]))
+        tastes = [claim("like", SUSHI, "raw fish"), claim("like", JAZZ, "bebop")]
+        return json.dumps(answer_extraction(prompt, [*tastes, claim("allergy", "allergic to peanuts", "peanut")]))
 
 
 @dataclass

@@ -294,7 +294,7 @@ PIECES = [
 @given(st.lists(st.sampled_from([*PIECES, *"\n?,.|:(-"]), max_size=12).map(" ".join))
 def test_every_quote_is_at_its_byte_offsets(noise: str) -> None:
     text = f"{noise}\n\nI love crêpes."
-    source = SourceText(text=text, written_at=NOW)
+    source = SourceText(text=text, written_at=NOW, is_claimed=True)
     found = OfflineExtractor().extract_sync([source], ANA).statements
     assert found
     assert all(
