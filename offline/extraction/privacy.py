@@ -27,7 +27,9 @@ _SENSITIVE = re.compile(
     r"|medicat|meds\b|pills|hospital\b|disab|illness|disease|suicid|health\b|krank|schwanger"
     r"|salary|income|debt|loan|mortgage|savings|bankrupt|broke\b|afford|i (?:earn|owe)|gehalt|schulden"
     r"|relig|faith|church|mosque|synagogue|pray|christian|catholic|muslim|jewish|hindu|atheist|politic|voted|union\b"
-    r"|gay\b|lesbian|bisexual|queer|trans\b|sexual|affair|divorc|arrest|prison|jail|convict|probation|asylum|lawyer)",
+    r"|gay\b|lesbian|bisexual|queer|trans\b|sexual|affair|divorc|arrest|prison|jail|convict|probation|asyl|lawyer"
+    r"|in recovery|criminal|police|court date|custody|restraining|undocumented|visa\b|permit\b|suing|drink driv"
+    r"|bewährung|vorbestraft|verhaftet|aufenthalts|strafverf|gefängnis|scheid)",
     re.IGNORECASE,
 )
 

@@ -60,15 +60,19 @@ async def receive(
     return FileKey(upload=upload, place=0)
 
 
-async def read_batch(harness: TwinHarness, uid: str, model: ScriptedExtraction | None) -> bool:
-    twin = Twin(Principal(uid, uid.title(), (), "UTC"), harness.build_dependencies())  # It only reads: no lease.
+async def read_batch(
+    harness: TwinHarness, uid: str, model: ScriptedExtraction | None, twin: Twin | None = None
+) -> bool:
+    twin = twin or Twin(
+        Principal(uid, uid.title(), (), "UTC"), harness.build_dependencies()
+    )  # It only reads: no lease.
     return await QueueReader(build_ingestion_stores(harness.adapters), uid, build_extractor(model)).read_files(
         twin.memory
     )
 
 
-async def drain(harness: TwinHarness, uid: str, model: ScriptedExtraction | None) -> None:
-    while await read_batch(harness, uid, model):
+async def drain(harness: TwinHarness, uid: str, model: ScriptedExtraction | None, twin: Twin | None = None) -> None:
+    while await read_batch(harness, uid, model, twin):
         pass
 
 

@@ -95,7 +95,7 @@ class Member:
         place = await receive(self.harness, self.uid, file, project)
         stores = build_ingestion_stores(self.harness.adapters)
         assert not (await IngestionPipeline(stores).import_file(place)).again
-        await drain(self.harness, self.uid, model)
+        await drain(self.harness, self.uid, model, self.twin)
 
     async def say(self, text: str) -> str:
         id = f"{self.wait():%Y%m%d}"

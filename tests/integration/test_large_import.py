@@ -155,11 +155,12 @@ async def test_a_message_is_shared_only_after_it_was_found_not_to_be_private(own
     assert await owner.list_shared(first) == await owner.list_shared(second) == {"Steak?", OLDEST, *FILLER[:-1]}
 
 
-@pytest.mark.parametrize(("last", "limits"), [("I am not vegan.", 0), (RECENT, 1)])
-async def test_a_newer_statement_ends_one_that_is_extracted_later(owner: Uploader, last: str, limits: int) -> None:
+@pytest.mark.parametrize(("last", "asks"), [("I am not vegan.", True), (RECENT, False)])
+async def test_a_newer_statement_contests_one_that_is_extracted_later(owner: Uploader, last: str, asks: bool) -> None:
     await owner.upload([OLDEST, *FILLER, last])
     await owner.finish()
-    assert len((await owner.twin.memory.profile()).limits) == limits
+    [limit] = (await owner.twin.memory.profile()).limits
+    assert any(link.waits for link in limit.links) == asks
 
 
 async def test_crashes_and_a_newer_export_repeat_no_request(owner: Uploader, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -202,7 +203,8 @@ async def test_a_constraint_can_be_ended_before_it_is_extracted(owner: Uploader,
     else:
         await owner.upload([*HISTORY, "I am not vegan."])
     await owner.finish()
-    assert (await owner.find(OLDEST)).superseded_at
+    [ending] = (await owner.find(OLDEST)).links
+    assert (ending.effect, ending.waits) == ("ended", not in_chat)  # An import ends no limit without asking.
 
 
 async def test_an_ending_becomes_private_when_its_secret_is_extracted(owner: Uploader) -> None:

@@ -189,6 +189,26 @@ async def test_typed_rules_become_notes_and_results_name_what_they_replaced(conn
     assert successors == {a: b, b: None, c: None}
 
 
+async def test_a_files_authors_no_longer_say_how_it_was_parsed(conninfo: str, migrations: Path) -> None:
+    authors = {"needs_answer": True, "has_llm": False, "is_outdated": False}
+    with psycopg.connect(conninfo) as connection:
+        for file in sorted(migrations.glob("*.sql"))[:20]:
+            connection.execute(file.read_bytes())
+        connection.execute("""
+            INSERT INTO person (uid, name, timezone, transaction_id) VALUES ('ana', 'Ana', 'UTC', '');
+            INSERT INTO upload (id, person, uploaded_at, transaction_id) VALUES ('u', 'ana', now(), '');
+        """)
+        connection.execute(
+            "INSERT INTO upload_file (upload, place, name, sha256, media_type, size, state, transaction_id, speakers)"
+            " VALUES ('u', 0, 'a.md', '', '', 1, 'ingested', '', %s)",
+            [Jsonb(authors)],
+        )
+
+        connection.execute((migrations / "0021_file_authors.sql").read_bytes())
+        rows = connection.execute("SELECT speakers, speakers_to_check FROM upload_file").fetchall()
+    assert rows == [({"needs_answer": True}, None)]
+
+
 async def test_newer_schema_is_rejected(conninfo: str, migrations: Path) -> None:
     newer = migrations / "9001_newer.sql"
     newer.write_text("CREATE TABLE newer (n int)")

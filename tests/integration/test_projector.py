@@ -69,8 +69,9 @@ async def test_an_upload_of_many_files_is_projected_in_batches(
     async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
         await harness.activate(await harness.person("diarist"))
         documents = harness.adapters.documents
-        notes = [NewFile(name=f"{day}.md", media_type="text/markdown", data=b"Day %d." % day) for day in range(5)]
-        upload = await documents.create_upload(NewUpload("diarist", None, notes, "notes"))
+        cards = [b"BEGIN:VCARD\nVERSION:3.0\nFN:Guest %d\nEND:VCARD\n" % number for number in range(5)]
+        files = [NewFile(f"{number}.vcf", "text/vcard", card) for number, card in enumerate(cards)]  # Nothing to read.
+        upload = await documents.create_upload(NewUpload("diarist", None, files, "cards"))
         pipeline = IngestionPipeline(build_ingestion_stores(harness.adapters))
         await harness.project_everything()
 

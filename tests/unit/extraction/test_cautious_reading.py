@@ -5,6 +5,7 @@ import pytest
 from offline.extraction.extractor import OfflineExtractor
 from parley.profile.extraction import Author, Extraction, SourceText
 from tests.profiles import NOW
+from tests.unit.parley.secret_sentences import SENSITIVE
 
 ANA = Author(uid="ana", name="Ana Sousa", aliases=("ana_s",))
 WORDS = "I am allergic to celery."
@@ -161,6 +162,10 @@ def test_a_friends_request_covers_the_answer() -> None:
 )
 def test_what_is_private_in_a_note(text: str, spoken: list[str]) -> None:
     assert list_open(extract(text, dated_by="header")) == spoken
+
+
+def test_common_words_for_legal_trouble_are_sensitive() -> None:
+    assert [text for text in SENSITIVE if not extract(text).private] == []
 
 
 def test_a_part_is_read_alone_but_under_an_earlier_request() -> None:
