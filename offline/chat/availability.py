@@ -5,18 +5,10 @@ from datetime import timedelta
 
 from actors.chat.availability import describe_availability
 from actors.chat.interface import AnswerRequest, Reply
-from actors.profile.citations import cite_appointment
 from offline.text.times import parse_times
-from parley.profile.calendars import KnownBusy
-from parley.profile.description import format_period
-from parley.records import Evidence
 from parley.schedule import Interval, expand, span_days
-from parley.text.quotation import quote_text
-from parley.text.words import measure_overlap
 
 _MAX_TIMES = 7
-_MAX_TITLES = 3
-_MIN_SHARED_WORDS = 0.5  # of a question or of a title
 
 
 def answer_availability(question: str, request: AnswerRequest) -> Reply | None:
@@ -32,32 +24,12 @@ def answer_availability(question: str, request: AnswerRequest) -> Reply | None:
 
 
 def search_calendar(question: str, request: AnswerRequest) -> Reply | None:
-    """Show the owner the days that a question names, or else the next appointments whose titles have its words.
-
-    Return None if nothing is found, or if a guest asks.
-    """
-    if not request.is_owner:
-        return None
-
+    """Show the owner the days that a question names. Return None if they are empty, or if a guest asks."""
     intervals = sorted(_find_intervals(question, request), key=lambda interval: interval.start)[:_MAX_TIMES]
-    if intervals:
-        days = describe_availability(intervals, request)
-        return days.replace(kind="search", text=f"In your calendar:\n{days.text}") if days.evidence else None
-
-    coming: dict[str, KnownBusy] = {}
-    for appointment in request.profile.busy:
-        if appointment.busy.end > request.now:
-            coming.setdefault(appointment.busy.title, appointment)
-
-    lines = ["Next in your calendar:"]
-    evidence: list[Evidence] = []
-    for title, appointment in coming.items():
-        shared = max(measure_overlap(question, title), measure_overlap(title, question))
-        if shared >= _MIN_SHARED_WORDS and len(evidence) < _MAX_TITLES:
-            period = format_period(appointment.busy.start, appointment.busy.end, request.zone)
-            lines.append(f"- {quote_text(title)}: {period}")
-            evidence.append(cite_appointment(appointment, request.zone))
-    return Reply(kind="search", text="\n".join(lines), evidence=tuple(evidence)) if evidence else None
+    if not (intervals and request.is_owner):
+        return None
+    days = describe_availability(intervals, request)
+    return days.replace(kind="search", text=f"In your calendar:\n{days.text}") if days.evidence else None
 
 
 def _find_intervals(question: str, request: AnswerRequest) -> Iterator[Interval]:

@@ -1,4 +1,4 @@
-"""Answer offline with a command, a ranking, a lookup, search results, or what the chat can do."""
+"""Answer offline with a command, a lookup, search results, or what the chat can do."""
 
 import re
 from collections.abc import Sequence
@@ -7,12 +7,11 @@ from dataclasses import replace
 from actors.chat.confirmation import NOTHING_RECORDED, PROFILE_LINK, USE_THE_FORM, USE_THE_PAGE
 from actors.chat.interface import AnswerRequest, CommandTarget, Reply, Selection, TextSink
 from actors.chat.toolbox import DONT_KNOW
-from actors.chat.workspace import ListWaiting, Recommend, join_results
+from actors.chat.workspace import ListWaiting, join_results
 from actors.matching.similarity import SimilarityService
 from actors.profile.citations import contains_words
 from memory.retrieval.query import to_first_person
 from offline.chat.availability import search_calendar
-from offline.chat.choices import find_options
 from offline.chat.commands import match_targets, read_command
 from offline.chat.decisions import CLOSE, NEAR, search_decisions
 from offline.chat.lookup import ProfileLookup, find_decision_topic, has_form, simplify_question
@@ -20,7 +19,7 @@ from offline.chat.passages import search_passages
 from offline.text.sentence_types import keep_statements
 from parley.chat import Answer, PageLink
 from parley.commands import Command
-from parley.ports import Embedder, Tool
+from parley.ports import Embedder
 from parley.text.quotation import split_quotable
 from parley.text.words import collect_stems, split_words
 
@@ -46,7 +45,6 @@ _MAY_LACK_LIMITS = "I did not understand all that you wrote, so a limit may be m
 _WAITING_FORMS = ("what is waiting", "what is waiting for me")
 _LIMIT_FORMS = ("portrait", "allergies", "food_limits", "limits", "food")  # which an unread sentence might answer
 _MAX_QUESTION_CHARS = 500
-_MAX_OPTION_WORDS = 3
 _CLAUSE_MARKS = (", ", ": ", "; ", "? ", " - ", "(", "\u2013", "\u2014")
 
 
@@ -96,7 +94,7 @@ class OfflineAnswerGenerator:
         return answer.replace(text=text, receipts=())
 
     async def _compose_reply(self, request: AnswerRequest) -> Reply:
-        """Reply to a message that is no command: with help, a ranking, a lookup or search results.
+        """Reply to a message that is no command: with help, a lookup or search results.
 
         The reply to a mere statement has no text.
         """
@@ -108,7 +106,7 @@ class OfflineAnswerGenerator:
         is_statement = request.is_owner and bool(keep_statements(message))
         unread = _list_unread(request)
 
-        if reply := await _rank_options(asked or message, request) or await self._look_up(question, request):
+        if reply := await self._look_up(question, request):
             is_handled = find_decision_topic(question) is not None or _is_plain(asked or message)
             is_statement = is_statement and bool(asked)
         elif (is_statement and not asked) or any(asked in entry.quote for entry in request.recorded.entries):
@@ -127,7 +125,7 @@ class OfflineAnswerGenerator:
     async def _look_up(self, question: str, request: AnswerRequest) -> Reply | None:
         """Answer a question of a known form from the inbox, decision log, profile or calendar, or return None."""
         if simplify_question(question) in _WAITING_FORMS:
-            return await _run_tool(ListWaiting(), request)
+            return await _list_waiting(request)
         if (topic := find_decision_topic(question)) is not None:
             return await search_decisions(topic, request, self._similarity, NEAR)
         return ProfileLookup(request).answer(question)
@@ -172,25 +170,16 @@ def _choose_separator(text: str) -> str:
 
 
 def _is_plain(question: str) -> bool:
-    """Return whether a question has no room for a remark, unlike "Since nuts make me ill, Thai or pizza?"."""
-    has_clauses = any(mark in question.rstrip("?!") for mark in _CLAUSE_MARKS)
-    return not has_clauses and all(len(option.split()) <= _MAX_OPTION_WORDS for option in find_options(question))
+    """Return whether a question has no room for a remark, unlike "Since nuts make me ill, what do I like?"."""
+    return not any(mark in question.rstrip("?!") for mark in _CLAUSE_MARKS)
 
 
-async def _rank_options(question: str, request: AnswerRequest) -> Reply | None:
-    """Answer the owner's choice between named things with the twin's ranking. Return None for anything else."""
-    options = find_options(question) if len(question) <= _MAX_QUESTION_CHARS else []
-    if not options:
-        return None
-    return await _run_tool(Recommend(question=question, options=tuple(options)), request)
-
-
-async def _run_tool(tool: Tool, request: AnswerRequest) -> Reply | None:
-    """Reply with the results of one of the owner's tools. Return None if the sender may not use it."""
+async def _list_waiting(request: AnswerRequest) -> Reply | None:
+    """Reply with what is in the owner's inbox. Return None for any other sender."""
     if not (request.is_owner and request.tools):
         return None
 
-    looked_up = await request.tools.look_up(tool, request)
+    looked_up = await request.tools.look_up(ListWaiting(), request)
     found = join_results("profile", looked_up.results)
     return Reply(
         kind="profile",

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from actors.chat.interface import AnswerRequest, Reply
 from actors.profile.citations import cite_entries
 from offline.chat.availability import answer_availability
-from offline.text.labels import OUTINGS, categorise_terms, find_categories, read_label
+from offline.text.labels import categorise_terms, read_label
 from offline.text.tables import load_tables
 from parley.iterables import interleave
 from parley.profile.claims import is_outdated
@@ -96,7 +96,7 @@ class ProfileLookup:
             case "food" if limits := _find_food_conflicts(profile.limits, topic):
                 return self._build_reply(limits, _MAX_LISTED)
             case "taste" | "entry" | "food":
-                return self._find_entries(topic, is_yes_no=form == "taste")
+                return self._find_entries(topic)
             case _:
                 return self._build_reply([entry for entry in profile.current if _LISTS[form](entry.value)], _MAX_LISTED)
 
@@ -106,74 +106,35 @@ class ProfileLookup:
         List the newest entries of each type first. Private entries need a direct question.
         """
         by_type: dict[str, list[ProfileEntry]] = {}
-        for entry in reversed(self._list_current()):
+        for entry in reversed(self.request.profile.current):
             if not entry.private:
                 by_type.setdefault(entry.value.type, []).append(entry)
 
         return self._build_reply(interleave(by_type.values()), _MAX_PORTRAIT)
 
     def _list_tastes(self, topic: str, sign: int) -> Reply | None:
-        """Reply with the likes (`sign` 1) or dislikes (-1) that the tables place under a topic, or return None.
-
-        Those that the tables cannot place are added, and marked as uncertain.
-        """
+        """Reply with the likes (`sign` 1) or dislikes (-1) that the tables place under a topic, or return None."""
         tastes = [
             (entry, entry.value)
-            for entry in reversed(self._list_current())
+            for entry in reversed(self.request.profile.current)
             if isinstance(entry.value, Preference) and entry.value.score * sign > 0
         ]
         tastes.sort(key=lambda pair: -abs(pair[1].score))
 
         certain = [entry for entry, taste in tastes[:_MAX_COMPARED] if _belongs_to(taste, topic)]
-        reply = self._build_reply(certain, _MAX_TASTES)
+        return self._build_reply(certain, _MAX_TASTES)
 
-        unplaced = []
-        for entry, taste in tastes[:_MAX_COMPARED]:
-            is_listed = entry in certain or (reply and taste.subject in reply.text)
-            if not (is_listed or entry.private) and _may_belong_to(taste, topic):
-                unplaced.append(entry)
-        more = self._build_reply(unplaced, _MAX_TASTES, "I can't tell whether this counts: ")
-
-        if reply and more:
-            return Reply(kind="profile", text=f"{reply.text} {more.text}", evidence=reply.evidence + more.evidence)
-        return reply or (more and more.replace(kind="search"))
-
-    def _list_current(self) -> list[ProfileEntry]:
-        """List the current entries, except liked foods that an allergy or a diet rules out."""
-        profile = self.request.profile
-        excluded = {food for entry in profile.limits for food in _list_excluded_foods(entry.value)}
-
-        def is_ruled_out(value: ProfileValue) -> bool:
-            """Whether a value is a liking for a food that one of the person's allergies or diets excludes."""
-            if not (excluded and isinstance(value, Preference) and value.score > 0):
-                return False
-            return not excluded.isdisjoint(_expand_terms(value.subject))
-
-        return [entry for entry in profile.current if not is_ruled_out(entry.value)]
-
-    def _find_entries(self, topic: str, *, is_yes_no: bool) -> Reply | None:
-        """Reply with the entries whose description has every word of the topic, or return None if there are none.
-
-        If the question `is_yes_no` and they are a single taste for exactly that thing, the reply opens with yes or no.
-        """
+    def _find_entries(self, topic: str) -> Reply | None:
+        """Reply with the entries whose description has every word of the topic, or return None if there are none."""
         profile = self.request.profile
         wanted = collect_stems(topic)
         named = [
             entry for entry in profile.entries if wanted and wanted <= collect_stems(describe_entry(entry, profile))
         ]
-        current = {entry.id for entry in self._list_current()}
-        entries = [entry for entry in named if entry.id in current]
-        if not entries:
-            entries = [entry for entry in named[-1:] if entry.is_ending]
+        current = [entry for entry in named if entry in profile.current]
+        return self._build_reply(current or [entry for entry in named[-1:] if entry.is_ending], _MAX_TASTES)
 
-        is_plain = is_yes_no and not any(entry.is_narrow or entry.find_exceptions(profile.by_id) for entry in entries)
-        match [entry.value for entry in entries if not entry.is_ending]:
-            case [Preference(subject=subject, score=score)] if is_plain and score and collect_stems(subject) == wanted:
-                return self._build_reply(entries, 1, "Yes: " if score > 0 else "No: ")
-            case _:
-                return self._build_reply(entries, _MAX_TASTES)
-
-    def _build_reply(self, entries: Sequence[ProfileEntry], limit: int, opening: str = "") -> Reply | None:
+    def _build_reply(self, entries: Sequence[ProfileEntry], limit: int) -> Reply | None:
         """Word and cite up to `limit` entries, each after its exceptions. Return None without entries."""
         if not entries:
             return None
@@ -187,7 +148,7 @@ class ProfileLookup:
                     prefix = "Otherwise: "
             phrases[entry] = prefix + self._phrase_entry(entry)
 
-        text = opening + " ".join(dict.fromkeys(phrases.values()))
+        text = " ".join(dict.fromkeys(phrases.values()))
         more = f" The profile has {len(entries) - limit} more." if len(entries) > limit else ""
         return Reply(kind="profile", text=text + more, evidence=cite_entries(phrases))
 
@@ -238,14 +199,6 @@ def _belongs_to(taste: Preference, topic: str) -> bool:
     if category := _CATEGORIES.get(" ".join(collect_stems(topic))):
         return category in {taste.category, *categorise_terms(read_label(taste.subject).terms)}
     return not _expand_terms(taste.subject).isdisjoint(read_label(topic).terms)
-
-
-def _may_belong_to(taste: Preference, topic: str) -> bool:
-    """Whether the tables cannot place the taste in the topic's category, or both are outings ("holiday", "lakes")."""
-    terms = read_label(taste.subject).terms
-    if " ".join(collect_stems(topic)) in _CATEGORIES:
-        return taste.category in (None, "other") and not terms
-    return bool(find_categories(topic) & OUTINGS) and not OUTINGS.isdisjoint({taste.category, *categorise_terms(terms)})
 
 
 def _expand_terms(text: str) -> frozenset[str]:

@@ -7,7 +7,6 @@ from actors.chat.interface import AnswerRequest, ChatPassage, Reply
 from actors.chat.toolbox import SEARCH_LABEL
 from actors.matching.similarity import SimilarityService
 from actors.profile.citations import cite_entries, contains_words, introduce_author, may_answer_for_owner
-from offline.text.numerals import digitise_counts
 from offline.text.sentence_types import keep_statements
 from parley.errors import RetrievalError
 from parley.profile.description import format_day
@@ -18,9 +17,7 @@ from parley.text.words import collect_stems, measure_overlap, normalise_text
 _MIN_SCORE = 0.38
 _ALL_WORDS_BONUS = 0.3
 _NEAR_MISS_PENALTY = 0.1
-_NO_NUMBER_PENALTY = 0.3
 _MIN_GUEST_SCORE = 0.55  # a guest does not know the person's notes, and would take a near miss for the answer
-_QUANTITY_QUESTIONS = ("how much", "how many", "how old", "how long", "how far", "what time", "what year")
 _SEARCH_MARGIN = 0.2  # below the best score
 _MAX_COMPARED = 40
 _MAX_SENTENCES = 3
@@ -61,8 +58,8 @@ async def search_passages(question: str, request: AnswerRequest, similarity: Sim
 async def _score_excerpts(query: str, excerpts: Sequence[_Excerpt], similarity: SimilarityService) -> list[float]:
     """Score each excerpt against the query by cosine, or by shared words while the embedder is unavailable.
 
-    Having all of the query's words earns a bonus. Lacking a number that is asked for costs, and so does having only
-    some words, which tends to be a near miss: the sister's town for the brother's.
+    Having all of the query's words earns a bonus. Having only some costs, because that tends to be a near
+    miss: the sister's town for the brother's.
     """
     try:
         [cosines] = await similarity.compare([query], [text for text, _ in excerpts])
@@ -70,14 +67,11 @@ async def _score_excerpts(query: str, excerpts: Sequence[_Excerpt], similarity: 
     except RetrievalError:
         scores = [measure_overlap(query, text) for text, _ in excerpts]
 
-    needs_number = query.lower().startswith(_QUANTITY_QUESTIONS)
     for index, (text, passage) in enumerate(excerpts):
         if measure_overlap(query, text) == 1:
             scores[index] += _ALL_WORDS_BONUS
         if 0 < measure_overlap(query, passage.evidence.quote) < 1:
             scores[index] -= _NEAR_MISS_PENALTY
-        if needs_number and not any(map(str.isdigit, digitise_counts(text.lower()))):
-            scores[index] -= _NO_NUMBER_PENALTY
     return scores
 
 

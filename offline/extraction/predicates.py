@@ -47,8 +47,6 @@ from offline.extraction.values import (
     read_times,
     read_wishes,
 )
-from offline.text.labels import find_categories
-from offline.text.tables import find_section
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import Conditional, TextLimit
 from parley.profile.food import Diet
@@ -79,14 +77,6 @@ def _read_access(text: str, context: ExtractionContext) -> list[Finding]:
     """Read access needs such as "a wheelchair". The result is empty if the text names anything else."""
     findings = read_conditions(text, context)
     return findings if all(isinstance(finding.value, AccessNeed) for finding in findings) else []
-
-
-def _read_purpose_and_budget(text: str, context: ExtractionContext) -> list[Finding]:
-    """Read "hotel budget is €90" as a budget for that purpose. Nothing if the purpose is not a known one."""
-    purpose, _, amount = text.partition(" budget is ")
-    if not (find_categories(purpose) or find_section(purpose)):  # "My new budget"
-        return []
-    return read_clause(make_clause(f"{context.clause.split()[0]} budget is {amount} for {purpose}"), context)
 
 
 def _read_opinion(agreement: float, text: str, _: ExtractionContext) -> list[Finding]:
@@ -151,7 +141,6 @@ _TABLE: list[tuple[str, Reader | None, Reader | None]] = [
     ("i can swim", deny(_NO_SWIMMING), _NO_SWIMMING),
     # Money and workload
     ("(?:my|our) budget is X", read_budget, None),
-    (r"(?:my|our) (?=\w+ budget is )X", _read_purpose_and_budget, None),
     ("my (?:limit|max|maximum|ceiling|cap) is X", read_maximum, None),
     (f"i (?:{_CAN}|want to )?(?:afford to )?(?:spend|pay|afford) (?:anything )?{_AT_MOST} X", None, read_budget),
     (f"i (?:{_CAN}|want to )go {_AT_MOST} X", None, read_price_limit),

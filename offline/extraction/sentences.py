@@ -13,7 +13,6 @@ from offline.extraction.clauses import CAUSES, CONTRASTS, Clause, has_prepositio
 from offline.extraction.predicates import is_lead_in, read_clause
 from offline.extraction.short_forms import (
     read_ceiling,
-    read_change_of_taste,
     read_continuation,
     read_predicate,
     read_trait,
@@ -51,31 +50,13 @@ def read_sentence(sentence: str, context: ExtractionContext) -> Reading:
         return Reading()  # The scope of one limit may be meant for the other too.
 
     standing = list(_select_standing(parts, context))
-    if not _may_end_limit(sentence, parts, context):
+    if remarks.has_laughter(sentence) or not all(part.findings for part in parts):
+        # Only a sentence that is wholly understood ends a hard limit. Any remark may be a hedge: "I hope".
         standing = [finding for finding in standing if not (finding.denied and finding.value.is_hard)]
 
     has_opinion = any(isinstance(finding.value, Opinion) for finding in stated)
     is_whole = standing == stated and all(part.findings for part in parts) and not has_opinion
     return Reading(_drop_implied_diets(standing), is_whole)
-
-
-def _may_end_limit(sentence: str, parts: Sequence[_Part], context: ExtractionContext) -> bool:
-    """Check whether a sentence is understood well enough to end a hard limit. Any remark may be a hedge: "I hope".
-
-    Only a diet that is given up may come with a reason, or with a result such as "so steak is fine".
-    """
-    if remarks.has_laughter(sentence):
-        return False
-
-    gives_up_diet = False
-    for clause, findings in parts:
-        if findings:
-            gives_up_diet = clause.has("anymore") and all(isinstance(finding.value, Diet) for finding in findings)
-            continue
-        is_result = clause.link == "so" and bool(read_verdict(clause, context, follows_taste=False))
-        if not (gives_up_diet and (is_result or clause.link == "because")):
-            return False
-    return True
 
 
 def _read_parts(sentence: str, context: ExtractionContext) -> list[_Part]:
@@ -114,8 +95,6 @@ def _read_short_form(clause: Clause, earlier: Sequence[_Part], context: Extracti
     """Read a clause that leaves words out, as far as the `earlier` parts or the kind of text supply them."""
     values = [finding.value for finding in earlier[-1].findings] if earlier else []
     if values and (findings := read_continuation(clause, values, context)):
-        return findings
-    if earlier and (findings := read_change_of_taste(clause, earlier[-1].clause, context)):
         return findings
 
     if _is_author_subject(earlier, context):

@@ -63,14 +63,6 @@ def read_continuation(clause: Clause, earlier: Sequence[ProfileValue], context: 
             return []
 
 
-def read_change_of_taste(clause: Clause, previous: Clause, context: ExtractionContext) -> list[Finding]:
-    """Read "now I love them" after a `previous` clause such as "I used to hate olives"."""
-    if not (previous.normalized.startswith("i used to ") and clause.normalized.endswith((" it", " them"))):
-        return []
-    start = clause.sentence[clause.tokens[0].start : clause.core[-1].start]
-    return _read(start + previous.quote(previous.core[4:]), context)
-
-
 def read_predicate(clause: Clause, context: ExtractionContext) -> list[Finding]:
     """Read a clause that lacks only "I" or "I am": "loves hiking", "allergic to nuts", "not a fan of golf"."""
     if clause.opening in ("allergic", "intolerant", "not"):

@@ -47,7 +47,6 @@ def read(text: str, *, is_description: bool) -> list[str]:
         ("I only know Java.", ["Good at Java"]),
         ("I'm a frontend developer.", ["Good at frontend"]),
         ("actually I don't mind mushrooms anymore", ["Does not mind mushrooms"]),
-        ("I used to hate olives but now I love them.", ["Loves olives"]),
         ("I like jazz, not techno.", ["Likes jazz", "Dislikes techno"]),
         ("I love coffee, no sugar.", ["Loves coffee"]),
         ("I love camping, obviously.", ["Loves camping"]),

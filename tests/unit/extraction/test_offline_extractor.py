@@ -234,8 +234,6 @@ def test_busy_evenings_in_a_week_of_january(text: str, busy_days: list[int]) -> 
     [
         ("I'm allergic to nuts.", "I'm not allergic to nuts any more."),
         ("I'm vegan.", "I eat meat now."),
-        ("I'm vegan.", "I'm not vegan any more, so steak is fine."),
-        ("I'm vegan.", "I'm no longer vegan because I missed cheese."),
     ],
 )
 def test_ending_repeats_the_value_and_its_privacy(earlier: str, later: str) -> None:
@@ -294,7 +292,7 @@ PIECES = [
 @given(st.lists(st.sampled_from([*PIECES, *"\n?,.|:(-"]), max_size=12).map(" ".join))
 def test_every_quote_is_at_its_byte_offsets(noise: str) -> None:
     text = f"{noise}\n\nI love crêpes."
-    source = SourceText(text=text, written_at=NOW, is_claimed=True)
+    source = SourceText(text=text, written_at=NOW, is_claimed=True)  # Noise can look like another writer's name.
     found = OfflineExtractor().extract_sync([source], ANA).statements
     assert found
     assert all(

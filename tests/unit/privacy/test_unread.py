@@ -156,7 +156,6 @@ async def test_a_confirmation_recounts_an_open_room() -> None:
         ("What can I eat now that nuts make me swell up?", True),
         ("Hi! Nuts make me swell up", True),
         ("Hi! I love jazz.", False),
-        ("Thai or pizza?", False),
         ("I love jazz. What do I like?", False),
         ("what am i allergic to", False),
         ("Hello!", False),

@@ -266,17 +266,6 @@ def test_an_export_can_ask_for_secrecy(tmp_path: Path) -> None:
     assert ("karaoke", "group") not in audiences
 
 
-def test_a_choice_gets_the_twins_ranking() -> None:
-    ana = Twin("Ana", "I love ramen. I love sushi. I can't spend more than €20.")
-    answer = ana.ask("Should I get sushi (€30), pizza (€12) or ramen (€15) tonight?")
-
-    summary, _, unknown, worst = answer.text.splitlines()
-    assert summary == "I recommend “ramen (€15)”."
-    assert unknown == "pizza (€12): I don't know what you think of this."
-    assert worst.startswith("sushi (€30): ruled out.")
-    assert "I love ramen." in [evidence.quote for evidence in answer.evidence]
-
-
 @pytest.mark.filterwarnings("ignore::UserWarning")
 def test_a_forgotten_allergy_that_is_stated_again_is_not_taken_for_safe() -> None:
     ana = Twin("Ana", "I am allergic to peanuts. I love satay.")
@@ -313,9 +302,9 @@ def test_an_answer_points_to_no_form(message: str) -> None:
 
 
 def test_a_ranking_explains_itself_in_sentences() -> None:
-    answer = Twin("Ana", "I love Python", "Dislikes:\n- Java").ask("Python or Java?")
-    assert "You said: “I love Python”. I go by what you told me" in answer.text
-    assert "Java: 1 of 5. Does not like Java. I go by" in answer.text
+    answer = Twin("Ana", "I love Python", "Dislikes:\n- Java").recommend("Which language?", ["Python", "Java"])
+    assert "You said: “I love Python”. I go by what you told me" in str(answer)
+    assert "Java: 1 of 5. Does not like Java. I go by" in str(answer)
 
 
 def test_a_large_twin_prints_its_hard_limits_and_counts_the_rest() -> None:
