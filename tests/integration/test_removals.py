@@ -233,6 +233,7 @@ async def test_the_same_word_in_another_chat_is_another_message(harness: TwinHar
     await pam.upload("WhatsApp Chat with Ben.txt", write_chat("pam", CHAT))
     await pam.upload("WhatsApp Chat with Cy.txt", write_chat("pam", other, hours=12))
     assert await list_texts(harness, "pam") == CHAT + other
+    await pam.load_knowledge()  # Later tests share the outbox.
 
 
 async def test_a_newer_export_decides_on_what_an_older_left_unread(harness: TwinHarness) -> None:
