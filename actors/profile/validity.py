@@ -204,8 +204,8 @@ class _Resolver:
             current = [resolved[entry.id] for entry in members if self._is_current(entry.id, resolved)]
             narrow = [other for other in neighbours[view] if other.is_narrow or get_category(other)]
             narrow = [other for other in narrow if self._is_current(other.id, resolved)]
-            for number, entry in enumerate(current):
-                resolved[entry.id] = _merge(entry, current[:number]) or self._narrow(entry, narrow)
+            for entry in current:
+                resolved[entry.id] = _merge(entry, current) or self._narrow(entry, narrow)
 
         for view in self._reworded:
             members = self._members[view]
@@ -222,6 +222,11 @@ class _Resolver:
         """End an entry by its own date, or by the first of its `neighbours` that does. Note the links that wait."""
         waiting: dict[Claim, CheckedLink] = {}
         for other, link in self._list_successors(entry, neighbours):
+            # Only a legacy entry is ranked before its upload. Its limit must not end with an older copy.
+            is_older = entry.value.is_hard and other.stated_at < entry.stated_at
+            if is_older and link.effect == "repeated" and self._follow(other, neighbours).superseded_at:
+                continue
+
             end = _find_end(entry, other)
             if link.effect == "repeated" and not self._can_stand_for(other, entry):
                 waiting.clear()  # Nobody is asked about a view to which they have returned.
@@ -378,21 +383,26 @@ class _Resolver:
         return None if is_undone else CheckedLink(other=other.id, effect=effect, waits=waits)
 
 
-def _merge(entry: ProfileEntry, before: Sequence[ProfileEntry]) -> ProfileEntry | None:
-    """Return an entry as repeated by one of the current ones `before` it in its view, or None if none outweighs it."""
-    for earlier in before:
-        if identify_claim(earlier) == identify_claim(entry) and _outweighs(earlier, entry):
-            link = CheckedLink(other=earlier.id, effect="repeated")
-            return entry.replace(superseded_at=entry.stated_at, ended_by=earlier.id, links=[link])
+def _merge(entry: ProfileEntry, view: Sequence[ProfileEntry]) -> ProfileEntry | None:
+    """Return an entry as repeated by a current one of its `view`, or None if none outweighs it."""
+    for kept in view:
+        if _outweighs(kept, entry) and identify_claim(kept) == identify_claim(entry):
+            link = CheckedLink(other=kept.id, effect="repeated")
+            return entry.replace(superseded_at=entry.stated_at, ended_by=kept.id, links=[link])
     return None
 
 
-def _outweighs(earlier: Statement, later: Statement) -> bool:
-    """Whether a claim is listed in its earlier words: only those are confirmed, or told while the later is undated."""
-    if later.status == "confirmed" or earlier.unused or earlier.valid_until or not have_same_reach(earlier, later):
+def _outweighs(kept: Statement, copy: Statement) -> bool:
+    """Whether a lasting statement is listed in place of an unconfirmed copy, even a later one.
+
+    A confirmed limit is, and so is what the person told their twin if the copy is undated.
+    """
+    if copy.status == "confirmed" or kept.unused or kept.valid_until or kept.begins_later:
         return False
-    is_confirmed = earlier.status == "confirmed" and earlier.value == later.value
-    return is_confirmed or not (later.is_dated or earlier.is_imported)
+    is_confirmed = kept.status == "confirmed" and kept.value == copy.value
+    if not have_same_reach(kept, copy):
+        return is_confirmed
+    return (is_confirmed and kept.value.is_hard) or (kept.is_dated and not kept.is_imported and not copy.is_dated)
 
 
 def _find_end(earlier: Statement, later: Statement) -> datetime:

@@ -90,8 +90,11 @@ def list_standing(profile: Profile) -> list[ProfileEntry]:
     """
     standing: list[ProfileEntry] = []
     holders: dict[str, ProfileEntry] = {}  # the current entry that stands for each, by ID
+    following: dict[str, str] = {}  # the ID of the next entry with each key
     for entry in reversed(profile.entries):
-        holder = holders.get(entry.ended_by or "") if entry.is_linked("repeated", entry.ended_by) else None
+        is_repeated_next = entry.is_linked("repeated", following.get(entry.key, entry.ended_by))
+        holder = holders.get(entry.ended_by or "") if is_repeated_next else None
+        following[entry.key] = entry.id
         if entry.superseded_at is None:
             standing.append(entry)
             holders[entry.id] = entry

@@ -465,10 +465,19 @@ def test_what_had_ended_or_held_in_an_older_journal_stays_so() -> None:
     life.read("note", 9, value=like("cycling", -1), dated_by="upload", is_legacy=True)
     life.read("low", 1, value=BUDGET, is_legacy=True)
     life.read("high", 2, value=BUDGET | {"amount": 90}, is_legacy=True)
+    life.say("as a child", 2, value=PEANUTS, is_legacy=True)
     life.say("outgrown", 3, value=PEANUTS, valid_until=START + timedelta(days=3), is_legacy=True)
     life.read("allergy", 8, value=PEANUTS, dated_by="upload", is_legacy=True)
 
     assert life.list_used() == ["chat", "high", "allergy"]
+
+
+def test_a_confirmed_entry_stands_for_a_temporary_copy() -> None:
+    life = Life()
+    life.say("form", value=BUDGET, status="confirmed", audience="mediator")
+    life.say("copy", value=BUDGET, valid_until=LATER)
+
+    assert (life.list_used(), life.list_spoken()) == (["form"], [])
 
 
 def test_only_an_event_without_the_mark_is_taken_for_an_older_one() -> None:
