@@ -2786,7 +2786,7 @@ class UploadReview(Model):
     ended: list[ProfileEntryOut]
     """Entries that would hold without this upload."""
     replaced: list[str]
-    """The earlier files and appointments that it has replaced."""
+    """The earlier files that it has replaced, and what it lacks of them."""
     failed: list[str]
     """The files that could not be read, and what to do."""
     skipped: list[str]

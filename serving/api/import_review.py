@@ -12,14 +12,14 @@ from pydantic import Field
 from actors.profile.releases import SourceRelease
 from actors.profile_editor import ProfileEditor
 from actors.twin_memory import TwinMemory
-from ingestion.replacements.files import group_by_file
+from ingestion.replacements.files import ImportedFile, group_by_file
 from memory.journal.file_queries import ALL_MINE, SELF, UNNAMED, FileAuthors, FileQueries
 from memory.journal.uploads import FileRecord, StoredUpload
 from parley.events.imports import ChunkImported, FilesLinked, ItemImported
-from parley.events.twin import Retracted
-from parley.identity import PersonId, twin_address
+from parley.events.twin import EntriesLinked, PreferenceStated, Retracted
+from parley.identity import PersonId, derive_event_id, twin_address
 from parley.iterables import PlainTeam
-from parley.journal import select_events
+from parley.journal import select, select_events
 from parley.profile.access import AccessNeed
 from parley.profile.categories import describe_counts
 from parley.profile.claims import identify_view
@@ -90,7 +90,7 @@ class UploadReview(Schema):
     notice: str = Field(description="What reading without an LLM leaves out. Empty if an LLM read all files.")
     totals: list[str] = Field(description="Sentences about what `learned` does not list, such as busy times.")
     ended: list[ProfileEntryOut] = Field(description="Entries that would hold without this upload.")
-    replaced: list[str] = Field(description="The earlier files and appointments that it has replaced.")
+    replaced: list[str] = Field(description="The earlier files that it has replaced, and what it lacks of them.")
     failed: list[str] = Field(description="The files that could not be read, and what to do.")
     skipped: list[str] = Field(description="What was not learned from, and why.")
 
@@ -149,7 +149,7 @@ async def build_review(services: Services, upload: StoredUpload, *, is_all_read:
 
 
 async def describe_replaced(services: Services, person: str, files: Set[str]) -> dict[str, list[str]]:
-    """Say which earlier files each of a person's files has replaced, and which appointments went. Keys are hashes."""
+    """Say which earlier files each of a person's files has replaced, and what it lacks of them. Keys are hashes."""
     history = FileQueries(services.adapters.journal.query_events, person)
     links = [link for link in select_events(await history.read_links(files), FilesLinked) if link.sha256 in files]
     stored = await history.read_files({link.earlier for link in links})
@@ -164,11 +164,21 @@ async def describe_replaced(services: Services, person: str, files: Set[str]) ->
             continue
         if str(earlier.document.id) in removed:
             lines[link.sha256].append(f"It replaced the earlier {earlier.name}.")
+            for entry in await _list_dropped(history, earlier, link.sha256):
+                lines[link.sha256].append(f"No longer in {earlier.name}: {entry.statement.describe()}.")
         gone = [appointment.busy for id, appointment in earlier.appointments.items() if id in removed]
         for busy in sorted(gone, key=lambda busy: busy.start):
             day = f"{busy.start.day} {busy.start:%B %Y}"
             lines[link.sha256].append(f"No longer in {earlier.name}: {busy.title}, {day}.")
     return lines
+
+
+async def _list_dropped(history: FileQueries, earlier: ImportedFile, newer: str) -> list[PreferenceStated]:
+    """List the entries of a file whose words its newer version, given by SHA-256, lacks."""
+    document = derive_event_id(earlier.document.stream, f"document:{newer}")
+    links = await history.read_keys([f"link:{entry.id}:{document}" for entry in earlier.entries])
+    dropped = {link.earlier for link in select_events(links, EntriesLinked)}
+    return [entry.event for entry in select(earlier.entries, PreferenceStated) if str(entry.id) in dropped]
 
 
 def _explain_no_effect(files: Iterable[FileRecord], new: Set[str], quoted: Set[str]) -> Iterator[tuple[str, str]]:

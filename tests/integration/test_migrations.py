@@ -297,3 +297,36 @@ async def test_a_twin_without_a_choice_keeps_its_releases_if_speaking_was_the_de
         connection.execute((migrations / "0017_speak_or_vote.sql").read_bytes())
         rows = connection.execute("SELECT payload -> 'projects' FROM event WHERE kind = 'release_changed'").fetchall()
     assert rows == [(released,)]
+
+
+async def test_unread_statements_lose_their_words_and_leave_their_source_unread(
+    conninfo: str, migrations: Path
+) -> None:
+    unread = {"value": {"type": "unread", "fingerprint": "f", "is_restated": True}, "quote": "Prawns hurt me."}
+    in_file = unread | {"span": {"document": "ab"}, "source_file": "a.md"}
+    read_later = uuid4()
+    before = [
+        (uuid4(), "preference_stated", {"statement": unread}),
+        (uuid4(), "preference_stated", {"statement": in_file, "connection": "website/blog"}),
+        (read_later, "preference_stated", {"statement": in_file}),
+        (uuid4(), "retracted", {"ids": [str(read_later)], "restores": []}),
+        (uuid4(), "unread_dismissed", {"fingerprints": ["f"]}),
+        (uuid4(), "files_linked", {"sha256": "cd", "earlier": "ab", "replaces": None}),
+    ]
+    with psycopg.connect(conninfo) as connection:
+        for file in sorted(migrations.glob("*.sql"))[:16]:
+            connection.execute(file.read_bytes())
+        connection.execute("INSERT INTO stream VALUES ('twin/ana', 6, '')")
+        for version, (id, kind, payload) in enumerate(before, 1):
+            insert = "INSERT INTO event VALUES ('twin/ana', %s, %s, %s, %s, now(), now(), '', %s)"
+            connection.execute(insert, [version, id, kind, version, Jsonb(payload)])
+
+        connection.execute((migrations / "0023_newer_files.sql").read_bytes())
+        rows = connection.execute("SELECT kind, payload - 'kind' FROM event WHERE kind <> 'retracted' ORDER BY version")
+        assert rows.fetchall() == [
+            ("message_unread", {}),
+            ("file_unread", {"sha256": "ab", "name": "a.md", "connection": "website/blog"}),
+            ("erased", {}),
+            ("limits_confirmed", {"sources": []}),
+            ("files_linked", {"sha256": "cd", "earlier": "ab"}),
+        ]

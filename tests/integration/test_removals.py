@@ -85,6 +85,8 @@ class Uploader:
 
     async def upload(self, name: str, data: bytes, project: str | None = None, **origin: Any) -> str:
         file = NewFile(name=name, media_type="text/plain", data=data, own=name.startswith("https:") or None)
+        if self.uid not in self.harness.twins:
+            await self.harness.activate(self.uid)
         adapters = self.harness.adapters
         upload = await adapters.documents.create_upload(
             NewUpload(self.uid, project, [file], new_transaction(), **origin)
@@ -148,7 +150,11 @@ async def test_edited_note_replaces_its_earlier_version(harness: TwinHarness) ->
     await twin.editor.correct(entries["I love jazz."], "private", new_transaction())
     await ida.upload("notes.md", new, "shed")
 
-    assert await ida.review(new) == ["It replaced the earlier notes.md."]
+    assert await ida.review(new) == [
+        "It replaced the earlier notes.md.",
+        "No longer in notes.md: Loves sushi.",
+        "No longer in notes.md: Allergic to kiwi.",
+    ]
     assert await ida.list_entries() == ["Allergic to kiwi", "Loves chess", "Loves jazz", "Loves tea"]
     assert "changes" in [question.kind for question in await twin.editor.list_questions()]
     assert all(entry.private for entry in (await twin.memory.profile()).entries if "jazz" in entry.quote)

@@ -118,7 +118,7 @@ async def test_overlapping_exports_are_read_once_and_later_edits_apply(owner: Ow
     await owner.import_offline("export", OPERA, "Hello.")
     assert (await owner.reread(CarefulExtraction(FINDS_OPERA))).count(f">{OPERA}</text>") == 1
     await owner.import_offline("export", JAZZ)
-    assert await owner.list_subjects() == ["jazz"]
+    assert [entry.quote for entry in (await owner.twin.memory.profile()).current] == [JAZZ]
 
 
 async def test_a_long_document_is_rebuilt_from_its_chunks(owner: Owner) -> None:
