@@ -94,12 +94,10 @@ class DocumentItems:
             amendments.append("own")
         return amendments
 
-    def build_version(
-        self, item: Item, statements: Sequence[ExtractedStatement], *, is_bulk: bool = False
-    ) -> ItemVersion:
+    def build_version(self, item: Item, statements: Sequence[ExtractedStatement]) -> ItemVersion:
         """Build an item's revision, with the journal events for the item and its statements.
 
-        The item is left to be read later. `is_bulk` marks one of a large import.
+        The item is left to be read later.
         """
         upload = self._upload
         confidential = build_item_id(item) in self._confidential
@@ -132,7 +130,6 @@ class DocumentItems:
             confidential=confidential,
             deferred=True,
             is_claimed=bool(upload.claimed),
-            is_bulk=is_bulk,
             is_saved_mail=self.is_saved_mail(item),
         )
         key = f"item:{shorten_key(revision.item)}:{revision.digest}"

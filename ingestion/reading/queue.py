@@ -201,7 +201,7 @@ class QueueReader:
         deadline = time.monotonic() + _MAX_GATHER_S
         while time.monotonic() < deadline:
             waiting = await self._queue.measure("waiting")
-            if not 0 < sum(amount.chars for amount in waiting.values()) < MAX_BATCH_CHARS:
+            if not 0 < sum(waiting.values()) < MAX_BATCH_CHARS:
                 return
             await asyncio.sleep(_LINGER_S)
             if not await self._stores.documents.count_unread_files(self._person):

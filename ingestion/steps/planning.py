@@ -11,7 +11,6 @@ from ingestion.parsers.base import Item
 from ingestion.steps.parsing import ParsedFile
 from ingestion.steps.progress import ProgressReporter
 from ingestion.steps.stores import IngestionStores
-from memory.journal.uploads import FileJob
 from parley.events.imports import ItemImported
 from parley.journal import select
 from parley.profile.extraction import SourceText
@@ -30,7 +29,7 @@ class ImportPlan:
         item_texts: The text of each new item that the uploader wrote.
         document_texts: The continuous text or the calendar notes, if the uploader wrote them.
         is_new_document: Whether the journal lacks the document's own event.
-        is_bulk: Whether the uploader has too many new messages to read at once.
+        is_bulk: Whether the uploader has so many new messages that they are journaled in larger commits.
         earlier_files: The hashes of the files of other uploads that brought its known items, or of this very file.
     """
 
@@ -54,7 +53,7 @@ async def plan_import(stores: IngestionStores, file: ParsedFile, progress: Progr
     known_items, new_items, earlier_files = await _split_known_and_new(stores, file, progress)
     item_texts = {item: text for item in new_items if (text := file.items.build_source(item))}
 
-    is_bulk = await _is_bulk(stores, file.job, list(item_texts))
+    is_bulk = len(item_texts) > _MAX_MESSAGES_AT_ONCE
     if is_bulk:  # By thread and time, so that a reply comes right after its question.
         new_items.sort(key=lambda item: (item.thread, item.at.timestamp() if item.at else 0))
 
@@ -100,15 +99,3 @@ async def _split_known_and_new(
             earlier_files.update(item.event.sha256 for item in earlier)
             await stores.open_queue(file.job.person).take_over(file.job.sha256, [str(item.id) for item in earlier])
     return known, new, earlier_files
-
-
-async def _is_bulk(stores: IngestionStores, job: FileJob, own_items: Sequence[Item]) -> bool:
-    """Return whether a file has too many new messages by its uploader to read them at once.
-
-    Web pages are exempt, since they have no useful order. An interrupted import stays bulk, however little is left.
-    """
-    if len(own_items) > _MAX_MESSAGES_AT_ONCE and all(item.kind != "page" for item in own_items):
-        return True
-    waiting_by_file = await stores.open_queue(job.person).measure("waiting")
-    waiting = waiting_by_file.get(job.sha256)
-    return waiting is not None and waiting.is_bulk

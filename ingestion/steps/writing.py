@@ -190,7 +190,7 @@ class FileWriter:
         plan = self._plan
         text = plan.item_texts.get(item)
         statements = self._statements.get(text, ()) if text else ()
-        return self._file.items.build_version(item, statements, is_bulk=plan.is_bulk)
+        return self._file.items.build_version(item, statements)
 
     def _measure_own_items(self, items: Sequence[Item]) -> dict[str, int]:
         """Return how many characters an LLM would read for each item that the uploader wrote or saved, by item ID."""

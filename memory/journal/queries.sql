@@ -236,8 +236,8 @@ WITH given AS MATERIALIZED (
     SELECT transaction_id, reading, read_since FROM upload
     WHERE person = %(person)s AND transaction_id = ANY(ARRAY(SELECT DISTINCT transaction_id FROM given)) FOR NO KEY UPDATE
 ), added AS (
-    INSERT INTO text_queue (person, id, version, sha256, written_at, chars, is_bulk, state, transaction_id)
-    SELECT %(person)s, id, version, payload ->> 'sha256', occurred_at, chars, payload @> '{"is_bulk": true}',
+    INSERT INTO text_queue (person, id, version, sha256, written_at, chars, state, transaction_id)
+    SELECT %(person)s, id, version, payload ->> 'sha256', occurred_at, chars,
            CASE WHEN %(state)s = 'waiting' THEN chosen_state(reading, read_since, occurred_at) ELSE %(state)s END, transaction_id
     FROM given LEFT JOIN choice USING (transaction_id)
     ON CONFLICT DO NOTHING
@@ -371,7 +371,7 @@ WHERE f.upload = %(upload)s AND f.place = %(place)s
   AND (f.shares_later OR EXISTS (SELECT FROM text_queue q WHERE q.person = u.person AND q.state = 'waiting'));
 
 -- name: measure_text_queue
-SELECT sha256, sum(chars), bool_or(is_bulk) FROM text_queue
+SELECT sha256, sum(chars) FROM text_queue
 WHERE person = %(person)s AND state = %(state)s AND sha256 IS NOT NULL GROUP BY sha256;
 
 -- name: measure_text_by_day

@@ -64,13 +64,6 @@ class QueuedFile(FileKey):
     connection: str | None
 
 
-class TextAmount(Value):
-    """The characters that some of a file's texts take in requests, and whether it is a bulk import."""
-
-    chars: int
-    is_bulk: bool
-
-
 async def schedule_reading(connection: Connection, person: str) -> None:
     """Have a person's queue read now, also if their job was postponed. Their jobs never overlap."""
     key = f"{READ_TEXT_TASK}/{person}"
@@ -236,10 +229,10 @@ class TextQueue:
 
         await self._postgres.run(work)
 
-    async def measure(self, state: TextState) -> dict[str, TextAmount]:
+    async def measure(self, state: TextState) -> dict[str, int]:
         """Count the characters of the queued texts in this state, by the SHA-256 of their file."""
         rows = await self._postgres.fetch_all("measure_text_queue", person=self._person, state=state)
-        return {sha256: parse_row(TextAmount, row) for sha256, *row in rows}
+        return {sha256: int(chars) for sha256, chars in rows}
 
     async def measure_days(self, files: Collection[str], *states: TextState) -> dict[TextState, list[DailyText]]:
         """Count the texts that the files with these hashes have in each of the `states`, by their day."""

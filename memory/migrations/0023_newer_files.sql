@@ -42,4 +42,8 @@ SET (kind, payload) = (SELECT marker ->> 'kind', marker FROM (SELECT CASE
 WHERE kind = 'preference_stated' AND payload #>> '{statement,value,type}' = 'unread';
 UPDATE event SET kind = 'limits_confirmed', payload = '{"kind": "limits_confirmed", "sources": []}' WHERE kind = 'unread_dismissed';
 
+-- A bulk import is read like any other.
+ALTER TABLE text_queue DROP COLUMN is_bulk;
+UPDATE event SET payload = payload - 'is_bulk' WHERE kind = 'item_imported' AND payload ? 'is_bulk';
+
 DELETE FROM snapshot;

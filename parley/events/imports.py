@@ -176,7 +176,6 @@ class ItemImported(_TextImported):
         listeners: How many other people write in that conversation, or 1 for a direct message within it.
         private: It is never shared.
         confidential: Up to 0.4.0: a request for secrecy in its conversation covers it.
-        is_bulk: It is one of very many.
         is_saved_mail: It is a mail to the person, in a file of its own. An LLM reads it for its facts.
     """
 
@@ -193,7 +192,6 @@ class ItemImported(_TextImported):
     links: ReplyLinks = ReplyLinks()
     private: bool = False
     confidential: bool = False
-    is_bulk: bool = False
     is_saved_mail: bool = False
 
     @property

@@ -4,6 +4,7 @@ from typing import Any
 
 _REMOVED_FIELDS = {
     "document_imported": "items",
+    "item_imported": "is_bulk",
     "files_linked": "replaces",
     "files_repeated": "is_continuation",
 }

@@ -52,8 +52,6 @@ def convert_stored_event(stored: Payload) -> StoredEvent | None:
     if event["kind"] == "recommended":
         for advice in event["recommendation"]["advice"]:
             advice["rating"] = advice.pop("stance")
-    if event["kind"] == "item_imported":
-        event["is_bulk"] = event.get("deferred", False)
     if event["kind"] == "corrected":
         event["change"] = "use" if event["change"] == "not_private" else event["change"]
         ending = {"was_ended": event["change"] == "not_any_more"}

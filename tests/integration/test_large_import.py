@@ -136,7 +136,7 @@ async def test_a_batch_takes_the_newest_messages_that_fit(owner: Uploader, monke
     model = ScriptedExtraction()
     await owner.upload(HISTORY, model)
     [size] = (await owner.queue.measure("waiting")).values()
-    monkeypatch.setattr("ingestion.reading.queue.MAX_BATCH_CHARS", size.chars - 1)
+    monkeypatch.setattr("ingestion.reading.queue.MAX_BATCH_CHARS", size - 1)
     await owner.finish(model)
     assert sorted(list_sent(model), key=len) == [[OLDEST], [*FILLER, RECENT]]  # Both are sent at once.
 
