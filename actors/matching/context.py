@@ -200,7 +200,7 @@ def _present_passages(request: MatchRequest, entries: Sequence[ProfileEntry]) ->
             "passage": words,
             "note": QUOTING_PASSAGE_NOTE if passage.with_quotations else "",
             "caution": MIXED_PASSAGE_NOTE if evidence.whose == "unknown" else "",
-            "written": evidence.valid_from and _format_day(evidence.valid_from, profile.timezone),
+            "written": _format_day(evidence.valid_from, profile.timezone) if evidence.valid_from else "",
             "no_longer_true": " ".join(no_longer_true)[:MAX_TEXT_CHARS],
         }
         yield PromptEvidence(

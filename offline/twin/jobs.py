@@ -15,10 +15,13 @@ from actors.selection import EntrySelector
 from actors.speaking import LogSources, Speaker
 from actors.twin_memory import TwinMemory
 from actors.value_summary import ValueSummaryWriter
+from negotiation.shared.parsing.interface import ParseRequest
 from offline.matching.matcher import find_likes, select_candidates
+from offline.questions.parser import parse_question
 from offline.text.labels import read_heading
 from offline.text.topics import find_topics_by_issue, may_have_topic
 from offline.twin.speaker import OfflineSpeaker
+from parley.errors import RequestError
 from parley.journal import NewEvent
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.matching import MatchOption, MatchRequest, OptionMatcher
@@ -93,8 +96,14 @@ class OfflineTwinJobs:
 
     async def suggest(self, known: MatchRequest) -> Suggestions:
         """Propose the person's likes of the kind that the question asks for, unless they break a limit."""
-        liked = find_likes(known.profile.current, "choice", known.question)
-        if candidates := select_candidates(known, "choice", liked, _MAX_LIKES):
+        try:
+            asked = parse_question(ParseRequest(question=known.question, asked_at=known.asked_at)).issues
+        except RequestError:
+            asked = ()
+
+        issue = next((issue.name for issue in asked if issue.subject_kind == "option"), "choice")
+        liked = find_likes(known.profile.current, issue, known.question, asked)
+        if candidates := select_candidates(known, issue, liked, _MAX_LIKES):
             return Suggestions(candidates=candidates)
         return Suggestions(lacking=("an LLM to work this out, or a like of yours that answers it",))
 

@@ -6,6 +6,7 @@ from zoneinfo import ZoneInfo
 
 from negotiation.shared.parsing.interface import ParseRequest
 from offline.questions.parser import parse_question as parse_offline
+from offline.text.labels import categorise_terms, read_label
 from parley.issues import Issue
 from parley.issues.assignment import AssignmentIssue
 from parley.issues.choice import SubsetIssue
@@ -31,6 +32,7 @@ _PHRASES: dict[str, Json] = {
 """What follows "I" in the sentences that it reads without a scenario."""
 _SENTENCE = re.compile(rf"\bI ({'|'.join(_PHRASES)}) (\w[\w ]*)")
 _DIET = re.compile(r"\bI am (?:a )?(vegetarian|vegan)")
+_AREAS = {"activity": "leisure", "food": "food"}
 _KINDS: dict[str, IssueKind] = {"task": "assignment", "yes_no": "yes_no", "open_time": "day"}
 
 
@@ -45,6 +47,9 @@ def extract(call: Call, scenario: Scenario) -> Json:
 
     for phrase in _SENTENCE.finditer(text):
         worded = {"object": phrase[2], "wording": f"{phrase[0]}."}
+        if _PHRASES[phrase[1]]["kind"] in ("like", "dislike"):
+            kinds = categorise_terms(read_label(phrase[2]).terms)
+            worded |= {"area": area for kind, area in _AREAS.items() if kind in kinds}
         found.append((phrase[0], _PHRASES[phrase[1]] | worded))
     found += [(diet[0], entry("diet", diet[1], wording=f"{diet[0]}.")) for diet in _DIET.finditer(text)]
     return {"statements": [{"quote": quote, "wording": quote} | fields for quote, fields in found]}

@@ -10,8 +10,9 @@ import pytest
 from actors.matching import similarity
 from actors.matching.similarity import SimilarityService
 from offline.matching.matcher import OfflineMatcher, find_likes, select_candidates
+from offline.twin.jobs import OfflineTwinJobs
 from parley.options import Candidate
-from parley.profile.food import Allergy
+from parley.profile.food import Allergy, Diet
 from parley.profile.matching import MatchRequest
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.work import Skill
@@ -165,6 +166,17 @@ async def test_an_option_may_leave_out_the_noun_of_its_question(question: str, a
     request = make_request(make_profile(Preference(subject="carrot cake", score=-1)), "carrot", question=question)
     (found,) = (await MATCHER.match(request)).assessments
     assert (found.estimate is not None) == applies
+
+
+@pytest.mark.parametrize(
+    ("question", "labels"),
+    [("What should I cook tonight?", ["Curry"]), ("What should I eat?", ["Curry"]), ("How do I save money?", [])],
+)
+async def test_open_advice_is_a_possible_like_or_says_that_it_needs_an_llm(question: str, labels: list[str]) -> None:
+    liked = (Preference(subject=subject, score=1) for subject in ("curry", "steak", "hiking"))
+    request = make_request(make_profile(*liked, Diet(excludes=("beef",))), question=question)
+    found = await OfflineTwinJobs().suggest(request)
+    assert ([candidate.label for candidate in found.candidates], "LLM" in str(found.lacking)) == (labels, not labels)
 
 
 def propose(request: MatchRequest, issue: str) -> tuple[Candidate, ...]:
