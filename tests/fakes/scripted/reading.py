@@ -47,9 +47,10 @@ def extract(call: Call, scenario: Scenario) -> Json:
 
     for phrase in _SENTENCE.finditer(text):
         worded = {"object": phrase[2], "wording": f"{phrase[0]}."}
-        if _PHRASES[phrase[1]]["kind"] in ("like", "dislike"):
-            kinds = categorise_terms(read_label(phrase[2]).terms)
-            worded |= {"area": area for kind, area in _AREAS.items() if kind in kinds}
+        kinds = categorise_terms(read_label(phrase[2]).terms)
+        areas = [area for kind, area in _AREAS.items() if kind in kinds]
+        if areas and _PHRASES[phrase[1]]["kind"] in ("like", "dislike"):
+            worded["area"] = areas[-1]
         found.append((phrase[0], _PHRASES[phrase[1]] | worded))
     found += [(diet[0], entry("diet", diet[1], wording=f"{diet[0]}.")) for diet in _DIET.finditer(text)]
     return {"statements": [{"quote": quote, "wording": quote} | fields for quote, fields in found]}
