@@ -393,8 +393,11 @@ class ProfileFold:
             self._inheriting.update(id for id, statement in affected.items() if statement is not statements[id])
             worded = {id: self._fill_wording(statement) for id, statement in affected.items()}
             resolved = resolve_entries(worded, self.state.read_at, links)
-            entries = self._entries | {entry.id: entry for entry in resolved}
-            self._entries = {id: entries[id] for id, _ in sorted(statements.items(), key=make_sort_key)}
+            entries = {entry.id: entry for entry in resolved}
+            if len(entries) < len(statements):
+                entries = self._entries | entries
+                entries = {id: entries[id] for id, _ in sorted(statements.items(), key=make_sort_key)}
+            self._entries = entries
             self._resolved = statements
         return tuple(self._entries.values())
 

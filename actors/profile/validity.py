@@ -202,8 +202,8 @@ class _Resolver:
             resolved[id] = self._drop(resolved[id], resolved)
         for view, members in self._members.items():
             current = [resolved[entry.id] for entry in members if self._is_current(entry.id, resolved)]
-            narrow = [other for other in neighbours[view] if other.is_narrow or get_category(other)]
-            narrow = [other for other in narrow if self._is_current(other.id, resolved)]
+            narrow = [other for other in neighbours[view] if self._is_current(other.id, resolved)]
+            narrow = [other for other in narrow if other.is_narrow or get_category(other)]
             for entry in current:
                 resolved[entry.id] = _merge(entry, current) or self._narrow(entry, narrow)
 
