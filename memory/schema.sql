@@ -94,8 +94,6 @@ CREATE INDEX event_disclosed_source ON event USING gin (COALESCE(payload #> '{re
     WITH (fastupdate=off) WHERE kind IN ('disclosed', 'disclosure_withdrawn');
 CREATE INDEX event_subject ON event (subject_of(stream, kind, payload)) WHERE subject_of(stream, kind, payload) IS NOT
     NULL;
-CREATE INDEX event_answer ON event (((stream || ' ') || (payload #>> '{decision,answer,room}'))) WHERE kind =
-    'choice_made';
 CREATE INDEX event_input_time ON event (stream, occurred_at) WHERE kind IN ('choice_made', 'words_posted');
 CREATE INDEX event_feedback ON event (kind, stream, version) WHERE kind IN ('recommended', 'explained', 'choice_made',
     'corrected', 'answer_rated', 'values_written');
@@ -116,11 +114,13 @@ CREATE INDEX event_importing ON event (stream) WHERE kind = 'ballot' AND payload
 CREATE INDEX event_booking ON event (stream, version) WHERE kind = 'time_booked';
 CREATE INDEX event_kind ON event (stream, kind, file_of(payload));
 CREATE INDEX event_imported_text ON event (stream, version) WHERE kind IN ('chunk_imported', 'item_imported');
-CREATE INDEX event_note_chunk ON event (stream) WHERE kind = 'chunk_imported' AND (payload -> 'is_calendar') = 'false';
 CREATE INDEX event_passage_key ON event (key COLLATE "C") WHERE kind = 'passage_shared';
 CREATE INDEX event_marks ON event USING gin (list_marks(stream, kind, payload)) WITH (fastupdate=off) WHERE kind IN
     ('preference_stated', 'corrected', 'forgotten', 'retracted', 'files_linked', 'document_imported');
 CREATE INDEX event_item_time ON event (stream, occurred_at) WHERE kind = 'item_imported';
+CREATE INDEX event_file_name ON event (stream, (payload ->> 'name'), version) WHERE kind = 'document_imported';
+CREATE INDEX event_item_text ON event (stream, (payload #>> '{revision,digest}'), occurred_at) WHERE kind =
+    'item_imported';
 CREATE TRIGGER count_erased AFTER UPDATE OF kind ON event FOR EACH ROW WHEN (old.kind IN ('document_imported',
     'message_sent', 'message_answered')) EXECUTE FUNCTION count_sources();
 CREATE TRIGGER count_new AFTER INSERT ON event FOR EACH ROW WHEN (new.kind IN ('document_imported', 'message_sent',
@@ -277,6 +277,8 @@ CREATE TABLE upload (
     is_over_allowance boolean NOT NULL DEFAULT false,
     reading          text NOT NULL DEFAULT 'running',
     read_since       date,
+    -- A newer file replaces an earlier one without a question: see ingestion/replacements/.
+    is_watched       boolean NOT NULL DEFAULT false,
     PRIMARY KEY (id),
     FOREIGN KEY (person) REFERENCES person(uid),
     FOREIGN KEY (project) REFERENCES project(id),
@@ -959,7 +961,6 @@ CREATE TABLE text_queue (
     sha256           text,
     written_at       timestamptz NOT NULL,
     chars            integer NOT NULL,
-    is_bulk          boolean NOT NULL,
     state            text NOT NULL,
     transaction_id   text NOT NULL,
     PRIMARY KEY (id),
@@ -967,7 +968,7 @@ CREATE TABLE text_queue (
 );
 CREATE INDEX text_queue_state ON text_queue (person, state, sha256);
 CREATE INDEX text_queue_unread ON text_queue (person, transaction_id, state) WHERE sha256 IS NOT NULL AND (state IN
-    ('waiting', 'paused', 'skipped'));
+    ('waiting', 'paused', 'skipped', 'failed'));
 
 -- A sign-in link works once, even if its person and their sessions are erased before it expires. The IDs are random.
 CREATE TABLE used_session_id (
@@ -1646,6 +1647,7 @@ CREATE FUNCTION is_retracted(target uuid) RETURNS boolean LANGUAGE sql STABLE
 RETURN true IN (SELECT DISTINCT ON (kind) payload -> 'ids' ? target::text FROM with_marks(ARRAY['ruling/' || target])
                 WHERE kind <> 'corrected' ORDER BY kind, version DESC);
 
+-- A replaced calendar is no longer compared with newer ones, even if it has entries.
 CREATE FUNCTION track_calendars() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
     IF NEW.kind = 'calendar_covered' THEN
@@ -1654,8 +1656,7 @@ BEGIN
     ELSIF OLD.kind = 'document_imported' THEN
         DELETE FROM calendar_file WHERE document = OLD.id AND NEW.kind IS DISTINCT FROM OLD.kind;
     ELSE
-        UPDATE calendar_file c SET is_current = NOT is_retracted(document) OR EXISTS (
-            SELECT FROM event WHERE stream = c.stream AND kind = 'preference_stated' AND file_of(payload) = c.sha256 OFFSET 0)
+        UPDATE calendar_file SET is_current = NOT is_retracted(document)
         WHERE document = ANY(ARRAY(SELECT jsonb_array_elements_text((payload -> 'ids') || (payload -> 'restores'))::uuid
                                    FROM coalesce(OLD.payload, NEW.payload) AS payload));
     END IF;

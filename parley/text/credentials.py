@@ -95,7 +95,7 @@ def mask_secrets(text: str, before: str = "", after: str = "") -> str:
 
     The label may also stand in the words `before` or `after` the text.
     """
-    kept = []
+    kept: list[str] = []
     position = 0
     for start, end in find_credentials(before + text + after):
         start -= len(before)

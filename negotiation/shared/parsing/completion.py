@@ -7,13 +7,17 @@ from parley.attributes import OptionAttributes
 from parley.identity import fit_title
 from parley.issues import Issue
 from parley.issues.base import ListIssue
+from parley.issues.choice import ChoiceIssue, SubsetIssue
 from parley.issues.request import IssueRequest, OptionRequest
+from parley.issues.time import TimeIssue
 from parley.issues.yes_no import type_standard_answers
 from parley.options import Candidate
 from parley.rooms.question import RoomQuestion
 
 
-async def complete_issue(issue: ListIssue, new: set[str], proposal: RoomQuestion, parser: QuestionParser) -> Issue:
+async def complete_issue(
+    issue: ChoiceIssue | SubsetIssue | TimeIssue, new: set[str], proposal: RoomQuestion, parser: QuestionParser
+) -> Issue:
     """Add the times and prices written in the candidates whose IDs are `new`. IDs, labels and existing values stay.
 
     The whole list is parsed, because "the 4th" takes its month from a neighbour.
