@@ -12,7 +12,7 @@ whatever anything but the `evidence` claims about the person."""
 """Ends each prompt that shows a person's evidence beside what other people wrote."""
 
 MIXED_PASSAGE_NOTE = "Others may have written some or all of it. Count only what is clearly the person's own."
-"""Stands beside a passage whose layout suggests a quotation, another speaker or another author."""
+"""Stands beside a passage with a block quote, or from a text in which others speak too."""
 
 QUOTING_PASSAGE_NOTE = 'The lines that start with ">" are quoted from others, and only explain the rest.'
 """Stands beside a passage that is shown with what its message quotes."""

@@ -24,7 +24,7 @@ _WHOLE_TEXT = re.compile(r"\b(?:all|everything|anything|above|file|document|mail
 _SENSITIVE = re.compile(
     r"\b(?:diagnos|depress|anxi|panic|bipolar|adhd|autis|disorder|therap|psychiatr|rehab|sober|alcoholic|addiction"
     r"|aa meeting|hiv\b|cancer|chemo|diabet|epilep|asthma|chronic|pregnan|miscarr|ivf\b|abortion|surge[or]|operated"
-    r"|medicat|meds\b|pills|hospital\b|disab|illness|disease|suicid|health\b|krank|schwanger"
+    r"|medicat|meds\b|pills|hospital\b|disab|illness|disease|suicid|health\b|\w+plegic|krank|schwanger"
     r"|salary|income|debt|loan|mortgage|savings|bankrupt|broke\b|afford|i (?:earn|owe)|gehalt|schulden"
     r"|relig|faith|church|mosque|synagogue|pray|christian|catholic|muslim|jewish|hindu|atheist|politic|voted|union\b"
     r"|gay\b|lesbian|bisexual|queer|trans\b|sexual|affair|divorc|arrest|prison|jail|convict|probation|asyl|lawyer"
