@@ -276,7 +276,7 @@ class DocumentAuthorship:
 
         for name in unmarked & by_name.keys():
             matches[name] = by_name[name]
-        if "certain" not in by_name.values():
+        if not by_name:
             for name in unmarked if self._is_dictation() else self._match_likely(unmarked):
                 matches[name] = "likely"
         for name in owners:

@@ -107,9 +107,9 @@ def mark_private(chunk: NewEvent[ChunkImported], spans: Iterable[ByteRange]) -> 
 
 
 def _find_private_ranges(document: ParsedDocument) -> list[ByteRange]:
-    """Return the bytes that are never shared: each line with a credential, and a calendar's notes."""
+    """Return the bytes that are never shared: each line with a credential, and what the format marks so."""
     text = document.text
-    spans = [] if document.private_from is None else [(document.private_from, len(text))]
+    spans = list(document.private)
     for start, end in find_credentials(text):
         line_end = text.find("\n", end)
         spans.append((text.rfind("\n", 0, start) + 1, len(text) if line_end < 0 else line_end))

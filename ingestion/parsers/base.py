@@ -247,7 +247,7 @@ class ParsedDocument(Value):
         calendar: The interval that the calendar covers.
         cancelled: Cancelled events, in the form of `Cancellation.encoded`.
         invitations: Byte ranges of calendar text written by other people.
-        private_from: Character offset from which the text is never shared. The `notes` start there.
+        private: Character ranges that the format marks as private. They are never shared.
         skipped: How many records were not imported, by `SkipReason` or another plural noun phrase. A parser must
             count here every record that it does not return. If there are `items`, only they are imported.
         warnings: User-facing sentences about losses that are not a count of records.
@@ -270,7 +270,7 @@ class ParsedDocument(Value):
     calendar: CalendarWindow | None = None
     cancelled: tuple[tuple[str, str], ...] = ()
     invitations: tuple[tuple[int, int], ...] = ()
-    private_from: int | None = None
+    private: tuple[tuple[int, int], ...] = ()
     notes: tuple[CalendarNote, ...] = ()
     skipped: dict[str, int] = Field(default_factory=dict)
     warnings: tuple[str, ...] = ()

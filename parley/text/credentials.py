@@ -25,6 +25,7 @@ _DOCUMENT_NUMBER = (
 )
 _KEYS = r"\b(?:(?:api|access|secret|private|licen[cs]e|product|activation|encryption|windows|steam|wi-?fi|wlan|network|ssh)[ _-]?(?:keys?|tokens?|secrets?)|(?:lizenz|produkt|aktivierungs|zugangs|wlan-?|netzwerk|api-?)schlüssel)"
 _PASSWORD = r"(?:(?:pass(?:words?|wort|wd|phrases?|codes?)|kennwort|\b(?:pwd?|pw)|mot de passe|contraseña|\bsenha|wachtwoord|hasło|lösenord|пароль)(?![a-z])|密[码碼]|パスワード|비밀번호)"
+_LOCK = r"\b(?:(?-i:PIN|TAN)|(?<!postal )(?<!zip )(?<!area )code|pass(?=:)|acc|alarm|padlock|lock ?box|key ?(?:box|safe|pad)|zugang|\w*tresor)\b"
 _RECOVERY_PHRASE = r"\b(?:(?:recovery|seed|backup|mnemonic|wallet|wiederherstellungs)[ -]?(?:phrase|words|wörter|seed))"
 
 # What stands between a label and its value
@@ -37,8 +38,9 @@ _IS = (
 _TOKEN = r"[!-~À-ÿ]{2,200}(?<![.,;:)\"'`*|])"
 _MIXED_TOKEN = rf"(?<![!#-&+-9?-_a-{{])(?!https?:)(?=[a-z][!-~]{{5}})(?=[!-~]{{0,60}}?(?:\d|\w[!#$%&*+@]\w)){_TOKEN}"
 """Is no word, time or amount: it starts with a letter, has at least six characters, and a digit or a sign inside."""
-_NO_UNIT = r"(?!\s?(?:[€$£%]|(?:euros?|dollars?|pounds?|characters?|zeichen|bits?|days?|tagen?|times|mal|people)\b))"
+_NO_UNIT = r"(?!\s?(?:[€$£%]|(?:euros?|dollars?|pounds?|characters?|zeichen|bits?|days?|tagen?|times|mal|people|lines?|zeilen)\b))"
 _DIGITS = rf"(?<![\w€$£])(?-i:(?:[A-Z]{{1,5}}[ -]?)?\d(?:[ ./-]?(?:[A-Z]{{1,3}} ?)?\d){{2,30}}[A-Z]{{0,2}})(?![\w:]|[.,]\d){_NO_UNIT}"
+_LONG_NUMBER = rf"(?<!\bat )(?!(?:19|20)\d\d\b)(?=\d{{4}}){_DIGITS}"  # no time or year
 
 # Of each pattern's groups, the one that takes part in a match is the secret.
 _LABELLED = re.compile(
@@ -52,9 +54,10 @@ _LABELLED = re.compile(
             rf"{_RECOVERY_PHRASE}{_PURPOSE}{_IS}([a-z]{{3,8}}(?:,? (?!and\b|the\b)[a-z]{{3,8}}\b){{11,23}})",
             rf"(?:{_KEYS}|[_-]key|token|secret|bearer)\b{_PURPOSE}(?:{_IS}| )[\"'`]?((?=[\w/+.-]{{0,80}}\d)[a-z\d][a-z\d_/+=.-]{{11,200}}(?<!\.))",
             rf"(?:{_CODE}|{_DOCUMENT_NUMBER}|{_KEYS}|\b(?:passport|id card|lock ?box|key ?(?:box|safe|pad))){_PURPOSE}(?:{_IS}|[ ,|#-]{{1,3}})[\"'`*]*({_DIGITS})",
-            rf"\b(?:(?-i:PIN|TAN)|lock ?box|key ?(?:box|safe|pad))\b[^.,;!?\n\d]{{0,40}}(?!19|20)(?=\d{{4}})({_DIGITS})",  # no year
+            rf"{_LOCK}[^.,;!?\n\d€$£]{{0,40}}({_LONG_NUMBER})",
+            rf"\b(?:type|enter|use|punch in|key in) ({_LONG_NUMBER})(?= (?:for|at|on) (?:\w+ ){{0,2}}?{_LOCKED_THING}\b)",
             rf"\b(?:opens|unlocks?|disarms?|entsperr\w+)[^.,;!?\n]{{0,40}}? (?:with|mit) (\d{{4,}}){_NO_UNIT}",
-            rf"\b(?<!\d[ ./-])({_DIGITS}|{_MIXED_TOKEN}) (?:is|ist) (?:my|our|the|mein|unser|d)\w* (?:\w+ ){{0,2}}?(?:{_CODE}|{_PASSWORD})\b",
+            rf"\b(?<!\d[ ./-])({_DIGITS}|{_MIXED_TOKEN}) (?:is|ist) (?:my|y?our|the|mein|unser|d)\w* (?:\w+ ){{0,2}}?(?:{_CODE}|{_PASSWORD})\b",
         )
     ),
     re.IGNORECASE,

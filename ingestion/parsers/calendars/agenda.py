@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 from contextlib import suppress
 from datetime import date, datetime, timedelta
-from itertools import accumulate
+from itertools import accumulate, pairwise
 from typing import Any, NamedTuple
 from zoneinfo import ZoneInfo
 
@@ -38,13 +38,13 @@ class RenderedAgenda(NamedTuple):
     Attributes:
         lines: Byte range of each event's line, by (uid, recurrence).
         invitations: Byte ranges written by other people.
-        notes_from: Character offset at which the notes start.
+        private: Character ranges that are never shared: the private events, the notes, and whom events are with.
     """
 
     text: str
     lines: dict[tuple[str, str], tuple[int, int]]
     invitations: tuple[tuple[int, int], ...]
-    notes_from: int
+    private: tuple[tuple[int, int], ...]
     notes: tuple[CalendarNote, ...]
 
 
@@ -72,7 +72,18 @@ def render_agenda(events: Sequence[Component], context: CalendarContext, options
     if companions:
         notes_end = ends[-1] + len(notes_text.encode())
         foreign.append((notes_end, notes_end + len(companions.encode())))
-    return RenderedAgenda(text + notes_text + companions, spans, tuple(foreign), len(text), notes)
+
+    whole = text + notes_text + companions
+    private = [(len(text), len(whole))]
+    borders = pairwise(accumulate(map(len, lines)))
+    for event, line in zip((*own, *invited), borders, strict=True):
+        if _is_private(event):
+            private.append(line)
+    return RenderedAgenda(whole, spans, tuple(foreign), tuple(private), notes)
+
+
+def _is_private(event: Component) -> bool:
+    return str(event.get("CLASS", "")).upper() in ("PRIVATE", "CONFIDENTIAL")
 
 
 def _render_companions(events: Sequence[Component], owner: frozenset[str], user_zone: ZoneInfo) -> str:
@@ -138,9 +149,7 @@ def _format_event(event: Component, user_zone: ZoneInfo) -> str:
         parts.append(f"at {place}")
 
     line = ", ".join(parts)
-    if str(event.get("CLASS", "")).upper() in ("PRIVATE", "CONFIDENTIAL"):
-        return f"Private: {line}"  # The privacy filter recognises this prefix.
-    return line
+    return f"Private: {line}" if _is_private(event) else line
 
 
 def _format_rule(rule: Any, start: str) -> str:

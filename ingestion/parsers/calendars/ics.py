@@ -162,7 +162,7 @@ def _parse_calendar(name: str, text: str, options: ParseOptions, identity: Calen
         media_type=identity.media_type,
         text=rendered.text,
         invitations=rendered.invitations if has_authorship else ((0, len(rendered.text.encode())),),
-        private_from=rendered.notes_from,
+        private=rendered.private,
         notes=rendered.notes if has_authorship else (),
         text_is_upload=False,
         source="calendar",

@@ -168,7 +168,7 @@ async def test_every_hard_limit_that_bears_on_the_question_is_in_the_note_and_a_
 async def test_an_agreement_is_remembered_once_and_shown_as_a_whole() -> None:
     ana = Ana()
     twin = await ana.start(lambda _: {"struck": []})
-    learner = ChoiceLearner(ana.world.journal, ana.world.clock, AsyncMock(return_value=NOW), lambda _: False)
+    learner = ChoiceLearner(ana.world.journal, ana.world.clock, AsyncMock(return_value=NOW))
     for _ in range(2):
         lesson = AgreementLesson("ana", "r0", PROJECT, "Sell?", "We sell, if Ben keeps the barn.")
         await ana.world.journal.append(await learner.build_events(lesson), "t")

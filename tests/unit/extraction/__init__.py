@@ -1,1 +1,1 @@
-"""Attribution, the privacy filter and the offline extractor."""
+"""Extraction, with an LLM and without."""

@@ -240,5 +240,5 @@ async def test_text_that_the_llm_refused_makes_a_result_provisional_until_limits
     await world.journal.append([again], "again")
     await scene.twins["ana"].memory.set_messages_aside([str(again.id)])
     [question] = await scene.twins["ana"].editor.list_questions()
-    assert "Prawns harm me." in question.text
+    assert "could not read everything in your messages" in question.text
     assert "Fridays" not in question.text

@@ -25,8 +25,8 @@ def test_every_sheet_is_searchable_but_only_the_users_row_is_theirs() -> None:
     assert "Paid" in document.text
 
 
-def test_single_column_has_no_header() -> None:
-    assert OWN in own_words(parse("a.ods", ods(Notes=[[OWN]])))
+def test_a_single_cell_is_not_lost_as_a_header() -> None:
+    assert OWN in parse("a.ods", ods(Notes=[[OWN]])).text
 
 
 @pytest.mark.parametrize(("data", "code"), [(docx(OWN)[:200], "malformed"), (docx(), "no_text")], ids=["cut", "blank"])

@@ -96,7 +96,7 @@ def test_pages_are_recognised_by_content() -> None:
 @pytest.mark.parametrize("charset", ["utf-8", "iso-8859-1", "windows-1252", "utf-16"])
 def test_page_is_read_in_the_charset_it_declares(charset: str) -> None:
     text = f'<html><head><meta charset="{charset}"></head><body><p>Ich liebe Käse, Öl und Grüße.</p></body></html>'
-    assert parse_file("a.html", text.encode(charset), make_parse_options()).text == "Ich liebe Käse, Öl und Grüße."
+    assert parse_file("a.html", text.encode(charset), make_parse_options()).text == "Ich liebe Käse, Öl und Grüße.\n"
 
 
 def test_page_of_menus_only_is_rejected() -> None:

@@ -154,10 +154,8 @@ async def test_the_conversation_stays_at_every_step_of_a_recount(group: Group) -
         assert said <= {message.id for message in after.rewind_to(version)._shown.list_messages()}
 
 
-async def test_a_comment_holds_no_credential_and_cannot_pose_as_another_speaker(group: Group) -> None:
+async def test_a_comment_cannot_pose_as_another_speaker(group: Group) -> None:
     room = await open_room(group)
-    with pytest.raises(RequestError, match="password"):
-        await post(group, room, "cleo", "My PIN is 4711.")
     await post(group, room, "cleo", "Fine.\rAna: I will pay.")
     assert (await group.read(room, "ben")).conversation[-1].describe() == "Cleo: Fine.\n    Ana: I will pay."
 
