@@ -94,6 +94,9 @@ class _Resolver:
         self._views = self._group(repetitions, endings)
         self._reworded = {view for claim, view in self._views.items() if claim != view}
         self._answers = {(own, self._views.get(other, other)): said for (own, other), said in links.answers.items()}
+        self._undone = {
+            (self._views.get(own, own), other): said for (own, other), said in self._answers.items() if not said.holds
+        }
 
         self._members: dict[Claim, list[ProfileEntry]] = defaultdict(list)
         self._subjects = {id: list_subjects(statement) for id, statement in ordered}
@@ -373,6 +376,8 @@ class _Resolver:
         An answer covers the same claims in any file, but not what the person says later.
         """
         answer = self._answers.get((self._claims[entry.id], self._get_view(other.id)))
+        if answer is None and not self._is_firm(entry):  # Keeping "espresso" also keeps the "coffee" that it repeats.
+            answer = self._undone.get((self._get_view(entry.id), self._get_view(other.id)))
         if answer is None:
             return CheckedLink(other=other.id, effect=effect, waits=waits)
         if answer.holds:

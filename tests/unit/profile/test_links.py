@@ -236,6 +236,19 @@ def test_an_undone_link_is_not_made_again_by_any_route(relation: str) -> None:
     assert life.list_used() == ["coffee", "chai"]
 
 
+def test_undoing_a_link_keeps_the_other_words_of_its_view() -> None:
+    life = Life()
+    life.say("coffee", **SECRET)  # A secret stays listed beside its repetition.
+    life.say("espresso")
+    life.say("tea")
+    life.link("espresso", "repeats", "coffee")
+    life.link("tea", "ends", "espresso")
+    assert life.entries["coffee"].superseded_at
+
+    life.answer("espresso", "tea", holds=False)
+    assert [entry.quote for entry in life.fold.profile.current] == ["coffee", "espresso", "tea"]
+
+
 @pytest.mark.parametrize(
     ("value", "reread", "holds", "used"),
     [
