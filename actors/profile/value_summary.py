@@ -176,10 +176,10 @@ def build_summary(profile: Profile, now: datetime) -> TwinSummary:
     unconfirmed += [statement.id for statement in account if not statement.confirmed]
 
     if all(statement.origin == "person" for statement in account):
-        # A repetition replaces its entry, but tells nothing new.
-        known = {(entry.key, entry.value) for entry in profile.entries if entry.status == "confirmed"}
+        # A repetition replaces its entry, but tells nothing new, even if it was given another category.
+        known = {(entry.key, entry.value.describe()) for entry in profile.entries if entry.status == "confirmed"}
         for text, entries in _word_account(current, profile.timezone):
-            new = [entry.id for entry in entries if (entry.key, entry.value) not in known]
+            new = [entry.id for entry in entries if (entry.key, entry.value.describe()) not in known]
             evidence = tuple(cite_statement(entry.id, entry) for entry in entries)
             account.append(
                 ValueStatement(id=entries[0].id, text=text, origin="entries", evidence=evidence, confirmed=not new)
