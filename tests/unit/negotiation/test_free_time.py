@@ -7,6 +7,7 @@ import pytest
 
 from actors.profile.bookings import select_other_plans
 from actors.profile.selection import select_for_project
+from actors.profile.validity import resolve_entries
 from negotiation.shared.journal import build_submission_events
 from parley.attributes import Price
 from parley.context import ProjectContext
@@ -62,7 +63,8 @@ def booked(project: str, daily: float, **fields: Any) -> Booking:
 
 def build_profile(*parts: Any) -> Profile:
     entries, events, plans = ([x for x in parts if isinstance(x, kind)] for kind in (ProfileEntry, KnownBusy, Booking))
-    profile = Profile(person="ana", name="Ana", timezone=ZONE, entries=entries, busy=events)
+    resolved = resolve_entries({entry.id: entry for entry in entries})
+    profile = Profile(person="ana", name="Ana", timezone=ZONE, entries=resolved, busy=events)
     return select_for_project(profile.replace(plans={plan.project: plan for plan in plans}), "p")
 
 
