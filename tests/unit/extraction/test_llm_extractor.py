@@ -316,9 +316,10 @@ async def test_diary_entry_has_its_own_date_and_validity() -> None:
 
 
 @pytest.mark.parametrize(
-    ("age_days", "dated_by", "survives"), [(9, "message", False), (-9, "upload", False), (-9, "message", True)]
+    ("age_days", "dated_by", "survives"),
+    [(9, "message", False), (9, "upload", False), (-9, "upload", True), (-9, "message", True)],
 )
-async def test_statement_replaces_an_entry_unless_that_is_provably_newer(
+async def test_statement_replaces_an_entry_unless_that_was_written_or_uploaded_later(
     age_days: int, dated_by: str, survives: bool
 ) -> None:
     known = make_entry(KARTING, stated_at=NOW - timedelta(days=age_days), dated_by=dated_by)
