@@ -98,7 +98,8 @@ async def test_unreleased_reasons_and_values_reach_only_their_person_and_the_jud
 @pytest.mark.parametrize(
     ("limit", "best_first"),
     [
-        (PriceLimit(amount=20, soft=True), ["Zoo (€18 each)", "Zoo (€22 each)", "Zoo (€90 each)"]),
+        (PriceLimit(amount=20, soft=True), ["Zoo (€18 each)", "Zoo (€22 each)"]),
+        (PriceLimit(amount=20, soft=True), ["Zoo (€18 each)", "Zoo (€90 each)"]),
         (Allergy(allergen="milk", soft=True), ["Apples", "Cheese"]),
         (Diet(name="vegetarian", soft=True), ["Apples", "Steak"]),
     ],
