@@ -35,7 +35,7 @@ def test_watched_files_are_ingested_for_the_folders_owner(ingestion_env: Ingesti
     write_files(
         ingestion_env.watched / uid, {"photo.psd": PHOTO, "notes/today.md": "Date: 2026-05-22\n\nI love figs.\n"}
     )
-    wait_for(lambda: client.list_preferences(uid) == ["like figs", "like plums"], "the changed file is read")
+    wait_for(lambda: client.list_preferences(uid) == ["like figs"], "the changed file replaces the first")
 
     def count_failed() -> int:
         return sum(source.failed for source in client.api.get_ingestion_status(uid).sources.values())
