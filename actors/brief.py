@@ -20,7 +20,7 @@ from actors.relevance import ask_with_fitting
 from actors.selection import EntrySelector
 from parley.errors import LlmError
 from parley.iterables import take_fitting
-from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
+from parley.llm.answers import ask_and_read, compose_prompt, require_numbers, retry_without_passages
 from parley.llm.job import Job
 from parley.ports import ChatModel
 from parley.profile.entries import Profile, ProfileEntry
@@ -199,8 +199,13 @@ class Briefer:
         profile = self.policy.profile
         entries = sort_by_date(selected)
         posts = take_fitting(self._list_posts(entries), lambda post: len(post.text), _MAX_POST_CHARS)
-        read = [*(Source(id=entry.id, text=entry.wording) for entry in entries), *posts]
-        reply = await self.jobs.answer_inquiry(profile.name, question, await self._measure_cosines(read, [question]))
+        wordings = [Source(id=entry.id, text=entry.wording) for entry in entries]
+        read = [*wordings, *posts]
+
+        cosines = await self._measure_cosines(read, [question])
+        without_posts = {source: cosine for source, cosine in cosines.items() if source in wordings}
+        ask = partial(self.jobs.answer_inquiry, profile.name, question)
+        reply = await retry_without_passages(ask, cosines, without_posts)
 
         answer = TwinAnswer(person=profile.person, name=profile.name, text=reply.text, citations=reply.citations)
         return answer, read if reply.text else list(reply.citations)

@@ -1,7 +1,7 @@
 """Compare the members' briefs: where they agree, and where they differ."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 
 from pydantic import Field
@@ -49,6 +49,10 @@ class ComparisonRequest:
     description: str
     members: Sequence[MemberBrief]
     decisions: Sequence[LoggedDecision] = ()
+
+    def without_passages(self) -> "ComparisonRequest":
+        """Return the request without the members' posts, for a provider that refuses one."""
+        return replace(self, members=[member.replace(posts=()) for member in self.members])
 
 
 @dataclass(frozen=True)

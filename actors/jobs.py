@@ -23,6 +23,7 @@ from actors.twin_memory import TwinMemory
 from actors.value_summary import WRITE_VALUES, ValueSummaryWriter
 from parley.identity import new_transaction
 from parley.journal import NewEvent
+from parley.llm.answers import retry_without_passages
 from parley.ports import ChatModel
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.matching import MatchRequest, OptionMatcher
@@ -114,7 +115,7 @@ class LlmTwinJobs:
 
     async def compare_views(self, request: ComparisonRequest) -> Comparison:
         """Run `COMPARE_VIEWS`."""
-        return await COMPARE_VIEWS.run(self.model, request)
+        return await retry_without_passages(partial(COMPARE_VIEWS.run, self.model), request, request.without_passages())
 
     async def keep_up(self, memory: TwinMemory) -> None:
         """Queue a consolidation that is due. New messages are left to their own queue."""

@@ -39,8 +39,9 @@ async def open_twin_factory(settings: Settings, stores: LocalStores) -> "HostedT
         SyncError: Postgres is unavailable.
         ServerFailed: An embedded server did not start.
     """
-    adapters = await open_adapters(settings)
-    return HostedTwinFactory(stores.host, replace(adapters, local_stores=stores))
+    adapters = replace(await open_adapters(settings), local_stores=stores)
+    await adapters.llm.refresh()  # An LLM that was connected on the page is there from the start.
+    return HostedTwinFactory(stores.host, adapters)
 
 
 class HostedTwinFactory:

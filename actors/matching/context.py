@@ -241,7 +241,7 @@ def _present_choice(id: str, decision: OwnChoice, timezone: str) -> PromptEviden
         fields["rated"] = ratings
 
     if decision.why:
-        fields["because"] = decision.why[:MAX_TEXT_CHARS]
+        fields["because"] = mask_text(decision.why)[:MAX_TEXT_CHARS]
     fields["on"] = _format_day(decision.at, timezone)
     return PromptEvidence((id,), fields)
 

@@ -13,7 +13,7 @@ from parley.profile.matching import MatchOption, MatchRequest, MatchResult, asse
 from parley.profile.money import PriceLimit
 from parley.profile.work import Capacity
 from parley.system.concurrency import run_scoring
-from parley.text.words import space_characters, split_words, stem
+from parley.text.words import STOP_WORDS, space_characters, split_words, stem
 
 type CodeFinding = Literal["breach", "named", "cannot_tell", "cleared"]
 """`named`: the words of a dish hold the person's allergen."""
@@ -100,8 +100,8 @@ def _can_tell(check: LimitCheck, entry: ProfileEntry | None) -> bool:
 def check_dish(entry: ProfileEntry, candidate: Candidate) -> CodeFinding:
     """Compare an allergy, or the foods that a diet excludes, with an option. Nothing is ever cleared.
 
-    It is a breach if the option's typed ingredients list that very food. It is `named` if the person's word for their
-    allergen is anywhere in a dish: that is the only rule on words beside an LLM.
+    It is a breach if the option's typed ingredients list that very food. It is `named` if one of the person's words for
+    their allergen is anywhere in a dish: that is the only rule on words beside an LLM.
     """
     limit = entry.value
     ingredients = [_list_stems(name) for name in candidate.attributes.contains]
@@ -114,9 +114,18 @@ def check_dish(entry: ProfileEntry, candidate: Candidate) -> CodeFinding:
     if allergen in ingredients:
         return "breach"
 
-    categories = candidate.attributes.categories
-    may_be_dish = not categories or "food" in categories or "drink" in categories
-    return "named" if may_be_dish and set(allergen) <= set(_list_stems(candidate.words)) else "cannot_tell"
+    categories = set(candidate.attributes.categories)
+    may_be_dish = not categories or not categories.isdisjoint({"food", "drink", "place", "other"})
+    return "named" if may_be_dish and _names_allergen(candidate.words, allergen) else "cannot_tell"
+
+
+def _names_allergen(text: str, allergen: Sequence[str]) -> bool:
+    """Return whether a text has an allergen's stems, or a word that begins or ends with one: "peanutbutter"."""
+    words = _list_stems(text)
+    if set(allergen) <= set(words):  # A Chinese name has a stem for each character, which means little alone.
+        return True
+    parts = tuple(part for part in allergen if len(part) > 2 and part not in STOP_WORDS)
+    return any(word.startswith(parts) or word.endswith(parts) for word in words)
 
 
 def _list_stems(text: str) -> list[str]:

@@ -29,15 +29,16 @@ _LOCK = r"\b(?:(?-i:PIN|TAN)|(?<!postal )(?<!zip )(?<!area )code|pass(?=:)|acc|a
 _RECOVERY_PHRASE = r"\b(?:(?:recovery|seed|backup|mnemonic|wallet|wiederherstellungs)[ -]?(?:phrase|words|wörter|seed))"
 
 # What stands between a label and its value
-_PURPOSE = r"(?: (?:for|of|to|at|on|von|vom|fürs?|zu[mr]?|am|der|des|del?|du)(?: (?!\d|and\b|but\b|und\b|aber\b)[\w'’-]+){1,4}?)?"
+_PURPOSE = r"(?: (?:for|of|to|at|on|von|vom|fürs?|zu[mr]?|am|der|des|del?|du)(?: (?!\d|and\b|but\b|und\b|aber\b)[\w'’@.-]+(?<!\.)){1,4}?)?"
 _IS = (
     r"(?:[*\"']{0,2} ?[:=：|是为は][\s*:]*| (?:is|was|ist|war|lautet|est|es|é)(?: (?:still|now|immer|noch|jetzt))*:? )"
 )
+_OWN_PASSWORD = rf"\b(?:(?:my|mein|mon|mi) (?:(?:new|old|bank|e?mail|work|laptop|neues) )?|wi-?fi[ -]|wlan[ -]){_PASSWORD}{_PURPOSE}"
 
 # Values
 _TOKEN = r"[!-~À-ÿ]{2,200}(?<![.,;:)\"'`*|])"
-_MIXED_TOKEN = rf"(?<![!#-&+-9?-_a-{{])(?!https?:)(?=[a-z][!-~]{{5}})(?=[!-~]{{0,60}}?(?:\d|\w[!#$%&*+@]\w)){_TOKEN}"
-"""Is no word, time or amount: it starts with a letter, has at least six characters, and a digit or a sign inside."""
+_MIXED_TOKEN = rf"(?<![!#-&+-9?-_a-{{])(?!https?:)(?=[!-~]{{6}})(?=[!-~]{{0,60}}?[a-z])(?!\d+(?:-|[ap]m\b))(?=[!-~]{{0,60}}?(?:\d|\w[!#$%&*+@]\w)){_TOKEN}"
+"""Is no word, time or amount: it has at least six characters, with a letter, and a digit or a sign inside."""
 _NO_UNIT = r"(?!\s?(?:[€$£%]|(?:euros?|dollars?|pounds?|characters?|zeichen|bits?|days?|tagen?|times|mal|people|lines?|zeilen)\b))"
 _DIGITS = rf"(?<![\w€$£])(?-i:(?:[A-Z]{{1,5}}[ -]?)?\d(?:[ ./-]?(?:[A-Z]{{1,3}} ?)?\d){{2,30}}[A-Z]{{0,2}})(?![\w:]|[.,]\d){_NO_UNIT}"
 _LONG_NUMBER = rf"(?<!\bat )(?!(?:19|20)\d\d\b)(?=\d{{4}}){_DIGITS}"  # no time or year
@@ -46,10 +47,12 @@ _LONG_NUMBER = rf"(?<!\bat )(?!(?:19|20)\d\d\b)(?=\d{{4}}){_DIGITS}"  # no time 
 _LABELLED = re.compile(
     "|".join(
         (
-            rf"{_PASSWORD}{_PURPOSE}{_IS}(?:[\"“„'`]([^\"“”'`\n]{{3,80}})[\"“”'`]|(\d{{4,}}+[a-z]*+){_NO_UNIT})",
-            rf"(?:{_PASSWORD}|\bpass(?=:)){_PURPOSE}(?:{_IS}| to |\s{{1,3}})({_MIXED_TOKEN})",
-            # One plain word counts only where somebody gives away their own.
-            rf"\b(?:my|mein|mon|mi|wi-?fi|wlan)[ -](?:\w+ )?{_PASSWORD}{_PURPOSE}{_IS}([^\W\d]{{6,}}+)(?= *(?:$|[.,;!\r\n]| and\b| und\b))",
+            rf"{_PASSWORD}{_PURPOSE}{_IS}[\"“„'`]?(\d{{4,}}+[a-z]*+)(?![!-+@]){_NO_UNIT}",
+            rf"(?:{_PASSWORD}|\bpass(?=:)){_PURPOSE}(?:{_IS}|\s{{1,3}})[\"“„'`]?({_MIXED_TOKEN})",
+            # Plain words count only where somebody gives away their own.
+            rf"{_OWN_PASSWORD}{_IS}([^\W\d]{{6,}}+)(?= *(?:$|[.,;!\r\n]| and\b| und\b))",
+            rf"{_OWN_PASSWORD}(?:{_IS}[\"“„'`]([^\"“”'`\n]{{3,80}})[\"“”'`]| to ({_MIXED_TOKEN}))",
+            rf"\"{_PASSWORD}\": ?\"([^\"\n]{{3,80}})\"",  # in JSON
             rf"(?-i:PASS|PASSWORD|SECRET|TOKEN|_KEY)=[\"']?({_TOKEN})",
             rf"{_RECOVERY_PHRASE}{_PURPOSE}{_IS}([a-z]{{3,8}}(?:,? (?!and\b|the\b)[a-z]{{3,8}}\b){{11,23}})",
             rf"(?:{_KEYS}|[_-]key|token|secret|bearer)\b{_PURPOSE}(?:{_IS}| )[\"'`]?((?=[\w/+.-]{{0,80}}\d)[a-z\d][a-z\d_/+=.-]{{11,200}}(?<!\.))",

@@ -57,6 +57,7 @@ def test_chats_and_rooms_go_on(team: Team, route: str) -> None:
     team.client.wait_for_jobs()
     assert team.greet() == [GREETING, GREETING]
     assert team.decide() == "The middle way"
+    assert all(member.available for member in team.client.api.get_brief(team.project, topic="evidence").members)
 
 
 def test_a_debate_goes_on_after_such_a_comment(team: Team, llm: ScriptedLlm) -> None:
