@@ -125,7 +125,8 @@ def _names_allergen(text: str, allergen: Sequence[str]) -> bool:
     if set(allergen) <= set(words):  # A Chinese name has a stem for each character, which means little alone.
         return True
     parts = tuple(part for part in allergen if len(part) > 2 and part not in STOP_WORDS)
-    return any(word.startswith(parts) or word.endswith(parts) for word in words)
+    long_parts = tuple(part for part in parts if len(part) > 3)  # An eggplant has no egg.
+    return any(word.startswith(long_parts) or word.endswith(parts) for word in words)
 
 
 def _list_stems(text: str) -> list[str]:
