@@ -83,8 +83,11 @@ class OfflineTwinJobs:
         heading = read_heading(proposal.question)
         texts = {QUESTION: heading}
         for issue in proposal.issues:
+            # In "Lunch: …? Dinner: …?", the heading is that of the first list only.
+            has_own_occasion = any(collect_stems(occasion) <= collect_stems(issue.name) for occasion in occasions)
+            context = issue.name if has_own_occasion else f"{heading} {issue.name}"
             for subject in issue.list_subjects():
-                texts[subject.original.id] = f"{heading} {issue.name} {subject.description}"
+                texts[subject.original.id] = f"{context} {subject.description}"
 
         fits: dict[str, dict[str, Fit]] = {occasion: {} for occasion in occasions}
         for id, text in texts.items():

@@ -127,4 +127,4 @@ def test_a_second_list_is_not_part_of_the_lunch(client: ApiClient, project: str,
     people = client.create_group(project, {"ana": {"a.md": limits}, "ben": {"a.md": "I love soup. I love steak."}})
     room = client.decide(project, f"Lunch: sushi (€130) or soup (€12)? {second}", people)
     assert "soup" in room["record"]["headline"]
-    assert not room["result"]["provisional"]
+    assert room["result"]["provisional"] is (project == "two-meals")  # Ana is asked whether her lunch limit holds.

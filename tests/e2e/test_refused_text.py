@@ -76,7 +76,11 @@ def test_a_debate_goes_on_after_such_a_comment(team: Team, llm: ScriptedLlm) -> 
 
 
 def test_such_a_question_is_turned_away(team: Team) -> None:
-    body = {"project": team.project, "question": "Shall we talk about the assault?", "participants": [team.ana]}
+    body = {
+        "project": team.project,
+        "question": "Shall we talk about the assault?",
+        "participants": [team.ana, team.ben],
+    }
     assert "Reword" in str(assert_problem(team.client.http.post("/rooms", json=body), 422))
 
 

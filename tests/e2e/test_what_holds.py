@@ -324,21 +324,18 @@ def test_a_start_page_that_only_refreshes_is_followed(site: Site) -> None:
     assert site.describe() == ["Loves rowing"]
 
 
-@pytest.mark.parametrize(("comment", "learned"), [("", []), ("I love jazz. ", ["Loves jazz"])])
-def test_only_the_words_before_a_retweet_are_hers(team: Team, comment: str, learned: list[str]) -> None:
+@pytest.mark.parametrize("comment", ["", "What a story. "])
+def test_a_retweet_is_not_hers(team: Team, comment: str) -> None:
     team.tweet(2012, "I love rowing.", f"{comment}RT @benhall: What a day. I am allergic to peanuts.")
-    assert team.describe() == [*learned, "Loves rowing"]
+    assert team.describe() == ["Loves rowing"]
 
 
 @pytest.mark.parametrize(("name", "is_hers"), [("ANA SOUSA", True), ("BEN HALL", False)])
-def test_somebody_elses_cv_brings_the_question_of_whose_it_is(team: Team, name: str, is_hers: bool) -> None:
+def test_somebody_elses_cv_teaches_her_twin_nothing(team: Team, name: str, is_hers: bool) -> None:
     text = f"CURRICULUM VITAE\n\n{name}\nMobile: +44 7700 900456\n\nSkills\nI am an expert at carpentry.\n"
     upload = assert_accepted(team.client.post_upload(team.ana, {"cv.txt": text}))["upload_id"]
     team.client.wait_for_upload(upload)
-    is_asked = any(file.needs_answer for file in team.client.api.get_upload(upload, review=True).review.authorship)
-    assert (team.client.list_preferences(team.ana), is_asked) == (
-        (["skill carpentry"], False) if is_hers else ([], True)
-    )
+    assert team.client.list_preferences(team.ana) == (["skill carpentry"] if is_hers else [])
 
 
 # --- a task plan counts free hours

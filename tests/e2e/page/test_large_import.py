@@ -37,7 +37,7 @@ def write_chat(folder: Path, name: str) -> Path:
 
 def list_read(endpoint: ModelEndpoint) -> list[int]:
     prompts = "".join(request.prompt for request in endpoint.requests)
-    return [week for week in range(WEEKS) if f"Walk number {week}." in prompts]
+    return [week for week in range(WEEKS) if f">Walk number {week}." in prompts]  # as a text, not as context
 
 
 def test_the_person_sees_the_cost_and_chooses_a_period(
