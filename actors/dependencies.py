@@ -3,11 +3,12 @@
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import TYPE_CHECKING, Protocol
+from typing import Protocol
 
 from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerGenerator
 from actors.chat.workspace import Workspace
+from actors.jobs import TwinJobs
 from parley.errors import RequestError, RetrievalError, SyncError
 from parley.events.chat import ChatTurn
 from parley.events.twin import ChoiceMade, Explained
@@ -23,9 +24,6 @@ from parley.records import Fence
 from parley.rooms.debate import SpeakingMode, Withdrawal
 from parley.rooms.question import RoomQuestion
 from parley.text.quotation import name_or_default
-
-if TYPE_CHECKING:  # The jobs' own modules take these dependencies.
-    from actors.jobs import TwinJobs
 
 Publish = Callable[[str, str], Awaitable[object]]
 """Sends partial text to a channel, on a best-effort basis."""
@@ -146,7 +144,7 @@ class TwinDependencies:
     publish: Publish
     extractor: PreferenceExtractor
     matcher: OptionMatcher
-    jobs: "TwinJobs"
+    jobs: TwinJobs
     answerer: AnswerGenerator
     request_reader: RequestReader | None = None  # Without one, advice takes its options as plain labels.
     default_mode: SpeakingMode | None = None  # counts as chosen by a member who has not chosen

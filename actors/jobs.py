@@ -19,7 +19,6 @@ from actors.rating.suggestions import SUGGEST
 from actors.relevance import SHORTLIST, WRITE_SEARCHES, ask_with_fitting
 from actors.selection import EntrySelector
 from actors.speaking import LogSources, Speaker
-from actors.twin_memory import TwinMemory
 from actors.value_summary import WRITE_VALUES, ValueSummaryWriter
 from parley.identity import new_transaction
 from parley.journal import NewEvent
@@ -31,6 +30,16 @@ from parley.profile.scope import Fits
 from parley.rooms.debate import Source
 from parley.rooms.question import RoomQuestion
 from parley.rooms.recommendations import Suggestions
+
+
+class Upkeep(Protocol):
+    """The work that new events can bring to a `TwinMemory`."""
+
+    async def read_waiting(self) -> None:
+        """Extract the messages that have not been read."""
+
+    async def schedule_consolidation(self) -> None:
+        """Queue a consolidation, if one is due."""
 
 
 class TwinJobs(BriefJobs, Protocol):
@@ -61,7 +70,7 @@ class TwinJobs(BriefJobs, Protocol):
     async def compare_views(self, request: ComparisonRequest) -> Comparison:
         """Find where the members' briefs agree and differ."""
 
-    async def keep_up(self, memory: TwinMemory) -> None:
+    async def keep_up(self, memory: Upkeep) -> None:
         """Do, or queue, the work that new events bring. It must be quick: every request to a twin begins with it."""
 
     async def consolidate(self, consolidator: Consolidator) -> tuple[StepResult, list[NewEvent]]:
@@ -117,7 +126,7 @@ class LlmTwinJobs:
         """Run `COMPARE_VIEWS`."""
         return await retry_without_passages(partial(COMPARE_VIEWS.run, self.model), request, request.without_passages())
 
-    async def keep_up(self, memory: TwinMemory) -> None:
+    async def keep_up(self, memory: Upkeep) -> None:
         """Queue a consolidation that is due. New messages are left to their own queue."""
         await memory.schedule_consolidation()
 

@@ -7,13 +7,13 @@ from actors.brief import CitedReply
 from actors.checking import CheckRequest, DraftReading
 from actors.comparison import Comparison, ComparisonRequest
 from actors.consolidation.consolidator import Consolidator, StepResult
+from actors.jobs import Upkeep
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.rating.evaluation import Evaluator
 from actors.rating.passages import LoadNamespace
 from actors.selection import EntrySelector
 from actors.speaking import LogSources, Speaker
-from actors.twin_memory import TwinMemory
 from actors.value_summary import ValueSummaryWriter
 from negotiation.shared.parsing.interface import ParseRequest
 from offline.matching.matcher import find_likes, select_candidates
@@ -130,7 +130,7 @@ class OfflineTwinJobs:
         """Say that this needs an LLM."""
         return Comparison(if_none="It takes an LLM to compare the members' views.")
 
-    async def keep_up(self, memory: TwinMemory) -> None:
+    async def keep_up(self, memory: Upkeep) -> None:
         """Read new messages at once, which takes no time."""
         await memory.read_waiting()
 

@@ -53,7 +53,7 @@ from serving.workers.periodic import (
 )
 from serving.workers.pool import WorkerPool, run_in_worker
 from serving.workers.recounts import RECOUNT_TASK, RoomChecks
-from serving.workers.text_queue import HostedTwin
+from serving.workers.text_queue import RemoteReadingTwin
 
 log = logging.getLogger(__name__)
 
@@ -143,7 +143,7 @@ class Dispatcher:
     async def _read_text(self, person: str, model: ChatModel | None) -> bool:
         """Extract entries from a batch of a person's waiting messages, or else files. Return whether there was one."""
         reader = QueueReader(build_ingestion_stores(self._adapters), person, build_extractor(model))
-        twin = HostedTwin(self._twins.twin(person))
+        twin = RemoteReadingTwin(self._twins.twin(person))
         try:
             if await reader.read_messages(twin):
                 return True
@@ -158,7 +158,7 @@ class Dispatcher:
         documents = self._adapters.documents
         try:
             with bind_cause(Cause(person, is_import=True)):
-                has_next_step = await reader.read_files(HostedTwin(self._twins.twin(person)))
+                has_next_step = await reader.read_files(RemoteReadingTwin(self._twins.twin(person)))
         except LlmOverBudget:
             await documents.report_allowance(person, is_spent=True)
             raise

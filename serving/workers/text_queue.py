@@ -7,7 +7,7 @@ from actors.twin_memory import TwinMemory
 from parley.profile.entries import ProfileEntry
 
 
-class HostedTwin:
+class RemoteReadingTwin:
     """Implements `ReadingTwin` by calls to the twin's host."""
 
     def __init__(self, twin: TwinHandle) -> None:
