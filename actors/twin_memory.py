@@ -79,7 +79,7 @@ class TwinMemory:
         self._snapshot_position = 0  # the last journal version in the stored snapshot
         self._skipped_to = 0  # Events up to this version came in a snapshot, so `unprojected` may lack them.
         self._profile_texts: dict[str, str] = {}  # of the stored memories of style and values, by their IDs
-        self._linked: dict[ProfileEntry, datetime] | None = None  # as the graph has them, if that is known
+        self._linked: list[tuple[ProfileEntry, datetime]] | None = None  # as the graph has them, if that is known
 
         self._read_lock = asyncio.Lock()
         self._extraction_lock = asyncio.Lock()
@@ -500,13 +500,13 @@ class TwinMemory:
         self.unprojected = [stored for stored in self.unprojected if stored.version > reached]
 
     async def _project_links(self) -> None:
-        """Tell the graph when linked views ended, if any has changed. All events must have been projected.
+        """Tell the graph when entries ended, if any has changed. All events must have been projected.
 
         What a link does depends on later events too, so it is read from the profile and not from its own event.
         """
         profile = self.fold.profile
         ends = find_linked_ends(profile)
-        linked = {profile.by_id[id]: end for id, end in ends.items()}
+        linked = [(profile.by_id[id], end) for id, end in ends.items()]  # A corrected entry's fact has lost its end.
         if linked == self._linked:
             return
 

@@ -31,7 +31,7 @@ from graphiti_core.edges import EntityEdge
 from graphiti_core.nodes import EntityNode
 
 from graph import ontology, queries, rows
-from graph.ontology import Relation, validate_group
+from graph.ontology import STATEMENT_RELATIONS, Relation, validate_group
 from graph.rows import FactInterval, StoredFact, compute_end_times
 from graph.search import search_entities, search_facts
 from graph.search_queries import SearchQueries
@@ -69,8 +69,8 @@ class GraphitiGraph:
     async def put_facts(self, facts: Sequence[Fact]) -> None:
         """Store facts and their entities. Idempotent.
 
-        Facts with the same source, `slot` and family of relations each end where the next begins, in any order of
-        arrival.
+        Facts with the same source, relation and `slot` each end where the next begins, in any order of arrival.
+        Statements do not: see `set_linked_ends`.
 
         Raises:
             ValueError: A relation does not allow its source or target, or a group name is invalid.
@@ -111,7 +111,7 @@ class GraphitiGraph:
         return await self._run(lambda: self._retract(validate_group(group), list(evidence_ids)))
 
     async def set_linked_ends(self, group: str, source: Entity, ends: Mapping[str, datetime]) -> None:
-        """End facts that no later one in their slot ends. Those that only an earlier call ended hold again.
+        """Set when the facts of statements end. All that are not named hold until their stated end, if any.
 
         Args:
             group: The graph partition of a person, such as "person-ana".
@@ -307,9 +307,7 @@ class GraphitiGraph:
             if NO_EVENT in evidence_ids:
                 await self._database.write(group, queries.DELETE_FOREIGN, {})
 
-            keys = [rows.derive_event_key(group, id) for id in evidence_ids]
-            found = await self._database.read(group, queries.FACTS_BY_EVIDENCE, {"keys": keys})
-            if intervals := [rows.parse_interval(row) for row in found]:
+            if intervals := await self._load_evidence(group, evidence_ids):
                 fact_ids = [interval.id for interval in intervals]
                 await self._database.write(group, queries.DELETE_FACTS, {"ids": fact_ids})
 
@@ -318,24 +316,28 @@ class GraphitiGraph:
             return len(intervals)
 
     async def _set_linked_ends(self, group: str, source: Entity, ends: Mapping[str, datetime]) -> None:
-        """Write the linked ends that differ from the stored ones, each together with the end time that follows."""
+        """Write the ends that differ from the stored ones. Only those facts are loaded: an old twin has thousands."""
         async with self._write_locks[group]:
             if not await self._check_group(group):
                 return
 
-            keys = [rows.derive_event_key(group, id) for id in ends]
-            params = {"source": rows.derive_entity_id(group, source), "keys": keys}
-            changed: dict[str, FactInterval] = {}
-            for row in await self._database.read(group, queries.LINKED_FACTS, params):
-                interval = rows.parse_interval(row)
-                end = ends.get(interval.evidence_id)
-                if end != interval.linked_end:
-                    changed[interval.id] = interval._replace(linked_end=end.astimezone(UTC) if end else None)
+            params = {"source": rows.derive_entity_id(group, source), "relations": list(map(str, STATEMENT_RELATIONS))}
+            [found] = await self._database.read(group, queries.LINKED_ENDS, params)
+            stored = {id: rows.parse_time(end) for id, end in found["ends"]}
+            differing = [id for id in stored.keys() | ends.keys() if stored.get(id) != ends.get(id)]
 
-            stored = await self._load_slots(group, list(changed.values()))
-            end_times = compute_end_times(changed.get(id, fact.interval) for id, fact in stored.items())
-            ended = [interval._replace(invalid_at=end_times[id]) for id, interval in changed.items()]
-            await self._write_ends(group, ended)
+            changed = []
+            for interval in await self._load_evidence(group, differing):
+                end = interval.end_by(ends.get(interval.evidence_id))
+                if interval.is_statement and end != interval.invalid_at:
+                    changed.append(interval._replace(invalid_at=end))
+            await self._write_ends(group, changed)
+
+    async def _load_evidence(self, group: str, evidence_ids: Sequence[str]) -> list[FactInterval]:
+        """Return the intervals of these events' stored facts."""
+        keys = [rows.derive_event_key(group, id) for id in evidence_ids]
+        found = await self._database.read(group, queries.FACTS_BY_EVIDENCE, {"keys": keys}) if keys else []
+        return [rows.parse_interval(row) for row in found]
 
     async def _create_group(self, group: str) -> None:
         """Create a group's indices and record its embedder, unless the group exists."""
@@ -379,7 +381,7 @@ class GraphitiGraph:
     async def _build_edges(
         self, group: str, changed_facts: Mapping[str, Fact], stored: Mapping[str, StoredFact]
     ) -> list[EntityEdge]:
-        """Build an embedded edge for each changed fact, which ends where the next fact in its slot begins."""
+        """Build an embedded edge for each changed fact, with its end as far as the graph knows it."""
         now = self._clock.now()
         vectors = await self._embed(map(ontology.describe_fact, changed_facts.values()))
         intervals = {name: existing.interval for name, existing in stored.items()}
@@ -432,6 +434,7 @@ class GraphitiGraph:
 
         This repeats until nothing changes: concurrent writers may miss each other's facts, but the last reads them all.
         """
+        intervals = [interval for interval in intervals if not interval.is_statement]
         while changed := rows.correct_end_times((await self._load_slots(group, intervals)).values()):
             await self._write_ends(group, changed)
 
@@ -439,7 +442,7 @@ class GraphitiGraph:
         """Store the end times of these facts."""
         by_relation: dict[Relation, list[dict[str, Any]]] = {}
         for interval in intervals:
-            row = {"id": interval.id, "invalid_at": interval.invalid_at, "linked_end": interval.linked_end}
+            row = {"id": interval.id, "invalid_at": interval.invalid_at}
             row["expired_at"] = self._clock.now() if interval.invalid_at else None
             by_relation.setdefault(Relation(interval.relation), []).append(row)
 

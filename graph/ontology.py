@@ -89,7 +89,10 @@ STRUCTURAL_RELATIONS = frozenset(
 """They only connect nodes. Queries follow them, but no search looks for them, so they are not embedded."""
 
 PREFERENCE_RELATIONS = (Relation.LIKES, Relation.DISLIKES, Relation.DEALBREAKER)
-"""Alternative attitudes to one thing. The latest supersedes the others in its slot."""
+"""Alternative attitudes to one thing."""
+
+STATEMENT_RELATIONS = (*PREFERENCE_RELATIONS, Relation.SKILLED_IN, Relation.AVAILABLE, Relation.KNOWS)
+"""What a person has stated. A later fact in the same slot ends none of these: only their profile knows what does."""
 
 
 ENTITY_DESCRIPTIONS = {
@@ -130,7 +133,7 @@ def describe_fact(fact: Fact) -> str:
 
 
 def get_relation_family(relation: str) -> tuple[str, ...]:
-    """Return the relations whose facts can supersede this one's: itself, or all of LIKES, DISLIKES and DEALBREAKER."""
+    """Return the relations that share slots with this one: itself, or all of LIKES, DISLIKES and DEALBREAKER."""
     return PREFERENCE_RELATIONS if relation in PREFERENCE_RELATIONS else (relation,)
 
 

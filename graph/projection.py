@@ -128,7 +128,7 @@ def build_twin_fact(person: str, name: str) -> Fact:
 def _build_statement_fact(owner: Entity, evidence_id: str, statement: Statement) -> Fact:
     """Build the fact for something that a person has stated, without its reason.
 
-    The fact's slot is the statement's key. Of two at one instant, a hard limit wins, then the later quote.
+    The slot ends nothing, but is part of the fact's ID. Of two with one ID, a hard limit wins, then the later quote.
     """
     statement = statement.hide_reason()
     value = statement.value

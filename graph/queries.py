@@ -47,19 +47,19 @@ ENTITIES = "MATCH (n:Entity) WHERE n.uuid IN $ids " + ENTITY_COLUMNS
 _STORED_COLUMNS = """
 RETURN e.uuid AS id, s.uuid AS source, e.name AS relation, e.slot AS slot, e.valid_at AS valid_at,
        e.precedence AS precedence, e.episodes AS episodes, e.stated_end AS stated_end, e.invalid_at AS invalid_at,
-       e.linked_end AS linked_end, e.fact AS text, e.attributes AS attributes, t.uuid AS target
+       e.fact AS text, e.attributes AS attributes, t.uuid AS target
 """
 
 SLOT_FACTS = "MATCH (s)-[e:RELATES_TO]->(t) WHERE e.slot_id IN $slots" + _STORED_COLUMNS
 
 FACTS_BY_EVIDENCE = "MATCH (s)-[e:RELATES_TO]->(t) WHERE e.event_key IN $keys" + _STORED_COLUMNS
 
-LINKED_FACTS = (
-    """
-MATCH (s:Entity {uuid: $source})-[e:RELATES_TO]->(t) WITH s, e, t
-WHERE e.linked_end IS NOT NULL OR e.event_key IN $keys"""
-    + _STORED_COLUMNS
-)
+LINKED_ENDS = """
+MATCH (s:Entity {uuid: $source})-[e:RELATES_TO]->() WITH e
+WHERE e.name IN $relations AND e.invalid_at IS NOT NULL AND (e.stated_end IS NULL OR e.stated_end <> e.invalid_at)
+RETURN collect([e.episodes[0], e.invalid_at]) AS ends
+"""
+"""Pairs of evidence ID and end, for the facts that end earlier than they state. One row, as in `FACT_IDS`."""
 
 # Not written by Parley, or changed since.
 _FOREIGN = "coalesce(e.event_key <> $group + '-' + e.episodes[0], true) OR e.uuid IS NULL OR e.valid_at IS NULL"
@@ -118,8 +118,7 @@ def build_invalidation_query(relation: Relation) -> str:
 UNWIND $ends AS over
 MATCH (s)-[e:RELATES_TO {{uuid: over.id}}]->(t) WITH over, s, e, t
 MATCH (s)-[r:{relation} {{uuid: over.id}}]->(t)
-SET e.invalid_at = over.invalid_at, e.expired_at = over.expired_at, r.until = over.invalid_at,
-    e.linked_end = over.linked_end
+SET e.invalid_at = over.invalid_at, e.expired_at = over.expired_at, r.until = over.invalid_at
 """
 
 

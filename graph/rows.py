@@ -5,12 +5,12 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Any, NamedTuple
 
-from graph.ontology import LABELS, get_relation_family
+from graph.ontology import LABELS, STATEMENT_RELATIONS, get_relation_family
 from parley.identity import derive_id
 from parley.records import Attribute, Entity, Fact
 
-Slot = tuple[str, tuple[str, ...], str]
-"""Source id, relations that supersede each other, slot name."""
+Slot = tuple[str, str, str]
+"""Source id, relation, slot name."""
 
 Row = Mapping[str, Any]
 
@@ -32,7 +32,6 @@ class FactInterval(NamedTuple):
         source: The ID of its source node.
         stated_end: The end that the fact itself states, if any.
         invalid_at: Its stored end, which is earlier if it was superseded.
-        linked_end: The end that it was given from outside its slot, if any.
     """
 
     id: str
@@ -44,12 +43,20 @@ class FactInterval(NamedTuple):
     evidence_id: str
     stated_end: datetime | None
     invalid_at: datetime | None
-    linked_end: datetime | None = None
+
+    @property
+    def is_statement(self) -> bool:
+        """Whether its person's profile ends it, and not the next fact in its slot."""
+        return self.relation in STATEMENT_RELATIONS
+
+    def end_by(self, limit: datetime | None) -> datetime | None:
+        """Return the earlier of its stated end and a limit, or None if there is neither."""
+        return min((end.astimezone(UTC) for end in (self.stated_end, limit) if end), default=None)
 
     @property
     def slot_key(self) -> Slot:
         """The key shared by all facts that supersede each other."""
-        return (self.source, get_relation_family(self.relation), self.slot)
+        return (self.source, self.relation, self.slot)
 
     @property
     def priority(self) -> tuple[int, str]:
@@ -58,7 +65,7 @@ class FactInterval(NamedTuple):
 
 
 def compute_end_times(intervals: Iterable[FactInterval]) -> dict[str, datetime | None]:
-    """Return when each fact ends, by ID: the first of its stated end, its linked end and the next start in its slot.
+    """Return when each fact ends, by ID: at its stated end or, unless it is a statement, the next start in its slot.
 
     None means that it has no end. Input order does not matter.
     """
@@ -70,8 +77,8 @@ def compute_end_times(intervals: Iterable[FactInterval]) -> dict[str, datetime |
     for chain in slots.values():
         chain.sort(key=lambda interval: (interval.valid_at, interval.priority))
         for interval, following in zip(chain, [*chain[1:], None], strict=True):
-            limits = [interval.stated_end, interval.linked_end, following.valid_at if following else None]
-            end_times[interval.id] = min((limit for limit in limits if limit is not None), default=None)
+            is_superseded = following and not interval.is_statement
+            end_times[interval.id] = interval.end_by(following.valid_at if is_superseded else None)
     return end_times
 
 
@@ -88,7 +95,7 @@ def derive_fact_id(fact: Fact) -> str:
 
 
 def derive_slot_id(source: str, relation: str, slot: str) -> str:
-    """Derive the ID that is shared by the facts which supersede each other. `source` is their node's UUID."""
+    """Derive the ID that is shared by the facts of one slot. `source` is their node's UUID."""
     return derive_id("slot", source, get_relation_family(relation)[0], slot).hex
 
 
@@ -132,7 +139,6 @@ def parse_interval(row: Row) -> FactInterval:
         evidence_id=row["episodes"][0],
         stated_end=parse_time(row["stated_end"]),
         invalid_at=parse_time(row["invalid_at"]),
-        linked_end=parse_time(row["linked_end"]),
     )
 
 

@@ -212,7 +212,7 @@ class FactGraph(Protocol):
     """A temporal graph with one group per person or project. All methods raise `RetrievalError`."""
 
     async def put_facts(self, facts: Sequence[Fact]) -> None:
-        """Store facts. Each ends the one before it in its slot, in any order of arrival. Idempotent."""
+        """Store facts. Each but a statement ends the one before it in its slot, in any order of arrival. Idempotent."""
 
     async def put_entities(self, group: str, entities: Sequence[Entity]) -> None:
         """Store entities, merging their attributes with stored ones. Idempotent.
@@ -233,7 +233,7 @@ class FactGraph(Protocol):
         """
 
     async def set_linked_ends(self, group: str, source: Entity, ends: Mapping[str, datetime]) -> None:
-        """End facts that no later one in their slot ends. Those that only an earlier call ended hold again.
+        """Set when the facts of statements end. All that are not named hold until their stated end, if any.
 
         Args:
             group: The graph partition of a person, such as "person-ana".

@@ -101,6 +101,7 @@ class Fact(Value):
     """`source -[relation]-> target`, true from `valid_at` until `invalid_at` (None: still).
 
     Facts with the same (source, relation, slot) supersede each other by `valid_at`; `slot=""` means the target's key.
+    Statements do not: their person's profile says when they end.
     """
 
     group: str

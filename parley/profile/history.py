@@ -37,19 +37,30 @@ def list_ended_views(profile: Profile) -> list[EndedView]:
 
 
 def find_linked_ends(profile: Profile) -> dict[str, datetime]:
-    """Return when each linked entry's view ends, by ID, for the graph. That sees for itself what one key replaces."""
+    """Return when the graph's fact of each linked entry ends, by ID. A repetition in other words does not end it."""
     ends: dict[str, datetime] = {}
     for entry in profile.entries:
-        later = profile.by_id.get(entry.ended_by or "")
-        if entry.links and not (later and later.key == entry.key):
-            last = _find_last_repetition(entry, profile)
-            if end := last.superseded_at or last.valid_until:
-                ends[entry.id] = end
+        last = entry
+        while (later := _find_repetition(last, profile)) and not _takes_over(later, entry):
+            last = later
+        if entry.links and (end := last.superseded_at or last.valid_until):
+            ends[entry.id] = end
     return ends
+
+
+def _takes_over(repetition: ProfileEntry, entry: ProfileEntry) -> bool:
+    """Whether a repetition's fact replaces an entry's. Two copies with one start, as of one mail, share one fact."""
+    return repetition.key == entry.key and repetition.valid_from != entry.valid_from
+
+
+def _find_repetition(entry: ProfileEntry, profile: Profile) -> ProfileEntry | None:
+    """Return the entry that replaced this one by saying the same, if any."""
+    later = profile.by_id.get(entry.ended_by or "")
+    return later if later and entry.is_linked("repeated", later.id) else None
 
 
 def _find_last_repetition(entry: ProfileEntry, profile: Profile) -> ProfileEntry:
     """Follow an entry through those that replaced it by saying the same, and return the last."""
-    while (later := profile.by_id.get(entry.ended_by or "")) and entry.is_linked("repeated", later.id):
+    while later := _find_repetition(entry, profile):
         entry = later
     return entry

@@ -24,10 +24,10 @@ async def test_fact_round_trip(graph: GraphitiGraph) -> None:
 
 async def test_later_fact_supersedes_earlier_in_slot(graph: GraphitiGraph) -> None:
     await graph.put_facts(
-        [make_fact("LIKES", "camping", day(3)), make_fact("DISLIKES", "camping", day(5), evidence="e2")]
+        [make_fact("CHOSE", "camping", day(3)), make_fact("CHOSE", "hotel", day(5), slot="camping", evidence="e2")]
     )
-    assert await list_texts(graph, day(4)) == ["Ana likes camping"]
-    assert await list_texts(graph, day(6)) == ["Ana dislikes camping"]
+    assert await list_texts(graph, day(4)) == ["Ana chose camping"]
+    assert await list_texts(graph, day(6)) == ["Ana chose hotel"]
     [earlier] = await graph.list_facts("person-ana", day(4))
     assert earlier.invalid_at == day(5)
 
@@ -35,7 +35,7 @@ async def test_later_fact_supersedes_earlier_in_slot(graph: GraphitiGraph) -> No
 async def test_late_fact_is_inserted_in_time_order(graph: GraphitiGraph) -> None:
     for number, evidence in ((1, "a"), (9, "c"), (5, "b")):
         await graph.put_facts(
-            [make_fact("LIKES", "camping", day(number), evidence=evidence, text=f"from day {number}")]
+            [make_fact("CHOSE", "camping", day(number), evidence=evidence, text=f"from day {number}")]
         )
     assert [await list_texts(graph, day(number)) for number in (2, 6, 10)] == [
         ["from day 1"],
@@ -45,24 +45,24 @@ async def test_late_fact_is_inserted_in_time_order(graph: GraphitiGraph) -> None
 
 
 async def test_an_older_fact_never_supersedes_a_newer_one(graph: GraphitiGraph) -> None:
-    await graph.put_facts([make_fact("DISLIKES", "camping", day(5))])
-    await graph.put_facts([make_fact("LIKES", "camping", day(3))])
-    assert await list_texts(graph, day(6)) == ["Ana dislikes camping"]
+    await graph.put_facts([make_fact("CHOSE", "hotel", day(5), slot="camping")])
+    await graph.put_facts([make_fact("CHOSE", "camping", day(3))])
+    assert await list_texts(graph, day(6)) == ["Ana chose hotel"]
     [now] = await graph.list_facts("person-ana", day(6))
     assert now.invalid_at is None
 
 
 async def test_other_slots_are_unaffected(graph: GraphitiGraph) -> None:
-    await graph.put_facts([make_fact("LIKES", "camping", day(3)), make_fact("LIKES", "opera", day(5))])
+    await graph.put_facts([make_fact("CHOSE", "camping", day(3)), make_fact("CHOSE", "opera", day(5))])
     await graph.put_facts([make_fact("SKILLED_IN", "camping", day(6))])
-    assert await list_texts(graph, day(7)) == ["Ana likes camping", "Ana likes opera", "Ana skilled_in camping"]
+    assert await list_texts(graph, day(7)) == ["Ana chose camping", "Ana chose opera", "Ana skilled_in camping"]
 
 
 async def test_a_replay_changes_nothing_and_embeds_nothing(graph: GraphitiGraph) -> None:
     facts = [
-        make_fact("LIKES", "camping", day(3)),
-        make_fact("DISLIKES", "camping", day(5)),
-        make_fact("LIKES", "opera", day(4)),
+        make_fact("CHOSE", "camping", day(3)),
+        make_fact("CHOSE", "hotel", day(5), slot="camping"),
+        make_fact("CHOSE", "opera", day(4)),
     ]
     await graph.put_facts(facts)
     before = await graph.cypher("person-ana", _EVERYTHING)
@@ -84,11 +84,11 @@ r.expired_at AS expired_at, r.ts AS ts, r.until AS until ORDER BY type, id
 
 async def test_arrival_order_does_not_matter(graph: GraphitiGraph) -> None:
     facts = [
-        make_fact("LIKES", "camping", day(3), evidence="a"),
-        make_fact("DEALBREAKER", "camping", day(5), evidence="b", attributes={"precedence": 7}),
-        make_fact("DISLIKES", "camping", day(5), evidence="c"),
-        make_fact("LIKES", "camping", day(8), evidence="d"),
-        make_fact("LIKES", "camping", day(8), evidence="e", text="the same day, another document"),
+        make_fact("CHOSE", "camping", day(3), evidence="a"),
+        make_fact("CHOSE", "camping", day(5), evidence="b", attributes={"precedence": 7}),
+        make_fact("CHOSE", "hotel", day(5), slot="camping", evidence="c"),
+        make_fact("CHOSE", "camping", day(8), evidence="d"),
+        make_fact("CHOSE", "camping", day(8), evidence="e", text="the same day, another document"),
     ]
     await graph.put_facts(facts)
     together = await graph.cypher("person-ana", _EVERYTHING)
@@ -96,19 +96,19 @@ async def test_arrival_order_does_not_matter(graph: GraphitiGraph) -> None:
     for fact in reversed(facts):
         await graph.put_facts([fact])
     assert await graph.cypher("person-ana", _EVERYTHING) == together
-    assert await list_texts(graph, day(6)) == ["Ana dealbreaker camping"]
+    assert await list_texts(graph, day(6)) == ["Ana chose camping"]
     assert await list_texts(graph, day(9)) == ["the same day, another document"]
 
 
 async def test_concurrent_writers_leave_one_consistent_timeline(graph: GraphitiGraph) -> None:
     others = [GraphitiGraph(graph._database, WordsEmbedder(), graph._clock) for _ in range(3)]
-    facts = [make_fact("LIKES", "camping", day(number), evidence=f"e{number}") for number in range(1, 7)]
+    facts = [make_fact("CHOSE", "camping", day(number), evidence=f"e{number}") for number in range(1, 7)]
     await asyncio.gather(
         *(writer.put_facts(facts[start::2]) for start, writer in enumerate([graph, others[0]])),
         *(writer.put_facts(facts) for writer in others[1:]),
     )
     found = await graph.cypher("person-ana", _EVERYTHING)
-    assert sorted(row["type"] for row in found) == ["LIKES"] * 6 + ["RELATES_TO"] * 6
+    assert sorted(row["type"] for row in found) == ["CHOSE"] * 6 + ["RELATES_TO"] * 6
     held = [await graph.list_facts("person-ana", day(number)) for number in range(1, 9)]
     assert [[fact.evidence_id for fact in facts] for facts in held] == [[f"e{min(n, 6)}"] for n in range(1, 9)]
 
@@ -123,9 +123,10 @@ async def test_higher_precedence_replaces_target(graph: GraphitiGraph) -> None:
     assert [row["type"] for row in await graph.cypher("person-ana", _EVERYTHING)] == ["LIKES", "RELATES_TO"]
 
 
-async def test_outranked_simultaneous_fact_is_never_valid(graph: GraphitiGraph) -> None:
-    hard = make_fact("DEALBREAKER", "peanuts", day(3), attributes={"precedence": 1})
+async def test_a_statement_that_ends_as_it_begins_is_never_valid(graph: GraphitiGraph) -> None:
+    hard = make_fact("DEALBREAKER", "peanuts", day(3), evidence="e2")
     await graph.put_facts([make_fact("LIKES", "peanuts", day(3)), hard])
+    await graph.set_linked_ends("person-ana", ANA, {"e1": day(3)})
     assert await graph.list_facts("person-ana", day(3)) == [hard]
     found = await graph.search("person-ana", "peanuts", anchor=ANA, at=day(4))
     assert [fact.relation for fact in found] == ["DEALBREAKER"]

@@ -48,16 +48,17 @@ async def test_retract_restores_superseded_facts(
 ) -> None:
     await graph.put_facts(
         [
-            fact("LIKES", "camping", day(3)),
-            fact("DISLIKES", "camping", day(5), evidence="e2"),
+            fact("CHOSE", "camping", day(3)),
+            fact("CHOSE", "hotel", day(5), slot="camping", evidence="e2"),
             fact("LIKES", "tea", day(3), evidence="e3"),
         ]
     )
-    assert await list_texts(graph, day(6)) == ["Ana likes tea", "Ana dislikes camping"]
+    assert await list_texts(graph, day(6)) == ["Ana likes tea", "Ana chose hotel"]
     assert await graph.retract("person-ana", ["e2", "unknown"]) == 1
-    assert sorted(await list_texts(graph, day(6))) == ["Ana likes camping", "Ana likes tea"]
+    assert sorted(await list_texts(graph, day(6))) == ["Ana chose camping", "Ana likes tea"]
     assert await graph.retract("person-ana", ["e2"]) == 0
-    assert await graph.cypher("person-ana", "MATCH ({group_id: $group})-[r:DISLIKES]->() RETURN r.uuid AS id") == []
+    typed = await graph.cypher("person-ana", "MATCH ({group_id: $group})-[r:CHOSE]->() RETURN r.evidence_id AS id")
+    assert typed == [{"id": "e1"}]
 
 
 async def test_foreign_fact_is_listed_and_retracted(graph: GraphitiGraph) -> None:

@@ -3,6 +3,8 @@
 from datetime import UTC, datetime
 from itertools import permutations
 
+import pytest
+
 from graph.rows import FactInterval, compute_end_times, select_changed
 from tests.contracts.facts import make_fact
 
@@ -11,7 +13,7 @@ def day(number: int) -> datetime:
     return datetime(2026, 5, number, tzinfo=UTC)
 
 
-def make_interval(name: str, at: int, *, relation: str = "LIKES", slot: str = "tea", **changes: object) -> FactInterval:
+def make_interval(name: str, at: int, *, relation: str = "CHOSE", slot: str = "tea", **changes: object) -> FactInterval:
     plain = FactInterval(name, "ana", relation, slot, day(at), 0, f"evidence-{name}", None, None)
     return plain._replace(**changes)
 
@@ -27,25 +29,24 @@ def test_a_stated_end_holds_unless_the_next_begins_before_it() -> None:
     assert compute_end_times(chain) == {"a": day(2), "b": day(9), "c": None}
 
 
-def test_preference_relations_supersede_each_other() -> None:
-    assert compute_end_times([make_interval("a", 1), make_interval("b", 3, relation="DEALBREAKER")]) == {
-        "a": day(3),
-        "b": None,
-    }
+@pytest.mark.parametrize("relation", ["LIKES", "DISLIKES", "DEALBREAKER", "SKILLED_IN", "AVAILABLE", "KNOWS"])
+def test_statements_do_not_supersede_each_other(relation: str) -> None:
+    chain = [make_interval("a", 1, relation=relation), make_interval("b", 3, relation=relation, stated_end=day(9))]
+    assert compute_end_times(chain) == {"a": None, "b": day(9)}
 
 
 def test_other_slots_do_not_supersede() -> None:
     others = [
         make_interval("b", 3, slot="opera"),
         make_interval("c", 3, source="ben"),
-        make_interval("d", 3, relation="SKILLED_IN"),
+        make_interval("d", 3, relation="VOTED"),
     ]
     assert compute_end_times([make_interval("a", 1), *others])["a"] is None
 
 
 def test_precedence_orders_simultaneous_facts() -> None:
     chain = [
-        make_interval("a", 3, relation="DEALBREAKER", precedence=5),
+        make_interval("a", 3, precedence=5),
         make_interval("b", 3, precedence=1),
         make_interval("c", 3),
     ]
