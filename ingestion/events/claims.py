@@ -3,6 +3,7 @@
 A correction holds for its sentence, which is not interpreted again, and for its claim in any other words, until the
 person says it anew: in a later message, or in other words in a document of a later date. An allergy or an access need
 in a new sentence always counts, because missing one is worse. If they had taken it back, nobody hears of it.
+What an LLM has found private stays so in a repetition, until the person releases it.
 """
 
 from collections import ChainMap, defaultdict
@@ -111,6 +112,8 @@ class ClaimHistory:
                 self._by_sentence[sentence].setdefault(stated.span.document, []).append(current)
                 if current.correction and (current.private or _is_taken_back(current)):
                     self._unshared[sentence] = current.correction.at
+                elif _was_found_private(current):  # The next reading may find no entry in it.
+                    self._unshared.setdefault(sentence, current.stated_at)
 
         if stated.dated_by == "message" and not _is_removed(current):
             for key in {stated.key, *stated.supersedes}:
@@ -223,6 +226,10 @@ class ClaimHistory:
         if not any(entry.correction and entry.correction.change == "group" for entry in known):  # That lifts them.
             for restrictions in self._restrictions:
                 statement = restrictions.apply(statement)
+            # An LLM may read another claim from the same sentence.
+            of_sentences = [entry for sentence in sentences for entry in self._list_entries(sentence)]
+            for secret in filter(_was_found_private, unchanged or [*known, *of_sentences]):
+                statement = statement.inherit_privacy([secret]).restrict(secret.audience)
         statement = statement.inherit_privacy(entry for entry in known if entry.correction and entry.confidential)
 
         last = max(reversed(known), key=self._find_correction_time, default=None)
@@ -304,6 +311,11 @@ def _get_known_time(written_at: datetime, dated_by: DatedBy) -> datetime:
     Only a message shows when its sentences were written. A document's date moves with every change.
     """
     return written_at if dated_by == "message" else NEVER
+
+
+def _was_found_private(entry: Statement) -> bool:
+    """Return whether an entry is private by an LLM's reading. Offline rules only guess, and an LLM may know better."""
+    return entry.private and entry.origin == "llm"
 
 
 def _is_removed(entry: Statement) -> bool:
