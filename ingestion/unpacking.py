@@ -165,7 +165,9 @@ class Unpacker:
 
     def _skip_by_name(self, name: str) -> bool:
         """Return whether a member is media or a system file, and note media as left out."""
-        if any(part.startswith(".") or part.lower() in _JUNK for part in PurePosixPath(name).parts):
+        path = PurePosixPath(name)
+        is_hidden = any(part.startswith(".") for part in path.parts) and not _is_in_maildir(path)
+        if is_hidden or any(part.lower() in _JUNK for part in path.parts):
             return True
         media_type = (mimetypes.guess_type(name)[0] or "").partition("/")[0]
         if media_type in _MEDIA_TYPES or name.lower().endswith(PICTURE_SUFFIXES + AUDIO_SUFFIXES):
@@ -394,6 +396,11 @@ def _is_assistant_export(member: _Member, names: Sequence[str]) -> bool:
     path = PurePosixPath(member.name)
     has_account = any(str(path.with_name(name)) in names for name in _ACCOUNT_FILES)
     return has_account or not _EXPORT_FOLDERS.isdisjoint(path.parts)
+
+
+def _is_in_maildir(path: PurePosixPath) -> bool:
+    """Return whether a member is a mail in a Maildir, whose folders begin with a dot: ".Sent/cur/1697.M2.host"."""
+    return path.parent.name in ("cur", "new") and path.name[0].isdecimal()
 
 
 def _is_chat(parser: Parser) -> bool:

@@ -324,6 +324,7 @@ def _list_labels(name: str, mail: Mail) -> set[str]:
     """Return the mail's folders, labels and keywords in lower case."""
     path = PurePosixPath(_get_header(mail, PATH_HEADER) or name)
     labels = [part.removesuffix(".mbox").partition(" (part ")[0] for part in path.parts]
+    labels += [part.rpartition(".")[2] for part in path.parts if part.startswith(".")]  # a Maildir's ".INBOX.Sent"
     labels += _get_header(mail, "X-Gmail-Labels").split(",")
     labels += _get_header(mail, "X-Keywords").replace(",", " ").split()
     return {unicodedata.normalize("NFC", label.strip(' $"')).lower() for label in labels}

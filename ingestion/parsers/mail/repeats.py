@@ -1,19 +1,26 @@
 """Keep only once what a reply repeats of an earlier email in the same mailbox.
 
-The texts are compared word by word, so quotation marks and new line breaks do not matter. The one copy stays with
-whoever wrote it, where a request for secrecy, a correction or an erasure finds it.
+Only exact repetitions count, apart from quotation marks and new line breaks: a ticked box or a missing "not" is news.
+The one copy stays with whoever wrote it, where a request for secrecy, a correction or an erasure finds it.
 """
 
 from collections.abc import Iterator, Sequence
-from itertools import groupby
+from typing import NamedTuple
 
 from ingestion.parsers.mail.quotes import EmailContext, flag_quoted_lines
-from parley.text.words import split_words
 
 _SHINGLE_WORDS = 5
 _MIN_UNLABELLED_WORDS = 15  # Fewer may be the writer's own: "I am allergic to sesame" can be true of both.
 _ANSWERED_LINES = 2
 _SPARE_CHARS = 20_000
+
+
+class _Run(NamedTuple):
+    """The indices of some `lines` of a reply that repeat the words [start, end) of the earlier email."""
+
+    lines: list[int]
+    start: int
+    end: int
 
 
 def remove_repeats(text: str, earlier: str, context: EmailContext) -> str:
@@ -22,20 +29,22 @@ def remove_repeats(text: str, earlier: str, context: EmailContext) -> str:
     The last of the lines above an inline answer stay, because "No" means nothing without them.
     """
     # The limit keeps many short replies to one huge mail from taking quadratic time.
-    original = split_words(earlier[: len(text) + _SPARE_CHARS])
+    original = [word for line in earlier[: len(text) + _SPARE_CHARS].split("\n") for word in _split_line(line)]
     lines = text.split("\n")
-    words = [split_words(line) for line in lines]
-    is_repeated = _flag_repeated_lines(words, original)
+    words = [_split_line(line) for line in lines]
     is_quoted = flag_quoted_lines(lines, context)
+    last_written = max((index for index in range(len(lines)) if words[index]), default=0)
 
-    written = [index for index in range(len(lines)) if words[index]]
     cut: set[int] = set()
-    for repeats, indices in groupby(written, key=is_repeated.__getitem__):
-        run = list(indices)
-        length = sum(len(words[index]) for index in run)
-        if not repeats or (length < _MIN_UNLABELLED_WORDS and not is_quoted[run[0]]):
+    cut_until = 0
+    for run, start, end in _find_runs(words, is_quoted, original):
+        is_whole = end - start == len(original)
+        is_quotation = is_quoted[run[0]] or (is_whole and len(original) >= _MIN_UNLABELLED_WORDS)
+        if not is_quotation or start < cut_until:  # A second copy is the writer's choice among the quoted lines.
             continue
-        if run[-1] != written[-1] and length < len(original):
+
+        cut_until = end
+        if run[-1] != last_written and not is_whole:
             run = run[:-_ANSWERED_LINES]
         if run:
             cut.update(range(run[0], run[-1] + 1))
@@ -49,24 +58,34 @@ def remove_repeats(text: str, earlier: str, context: EmailContext) -> str:
     return "\n".join(kept)
 
 
-def _flag_repeated_lines(lines: Sequence[Sequence[str]], original: Sequence[str]) -> list[bool]:
-    """Return for each line, given as words, whether all of them lie in runs of words that the `original` has too."""
-    size = max(1, min(_SHINGLE_WORDS, len(original)))
-    known = set(_iter_shingles(original, size))
+def _split_line(line: str) -> list[str]:
+    """Return the words of a line as they are written, without its quotation marks."""
+    return line.lstrip("> \t").split()
+
+
+def _find_runs(lines: Sequence[list[str]], is_quoted: Sequence[bool], original: list[str]) -> Iterator[_Run]:
+    """Yield the runs of lines, given as words, that follow the `original` without a gap. None outlasts a quotation."""
+    size = min(_SHINGLE_WORDS, len(original))
+    starts = {tuple(original[start : start + size]): start for start in range(len(original) - size, -1, -1)}
     words = [word for line in lines for word in line]
-    covered: set[int] = set()
-    for start, shingle in enumerate(_iter_shingles(words, size)):
-        if shingle in known:
-            covered.update(range(start, start + size))
 
-    flags: list[bool] = []
+    run: _Run | None = None
     position = 0
-    for line in lines:
-        flags.append(covered.issuperset(range(position, position + len(line))))
+    for index, line in enumerate(lines):
+        if not line:
+            continue
+        start = starts.get(tuple(words[position : position + size]))
         position += len(line)
-    return flags
 
+        if run and is_quoted[index] == is_quoted[run.lines[0]] and original[run.end : run.end + len(line)] == line:
+            run.lines.append(index)
+            run = run._replace(end=run.end + len(line))
+            continue
 
-def _iter_shingles(words: Sequence[str], size: int) -> Iterator[tuple[str, ...]]:
-    """Yield each run of `size` consecutive words, in order."""
-    return (tuple(words[start : start + size]) for start in range(len(words) - size + 1))
+        if run:
+            yield run
+        run = None
+        if start is not None and original[start : start + len(line)] == line:
+            run = _Run([index], start, start + len(line))
+    if run:
+        yield run

@@ -81,6 +81,36 @@ def test_saying_the_same_as_the_other_is_no_repeat() -> None:
     assert text == f"I love golf more than any other game.\n\n{WROTE}\n> […]"
 
 
+def answer(asked: str, body: str) -> str:
+    """Return the text of Ana's reply to a mail in which Ben has `asked` something."""
+    mailbox = write_mail(2, BEN, asked, "Subject: Saturday") + write_mail(3, HOME, body, *REPLY)
+    return parse_chat("all.mbox", mailbox).items[1].text
+
+
+@pytest.mark.parametrize("choice", [SESAME, f"{SESAME} Please keep it off my plate, and out of all the sauces too."])
+@pytest.mark.parametrize(
+    "layout", ["{wrote}\n{marked}\n\n{0}", "{0}\n\n{wrote}\n{marked}", "{fields}\n\n{asked}\n\n{0}"]
+)
+def test_a_choice_that_is_copied_from_the_question_stays(choice: str, layout: str) -> None:
+    asked = f"Please send back the line that fits.\nI eat everything on the menu.\n{choice}"
+    marked = "> " + asked.replace("\n", "\n> ")
+    text = answer(asked, layout.format(choice, wrote=WROTE, fields=FIELDS, asked=asked, marked=marked))
+    assert choice in text.split("\n")
+    assert "I eat everything" not in text
+
+
+@pytest.mark.parametrize("head", ["", f"{FIELDS}\n\n"])
+@pytest.mark.parametrize(("old", "new"), [("☐ I am", "☑ I am"), ("not ", "")])
+def test_a_line_with_a_small_change_stays(head: str, old: str, new: str) -> None:
+    asked = (
+        "Please tick what applies and send this back by Friday.\n☐ It turns out that I am not allergic to sesame at all"
+    )
+    asked += "\n☐ I am a vegan"
+    changed = asked.replace(old, new)
+    [line] = set(changed.split("\n")) - set(asked.split("\n"))
+    assert line in answer(asked, head + changed)
+
+
 def test_quoted_words_are_searchable_but_neither_theirs_nor_shared() -> None:
     head = "Lähettäjä: Ben Hall\nLähetetty: 1. lokakuuta 2026 9.02\nAihe: Saturday"
     document = parse_chat("a.eml", write_mail(3, HOME, f"The lake, please.\n\n{head}\n\n{ASKED}", *REPLY))
@@ -159,6 +189,18 @@ def test_a_zip_of_mails_is_a_mailbox() -> None:
     mailbox, note = Unpacker("mail.zip", archive, 1_000_000).iter_files()
     assert note.name == "note.md"
     check_mailbox(parse_chat(mailbox.name, mailbox.data))
+
+
+@pytest.mark.parametrize("prefix", [".", ".INBOX."])
+def test_the_folders_of_a_zipped_maildir_are_not_hidden(prefix: str) -> None:
+    members = {
+        "Maildir/cur/1696.M1.host:2,S": write_mail(1, BEN, ASKED),
+        f"Maildir/{prefix}Sent/cur/1697.M2.host:2,S": write_mail(2, HOME, SESAME),
+        f"Maildir/{prefix}Drafts/cur/1698.M3.host:2,DS": write_mail(3, HOME, "I hate Mondays."),
+        ".trash/new/note.md": "I love tea.",
+    }
+    [mailbox] = Unpacker("mail.zip", io.BytesIO(pack(members)), 1_000_000).iter_files()
+    assert own_words(parse_chat(mailbox.name, mailbox.data)) == SESAME
 
 
 def test_a_folder_of_mails_is_a_mailbox_but_a_saved_mail_is_not_in_it() -> None:
