@@ -166,10 +166,10 @@ def _rebuild_document(
     text = data.decode()
     for chunk in wanted:
         part = len(data[: chunk.event.start].decode()), len(data[: chunk.event.end].decode())
-        kind = f"a document, such as a diary, note or letter, in the file {chunk.event.name}"
         source = SourceText(
             text=text,
-            kind=kind,
+            kind="a document, such as a diary, note or letter",
+            place=f"in the file {chunk.event.name}",
             part=part,
             written_at=chunk.occurred_at,
             dated_by=chunk.event.dated_by,
@@ -213,7 +213,7 @@ def _rebuild_items(
                 is_unattributed=not item.own,
             )
             place = item.revision.item if item.revision.item.startswith("page:") else f"in the file {item.name}"
-            source = add_origin(source, item.source, item.thread).replace(kind=f"{_describe_kind(item)}, {place}")
+            source = add_origin(source, item.source, item.thread).replace(kind=_describe_kind(item), place=place)
             links = item.links.replace(quote=claims.blank_text(item.links.quote, stored.occurred_at, "upload"))
             yield StoredText(add_context(source, links, messages), item.start, stored)
 

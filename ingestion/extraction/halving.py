@@ -25,10 +25,11 @@ _MIN_SPLIT_CHARS = 400
 
 
 class Surroundings(NamedTuple):
-    """All that a request shows beside its only text, in place of the usual neighbours and known entries."""
+    """All that a request shows beside its only text, in place of the usual neighbours, file name and known entries."""
 
     context: str = ""
     question: str = ""
+    place: str = ""
 
 
 class BatchReader:
@@ -74,12 +75,12 @@ class BatchReader:
             await self._search(segments[0])
 
     async def _search(self, segment: Segment) -> None:
-        """Read a segment that has failed without its neighbours, which may be at fault, and then in halves.
+        """Read a segment that has failed without its neighbours and file name, which may be at fault, then in halves.
 
         A part's only context is what the LLM has accepted just before it.
         """
         source = segment.parent.source
-        may_keep_question = bool(source.question and source.context)
+        may_keep_question = bool(source.question and (source.context or source.place))
         if may_keep_question and await self._attempt([segment], Surroundings(question=source.question)) is None:
             return
 

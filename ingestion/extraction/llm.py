@@ -249,7 +249,9 @@ def _render_request(segments: Sequence[Segment], author: Author, known: Sequence
             file = source.file
             yield "<file/>"
 
-        origin = f"{source.kind}; project: {titles[source.project]}" if source.project in titles else source.kind
+        origin = f"{source.kind}, {source.place}" if source.place else source.kind
+        if source.project in titles:
+            origin += f"; project: {titles[source.project]}"
         if origin != kind:
             kind = origin
             yield _wrap("source", kind)

@@ -13,7 +13,7 @@ from parley.profile.scope import Scope
 from parley.records import Value
 
 Caution = Literal[
-    "kept_strict", "unclear_author", "unknown_date", "extractor_error", "not_compared", "read_with_evidence"
+    "kept_strict", "unclear_author", "unknown_date", "extractor_error", "not_compared", "read_with_evidence", "replaced"
 ]
 """Why a text was read more narrowly than its author may expect. They are told. Only 0.4.0 wrote `extractor_error`."""
 
@@ -40,6 +40,7 @@ class SourceText(Value):
     Attributes:
         text: The text. Quotes must come from here.
         kind: What it is and whom it addresses, such as "a group chat". An LLM judges audiences by that.
+        place: Where it stands, such as "in the file Diary.md".
         project: The ID of the project in which it was posted, said or shared.
         is_post: It was posted in that project's conversation.
         part: The characters [start, end) to read, if not all. The rest of `text` is then only context.
@@ -64,6 +65,7 @@ class SourceText(Value):
 
     text: str
     kind: str = ""
+    place: str = ""
     project: str | None = None
     is_post: bool = False
     part: tuple[int, int] | None = None

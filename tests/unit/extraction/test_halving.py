@@ -8,6 +8,8 @@ from typing import Any
 
 import pytest
 
+from ingestion.events.claims import ClaimHistory
+from ingestion.events.stored_texts import rebuild_texts
 from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.llm.limiter import Permit
 from parley.llm.queued import RequestQueue
@@ -16,6 +18,8 @@ from parley.profile.extraction import Author, SourceText
 from parley.settings import ModelSettings
 from serving.jobs import build_extractor
 from tests.fakes.extraction import CarefulExtraction, claim
+from tests.fakes.scripted.model import ScriptedLlm
+from tests.unit.actors.world import TwinWorld
 
 NOW = datetime(2026, 5, 1, tzinfo=UTC)
 BAD = "I gave evidence about the assault."
@@ -71,9 +75,22 @@ async def test_somebody_elses_bad_message_does_not_cost_the_reply(field: str) ->
     assert await read(Filter(REFUSAL), write("Hi."), write(SESAME, **{field: BAD})) == ([SESAME], set())
 
 
-async def test_a_reply_keeps_its_question_if_an_earlier_message_is_at_fault() -> None:
+async def test_a_refused_file_name_does_not_cost_the_file() -> None:
+    world = TwinWorld({"ana": "Ana"}, ScriptedLlm())
+    await world.upload("ana", f"{BAD}md", SESAME, shared=False)
+    events = await world.journal.read("twin/ana")
+    claims = ClaimHistory(Author(uid="ana", name="Ana"), events)
+    [text] = rebuild_texts(events, {str(stored.id) for stored in events}, claims)
+
     model = Filter(REFUSAL)
-    await read(model, write("Yes.", context=BAD, question="Are you vegan?"))
+    assert await read(model, text.source.mark_imported(NOW)) == ([SESAME], set())
+    assert "a document" in model.prompts[-1]
+
+
+@pytest.mark.parametrize("field", ["context", "place"])
+async def test_a_reply_keeps_its_question_if_something_else_is_at_fault(field: str) -> None:
+    model = Filter(REFUSAL)
+    await read(model, write("Yes.", question="Are you vegan?", **{field: BAD}))
     assert "Are you vegan?" in model.prompts[-1]
 
 
