@@ -56,7 +56,7 @@ class ImportedFile:
 
         before = set(map(fingerprint_sentence, split_quotable(earlier.text)))
         repeated = before.intersection(map(fingerprint_sentence, split_quotable(self.text)))
-        return 2 * len(repeated) >= len(before)
+        return 2 * len(repeated) > len(before)  # Two short notes may share only their heading.
 
 
 def group_by_file(stored: Sequence[StoredEvent]) -> dict[str, ImportedFile]:

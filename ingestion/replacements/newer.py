@@ -1,6 +1,6 @@
 """Let a newer file take the place of an earlier one.
 
-A note replaces the one of the same name if both come from one connection or watched file, or if it repeats at least
+A note replaces the one of the same name if both come from one connection or watched file, or if it repeats more than
 half of its sentences. A calendar replaces the appointments that it shows to be gone, and a page or a post the one
 with its ID. What is replaced is retracted, and a link ends each entry whose words have gone. Other entries stay.
 

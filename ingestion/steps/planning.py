@@ -6,7 +6,7 @@ from itertools import batched
 
 from ingestion.events.authorship import build_item_id
 from ingestion.events.statements import collect_sources
-from ingestion.events.versions import find_settled
+from ingestion.events.versions import collect_retracted_ids, find_settled
 from ingestion.parsers.base import Item
 from ingestion.steps.parsing import ParsedFile
 from ingestion.steps.progress import ProgressReporter
@@ -61,6 +61,9 @@ async def plan_import(stores: IngestionStores, file: ParsedFile, progress: Progr
     stored_document = await stores.journal.find(file.stream, file.head[0].key)
     if stored_document and stored_document.transaction_id != file.job.transaction_id:
         earlier_files.add(file.job.sha256)
+        rulings = await stores.open_history(file.job.person).read_rulings([stored_document])
+        if str(stored_document.id) in collect_retracted_ids(rulings):  # Its events exist, so none is written again.
+            await stores.documents.report_cautions(file.job, frozenset({"replaced"}))
     return ImportPlan(
         known_items=known_items,
         new_items=new_items,

@@ -33,6 +33,10 @@ _CAUTIONS: dict[Caution, str] = {
         "The file has no date, so times such as “next week” were not worked out. "
         "Undo the import, and add the date of writing as its first line."
     ),
+    "replaced": (
+        "A newer file has replaced this one, and uploading it again does not bring it back. "
+        "Undo the import of the newer file, or tell your twin what counts again."
+    ),
     "extractor_error": "Some passages could not be read for your profile.",
     "not_compared": (
         "During this import, the LLM could not compare some entries with the rest of your profile. "

@@ -55,6 +55,7 @@ _CAUTIONS: dict[Caution, str] = {
     "kept_strict": "An intolerance counts as a hard limit.",
     "unclear_author": "Statements that may be somebody else's were left out.",
     "unknown_date": "A text has no date, so times such as “next week” were not worked out. Begin it with its date.",
+    "replaced": "A newer file has replaced one of these, which stays replaced. Tell the twin what counts again.",
     "extractor_error": "Some passages could not be read.",
 }
 _AUDIENCES = {"group": "The group may hear", "mediator": "Only the mediator may hear", "self": "Kept private"}

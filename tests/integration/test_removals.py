@@ -17,6 +17,7 @@ from parley.identity import new_transaction
 from serving.api.import_review import describe_replaced
 from serving.erasure.receipts import ErasureTarget
 from serving.ingestion_composition import build_ingestion_stores
+from tests.fakes.extraction import CarefulExtraction, ScriptedClaim, claim
 from tests.integration import imports
 from tests.integration.erasure import make_eraser
 from tests.integration.twin_fixtures import TwinHarness, open_harness
@@ -78,6 +79,7 @@ class Uploader:
     def __init__(self, harness: TwinHarness, uid: str) -> None:
         self.harness = harness
         self.uid = uid
+        self.model: CarefulExtraction | None = None
         self.services: Any = SimpleNamespace(adapters=harness.adapters)
 
     async def review(self, data: bytes) -> list[str]:
@@ -94,7 +96,7 @@ class Uploader:
         stores = build_ingestion_stores(adapters)
         outcome = await IngestionPipeline(stores).import_file(FileKey(upload=upload, place=0))
         assert not outcome.again, outcome.reason
-        await imports.drain(self.harness, self.uid, None)
+        await imports.drain(self.harness, self.uid, self.model)
         return upload
 
     async def list_entries(self) -> list[str]:
@@ -143,8 +145,8 @@ async def test_edited_note_replaces_its_earlier_version(harness: TwinHarness) ->
     ida = Uploader(harness, await harness.person("ida"))
     twin = await harness.activate("ida")
     await harness.project("shed", "ida")
-    old = b"I love sushi.\n\nI love jazz.\n\nI love chess.\n\nI am allergic to kiwi.\n"
-    new = b"I love jazz.\n\nI love chess.\n\nI love tea.\n"
+    old = b"# Notes\n\nI love sushi.\n\nI love jazz.\n\nI love chess.\n\nI am allergic to kiwi.\n"
+    new = b"# Notes\n\nI love jazz.\n\nI love chess.\n\nI love tea.\n"
     await ida.upload("notes.md", old, "shed")
     entries = {entry.quote: entry.id for entry in (await twin.memory.profile()).current}
     await twin.editor.correct(entries["I love jazz."], "private", new_transaction())
@@ -180,6 +182,62 @@ async def test_only_the_same_origin_replaces_another_text(
     for data in (b"I love sushi.", b"I love golf."):
         await person.upload("notes.md", data, **origin)
     assert await person.list_entries() == left
+
+
+async def test_a_common_heading_does_not_make_a_newer_version(harness: TwinHarness) -> None:
+    una = Uploader(harness, await harness.person("una"))
+    for thing in ("sailing", "chess"):
+        await una.upload("notes.md", f"# Notes\n\nI love {thing}.".encode())
+    assert await una.list_entries() == ["Loves chess", "Loves sailing"]
+
+
+async def test_a_replaced_note_that_is_uploaded_again_says_what_to_do(harness: TwinHarness) -> None:
+    val = Uploader(harness, await harness.person("val"))
+    new = b"I love jazz.\n\nI love chess.\n\n"
+    old = new + b"I love tea."
+    warnings = []
+    for data in (old, old, new, old):
+        upload = await harness.adapters.documents.get_upload(await val.upload("notes.md", data))
+        warnings.append("Undo the import of the newer file" in str(upload.files[0].list_warnings()))
+    assert warnings == [False, False, False, True]
+
+    await val.delete(new)
+    assert "Loves tea" in await val.list_entries()
+
+
+LEAVING = "I am leaving the firm in March."
+
+
+def leave(text: str = "Leaves the firm", audience: str = "group") -> ScriptedClaim:
+    return claim("fact", LEAVING, text, audience=audience, wording=LEAVING)
+
+
+@pytest.mark.parametrize(
+    ("uid", "second_reading", "is_released"),
+    [("wes", [leave()], False), ("wim", [leave("Resigns")], False), ("wyn", [], False), ("win", [leave()], True)],
+    ids=["same claim", "other claim", "no claim", "released"],
+)
+async def test_a_newer_note_does_not_release_what_was_private(
+    harness: TwinHarness, uid: str, second_reading: list[ScriptedClaim], is_released: bool
+) -> None:
+    person = Uploader(harness, await harness.person(uid))
+    project = f"firm-{uid}"
+    await harness.project(project, uid)
+    note = f"The boat is blue. The mast is new.\n\n{LEAVING}"
+    person.model = CarefulExtraction(leave(audience="self"))
+    await person.upload("me.md", f"{note} Keep that to yourself.".encode())
+
+    twin = harness.twins[uid]
+    [secret] = (await twin.memory.profile()).current
+    if is_released:
+        await twin.editor.correct(secret.id, "group", new_transaction())
+    person.model = CarefulExtraction(*second_reading)
+    await person.upload("me.md", note.encode(), project)
+
+    await harness.project_everything()
+    assert {entry.audience for entry in (await twin.memory.profile()).current} == {"group" if is_released else "self"}
+    shared = str(await search_shared_documents(harness.adapters.journal, project, "boat firm", 9))
+    assert ("boat" in shared, "leaving" in shared) == (True, False)  # A release is for the wording alone.
 
 
 async def test_a_sentence_goes_from_every_earlier_version(harness: TwinHarness) -> None:

@@ -513,7 +513,7 @@ async def test_what_is_withdrawn_or_erased_while_it_waits_is_never_sent(ana: Wri
 
 
 async def test_a_note_that_was_replaced_while_it_waited_is_read_once_it_counts_again(ana: Writer) -> None:
-    places = [await ana.upload("note", "It rained.", text) for text in (SUSHI, JAZZ)]
+    places = [await ana.upload("note", "It rained.", "It snowed.", text) for text in (SUSHI, JAZZ)]
     await ana.drain()
     assert await ana.list_subjects() == ["bebop"]
     await ana.undo(places[1])

@@ -43,8 +43,8 @@ def test_a_person_answers_corrects_and_undoes(server: RunningServer, client: Api
 
 def test_the_review_names_the_note_that_was_replaced(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     uid = client.create_person("remy-review")
-    client.upload(uid, {"me.md": "I love tea.\n\nI love jazz.\n"})
-    client.upload(uid, {"me.md": "I love tea.\n\nI love chess.\n"})
+    client.upload(uid, {"me.md": "I love golf.\n\nI love tea.\n\nI love jazz.\n"})
+    client.upload(uid, {"me.md": "I love golf.\n\nI love tea.\n\nI love chess.\n"})
     tab.open_as(uid, f"{server.url}/#/profile/sources")
     expect(tab.page.get_by_role("group", name="Earlier versions")).to_contain_text("replaced the earlier me.md")
     tab.check_layout("import-replacement")
