@@ -13,7 +13,7 @@ from collections.abc import Iterable, Mapping, Sequence, Set
 from functools import lru_cache
 
 from ingestion.events.chunking import Provenance, find_provenance
-from ingestion.events.senders import match_senders
+from ingestion.events.senders import list_addresses, match_senders
 from ingestion.events.upload import UploadContext
 from ingestion.events.versions import hash_parts
 from ingestion.parsers.base import Item, ParsedDocument
@@ -276,7 +276,9 @@ class DocumentAuthorship:
 
         for name in unmarked & by_name.keys():
             matches[name] = by_name[name]
-        if not by_name:
+        # Anybody can send mail under a name, so beside a known address a name alone only brings a question.
+        has_address = self._document.source == "mail" and bool(list_addresses(person))
+        if "certain" not in by_name.values() and not has_address:
             for name in unmarked if self._is_dictation() else self._match_likely(unmarked):
                 matches[name] = "likely"
         for name in owners:

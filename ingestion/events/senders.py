@@ -16,7 +16,7 @@ def match_senders(mails: Sequence[Item], named: Set[str], person: Author) -> dic
         named: The senders who bear the person's name or an alias.
     """
     mails = [mail for mail in mails if mail.own is not False]
-    aliases = {alias.strip(" @").lower() for alias in person.aliases if "@" in alias.strip(" @")}
+    aliases = list_addresses(person)
     senders = {mail.author for mail in mails}
     similar = {sender for sender in senders if sender in named or _resembles(sender, person)}
     in_sent = {mail.author for mail in mails if mail.is_sent}
@@ -36,6 +36,11 @@ def match_senders(mails: Sequence[Item], named: Set[str], person: Author) -> dic
         elif address in addresses or sender in similar or sender in in_sent:
             matches[sender] = "doubtful"
     return matches
+
+
+def list_addresses(person: Author) -> set[str]:
+    """Return those of a person's aliases that are mail addresses, in lower case."""
+    return {alias.strip(" @").lower() for alias in person.aliases if "@" in alias.strip(" @")}
 
 
 def _find_confirmed_addresses(mails: Sequence[Item], named: Set[str]) -> set[str]:
