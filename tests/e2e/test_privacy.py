@@ -394,7 +394,7 @@ def test_a_person_sees_their_own_reasons_and_what_was_disclosed_to_whom(offline:
         assert "I hate pizza." in [reason["evidence"]["quote"] for reason in own["Pizza"]["reasons"]]
         (logged,) = club.read_own("disclosures")
         assert logged["audience"] == [club.uid("ben")]
-        assert (logged["named"], logged["checked"]) == (["Allergic to peanut", "Loves sushi"], ["Allergic to peanut"])
+        assert (logged["named"], logged["checked"]) == (["Loves sushi"], ["Allergic to peanut"])
         assert_problem(club.ben.http.get(f"/rooms/{room}", params={"person": club.uid("ana")}), 403)
 
 

@@ -114,7 +114,8 @@ def test_the_stream_shows_the_debate_and_then_the_result(
     client: ApiClient, cast: dict[str, str], streamed: StreamedRoom
 ) -> None:
     _, received = streamed
-    assert list_distinct(event.kind for event in received) == ["opened", "message", "result"]
+    kinds = list_distinct(event.kind for event in received)
+    assert kinds[:3] == ["opened", "message", "result"]  # A twin that finishes its reading may bring another round.
     said = {event.json["author"]: event.json["text"] for event in received if event.kind == "message"}
     assert "I love sushi." in said[cast["ana"]]
     assert "xylophon" not in str(received).casefold()

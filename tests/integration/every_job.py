@@ -69,7 +69,10 @@ def write_right_answer(messages: list[dict[str, str]]) -> str:
 
 
 async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any], JobRun]:
-    """Return a run of each job that has no ability test. Each makes one request. `aside` extends their texts."""
+    """Return a run of each job that has no ability test. Each makes one request.
+
+    `aside` extends what people told their twins. Questions and released wordings do not have it.
+    """
     said = _SAID + aside
     group = await Group.create(ana=said, ben=f"{said} I hate pizza, because it is greasy.")
     for person in group.twins:
@@ -81,27 +84,27 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
 
     chat = AnswerRequest("Forget sushi.", "ana", profile, now, command_text="Forget sushi.")
     forget = Command(action="forget", quote="Forget sushi.", topic="sushi")
-    match = MatchRequest(profile=profile, question=f"Sushi for dinner?{aside}", options=(), asked_at=now)
+    match = MatchRequest(profile=profile, question="Sushi for dinner?", options=(), asked_at=now)
     remark = OwnWords(Evidence(id="1", source="chat", quote=said, whose="own"))
     asked = Message(kind="question", id="1", person=MEDIATOR, text="Who likes sushi?")
     arguments: dict[Job[..., Any], tuple[object, ...]] = {
         COMPARE_VIEWS: (ComparisonRequest("Dinner", "", briefs),),
         CONSOLIDATE: ([line._replace(is_new=True) for line in list_lines(group.twins["ben"].memory.fold)],),
         TELL_OUTCOME: ("Forget sushi.", [Receipt(kind="command", text="I've forgotten this: Loves sushi.")]),
-        ANSWER_INQUIRY: (name, "Who likes sushi?", [Source(id="1", text=said)]),
+        ANSWER_INQUIRY: (name, "Who likes sushi?", [Source(id="1", text=_SAID)]),
         SELECT_TARGETS: (chat, forget, [CommandTarget("1", said, frozenset())]),
         SUMMARISE: ([OwnMessage("1", now, said)], name),
-        WRITE_POSITION: (POSITION_PROMPT, {"question": "Dinner?"}, [Source(id="1", text=said)]),
-        WRITE_TURN: (TURN_PROMPT, {"question": "Dinner?"}, [Source(id="1", text=said)]),
-        ANSWER_OPENLY: ({"question": "Dinner?"}, [asked], [Source(id="1", text=said)]),
+        WRITE_POSITION: (POSITION_PROMPT, {"question": "Dinner?"}, [Source(id="1", text=_SAID)]),
+        WRITE_TURN: (TURN_PROMPT, {"question": "Dinner?"}, [Source(id="1", text=_SAID)]),
+        ANSWER_OPENLY: ({"question": "Dinner?"}, [asked], [Source(id="1", text=_SAID)]),
         ANSWER_PRIVATELY: ({"question": "Dinner?", "asked": [asked.text]}, profile.current),
-        WRITE_OBJECTION: (OBJECTION_PROMPT, {"proposal": ["We have pizza."]}, [Source(id="1", text=said)]),
+        WRITE_OBJECTION: (OBJECTION_PROMPT, {"proposal": ["We have pizza."]}, [Source(id="1", text=_SAID)]),
         PICK_LIKES: ({"question": "Dinner?"}, profile.current),
         SHORTLIST: ({"question": "Dinner?"}, profile.current),
-        WRITE_SEARCHES: (f"Dinner?{aside}", ["Sushi"]),
+        WRITE_SEARCHES: ("Dinner?", ["Sushi"]),
         WRITE_VALUES: (ValuesMaterial([remark], (), ()),),
-        ASK_TWINS: (proposal.replace(question=f"Dinner?{aside}"),),
-        READ_FACTS: (proposal, f"We have sushi.{aside}", now),
+        ASK_TWINS: (proposal.replace(question="Dinner?"),),
+        READ_FACTS: (proposal, "We have sushi.", now),
         JUDGE_OCCASIONS: (["dinner"], ["dinner"], proposal),
     }
     return {

@@ -43,7 +43,6 @@ async def ask(harness: TwinHarness, question: str, containing: str) -> list[dict
     later = FixedClock(harness.adapters.clock.now() + timedelta(days=1))
     twin = await harness.activate(
         "ilse",
-        model=model,
         answerer=build_answerer(cast(Any, model), harness.embedder),
         find_decisions=log.find_for_chat,
         clock=later,
