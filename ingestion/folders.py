@@ -11,14 +11,14 @@ SINGLE_MAIL_SUFFIXES = (".eml", ".emlx", ".msg")
 def list_files(folder: Path, on_error: Callable[[Path, OSError], None]) -> list[tuple[Path, os.stat_result]]:
     """Return the (path, stat) of each regular file under a folder, sorted by path.
 
-    Symbolic links, hidden files and hidden folders are skipped.
+    Symbolic links, hidden files and hidden folders are skipped, except for the folders of a Maildir, such as ".Sent".
 
     Args:
         on_error: Called for each unreadable file or folder. The walk continues.
     """
     files: list[tuple[Path, os.stat_result]] = []
     for directory, folders, names in folder.walk(on_error=lambda error: on_error(Path(error.filename), error)):
-        folders[:] = [name for name in folders if not name.startswith(".")]
+        folders[:] = [name for name in folders if not name.startswith(".") or (directory / name / "cur").is_dir()]
         for path in (directory / name for name in names if not name.startswith(".")):
             try:
                 stat = path.lstat()

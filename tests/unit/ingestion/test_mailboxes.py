@@ -9,7 +9,7 @@ from ingestion.events.authorship import DocumentAuthorship
 from ingestion.events.claims import ClaimHistory
 from ingestion.events.project_copies import build_shared_events
 from ingestion.events.stored_texts import rebuild_texts
-from ingestion.folders import name_file
+from ingestion.folders import list_files, name_file
 from ingestion.parsers.base import ParsedDocument
 from ingestion.unpacking import Unpacker, merge_mail_folders
 from memory.journal.file_queries import AnsweredFile, FileAuthors
@@ -224,3 +224,10 @@ async def test_recipients_reach_the_search_and_the_extractor() -> None:
     events = await world.journal.read("twin/ana")
     [text] = rebuild_texts(events, {str(stored.id) for stored in events}, ClaimHistory(make_upload().person, events))
     assert "to Ben Hall" in text.source.kind
+
+
+def test_of_hidden_folders_only_a_maildirs_are_listed(tmp_path: Path) -> None:
+    for name in (".Sent/cur/1697.M2.host", ".git/config"):
+        (tmp_path / name).parent.mkdir(parents=True)
+        (tmp_path / name).touch()
+    assert [path.name for path, _ in list_files(tmp_path, print)] == ["1697.M2.host"]
