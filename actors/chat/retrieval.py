@@ -46,6 +46,7 @@ _RECENT_TURNS = 6
 _MAX_NEAR_CITED = 8
 _EXCERPTS = 10  # of the chats with one person
 _EXCERPT_NEIGHBOURS = 4
+_MAX_LEADING_MESSAGES = 8
 _MAX_FACTS = 5
 _MAX_SHARED = 3
 _MAX_SURROUNDING = 300
@@ -369,6 +370,11 @@ class Retrieval:
         except RetrievalError:
             found.missing.append("memories")
             return
+
+        # Earlier questions resemble a new one more than its answer does, so only a few chat messages come first.
+        said = [memory.id for memory in ranked if memory.metadata["domain"] == "chat"]
+        surplus = set(said[_MAX_LEADING_MESSAGES:])
+        ranked.sort(key=lambda memory: memory.id in surplus)
 
         total_chars = list(accumulate(len(memory.text) for memory in ranked[:MAX_MEMORIES]))
         fitting = bisect_right(total_chars, MAX_CHARS)

@@ -285,3 +285,11 @@ async def test_a_twin_knows_who_may_hear_an_entry() -> None:
     await world.upload("ana", "notes.txt", "I am allergic to peanuts.", shared=False)
     await world.chat("ana", "Will the others learn of my peanut allergy?")
     assert [item["audience"] for item in read_items(model.prompts[-1]) if "entry" in item] == ["mediator"]
+
+
+async def test_earlier_questions_do_not_crowd_out_the_answer(world: TwinWorld) -> None:
+    await world.upload("ana", "shed.md", "The spare key hangs behind the water butt.", shared=False)
+    await world.chat("ana", *(f"Where is the spare key, try {number}?" for number in range(35)), session="earlier")
+    twin = await world.twin("ana")
+    found = await twin.memory.retrieval.gather(retrieval.RetrievalRequest("Where is the spare key?", "s", "q", "ana"))
+    assert any("water butt" in evidence.quote for evidence in found.evidence)
