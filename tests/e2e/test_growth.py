@@ -34,7 +34,9 @@ def test_every_operation_is_visited_and_its_counts_are_bounded(tmp_path: Path) -
         for count, allowance in ALLOWANCE.items():
             fresh = visits[name][f"fresh_{count}"]
             aged = visits[name][f"aged_{count}"]
-            if aged > fresh + allowance:
+            # A search loads at most 200 memories. The fresh twin's fall short of that by some earlier questions.
+            unfilled = 20 if count == "rows" and name.startswith("chat:") else 0
+            if aged > fresh + allowance + unfilled:
                 grown.append(f"{name}: {fresh:.0f} {count} have become {aged:.0f}")
         more_loaded = visits[name]["aged_loaded"] - visits[name]["fresh_loaded"]
         if more_loaded > ALLOWANCE["rows"] and name not in ACTIVATING:

@@ -169,7 +169,7 @@ def test_import_has_the_expected_size(killed: RunningServer) -> None:
     assert sum(map(kinds.count, ITEM_KINDS)) >= ITEMS
     assert kinds.count("preference_stated") > 40
     assert kinds.count("entities_found") > 50
-    assert kinds.count("retracted") == 1
+    assert "retracted" not in kinds  # A chat export only adds, also if a message was edited.
 
 
 def test_journal_matches_an_undisturbed_import(killed: RunningServer, undisturbed: RunningServer) -> None:

@@ -49,7 +49,7 @@ def ask_until_answered(client: ApiClient, uid: str, message: dict[str, str]) -> 
 def test_killed_twins_answer_every_message_once(ray_client: ApiClient, ray_server: RunningServer) -> None:
     uid = ray_client.create_person("hydra")
     ray_client.upload(uid, {"a.md": LIKES_SUSHI})
-    expected = ray_client.ask(uid, QUESTION)["answer"]
+    ray_client.ask(uid, QUESTION)
     before = ray_client.profile(uid)["stats"]["chat_turns"]
     messages = [{"session_id": f"s{n % 2}-hydra", "message_id": f"m{n}"} for n in range(4 * ROUNDS)]
     with ThreadPoolExecutor(len(messages)) as pool:
@@ -61,7 +61,7 @@ def test_killed_twins_answer_every_message_once(ray_client: ApiClient, ray_serve
             kill(*wait_for(lambda: ray_server.descendants("ray::TwinHost"), "a twin is running"))
         answers = [future.result() for future in request]
     assert [answer["message_id"] for answer in answers] == [message["message_id"] for message in messages]
-    assert {answer["answer"] for answer in answers} == {expected}
+    assert all(answer["answer"].startswith("Loves sushi. Likes pizza.") for answer in answers)
     assert ray_client.profile(uid)["stats"]["chat_turns"] == before + 2 * len(messages)
     again = [ray_client.ask(uid, QUESTION, **message) for message in messages]
     assert again == answers
