@@ -9,6 +9,7 @@ from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerGenerator
 from actors.chat.workspace import Workspace
 from actors.jobs import TwinJobs
+from memory.retrieval.index import SearchIndex
 from parley.errors import RequestError, RetrievalError, SyncError
 from parley.events.chat import ChatTurn
 from parley.events.twin import ChoiceMade, Explained
@@ -136,6 +137,7 @@ class TwinDependencies:
     leases: Leases
     snapshots: Snapshots
     memory_store: MemoryStore
+    index: SearchIndex
     graph: FactGraph
     embedder: Embedder
     people: PeopleLookup

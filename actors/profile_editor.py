@@ -190,8 +190,7 @@ class ProfileEditor:
                 return
 
             writer = ValueSummaryWriter(self._fold, dependencies.clock.now())
-            await self._memory.index_backlog()
-            if new := await dependencies.jobs.write_values(writer, self._memory.retrieval.load_namespace):
+            if new := await dependencies.jobs.write_values(writer, self._memory.load_namespace):
                 await dependencies.journal.append([new], new_transaction(), fence=self._memory.fence)
 
     async def confirm_summary(self, summary_id: str) -> None:

@@ -1,4 +1,4 @@
-"""Write a person's Mem0 and graph projections, compare them with their journal, and repair them."""
+"""Write a person's projections, compare them with their journal, and repair them."""
 
 import asyncio
 import logging
@@ -7,10 +7,18 @@ from dataclasses import dataclass, field
 from itertools import batched
 
 from actors.dependencies import Principal, TwinDependencies
-from actors.profile.memories import build_memories, build_profile_memory, list_profile_memory_ids, list_retracted_ids
+from actors.profile.memories import (
+    build_indexed,
+    build_memories,
+    build_profile_memory,
+    list_profile_memory_ids,
+    list_retracted_ids,
+)
 from graph.projection import build_personal_facts, build_twin_fact
 from graph.queries import FACT_IDS
 from graph.rows import derive_fact_id
+from memory.retrieval.index import SearchIndex
+from memory.retrieval.search import is_expired
 from parley.errors import is_outage
 from parley.events.twin import Forgotten, Retracted
 from parley.identity import derive_id, person_group, twin_address
@@ -25,7 +33,7 @@ _MAX_PASSES = 3  # delete stray entries, restore those deleted with them, verify
 
 
 @dataclass
-class ProjectionDifference[Entry: (NewMemory, Fact)]:
+class ProjectionDifference[Entry: (NewMemory, Memory, Fact)]:
     """How one projection differs from the journal. It is falsy if they agree.
 
     Attributes:
@@ -73,17 +81,19 @@ class ProjectionDifference[Entry: (NewMemory, Fact)]:
         self.stray |= {id: event for id, event in self.stored.items() if event in in_both}
 
 
-def _get_event_id(entry: NewMemory | Fact) -> str:
+def _get_event_id(entry: NewMemory | Memory | Fact) -> str:
     """Return the ID of the journal event from which a memory or a fact was derived."""
+    if isinstance(entry, Memory):
+        return entry.metadata["journal_id"]
     return entry.journal_id if isinstance(entry, NewMemory) else entry.evidence_id
 
 
-def _index_memories(person: str, memories: Sequence[Memory]) -> tuple[dict[str, str], ProjectionDifference[NewMemory]]:
-    """Return the texts by memory ID, and a difference in which nothing is accounted for yet."""
+def _index_memories(person: str, memories: Sequence[Memory]) -> tuple[dict[str, str], dict[str, str]]:
+    """Return the texts of memories, and the journal IDs of those that come from an event, both by memory ID."""
     placeholders = list_profile_memory_ids(person)
     events = {memory.id: str(memory.metadata.get("journal_id") or NO_EVENT) for memory in memories}
     stored = {id: event for id, event in events.items() if event not in placeholders}
-    return {memory.id: memory.text for memory in memories}, ProjectionDifference[NewMemory](stored)
+    return {memory.id: memory.text for memory in memories}, stored
 
 
 @dataclass(frozen=True)
@@ -92,13 +102,14 @@ class ProjectionAuditor:
 
     journal: Journal
     memory_store: MemoryStore
+    index: SearchIndex
     graph: FactGraph
     clock: Clock
 
     async def compare(
         self, person: str, name: str, position: int
-    ) -> tuple[ProjectionDifference[NewMemory], ProjectionDifference[Fact]]:
-        """Return the differences in Mem0 and in the graph.
+    ) -> tuple[ProjectionDifference[NewMemory], ProjectionDifference[Memory], ProjectionDifference[Fact]]:
+        """Return the differences in Mem0, in the search index and in the graph.
 
         The projections are read before the journal, so a concurrent write is never mistaken for a stray entry.
 
@@ -111,7 +122,10 @@ class ProjectionAuditor:
             RetrievalError: A projection cannot be read.
             SyncError: The journal cannot be read.
         """
-        texts, mem0 = await asyncio.to_thread(_index_memories, person, await self.memory_store.list_memories(person))
+        texts, sources = _index_memories(person, await self.memory_store.list_memories(person))
+        mem0 = ProjectionDifference[NewMemory](sources)
+        indexed, sources = await asyncio.to_thread(_index_memories, person, await self.index.list_memories(person))
+        index = ProjectionDifference[Memory](sources)
         rows = await self.graph.cypher(person_group(person), FACT_IDS)
         graph = ProjectionDifference[Fact]({pair[0]: pair[1] or NO_EVENT for row in rows for pair in row["facts"]})
 
@@ -121,6 +135,9 @@ class ProjectionAuditor:
                 id = memory.derive_id(person)
                 is_unexpired = memory.expires_at > self.clock.now()
                 mem0.expect(id, memory, due=due and is_unexpired, intact=texts.get(id) == memory.text)
+            for text in build_indexed(person, events):
+                is_unexpired = not is_expired(text, self.clock.now())
+                index.expect(text.id, text, due=due and is_unexpired, intact=indexed.get(text.id) == text.text)
             for fact in build_personal_facts(person, name, events):
                 id = derive_fact_id(fact)
                 graph.expect(id, fact, due=due, intact=graph.stored.get(id) == fact.evidence_id)
@@ -137,13 +154,14 @@ class ProjectionAuditor:
         at_head = set(list_retracted_ids(retractions))
         mem0.retract(at_position, at_head)
         graph.retract(at_position, at_head)
-        return mem0, graph
+        index.retract(at_position, at_head)
+        return mem0, index, graph
 
 
 async def repair_projections(
     person: str, name: str, dependencies: TwinDependencies, fence: Fence, position: int
 ) -> bool:
-    """Make a person's projections, Mem0 and the graph, agree with the journal.
+    """Make a person's projections agree with the journal.
 
     Entries that the journal lacks (strays) are deleted, and missing ones are written.
     Each write is followed by another comparison, and strays are deleted before the lease is checked. Data that a
@@ -155,23 +173,29 @@ async def repair_projections(
         position: The journal version up to which missing entries are written.
 
     Returns:
-        Whether both projections agree with the journal afterwards.
+        Whether they all agree with the journal afterwards.
 
     Raises:
         Fenced: The caller no longer holds the twin's lease.
     """
-    auditor = ProjectionAuditor(dependencies.journal, dependencies.memory_store, dependencies.graph, dependencies.clock)
+    auditor = ProjectionAuditor(
+        dependencies.journal, dependencies.memory_store, dependencies.index, dependencies.graph, dependencies.clock
+    )
     for passes_left in reversed(range(_MAX_PASSES)):
-        mem0, graph = await auditor.compare(person, name, position)
-        if not (mem0 or graph):
+        mem0, index, graph = await auditor.compare(person, name, position)
+        if not (mem0 or index or graph):
             return True
 
         await dependencies.memory_store.forget(person, sorted(set(mem0.stray.values())))
+        if index.stray:
+            await dependencies.index.write(person, [], set(index.stray.values()))
         await dependencies.graph.retract(person_group(person), sorted(set(graph.stray.values())))
         if passes_left:
             await dependencies.leases.advance(fence, position, position)
             for memories in batched(mem0.missing, _BATCH_SIZE):
                 await dependencies.memory_store.write(person, memories)
+            for texts in batched(index.missing, _BATCH_SIZE):
+                await dependencies.index.write(person, texts)
             for facts in batched(graph.missing, _BATCH_SIZE):
                 await dependencies.graph.put_facts(facts)
     return False

@@ -82,7 +82,7 @@ class Twin:
         self._session_locks: dict[tuple[str, str], asyncio.Lock] = {}  # by session and sender
 
         self._jobs = dependencies.jobs
-        load_namespace = self.memory.retrieval.load_namespace
+        load_namespace = self.memory.load_namespace
         evaluator = self._jobs.build_evaluator(dependencies.matcher, self._fold, load_namespace, self.memory.selector)
         self._evaluator = replace(evaluator, uses_choices=True)
         self.adviser = Adviser(self._evaluator, self.memory, dependencies)
@@ -187,7 +187,6 @@ class Twin:
     async def examine(self, fact: GoldenFact) -> GoldenFactResult:
         """Test whether the twin retrieves a known fact and uses it in its answer. Nothing is journaled."""
         await self.memory.catch_up()
-        await self.memory.index_backlog()
         return await self._chat.examine(fact, self._fold)
 
     async def examine_votes(self, proposal: RoomQuestion) -> list[float]:

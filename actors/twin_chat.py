@@ -320,8 +320,8 @@ class TwinChat:
         return replace(search, cited=await self._retrieval.load_citations(search))
 
     async def _load_fresh(self, message: StoredEvent[MessageSent]) -> list[Memory]:
-        """Index the imports that the projections do not have yet, and return the earlier messages that they lack."""
-        await self._memory.index_backlog()
+        """Return the earlier messages that Mem0 does not have yet, and so cannot find by their meaning."""
+        await self._memory.load_backlog()
         return self._build_memories(self._memory.unprojected, before=message.version)
 
     def _build_memories(self, events: Sequence[StoredEvent], before: int) -> list[Memory]:

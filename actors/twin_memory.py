@@ -3,17 +3,18 @@
 import asyncio
 import logging
 from collections.abc import Collection, Sequence
-from contextlib import suppress
 from datetime import datetime
 
 from actors.chat.retraction import load_restored
 from actors.chat.retrieval import Retrieval
 from actors.consolidation.consolidator import Consolidator, StepResult
 from actors.dependencies import Principal, TwinDependencies
+from actors.indexing import Indexer
 from actors.profile.corrections import plan_inherited_secrets
 from actors.profile.disclosure import find_restricted, fingerprint_restricted, plan_withdrawals
 from actors.profile.fold import ProfileFold, Snapshot
 from actors.profile.memories import (
+    as_stored,
     build_profile_memory,
     list_retracted_ids,
     make_style_memory_id,
@@ -23,6 +24,7 @@ from actors.reconciliation import repair_projections, write_projections
 from actors.recording import Recorder
 from actors.selection import EntrySelector
 from graph.ontology import twin
+from memory.retrieval.namespace import Namespace
 from parley.errors import LlmError, LlmOverBudget, RetrievalError, SyncError, is_outage
 from parley.events.chat import MessageSent
 from parley.events.twin import Confided, ExtractionFinished
@@ -49,11 +51,11 @@ _SNAPSHOT_SCHEMA = "profile-19"  # Change it when the fold changes, so that olde
 
 
 class TwinMemory:
-    """Follows one person's journal, and is the only writer of their Mem0 and graph projections.
+    """Follows one person's journal, and is the only writer of their projections: the search index, Mem0 and the graph.
 
     Events take two paths. `catch_up` folds them into the profile at once. `observe` later writes them to Mem0 and
-    the graph, and until then they wait in `unprojected`. Besides, `read_messages` turns new text into entries,
-    and `consolidate` links them.
+    the graph, and until then they wait in `unprojected`. The index gets them at that time, or before the next search.
+    Besides, `read_messages` turns new text into entries, and `consolidate` links them.
 
     Methods may run concurrently. Once another instance has claimed the lease, every write raises `Fenced`.
     """
@@ -68,7 +70,9 @@ class TwinMemory:
         expand = dependencies.jobs.write_searches
         self.selector = EntrySelector(self.fold, dependencies.memory_store, expand, self._list_unprojected)
         self.recorder = Recorder(principal, dependencies, self.fold, self.selector)
-        self.retrieval = Retrieval(principal, dependencies)
+        self._indexer = Indexer(principal.uid, dependencies)
+        self._namespace = Namespace(principal.uid, dependencies.index, dependencies.memory_store, dependencies.embedder)
+        self.retrieval = Retrieval(principal, dependencies, self.load_namespace)
         self._consolidator = Consolidator(self.fold, self.selector, dependencies.clock)
         self._is_consolidation_scheduled = False
         self._is_over_budget = False  # whether that is why a message was last left to the queue
@@ -468,14 +472,24 @@ class TwinMemory:
 
     async def _project_pending_events(self) -> None:
         """Write all unprojected events to Mem0 and the graph, in batches. The caller holds the projection lock."""
-        await self._load_backlog()
+        await self.load_backlog()
         if not self.unprojected:  # Check the lease even if nothing is new: only its owner may acknowledge.
             await self._dependencies.leases.advance(self.fence, self._projected_to, self._projected_to)
         if len(self.unprojected) > _BATCH_SIZE:  # A restart need not fold a long backlog again.
             await self._save_snapshot_if_due()
 
-        while self.unprojected:
-            await self._project(self.unprojected[:_BATCH_SIZE])
+        await self._index_history(self._projected_to)  # An upgrade or an erasure leaves work without a new event.
+        while events := self.unprojected[:_BATCH_SIZE]:
+            await self._index_history(events[-1].version)
+            await self._project(events)
+
+    async def _index_history(self, version: int) -> None:
+        """Index the words of all events, and embed the history up to a journal version. Raises SyncError."""
+        try:
+            await self._indexer.index_words(self.fold.position, self.fence)
+            await self._indexer.embed_history(version)
+        except RetrievalError as error:
+            raise SyncError(f"the index of {self._stream} cannot be written: {error}", retryable=True) from error
 
     async def _project(self, events: list[StoredEvent]) -> None:
         """Write events to both projections, then acknowledge them. This is idempotent."""
@@ -490,7 +504,6 @@ class TwinMemory:
                 await self._dependencies.graph.retract(person_group(self.principal.uid), retracted_ids)
         except RetrievalError as error:
             raise SyncError(f"a projection of {self._stream} cannot be written: {error}", retryable=True) from error
-        await self.retrieval.update_index(memories, retracted_ids)
         if retracted_ids or any(memory.source == "preference" for memory in memories):
             self.selector.clear_cache()
 
@@ -527,11 +540,13 @@ class TwinMemory:
                 await self._project_links()
 
     async def repair_projections(self) -> bool:
-        """Repair Mem0 and the graph from the journal, and return whether they now agree with it."""
+        """Repair the projections from the journal, and return whether they now agree with it."""
         async with self._projection_lock:
+            await self._indexer.index_words(self.fold.position, self.fence)
             is_consistent = await repair_projections(
                 self.principal.uid, self.principal.name, self._dependencies, self.fence, self._projected_to
             )
+            await self._indexer.embed_history(self._projected_to)
         await self.restore_linked_ends()
         return is_consistent
 
@@ -548,22 +563,24 @@ class TwinMemory:
 
     async def _replace_memory(self, journal_id: str, text: str) -> None:
         """Replace a memory's text in Mem0 and in the index, unless it is unchanged. An empty text removes it."""
-        memory = build_profile_memory(journal_id, text, self._dependencies.clock.now())
-        if text == self._profile_texts.get(journal_id) or self.retrieval.is_indexed(memory):
+        if journal_id not in self._profile_texts:  # The index is written last, so Mem0 has what it has.
+            for stored in await self._namespace.load_events([journal_id]):
+                self._profile_texts[journal_id] = stored.text
+        if text == self._profile_texts.get(journal_id):
             return
 
-        memories = [memory] if text else []
+        uid = self.principal.uid
+        memories = [build_profile_memory(journal_id, text, self._dependencies.clock.now())] if text else []
         try:
-            await self._dependencies.memory_store.forget(self.principal.uid, [memory.journal_id])
-            await self._dependencies.memory_store.write(self.principal.uid, memories)
+            await self._dependencies.memory_store.forget(uid, [journal_id])
+            await self._dependencies.memory_store.write(uid, memories)
         except RetrievalError as error:
             raise SyncError(f"the profile of {self._stream} cannot be written: {error}", retryable=True) from error
 
-        await self.retrieval.update_index([], [memory.journal_id])
-        await self.retrieval.update_index(memories, [])
+        await self._dependencies.index.write(uid, [as_stored(uid, new) for new in memories], [journal_id])
         self._profile_texts[journal_id] = text
 
-    async def _load_backlog(self) -> None:
+    async def load_backlog(self) -> None:
         """Read the unprojected events that the snapshot skipped. The profile and rooms do not need them."""
         async with self._backlog_lock:
             skipped: list[StoredEvent] = []
@@ -576,11 +593,13 @@ class TwinMemory:
             self.unprojected[:0] = skipped
             self._skipped_to = 0
 
-    async def index_backlog(self) -> None:
-        """Let searches find the events that are not projected yet."""
-        await self._load_backlog()
-        with suppress(RetrievalError):  # The search that follows reports it.
-            await self.retrieval.index_backlog(self.unprojected)
+    async def load_namespace(self) -> Namespace:
+        """Return the person's memories, once the index has the words of all folded events.
+
+        Raises RetrievalError, or SyncError such as Fenced.
+        """
+        await self._indexer.index_words(self.fold.position, self.fence)
+        return self._namespace
 
     async def voice(self) -> WritingStyle:
         """Return up-to-date statistics of the person's writing style."""
@@ -610,8 +629,8 @@ class TwinMemory:
     async def search_memories(self, query: str, limit: int) -> list[Memory]:
         """Return the memories closest to a query, including messages that are not embedded yet."""
         await self.catch_up()
-        await self.index_backlog()
-        return await self.retrieval.find_similar(query, limit)
+        namespace = await self.load_namespace()
+        return await namespace.find_similar(query, limit)
 
     async def has_forgotten_since(self, version: int) -> bool:
         """Return whether the person has had anything forgotten after this version of their journal."""

@@ -379,7 +379,7 @@ def scale(
     only: Parts = None,
     memories: Annotated[int, Option(min=100, help="Memories to retrieve from.")] = 100_000,
 ) -> Benchmark:
-    """Measure search. The parts are chat, under load; retrieval, in large stores; and waking, a first search."""
+    """Measure search. The parts are chat, under load, and retrieval, in large stores."""
     from evals.scale import runner
 
     options = {"only": select_choices(only, runner.PARTS), "memories": memories}

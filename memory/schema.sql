@@ -199,20 +199,6 @@ CREATE TRIGGER mark_earlier AFTER DELETE ON chat_message FOR EACH ROW WHEN (old.
 CREATE TRIGGER mark_new AFTER INSERT ON chat_message FOR EACH ROW WHEN (new.role = 'person') EXECUTE FUNCTION
     mark_latest_message();
 
--- A keyword index of each project's notes, passages and messages, which triggers keep in step with their events.
--- `weight` is BM25's term frequency factor, with k1 = 0.9, b = 0.3 and a usual length of 20 terms.
-CREATE TABLE project_term (
-    stream           text NOT NULL,
-    term             text NOT NULL,
-    version          bigint NOT NULL,
-    kind             text NOT NULL,
-    author           text,
-    weight           real NOT NULL,
-    transaction_id   text NOT NULL,
-    PRIMARY KEY (stream, term, version) INCLUDE (kind, author, weight)
-);
-CREATE INDEX project_term_text ON project_term (version, stream);
-
 -- Events that await projection. Times are the database's, so that a fixed clock (PARLEY_NOW) does not stop retries.
 CREATE TABLE outbox (
     id               bigserial,
@@ -1023,6 +1009,75 @@ CREATE TABLE link_room (
 );
 CREATE INDEX link_room_stream_idx ON link_room (stream);
 
+-- How far a person's search index has followed their journal (memory/retrieval/postgres_index.py).
+CREATE TABLE search_index (
+    stream           text NOT NULL,
+    position         bigint NOT NULL DEFAULT 0,
+    -- How many numbers have been given out. None is used again.
+    size             integer NOT NULL DEFAULT 0,
+    texts            integer NOT NULL DEFAULT 0,
+    transaction_id   text NOT NULL,
+    PRIMARY KEY (stream)
+);
+
+-- All of a person's memories. Their history is only here, and Mem0 has the others too.
+CREATE TABLE indexed_text (
+    stream           text NOT NULL,
+    number           integer NOT NULL,
+    -- That of its postings.
+    batch            integer NOT NULL,
+    id               text NOT NULL,
+    journal_id       text NOT NULL,
+    created_at       timestamptz NOT NULL,
+    is_dated         boolean NOT NULL,
+    appointments     datemultirange,
+    expires_on       date,
+    -- The hash of a passage's file, and its bytes there.
+    file             text,
+    start            integer,
+    stop             integer,
+    text             text NOT NULL,
+    metadata         json NOT NULL,
+    transaction_id   text NOT NULL,
+    PRIMARY KEY (number, stream)
+);
+CREATE INDEX indexed_text_created ON indexed_text (stream, created_at, number) INCLUDE (is_dated);
+CREATE INDEX indexed_text_event ON indexed_text (journal_id, stream);
+CREATE INDEX indexed_text_place ON indexed_text (file, stream, start) INCLUDE (stop, number) WHERE file IS NOT NULL;
+CREATE INDEX indexed_text_calendar ON indexed_text (stream) WHERE appointments IS NOT NULL;
+CREATE INDEX indexed_text_expiry ON indexed_text (expires_on) WHERE expires_on IS NOT NULL;
+
+-- Runs of a history's messages that share a vector (memory/retrieval/windows.py). They are scanned exactly.
+CREATE TABLE text_window (
+    stream           text NOT NULL,
+    first            integer NOT NULL,
+    numbers          integer[] NOT NULL,
+    -- Its events come after this version of the journal.
+    after            bigint NOT NULL,
+    -- What has yet to be embedded.
+    words            text,
+    vector           halfvec,
+    transaction_id   text NOT NULL,
+    PRIMARY KEY (stream, first)
+);
+CREATE INDEX text_window_member ON text_window USING gin (numbers) WITH (fastupdate=off);
+CREATE INDEX text_window_waiting ON text_window (stream, after, first) WHERE words IS NOT NULL;
+
+-- The keyword index of all people and projects: which texts of one write have a term, and with what weight.
+-- A twin writes its own in bulk. Triggers write a project's, whose numbers are the versions of their events.
+CREATE TABLE posting (
+    stream           text NOT NULL,
+    -- A word's stem, or a label (memory/retrieval/catalogue.py). Only labels have a colon.
+    term             text NOT NULL,
+    -- The first number of that write.
+    batch            integer NOT NULL,
+    numbers          integer[] NOT NULL,
+    weights          real[] NOT NULL,
+    transaction_id   text NOT NULL,
+    PRIMARY KEY (stream, term, batch)
+);
+CREATE INDEX posting_batch ON posting (batch, stream);
+
 CREATE TABLE queue_migration (
     name             text NOT NULL,
     PRIMARY KEY (name)
@@ -1156,8 +1211,9 @@ END $$;
 -- English stems, without accents, contractions and stop words. In Han and kana, each character is a word.
 CREATE FUNCTION terms_of(words text) RETURNS tsvector LANGUAGE sql IMMUTABLE
 RETURN to_tsvector('english', regexp_replace(
-    regexp_replace(lower(normalize(words, NFKD)), '[\u0300-\u036f]|n[''\u2019]t\M|(?<=\w)[''\u2019]\w\w?\M', '', 'g'),
-    '([\u3040-\u30ff\u3400-\u9fff])|[[:punct:]]', ' \1 ', 'g'));
+    regexp_replace(replace(lower(normalize(words, NFKD)), 'ß', 'ss'),
+                   '[\u0300-\u036f]|n[''\u2019]t\M|(?<=\w)[''\u2019]\w\w?\M', '', 'g'),
+    '([\u3040-\u30ff\u3400-\u9fff])|[[:punct:]\u200b-\u200f\u2066-\u2069\ufe0f]', ' \1 ', 'g'));
 
 -- The person whose own words a text is, if any.
 CREATE FUNCTION author_of(payload jsonb) RETURNS text LANGUAGE sql IMMUTABLE
@@ -1167,12 +1223,11 @@ RETURN CASE WHEN payload -> 'speaker' = payload -> 'person' THEN payload ->> 'pe
 CREATE FUNCTION index_terms() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
     IF TG_OP <> 'INSERT' THEN
-        DELETE FROM project_term WHERE (stream, version) = (OLD.stream, OLD.version);
+        DELETE FROM posting WHERE (stream, batch) = (OLD.stream, OLD.version);
     END IF;
-    INSERT INTO project_term
-    SELECT NEW.stream, lexeme, NEW.version, NEW.kind, author_of(NEW.payload),
-           uses * 1.9 / (uses + 0.9 * (0.7 + 0.3 * sum(uses) OVER () / 20)), NEW.transaction_id
-    FROM unnest(terms_of(coalesce(NEW.payload ->> 'text', NEW.payload #>> '{message,text}'))), cardinality(positions) uses;
+    INSERT INTO posting
+    SELECT NEW.stream, term, NEW.version, ARRAY[NEW.version], ARRAY[weight], NEW.transaction_id
+    FROM weigh_terms(coalesce(NEW.payload ->> 'text', NEW.payload #>> '{message,text}'));
     RETURN NULL;
 END $$;
 
@@ -1198,16 +1253,17 @@ WITH readable AS NOT MATERIALIZED (
     SELECT version, sum(weight * rarity) AS score
     FROM (SELECT head FROM stream WHERE address = $1) whole, unnest(terms_of(words)) asked,
          LATERAL (SELECT cardinality(asked.positions) * ln((head + 1) / (count(*) + 0.5::float)) AS rarity
-                  FROM project_term WHERE stream = address AND term = lexeme) idf,
-         LATERAL (SELECT version, weight FROM project_term WHERE stream = address AND term = lexeme AND rarity > 0 AND CASE scope
-                      WHEN 'own' THEN author = reader
-                      WHEN 'passages' THEN kind = 'passage_shared'
-                      WHEN 'heard' THEN kind = 'message_posted' AND author IS DISTINCT FROM reader
-                      ELSE true END OFFSET 0) posting
+                  FROM posting WHERE stream = address AND term = lexeme) idf,
+         LATERAL (SELECT numbers[1]::bigint AS version, weights[1] AS weight
+                  FROM posting WHERE stream = address AND term = lexeme AND rarity > 0 OFFSET 0) found
     GROUP BY version ORDER BY score DESC, version DESC OFFSET 0
 ), candidate AS (
     (SELECT version, score FROM ranked
-     WHERE (SELECT true FROM readable WHERE stream = address AND version = ranked.version)
+     WHERE (SELECT true FROM readable WHERE stream = address AND version = ranked.version AND CASE scope
+                WHEN 'own' THEN author_of(payload) = reader
+                WHEN 'passages' THEN kind = 'passage_shared'
+                WHEN 'heard' THEN kind = 'message_posted' AND author_of(payload) IS DISTINCT FROM reader
+                ELSE true END)
      LIMIT most)
     UNION ALL
     SELECT version, 0 FROM (
@@ -1727,3 +1783,14 @@ END $$;
 -- A plan under review notifies nobody, not even of comments.
 CREATE FUNCTION is_under_review(address text) RETURNS boolean LANGUAGE sql STABLE
 RETURN EXISTS (SELECT FROM room WHERE stream = address AND summary::jsonb -> 'is_under_review' = 'true');
+
+-- The weight is BM25's term frequency factor, with k1 = 0.9, b = 0.3 and a usual length of 20 terms.
+CREATE FUNCTION weigh_terms(words text) RETURNS TABLE (term text, weight real) LANGUAGE sql IMMUTABLE AS $$
+SELECT lexeme, (uses * 1.9 / (uses + 0.9 * (0.7 + 0.3 * sum(uses) OVER () / 20)))::real
+FROM (SELECT lexeme, cardinality(positions)::float AS uses FROM unnest(terms_of(words))) counted;
+$$;
+
+-- An array in Postgres' binary format, without the header. NumPy reads it without a Python object for each element.
+CREATE FUNCTION pack(elements anyarray) RETURNS bytea LANGUAGE sql STABLE AS $$
+SELECT substr(array_send(elements), 21);
+$$;

@@ -195,8 +195,8 @@ class MemoryStore(Protocol):
             source: Search only the memories with this source, such as "preference".
         """
 
-    async def list_memories(self, person: str, *, newest: int | None = None) -> list[Memory]:
-        """Return all of a person's memories, including expired ones, or the `newest` so many, newest first."""
+    async def list_memories(self, person: str) -> list[Memory]:
+        """Return all of a person's memories, including expired ones, in any order."""
 
     async def forget(self, person: str, journal_ids: Sequence[str]) -> int:
         """Delete the memories of these journal events and return their number."""

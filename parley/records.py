@@ -68,9 +68,9 @@ class Evidence(Value):
 
 
 class Memory(NamedTuple):
-    """One entry of a Mem0 namespace. `metadata` holds the contract of memory/retrieval/mem0_store.py.
+    """One text in Mem0 or the search index. `metadata` holds the contract of memory/retrieval/mem0_store.py.
 
-    It is not validated, because a waking twin reads tens of thousands.
+    It is not validated, because a search reads hundreds.
     """
 
     id: str  # uuid5 of the journal id

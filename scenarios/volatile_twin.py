@@ -15,8 +15,8 @@ from actors.learning import ChoiceLearner
 from actors.profile.memories import as_stored
 from actors.twin import Twin
 from ingestion.events.chat import ChatTurnInput, build_message_event
-from memory.retrieval.mem0_store import plan_rows
-from memory.retrieval.windows import unpack_hits
+from memory.retrieval.index import SearchIndex
+from memory.retrieval.volatile_index import VolatileIndex
 from negotiation.rooms import Rooms
 from negotiation.shared.advice import AdviceReader
 from parley.chat import Answer
@@ -47,12 +47,10 @@ class VolatileMemoryStore:
         self._embedder = embedder
         self._memories = defaultdict[str, dict[str, NewMemory]](dict)  # by person and ID
         self._vectors: dict[str, np.ndarray] = {}  # by text
-        self._rows: dict[str, tuple[list[NewMemory], list[NewMemory]]] = {}  # by person, until their memories change
         self._embedding_lock = asyncio.Lock()  # Concurrent searches would each embed all new rows.
 
     async def write(self, person: str, memories: Sequence[NewMemory]) -> None:
         """Store the memories that are new. They are embedded at the next search."""
-        self._rows.pop(person, None)
         for new in memories:
             self._memories[person].setdefault(new.derive_id(person), new)
 
@@ -61,11 +59,7 @@ class VolatileMemoryStore:
 
         If `questions` is false, memories that are questions are left out. With a `source`, so are those of any other.
         """
-        if person not in self._rows:
-            self._rows[person] = plan_rows(person, list(self._memories[person].values()))
-        single, windows = self._rows[person]
-        rows = [*single, *windows]
-        rows = [row for row in rows if source in (None, row.source)]
+        rows = [row for row in self._memories[person].values() if source in (None, row.source)]
         texts = [query, *(row.embedded_text or row.text for row in rows)]
 
         async with self._embedding_lock:
@@ -76,8 +70,7 @@ class VolatileMemoryStore:
         vectors = np.array([self._vectors[text] for text in texts])
         cosines = vectors[1:] @ vectors[0]
         best = np.argsort(-cosines, kind="stable")[:limit]
-        hits = [as_stored(person, rows[index]).with_score(float(cosines[index])) for index in best]
-        return unpack_hits(hits, limit)
+        return [as_stored(person, rows[index]).with_score(float(cosines[index])) for index in best]
 
     async def list_memories(self, person: str) -> list[Memory]:
         """Return all of a person's memories, the last written first."""
@@ -85,7 +78,6 @@ class VolatileMemoryStore:
 
     async def forget(self, person: str, journal_ids: Sequence[str]) -> None:
         """Delete the memories of these journal events."""
-        self._rows.pop(person, None)
         stored = self._memories[person]
         self._memories[person] = {id: new for id, new in stored.items() if new.journal_id not in journal_ids}
 
@@ -130,6 +122,7 @@ class VolatileTwin:
         model: None means offline mode.
         graph: Without one, the twin answers from its profile and its memories alone.
         memory_store: Replaces the `VolatileMemoryStore`.
+        index: Replaces the `VolatileIndex`.
 
     Attributes:
         unread: The sentences that were not wholly understood. A journal keeps only that there were some.
@@ -144,6 +137,7 @@ class VolatileTwin:
         model: ChatModel | None = None,
         graph: FactGraph | None = None,
         memory_store: MemoryStore | None = None,
+        index: SearchIndex | None = None,
     ) -> None:
         leases = VolatileLeases()
         self.person = person
@@ -162,6 +156,7 @@ class VolatileTwin:
             leases=leases,
             snapshots=discard,
             memory_store=memory_store or cast(MemoryStore, VolatileMemoryStore(embedder)),
+            index=index or VolatileIndex(),
             graph=graph or discard,
             embedder=embedder,
             people=cast(Any, self),

@@ -34,6 +34,7 @@ from memory.journal.uploads import ASK_IF_LARGE, READ_ALL, ReadingChoice
 from memory.llm import ModelLedger, RedisTrafficStore
 from memory.postgres import POOL_SIZE, Postgres
 from memory.redis_streams import RedisStreams
+from memory.retrieval.postgres_index import PostgresIndex
 from negotiation.poll.rules.registry import load_server_rules
 from parley.ports import ChatModel, Clock, Embedder
 from parley.settings import Settings, set_mem0_folder
@@ -96,6 +97,11 @@ class Adapters:
     def stores(self) -> Stores:
         """Mem0, the graph and the embedder."""
         return Stores(self.twin_hosts.list_current, self.local_stores)
+
+    @cached_property
+    def index(self) -> PostgresIndex:
+        """The search index of people's memories, which also holds their histories."""
+        return PostgresIndex(self.postgres)
 
     @cached_property
     def decisions(self) -> DecisionLog:

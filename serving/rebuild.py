@@ -1,4 +1,4 @@
-"""Rebuild the Mem0 and graph projections from the journal."""
+"""Rebuild Mem0, the search index and the graph from the journal."""
 
 import asyncio
 from dataclasses import replace
@@ -17,7 +17,7 @@ from serving.workers.hosts import build_projector_dependencies
 
 
 async def drop_projections(adapters: Adapters) -> int:
-    """Empty Mem0 and the graph, fence the twins and queue all projected events again.
+    """Empty Mem0, the search index and the graph, fence the twins and queue all projected events again.
 
     Positions are rewound first, so that a running twin is fenced before its data is deleted. They are rewound again
     afterwards, in case a twin started in between and wrote data that was then deleted.
@@ -37,6 +37,7 @@ async def drop_projections(adapters: Adapters) -> int:
                 await memory_store.clear(person.uid)
 
         for person in people:
+            await adapters.index.clear(person.uid)
             await graph.clear(person_group(person.uid))
         for project in await adapters.registry.list_projects():
             await graph.clear(project_group(project.id))

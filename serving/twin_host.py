@@ -126,6 +126,7 @@ def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
         leases=adapters.leases,
         snapshots=PostgresSnapshots(adapters.postgres),
         memory_store=stores.memory_store,
+        index=adapters.index,
         graph=stores.graph,
         embedder=stores.embedder,
         people=adapters.registry,

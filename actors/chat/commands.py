@@ -224,7 +224,7 @@ class CommandRunner:
             return []
 
         namespace = await self.retrieval.load_namespace()
-        by_id = namespace.known | {memory.id: memory for memory in self.fresh}
+        by_id = {memory.id: memory for memory in (*await namespace.list_all(), *self.fresh)}
         memories = list(by_id.values())
         excluded = {*self.fold.state.forgotten, *self.fold.statements, str(self.message.id)}
 
@@ -242,7 +242,8 @@ class CommandRunner:
         """Map each sentence of the memories closest to the command's topic, by fingerprint, to its memory's cosine."""
         if not self.command.topic:
             return {}
-        found = await self.retrieval.find_similar(self.command.topic, _MAX_SIMILAR)
+        namespace = await self.retrieval.load_namespace()
+        found = await namespace.find_similar(self.command.topic, _MAX_SIMILAR)
         return {key: memory.score for memory in reversed(found) for key in _split_sentences(memory.text)}
 
     def _list_candidates(

@@ -8,7 +8,7 @@ from actors.dependencies import ChatJournal, PeopleLookup, TwinDependencies, loa
 from actors.profile.citations import PROJECT
 from actors.profile.disclosure import DisclosurePolicy
 from graph.ontology import Relation
-from memory.retrieval.keyword_index import extract_terms
+from memory.retrieval.keyword_index import keep_keywords
 from parley.context import ContextCitation
 from parley.errors import RetrievalError, SyncError
 from parley.events.project import MessagePosted, NoteAdded, PassageShared, ProjectText
@@ -109,7 +109,7 @@ class SharedContext:
 
     async def _find(self, query: TextQuery) -> list[FoundText]:
         """Search a project's texts in the journal, as this person and without stop words. Raises RetrievalError."""
-        words = _keep_keywords(query.text)
+        words = keep_keywords(query.text)
         try:
             return await self._dependencies.journal.search_texts(query._replace(text=words, reader=self._person))
         except SyncError as error:
@@ -199,7 +199,7 @@ async def read_conversation(
 
     Withdrawn messages and withheld sentences are left out. Raises SyncError.
     """
-    found = await journal.search_texts(TextQuery(project, "heard", _MAX_MESSAGES, _keep_keywords(query)))
+    found = await journal.search_texts(TextQuery(project, "heard", _MAX_MESSAGES, keep_keywords(query)))
     found += await journal.search_texts(TextQuery(project, "ids", len(ids), ids=ids))
     by_version = {match.stored.version: match for match in found}
 
@@ -211,11 +211,6 @@ async def read_conversation(
         if text := " ".join(remove_withheld(message.text, match.withheld).split()):
             lines.append(ContextCitation(source=str(match.stored.id), quote=f"{name}: {text}"))
     return lines
-
-
-def _keep_keywords(text: str) -> str:
-    """Return a text without its stop words, of which Postgres knows fewer."""
-    return " ".join(filter(extract_terms, text.split()))
 
 
 def _split_posts(text: StoredEvent[ProjectText]) -> Iterator[Source]:

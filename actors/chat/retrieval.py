@@ -8,8 +8,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
-from itertools import accumulate, batched, islice
-from math import ceil, sumprod
+from itertools import accumulate
+from math import ceil
 from zoneinfo import ZoneInfo
 
 from actors.chat.decisions import FoundDecision, merge_projects
@@ -17,19 +17,17 @@ from actors.chat.project_context import SharedContext
 from actors.chat.sayable import Sayable
 from actors.dependencies import Principal, TwinDependencies, load_name
 from actors.profile.citations import contains_words
-from actors.profile.memories import as_stored, build_memories, cite_memory, list_retracted_ids
+from actors.profile.memories import cite_memory
 from actors.profile.visibility import is_shared_with
+from actors.rating.passages import LoadNamespace
 from graph.ontology import twin
-from memory.retrieval.namespace import MemoryQuery, Namespace, is_expired
 from memory.retrieval.query import has_name, strip_names, to_first_person
+from memory.retrieval.search import MemoryQuery, is_expired
 from parley.errors import RetrievalError
 from parley.events.base import is_event_id
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
-from parley.events.imports import ItemImported
-from parley.events.twin import Retracted
 from parley.identity import derive_id, person_group, project_group
-from parley.journal import StoredEvent, select, select_events
-from parley.ports import NewMemory
+from parley.journal import StoredEvent, select_events
 from parley.records import Evidence, Fact, Memory
 from parley.schedule import DateRange
 
@@ -50,7 +48,6 @@ _MAX_LEADING_MESSAGES = 8
 _MAX_FACTS = 5
 _MAX_SHARED = 3
 _MAX_SURROUNDING = 300
-_INDEX_BATCH_SIZE = 200
 _GRACE_DAYS = 90  # for which a fact that has ended is still found
 
 
@@ -139,85 +136,22 @@ class Retrieved:
 
 
 class Retrieval:
-    """Holds the keyword index of one person's memories, and queries the stores for the rest."""
+    """Queries the stores for one person's chat.
 
-    def __init__(self, principal: Principal, dependencies: TwinDependencies) -> None:
+    Args:
+        load_namespace: Returns their memories, once the index has all that the twin has read.
+    """
+
+    def __init__(self, principal: Principal, dependencies: TwinDependencies, load_namespace: LoadNamespace) -> None:
         self._principal = principal
         self._dependencies = dependencies
         self.shared = SharedContext(principal.uid, dependencies)
-        self._namespace: Namespace | None = None
-        self._indexing = asyncio.Lock()
-        self._indexed_version = 0  # of the last event that `index_backlog` has handled
-        self._indexed_early: set[str] = set()  # journal IDs that the index got before the store
+        self.load_namespace = load_namespace
 
     @property
     def _names(self) -> list[str]:
         """The person's current name and aliases."""
         return [self._principal.name, *self._principal.aliases]
-
-    async def load_namespace(self) -> Namespace:
-        """Return the keyword index of the person's memories, which is built on first use. Raises `RetrievalError`."""
-        async with self._indexing:
-            if self._namespace is None:
-                uid = self._principal.uid
-                memory_store = self._dependencies.memory_store
-                newest_first = await memory_store.list_memories(uid)
-                oldest_first = reversed(newest_first)  # A file's passages then arrive in order.
-                self._namespace = await asyncio.to_thread(Namespace, uid, memory_store, oldest_first)
-            return self._namespace
-
-    async def update_index(self, memories: Sequence[NewMemory], removed: Sequence[str]) -> None:
-        """Update the index after the store has gained `memories` and then lost the journal IDs in `removed`."""
-        async with self._indexing:
-            if self._namespace is not None:
-                for new in memories:
-                    if new.journal_id not in self._indexed_early:
-                        self._namespace.add(as_stored(self._principal.uid, new))
-                self._indexed_early.difference_update(new.journal_id for new in memories)
-                self._namespace.forget(removed)
-
-    async def index_backlog(self, unprojected: Sequence[StoredEvent]) -> None:
-        """Index imported items by keyword, before they are embedded. Raises `RetrievalError`."""
-        # A request to forget is left to the fold, which hides its targets at once and can undo that.
-        indexable = select(unprojected, ItemImported, Retracted)
-        events = [stored for stored in indexable if stored.version > self._indexed_version]
-
-        for batch in batched(events, _INDEX_BATCH_SIZE):
-            namespace = await self.load_namespace()
-            if new_events := [stored for stored in batch if stored.version > self._indexed_version]:
-                for new in build_memories(self._principal.uid, new_events):
-                    namespace.add(as_stored(self._principal.uid, new))
-                    self._indexed_early.add(new.journal_id)
-                namespace.forget(list_retracted_ids(new_events))
-                self._indexed_version = batch[-1].version
-            await asyncio.sleep(0)  # other twins share this event loop
-
-    async def find_similar(self, text: str, limit: int) -> list[Memory]:
-        """Return the owner's memories that are closest to a text, best first, each with its own cosine as `score`.
-
-        An imported message may share its vector with a window or have none yet, so candidates are embedded here.
-
-        Raises:
-            RetrievalError: The store or the embedder is unavailable.
-        """
-        if not text.strip():
-            return []
-
-        dense = await self._dependencies.memory_store.search(self._principal.uid, text, limit=limit)
-        namespace = await self.load_namespace()
-        found = {memory.id: memory for memory in (*dense, *namespace.search_messages(text))}
-
-        messages = [memory for memory in found.values() if memory.metadata["domain"] == "message"]
-        if messages:
-            query, *vectors = await self._dependencies.embedder.embed([text, *(message.text for message in messages)])
-            for message, vector in zip(messages, vectors, strict=True):
-                found[message.id] = message.with_score(max(0.0, sumprod(query, vector)))
-        return sorted(found.values(), key=lambda memory: (-memory.score, memory.id))[:limit]
-
-    def is_indexed(self, new: NewMemory) -> bool:
-        """Whether the index has this memory with the same text. No store is queried."""
-        stored = self._namespace.known.get(as_stored(self._principal.uid, new).id) if self._namespace else None
-        return stored is not None and stored.text == new.text
 
     async def gather(self, request: RetrievalRequest) -> Retrieved:
         """Retrieve the turns, memories, graph facts, decisions and project texts for a message, all at once.
@@ -251,14 +185,12 @@ class Retrieval:
         What two people are to each other shows in how they talk, which no search words find. Raises `RetrievalError`.
         """
         namespace = await self.load_namespace()
-        by_others = [memory for memory in namespace.known.values() if memory.metadata.get("speaker")]
-        written = [memory for memory in by_others if contains_words(memory.metadata["speaker"], name)]
-        written.sort(key=lambda memory: memory.metadata["created_at"])
+        written = await namespace.list_written_by(lambda speaker: contains_words(speaker, name))
 
         excerpts = Retrieved()
         step = max(1, ceil(len(written) / _EXCERPTS))
         for message in (*written[-1:], *written[::step]):
-            excerpt = [message, *islice(namespace.find_surrounding([message]), _EXCERPT_NEIGHBOURS)]
+            excerpt = [message, *await namespace.find_surrounding([message], _EXCERPT_NEIGHBOURS)]
             excerpts.add(map(excerpts.register, excerpt))
         return [cite_memory(memory) for memory in written], excerpts
 
@@ -341,35 +273,39 @@ class Retrieval:
     async def _load_cited_memories(self, request: RetrievalRequest) -> list[Memory]:
         """Return the cited memories that the sender may still see, and the passages next to them."""
         namespace = await self.load_namespace()
+        stored = await namespace.load_events({cited.id.partition(":")[0] for cited in request.cited})
+        now = self._dependencies.clock.now()
+        visible = {memory.id: memory for memory in stored if request.allows(memory) and not is_expired(memory, now)}
+
         memories = []
         for cited in request.cited:
             journal_id, _, part = cited.id.partition(":")
-            memory = namespace.known.get(str(derive_id("memory", self._principal.uid, journal_id, part or 0)))
-            if memory and request.allows(memory) and not is_expired(memory, self._dependencies.clock.now()):
+            if memory := visible.get(str(derive_id("memory", self._principal.uid, journal_id, part or 0))):
                 memories.append(memory)
         if not memories:
             return []
 
-        nearby = islice(filter(request.allows, namespace.find_surrounding(memories)), _MAX_NEAR_CITED)
+        nearby = await namespace.find_surrounding(memories, _MAX_NEAR_CITED, request.allows)
         return [*memories, *nearby]
 
     async def _search_memories(self, request: RetrievalRequest, found: Retrieved) -> None:
+        """Add memories to `found`, or note that they are unavailable."""
+        try:
+            await self._add_memories(request, found)
+        except RetrievalError:
+            found.missing.append("memories")
+
+    async def _add_memories(self, request: RetrievalRequest, found: Retrieved) -> None:
         """Add to `found` the best memories that the sender may see and, in a wide search, the text around them.
 
         A wide search by period or person adds its other results instead.
         """
-        try:
-            namespace = await self.load_namespace()
-            # The personal graph also holds names from private files, so it is never read for a guest.
-            entities = await self._find_entities(request.text) if request.text and request.projects is None else []
-            now = self._dependencies.clock.now().astimezone(ZoneInfo(self._principal.timezone))
-            query = MemoryQuery(
-                request.text, self._names, now, request.allows, entities, request.period, request.person
-            )
-            ranked = await namespace.search(query)
-        except RetrievalError:
-            found.missing.append("memories")
-            return
+        namespace = await self.load_namespace()
+        # The personal graph also holds names from private files, so it is never read for a guest.
+        entities = await self._find_entities(request.text) if request.text and request.projects is None else []
+        now = self._dependencies.clock.now().astimezone(ZoneInfo(self._principal.timezone))
+        query = MemoryQuery(request.text, self._names, now, request.allows, entities, request.period, request.person)
+        ranked = await namespace.search(query._replace(projects=request.projects))
 
         # Earlier questions resemble a new one more than its answer does, so only a few chat messages come first.
         said = [memory.id for memory in ranked if memory.metadata["domain"] == "chat"]
@@ -385,7 +321,7 @@ class Retrieval:
             rest = ranked[len(best) :]
             found.surrounding += map(found.register, rest)
         elif request.wide:
-            nearby = islice(filter(request.allows, namespace.find_surrounding(best)), _MAX_SURROUNDING)
+            nearby = await namespace.find_surrounding(best, _MAX_SURROUNDING, request.allows)
             found.surrounding += map(found.register, nearby)
 
     async def _find_entities(self, question: str) -> list[str]:

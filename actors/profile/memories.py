@@ -1,11 +1,11 @@
-"""Project journal events to Mem0 memories, and convert retrieved memories to evidence."""
+"""Project journal events to memories, and convert retrieved memories to evidence."""
 
 from collections.abc import Iterable, Iterator
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 
 from typing_extensions import TypedDict
 
-from memory.retrieval.query import strip_vocatives
+from memory.retrieval.catalogue import HISTORY_KINDS
 from parley.events.chat import MessageSent, SessionSummarised
 from parley.events.imports import ChunkImported, ItemImported, TextImported
 from parley.events.twin import ChoiceMade, Forgotten, PreferenceStated, Retracted, ValueStated, WordsPosted
@@ -35,7 +35,20 @@ _AUTHORSHIP: dict[bool | None, Authorship] = {True: "own", False: "other", None:
 
 
 def build_memories(person: str, events: Iterable[StoredEvent]) -> list[NewMemory]:
-    """Return the non-empty memories that these events add to a person's namespace, in order."""
+    """Return the memories that these events add to a person's Mem0 namespace, in order: all but their history."""
+    return _project_events(person, (stored for stored in events if not _is_history(stored)))
+
+
+def build_indexed(person: str, events: Iterable[StoredEvent]) -> list[Memory]:
+    """Return the memories that these events add to a person's search index, in order."""
+    return [as_stored(person, new) for new in _project_events(person, events)]
+
+
+def _is_history(stored: StoredEvent) -> bool:
+    return isinstance(stored.event, ItemImported) and stored.event.item_kind in HISTORY_KINDS
+
+
+def _project_events(person: str, events: Iterable[StoredEvent]) -> list[NewMemory]:
     return [memory for stored in events for memory in _project_event(person, stored) if memory.text.strip()]
 
 
@@ -223,7 +236,6 @@ def _project_item(person: str, stored: StoredEvent, item: ItemImported) -> Itera
         yield NewMemory(
             **_describe_origin(stored, "document" if own else "context", passage.written_at),
             text=passage.text,
-            embedded_text=strip_vocatives(passage.text) if item.item_kind == "message" else None,
             whose=_AUTHORSHIP[own],
             speaker=item.other_author,
             domain=item.item_kind,
@@ -286,11 +298,6 @@ def cite_memory(memory: Memory) -> Evidence:
 
 def as_stored(person: str, new: NewMemory) -> Memory:
     """Convert a new memory to the form, with ID and metadata, in which the store will return it. Nothing is written."""
-    part = new.extra.get("part", 0)
-    fields = new.model_dump(mode="json", exclude={"text", "extra", "embedded_text"})
-    return Memory(
-        id=str(derive_id("memory", person, new.journal_id, part)),
-        person=person,
-        text=new.text,
-        metadata=fields | dict(new.extra),
-    )
+    fields = new.model_dump(exclude={"text", "extra", "embedded_text"}, exclude_none=True)
+    fields["created_at"] = new.created_at.astimezone(UTC).isoformat()  # Times are sorted as text.
+    return Memory(id=new.derive_id(person), person=person, text=new.text, metadata=fields | new.extra)

@@ -10,7 +10,8 @@ from textwrap import shorten
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import cite_memory
 from actors.profile.visibility import Use, VisibleText
-from memory.retrieval.namespace import MemoryQuery, Namespace
+from memory.retrieval.namespace import Namespace
+from memory.retrieval.search import MemoryQuery
 from parley.errors import RetrievalError
 from parley.iterables import interleave
 from parley.profile.entries import ProfileEntry
@@ -59,24 +60,26 @@ async def retrieve_passages(
 
     try:
         namespace = await load_namespace()
-        memories = list(islice(filter(is_own, namespace.known.values()), MAX_PASSAGES + 1))
+        memories = await namespace.list_own(is_own, MAX_PASSAGES + 1)
         memories.sort(key=lambda memory: (memory.metadata["created_at"], memory.metadata.get("start", 0), memory.id))
         if len(memories) > MAX_PASSAGES or sum(len(memory.text) for memory in memories) > MAX_CHARS:
             search = MemoryQuery("", [fold.name], now, visible.is_searchable, is_topic=True)
             memories = await _search(namespace, search, queries)
+
+        own = list(islice(filter(is_own, memories), MAX_PASSAGES))
+        quotations = {} if use == "value_summary" else await _find_quotations(own, namespace, visible)
+        questions = await namespace.find_questions(own, visible.is_searchable)
     except RetrievalError:
         log.warning("Memory store unavailable; matching from the profile only")
         return ()
 
     passages: list[Passage] = []
     size = 0
-    own = list(islice(filter(is_own, memories), MAX_PASSAGES))
-    quotations = {} if use == "value_summary" else _find_quotations(own, namespace, visible)
     for memory in own:
         quote = visible.redact(cite_memory(memory)) if size < MAX_CHARS else ""
         updates = visible.list_updates(memory.text) if quote else ()
         if quote and not (updates and use == "value_summary"):  # The summary shows no entries beside a passage.
-            previous = namespace.find_question(memory, visible.is_searchable)
+            previous = questions.get(memory.id)
             question = visible.redact(cite_memory(previous)) if previous else ""
             evidence = cite_memory(memory).replace(quote=quote)
             if _may_be_the_groups(memory):
@@ -96,13 +99,13 @@ def _may_be_the_groups(memory: Memory) -> bool:
     return bool(is_shared_page) and FIRST_PERSON.search(memory.text) is None
 
 
-def _find_quotations(own: Sequence[Memory], namespace: Namespace, visible: VisibleText) -> dict[_Part, str]:
+async def _find_quotations(own: Sequence[Memory], namespace: Namespace, visible: VisibleText) -> dict[_Part, str]:
     """Return what the messages among the person's `own` memories quote from others, each as one line after ">"."""
     messages = {memory.metadata["journal_id"] for memory in own if memory.metadata["domain"] != "passage"}
     quotations: dict[_Part, str] = {}
-    for memory in namespace.known.values():
+    for memory in await namespace.load_events(messages):
         data = memory.metadata
-        is_quoted = data["journal_id"] in messages and data.get("whose") == "other"
+        is_quoted = data.get("whose") == "other"
         if is_quoted and visible.is_searchable(memory) and (text := visible.redact(cite_memory(memory))):
             line = shorten(text.lstrip("> "), _MAX_QUOTATION_CHARS, placeholder="…")
             quotations[data["journal_id"], data.get("part", 0)] = f"> {line}"

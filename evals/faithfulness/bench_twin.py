@@ -12,6 +12,7 @@ from actors.profile.golden import GoldenFact
 from actors.rating.recommendation import build_candidates, record_choice
 from memory.encoders.embedding import LocalEmbedder
 from memory.encoders.tokenizer import WordPieceTokenizer
+from memory.retrieval.index import SearchIndex
 from parley.clock import FixedClock
 from parley.events.twin import ChoiceMade
 from parley.identity import twin_address
@@ -57,11 +58,12 @@ class BenchTwin(VolatileTwin):
         now: datetime = NOW,
         graph: FactGraph | None = None,
         memory_store: MemoryStore | None = None,
+        index: SearchIndex | None = None,
         *,
         model: ChatModel | None = None,
         uid: str = "me",
     ) -> None:
-        super().__init__(Author(uid=uid, name=name), embedder, FixedClock(now), model, graph, memory_store)
+        super().__init__(Author(uid=uid, name=name), embedder, FixedClock(now), model, graph, memory_store, index)
         self._now = now
         self._requests = 0
 

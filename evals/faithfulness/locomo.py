@@ -30,10 +30,15 @@ from ingestion.events.mentions import build_mention_events, select_texts
 from ingestion.events.upload import UploadContext
 from ingestion.parsers.base import Item, ParsedDocument
 from memory import embedded_postgres
+from memory.journal.leases import PostgresLeases
+from memory.postgres import Postgres
+from memory.retrieval.index import SearchIndex
 from memory.retrieval.keyword_index import KeywordIndex
 from memory.retrieval.mem0_store import Mem0Store
+from memory.retrieval.postgres_index import PostgresIndex
 from parley.clock import SystemClock
 from parley.events.imports import ItemImported
+from parley.identity import twin_address
 from parley.journal import select
 from parley.ports import FactGraph, MemoryStore
 from scenarios.reporting import Figures, Progress
@@ -74,11 +79,11 @@ def run(bench: Bench, progress: Progress) -> Result:
     async def play(dialogue: Dialogue) -> None:
         """Import one conversation, ask its questions, and add the results to `found` and `abstained`."""
         speakers = list(dict.fromkeys(turn.author for turn in dialogue.turns))
-        async with _open_stores(embedder) as (graph, memory_store):
-            twins = {speakers[0]: await _build_twin(speakers[0], dialogue.turns, embedder, graph, memory_store)}
+        async with _open_stores(embedder) as (graph, memory_store, index):
+            twins = {speakers[0]: await _build_twin(speakers[0], dialogue.turns, embedder, graph, memory_store, index)}
             if bench.options["answers"]:
                 twins[speakers[1]] = await _build_twin(speakers[1], dialogue.turns, embedder, graph, None)
-            ablated = await _build_twin(speakers[0], dialogue.turns, embedder, None, memory_store)
+            ablated = await _build_twin(speakers[0], dialogue.turns, embedder, None, memory_store, index)
             baselines = _Baselines(dialogue.turns, embedder)
 
             for question in dialogue.answerable:
@@ -101,8 +106,8 @@ def run(bench: Bench, progress: Progress) -> Result:
 
 
 @asynccontextmanager
-async def _open_stores(embedder: BenchEmbedder) -> AsyncGenerator[tuple[FactGraph, MemoryStore]]:
-    """Run the product's graph and Mem0 on temporary embedded servers."""
+async def _open_stores(embedder: BenchEmbedder) -> AsyncGenerator[tuple[FactGraph, MemoryStore, SearchIndex]]:
+    """Run the product's graph, Mem0 and search index on temporary embedded servers."""
     from graph.graphiti_graph import open_graph  # importing Graphiti takes seconds
 
     async with AsyncExitStack() as stack:
@@ -114,7 +119,9 @@ async def _open_stores(embedder: BenchEmbedder) -> AsyncGenerator[tuple[FactGrap
         stack.callback(embedded_postgres.stop, folder / "postgres")
         conninfo = embedded_postgres.start_or_join(folder / "postgres")
         memory_store = Mem0Store(conninfo, embedder, SystemClock())
-        yield graph, await stack.enter_async_context(memory_store)
+        postgres = await stack.enter_async_context(Postgres(conninfo))
+        await PostgresLeases(postgres).claim(twin_address("me"), "bench")  # The index checks the twin's lease here.
+        yield graph, await stack.enter_async_context(memory_store), PostgresIndex(postgres)
 
 
 async def _retrieve_turns(twin: BenchTwin, question: str, turns: Sequence[Item]) -> list[str]:
@@ -191,14 +198,19 @@ def _normalise(scores: Mapping[str, float], low: float) -> dict[str, float]:
 
 
 async def _build_twin(
-    name: str, turns: Sequence[Item], embedder: BenchEmbedder, graph: FactGraph | None, memory_store: MemoryStore | None
+    name: str,
+    turns: Sequence[Item],
+    embedder: BenchEmbedder,
+    graph: FactGraph | None,
+    memory_store: MemoryStore | None,
+    index: SearchIndex | None = None,
 ) -> BenchTwin:
     """Build a speaker's twin from the raw messages, and from their entities if there is a graph.
 
     No preferences are extracted.
     """
     now = max(turn.at for turn in turns if turn.at)
-    person = await BenchTwin(embedder, name, now, graph, memory_store=memory_store).activate()
+    person = await BenchTwin(embedder, name, now, graph, memory_store, index).activate()
     text = "\n".join(turn.text for turn in turns)
     document = ParsedDocument(name="chat", media_type="text/plain", text=text, text_is_upload=True, items=tuple(turns))
     upload = UploadContext(person=person.person, sha256="0" * 64, name="chat", size=len(text), uploaded_at=now)

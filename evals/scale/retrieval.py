@@ -40,6 +40,8 @@ from memory.journal.leases import PostgresLeases, PostgresSnapshots
 from memory.journal.registry import Registry
 from memory.postgres import Connection, Postgres
 from memory.retrieval.mem0_store import Mem0Store, build_metadata
+from memory.retrieval.namespace import Namespace
+from memory.retrieval.postgres_index import PostgresIndex
 from negotiation.rooms import Rooms
 from parley.clock import SystemClock
 from parley.identity import person_group
@@ -102,7 +104,7 @@ async def _measure(conninfo: str, socket: str, memories: int, seed: int) -> dict
 
         await _copy_memories(postgres, sizes, prose, random.Random(seed))
         dependencies = _build_dependencies(postgres, memory_store, graph, embedder)
-        twins = {uid: Retrieval(Principal(uid, "Sam", (), "UTC"), dependencies) for uid in (*askers, _LONG)}
+        twins = {uid: await _index_memories(uid, dependencies) for uid in (*askers, _LONG)}
         for uid in twins:
             await graph.put_facts(_make_facts(uid, min(sizes[uid] // _MEMORIES_PER_FACT, _MAX_FACTS), prose))
 
@@ -116,6 +118,17 @@ async def _measure(conninfo: str, socket: str, memories: int, seed: int) -> dict
         short = await _time_searches(searches, askers, questions[:_QUESTIONS])
         long = await _time_searches(searches, [_LONG], questions[_QUESTIONS:][:_LONG_QUESTIONS])
     return {f"{name}_p95_ms": short[name] for name in short} | {f"{name}_long_p95_ms": long[name] for name in long}
+
+
+async def _index_memories(person: str, dependencies: TwinDependencies) -> Retrieval:
+    """Give the search index what Mem0 has of a person, and return their twin's retrieval."""
+    for memories in batched(await dependencies.memory_store.list_memories(person), _ROWS_PER_COMMIT):
+        await dependencies.index.write(person, memories)
+
+    async def load_namespace() -> Namespace:
+        return Namespace(person, dependencies.index, dependencies.memory_store, dependencies.embedder)
+
+    return Retrieval(Principal(person, "Sam", (), "UTC"), dependencies, load_namespace)
 
 
 async def _time_searches(
@@ -159,6 +172,7 @@ def _build_dependencies(
         leases=PostgresLeases(postgres),
         snapshots=PostgresSnapshots(postgres),
         memory_store=memory_store,
+        index=PostgresIndex(postgres),
         graph=graph,
         embedder=embedder,
         people=Registry(postgres),

@@ -8,15 +8,14 @@ from evals.faithfulness.report import Result
 from evals.scale.chat import measure_chat
 from evals.scale.load import WITHOUT_MAINTENANCE
 from evals.scale.retrieval import measure_retrieval
-from evals.scale.waking import measure_waking
 from evals.temporary_server import temporary_server
 from scenarios.reporting import Figures, Progress, print_table
 
-PARTS = ("chat", "retrieval", "waking")
+PARTS = ("chat", "retrieval")
 
 
 def run(bench: Bench, _: Progress) -> Result:
-    """Return the figures of each rate of chats, and those of `retrieval` and `waking`."""
+    """Return the figures of each rate of chats, and those of `retrieval`."""
     figures: dict[str, Figures] = {}
     if "chat" in bench.options["only"]:
         with temporary_server(WITHOUT_MAINTENANCE) as server:
@@ -24,16 +23,13 @@ def run(bench: Bench, _: Progress) -> Result:
                 figures[f"{rate} chats a second"] = dict(measured)
     if "retrieval" in bench.options["only"]:
         figures["retrieval"] = dict(measure_retrieval(bench.options["memories"], bench.seed))
-    if "waking" in bench.options["only"]:  # as many as the long history of `retrieval`
-        figures["waking"] = dict(measure_waking(bench.options["memories"] // 2, bench.seed))
     return figures, {}
 
 
 def print_figures(title: str, figures: Mapping[str, Figures], stream: TextIO) -> None:
     """Print one table for each part that ran."""
     rows = {name: {"": row} for name, row in figures.items()}
-    for part in ("retrieval", "waking"):
-        if part in rows:
-            print_table(title, {part: rows.pop(part)}, stream)
+    if "retrieval" in rows:
+        print_table(title, {"retrieval": rows.pop("retrieval")}, stream)
     if rows:
         print_table(title, rows, stream)

@@ -27,6 +27,10 @@ PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
     "outbox": PersonalRows(f"stream = {_TWIN}", exported=False),
     "snapshot": PersonalRows(f"address = {_TWIN}", exported=False),
     "lease": PersonalRows(f"address = {_TWIN}", exported=False),
+    "search_index": PersonalRows(f"stream = {_TWIN}", exported=False),
+    "indexed_text": PersonalRows(f"stream = {_TWIN}", exported=False),
+    "text_window": PersonalRows(f"stream = {_TWIN}", exported=False),
+    "posting": PersonalRows(f"stream = {_TWIN}", exported=False),  # A trigger removes a project's with their event.
     "chat_message": PersonalRows(exported=False),  # these two are exported as the journal
     "event": PersonalRows(f"stream = {_TWIN}", exported=False),
     "stream": PersonalRows(f"address = {_TWIN}", exported=False),
@@ -77,7 +81,6 @@ INDIRECTLY_ERASED_TABLES = {
     "link_room": "IDs: deleted with the link, and a room's with that room",
     "project_note": "an index of context entries: deleted with their events",
     "notification_outbox": "positions in a room's stream: deleted with the room",
-    "project_term": "the words of a project's texts: a trigger removes them with their event",
     "room": "copies from a room's events: redacted and deleted with them",
     "project": "shared by its members: the title is erased with the last of them",
 }

@@ -1,13 +1,13 @@
-"""An in-memory BM25 index for the keyword part of hybrid search."""
+"""BM25 over postings, and an index in memory that has them. A server's postings are in Postgres."""
 
-import heapq
 import math
 from array import array
 from bisect import bisect_left, bisect_right
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Mapping, Sequence
-from functools import lru_cache, partial, reduce
-from itertools import chain, groupby, islice
+from collections.abc import Sequence
+from functools import lru_cache, partial
+from itertools import chain
+from typing import NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
@@ -16,7 +16,7 @@ from parley.text import words as language
 from parley.text.words import SEARCH_STOP_WORDS, stem
 
 type Numbers = NDArray[np.intp]
-"""Some texts, each given by its number in a `KeywordIndex`."""
+"""Some texts, each given by its number in an index."""
 
 type Scores = NDArray[np.float64]
 """A score for every text, at the position of its number."""
@@ -24,8 +24,26 @@ type Scores = NDArray[np.float64]
 # BM25's parameters, tuned on short chat messages.
 K1 = 0.9  # term saturation
 B = 0.3  # length normalisation
+USUAL_LENGTH = 20  # terms; unlike the mean, it lets Postgres weigh a term once, in `weigh_terms`
 
-_MAX_SIMILAR_TERMS = 25
+
+class Posting(NamedTuple):
+    """Where one term of a query occurs.
+
+    Attributes:
+        numbers: The texts that have it.
+        weights: BM25's term frequency factor in each.
+        repeats: How often the query has it.
+    """
+
+    numbers: Numbers
+    weights: NDArray[np.floating]
+    repeats: int
+
+    def measure_rarity(self, texts: int) -> float:
+        """Return Lucene's inverse document frequency among so many texts: ln(1 + (N - n + .5) / (n + .5))."""
+        found = len(self.numbers)
+        return math.log((max(texts, found) + 1) / (found + 0.5))  # A running import may have added to the posting.
 
 
 def tokenize(text: str) -> list[str]:
@@ -36,6 +54,12 @@ def tokenize(text: str) -> list[str]:
 def extract_terms(text: str) -> list[str]:
     """Return the stems of all words except English stop words, in order."""
     return list(chain.from_iterable(map(_read_terms, text.split())))
+
+
+def keep_keywords(text: str) -> str:
+    """Return a query for Postgres, which knows fewer stop words, and takes no NUL or lone surrogate."""
+    pieces = text.encode(errors="replace").decode().replace("\0", " ").split()
+    return " ".join(filter(_read_terms, pieces))
 
 
 @lru_cache(maxsize=100_000)
@@ -53,24 +77,28 @@ def _make_term(word: str) -> str:
     return stem(word.replace("'", ""))
 
 
-def take_best(scores: Scores, among: Numbers, ids: Sequence[str]) -> Iterator[str]:
-    """Yield the IDs of some texts, highest score first, with ties ordered by ID. `ids` has all IDs by number."""
-    ranked = among[np.argsort(-scores[among])]
-    for _, tied in groupby(ranked, key=scores.item):
-        yield from sorted(ids[number] for number in tied)
+def score_bm25(postings: Sequence[Posting], size: int, texts: int) -> Scores:
+    """Return the BM25 score of every number below `size`, of which `texts` are in use."""
+    scores = np.zeros(size)
+    for posting in postings:
+        weights = np.bincount(posting.numbers, posting.weights, size)[:size]
+        scores += posting.repeats * posting.measure_rarity(texts) * weights
+    return scores
 
 
 class KeywordIndex:
-    """A mutable BM25 index of texts by ID, with Lucene's IDF: ln(1 + (N - n + .5) / (n + .5)).
+    """A mutable BM25 index of texts by ID. They are numbered as they arrive.
 
-    Texts are numbered as they arrive, so that a search can score all of them at once, in an array.
+    Args:
+        usual_length: The length of a text, in terms, to assume in place of the mean.
 
     Attributes:
         numbers: The number of each text, by ID.
         ids: The IDs by number. A removed text keeps its place, and matches nothing.
     """
 
-    def __init__(self, *, k1: float = K1, b: float = B) -> None:
+    def __init__(self, *, k1: float = K1, b: float = B, usual_length: int | None = None) -> None:
+        self._usual_length = usual_length
         self._k1 = k1
         self._b = b
         self.numbers: dict[str, int] = {}
@@ -107,77 +135,20 @@ class KeywordIndex:
         self._terms[number] = ()
         self._lengths[number] = 0
 
-    def search(self, query: str, *, limit: int | None = None) -> dict[str, float]:
-        """Return the BM25 score of each matching text by ID, best first, with ties ordered by ID.
+    def search(self, query: str) -> dict[str, float]:
+        """Return the BM25 score of each matching text by ID, best first, with ties ordered by ID."""
+        scores = score_bm25(self.match(query), len(self.ids), len(self.numbers))
+        found = {self.ids[number]: scores.item(number) for number in np.flatnonzero(scores)}
+        return {id: found[id] for id in sorted(found, key=lambda id: (-found[id], id))}
 
-        Args:
-            limit: The maximum number of results, or None for all.
-        """
-        scores = self.score(query)
-        best = take_best(scores, np.flatnonzero(scores), self.ids)
-        return {id: scores.item(self.numbers[id]) for id in islice(best, limit)}
-
-    def score(self, query: str) -> Scores:
-        """Return the BM25 score of every text. A word that the query repeats counts repeatedly."""
-        scores = np.zeros(len(self.ids))
+    def match(self, query: str) -> list[Posting]:
+        """Return a posting for each distinct term of a query, in alphabetical order."""
         lengths = np.array(self._lengths)
-        if not lengths.any():
-            return scores
+        usual_length = self._usual_length or lengths.sum() / max(1, len(self.numbers))
 
-        base = self._k1 * (1 - self._b)
-        per_term = self._k1 * self._b * len(self.numbers) / lengths.sum()
-        for term, query_count in Counter(extract_terms(query)).items():
-            texts, counts = self._count(term)
-            weight = query_count * self._idf(len(texts)) * (self._k1 + 1)
-            scores[texts] += weight * counts / (counts + base + per_term * lengths[texts])
-        return scores
-
-    def score_similarity(self, examples: Mapping[str, float]) -> Scores:
-        """Return how much every text resembles the examples, which are weights by ID. Unknown ones are ignored.
-
-        It sums estimates of the TF-IDF cosine, from each example's rarest words, which say most.
-        """
-        weights = {self.numbers[id]: weight for id, weight in examples.items() if id in self.numbers}
-        terms = {term for number in weights for term in self._terms[number]}
-        postings = {term: self._find_texts(term) for term in terms}
-        lengths = np.maximum(1, self._lengths)
-
-        scores = np.zeros(len(self.ids))
-        for number, weight in weights.items():
-            shares = self._measure_shares([postings[term] for term in dict.fromkeys(self._terms[number])])
-            shares[number] = 0.0
-            scores += weight * shares * np.sqrt(lengths[number] / lengths)
-        return scores
-
-    def _measure_shares(self, postings: Sequence[Numbers]) -> Scores:
-        """Return every text's share of some terms' squared IDF. A posting lists the texts with one term."""
-        total = sum(self._idf(len(posting)) ** 2 for posting in postings)
-        shares = np.zeros(len(self.ids))
-        for posting in heapq.nsmallest(_MAX_SIMILAR_TERMS, postings, key=len):
-            shares[posting] += self._idf(len(posting)) ** 2 / total
-        return shares
-
-    def find_containing(self, phrase: str) -> list[int]:
-        """Return the numbers of the texts that contain the stem of every word of the phrase, except stop words."""
-        postings = [self._find_texts(term) for term in extract_terms(phrase)]
-        return reduce(np.intersect1d, postings).tolist() if postings else []
-
-    def weigh_terms(self, query: str) -> list[tuple[float, set[str]]]:
-        """Return, for each distinct word stem of the query, its share of the total IDF and the IDs of its texts."""
-        terms = dict.fromkeys(extract_terms(query))
-        postings = [{self.ids[number] for number in self._occurrences.get(term, ())} for term in terms]
-        total = sum(self._idf(len(posting)) for posting in postings)
-        return [(self._idf(len(posting)) / total, posting) for posting in postings]
-
-    def _find_texts(self, term: str) -> Numbers:
-        """Return the texts that have a term."""
-        texts, _ = self._count(term)
-        return texts
-
-    def _count(self, term: str) -> tuple[Numbers, NDArray[np.intp]]:
-        """Return the texts that have a term, and how often each has it."""
-        return np.unique_counts(np.array(self._occurrences.get(term, ()), dtype=np.intp))
-
-    def _idf(self, texts: int) -> float:
-        """Return the inverse document frequency of a term that so many texts have."""
-        return math.log(1 + (len(self.numbers) - texts + 0.5) / (texts + 0.5))
+        postings: list[Posting] = []
+        for term, repeats in sorted(Counter(extract_terms(query)).items()):
+            numbers, uses = np.unique_counts(np.array(self._occurrences.get(term, ()), dtype=np.intp))
+            saturation = self._k1 * (1 - self._b + self._b * lengths[numbers] / usual_length)
+            postings.append(Posting(numbers, uses * (self._k1 + 1) / (uses + saturation), repeats))
+        return postings

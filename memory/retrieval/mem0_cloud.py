@@ -19,7 +19,7 @@ from typing import Any, Self
 import httpx
 
 from memory.retrieval.mem0_store import build_metadata
-from memory.retrieval.namespace import is_expired
+from memory.retrieval.search import is_expired
 from parley.errors import RetrievalError
 from parley.ports import Clock, NewMemory
 from parley.records import Memory
@@ -100,10 +100,9 @@ class Mem0Cloud:
 
         return sorted(found, key=lambda memory: (-memory.score, memory.id))[:limit]
 
-    async def list_memories(self, person: str, *, newest: int | None = None) -> list[Memory]:
-        """Return all of a person's memories or the `newest` so many, newest first. The platform cannot sort them."""
-        memories = _parse_memories(await self._list_rows(person))
-        return sorted(memories, key=lambda memory: (memory.metadata["created_at"], memory.id), reverse=True)[:newest]
+    async def list_memories(self, person: str) -> list[Memory]:
+        """Return all of a person's memories, including expired ones, in any order."""
+        return _parse_memories(await self._list_rows(person))
 
     async def forget(self, person: str, journal_ids: Sequence[str]) -> int:
         """Delete the memories of these journal events and return their number."""

@@ -9,7 +9,7 @@ Texts are stored verbatim (`infer=False`), so replaying the journal gives the sa
     original_text       The memory's text, if Mem0 was given its `embedded_text` to store and index instead.
     other keys          From `NewMemory.extra`.
 
-Messages that are imported in bulk share rows: see `memory.retrieval.windows`.
+Imported messages, mail and posts are not here, but in the search index.
 """
 
 import asyncio
@@ -21,14 +21,13 @@ from contextlib import suppress
 from contextvars import ContextVar, copy_context
 from datetime import UTC, datetime
 from functools import partial
-from typing import Any, LiteralString, Self, override
+from typing import Any, Self, override
 from weakref import WeakValueDictionary
 
 from psycopg.errors import UniqueViolation
 from psycopg_pool import ConnectionPool
 
 from memory.postgres import PostgresSource, ping
-from memory.retrieval import vector_collection, windows
 from memory.retrieval.vector_collection import PgVector, VectorCollection
 from parley.errors import RetrievalError, translate_errors
 from parley.identity import derive_id
@@ -83,9 +82,8 @@ class Mem0Store:
         self._collection = VectorCollection(source, embedder.model, embedder.dimension, deadline_s)
         self._liveness = LivenessMonitor(lambda: ping(self._collection.conninfo))
         self._client: tuple[ConnectionPool, Any] | None = None
-        self._write_locks: WeakValueDictionary[str, asyncio.Lock] = (
-            WeakValueDictionary()
-        )  # by person; a window is rewritten in steps
+        # By person, so that an erasure waits for a write that is still being embedded.
+        self._write_locks: WeakValueDictionary[str, asyncio.Lock] = WeakValueDictionary()
         self._client_lock = threading.Lock()  # a second client would close the shared pool when it is collected
 
     async def open(self) -> Self:
@@ -111,15 +109,12 @@ class Mem0Store:
         """
         ids = [memory.derive_id(person) for memory in memories]
         keys = {memory.journal_id for memory in memories}
-        messages = filter(windows.is_message, memories)
-        keys |= {windows.make_window_key(message.extra.get("thread"), message.created_at) for message in messages}
 
         async with self._write_locks.setdefault(person, asyncio.Lock()):
             rows = await self._list_rows(user_id=person, journal_id={"in": list(keys)})
-            stored = {memory.id for memory in windows.unpack_rows(map(_parse_memory, rows))}
+            stored = {memory.id for memory in map(_parse_memory, rows)}
             missing = [memory for id, memory in dict(zip(ids, memories, strict=True)).items() if id not in stored]
-            single, packed = await asyncio.to_thread(plan_rows, person, missing)
-            await self._add(person, [*single, *packed])
+            await self._add(person, missing)
         return ids
 
     async def _add(self, person: str, memories: Sequence[NewMemory]) -> None:
@@ -145,7 +140,6 @@ class Mem0Store:
         """Return the most similar unexpired memories, best first, with the cosine (>= 0) as `score`.
 
         Mem0 selects them by meaning and keywords. Only the cosine is passed on: our ranking weighs keywords itself.
-        A window counts once toward `limit`, and its messages share its score.
 
         Args:
             source: Search only the memories with this source, such as "preference".
@@ -175,51 +169,21 @@ class Mem0Store:
             rows = await self._run(partial(search, wanted | {"expires_epoch": {"gt": now}}))
 
         found = [_parse_memory(row, row["score_details"]["semantic_score"]) for row in rows]
-        return windows.unpack_hits(sorted(found, key=lambda memory: (-memory.score, memory.id)), limit)
+        return sorted(found, key=lambda memory: (-memory.score, memory.id))
 
-    async def list_memories(self, person: str, *, newest: int | None = None) -> list[Memory]:
-        """Return all of a person's memories, including expired ones, or the `newest` so many, newest first."""
-        if newest is None:
-            rows = await self._list_rows(user_id=person)
-            rows.sort(key=lambda row: (row.get("metadata", {}).get("created_epoch", 0), row["id"]), reverse=True)
-        else:  # A window has the time of its last message.
-            rows = await self._look_up_rows(vector_collection.NEWEST_IDS, person, newest)
-
-        memories = await asyncio.to_thread(windows.unpack_rows, map(_parse_memory, rows))
-        return sorted(memories, key=lambda memory: memory.metadata.get("created_epoch", 0), reverse=True)[:newest]
+    async def list_memories(self, person: str) -> list[Memory]:
+        """Return all of a person's memories, including expired ones, in any order."""
+        return [_parse_memory(row) for row in await self._list_rows(user_id=person)]
 
     async def forget(self, person: str, journal_ids: Sequence[str]) -> int:
-        """Delete the memories of these journal events and return their number.
-
-        The other messages of their windows are embedded and stored again first, so that a crash loses none.
-        """
+        """Delete the memories of these journal events and return their number."""
         selected = set(journal_ids)
-        outdated: list[_Row] = []
-        kept: list[NewMemory] = []
-        removed: set[str] = set()
+        filters = {} if NO_EVENT in selected else {"journal_id": {"in": list(selected)}}  # none finds a missing key
 
         async with self._write_locks.setdefault(person, asyncio.Lock()):
-            for row in await self._list_candidate_rows(person, selected):
-                memories = windows.unpack_row(_parse_memory(row))
-                events = {memory.id: memory.metadata.get("journal_id") or NO_EVENT for memory in memories}
-                if ids := {id for id, event in events.items() if event in selected}:
-                    outdated.append(row)
-                    kept += windows.pack_messages(memory for memory in memories if memory.id not in ids)
-                    removed |= ids
-
-            await self._add(person, kept)
-            await self._delete(outdated)
-        return len(removed)
-
-    async def _list_candidate_rows(self, person: str, journal_ids: set[str]) -> list[_Row]:
-        """List a person's rows in Mem0 that hold a memory of these events, alone or packed with other messages.
-
-        If `NO_EVENT` is among the IDs, list all of their rows.
-        """
-        if NO_EVENT in journal_ids:  # Mem0 has no filter for a missing key
-            return await self._list_rows(user_id=person)
-        rows = await self._list_rows(user_id=person, journal_id={"in": list(journal_ids)})
-        return rows + await self._look_up_rows(vector_collection.WINDOW_IDS, list(journal_ids), person)
+            rows = await self._list_rows(user_id=person, **filters)
+            events = {row["id"]: _parse_memory(row).metadata.get("journal_id") or NO_EVENT for row in rows}
+            return await self._delete([row for row in rows if events[row["id"]] in selected])
 
     async def delete_expired(self, at: datetime) -> int:
         """Delete everyone's memories that have expired by `at` and return their number."""
@@ -230,7 +194,7 @@ class Mem0Store:
         async with self._write_locks.setdefault(person, asyncio.Lock()):
             rows = await self._list_rows(user_id=person)
             await self._delete(rows)
-        return len(await asyncio.to_thread(windows.unpack_rows, map(_parse_memory, rows)))
+        return len(rows)
 
     async def drop(self) -> None:
         """Drop all namespaces and the record of their embedding model, before a rebuild."""
@@ -241,12 +205,6 @@ class Mem0Store:
         """List all of Mem0's rows that match the filters, including expired ones."""
         response = await self._run(lambda client: client.get_all(filters=filters, top_k=_NO_LIMIT, show_expired=True))
         return response["results"]
-
-    async def _look_up_rows(self, query: LiteralString, *parameters: object) -> list[_Row]:
-        """Run an SQL query that selects row IDs, and return those rows from Mem0 in that order."""
-        ids = await self._run_in_thread(partial(self._collection.fetch_ids, query, parameters))
-        rows = await self._run(lambda client: [client.get(id) for id in ids])
-        return [row for row in rows if row is not None]  # It may have been deleted meanwhile.
 
     async def _delete(self, rows: Sequence[_Row]) -> int:
         """Delete these rows from Mem0, and return their number."""
@@ -295,21 +253,6 @@ class Mem0Store:
 async def _run_blocking[T](operation: Callable[[], T]) -> T:
     """Run an operation in one of Mem0's own threads, with a copy of the caller's context variables."""
     return await asyncio.get_running_loop().run_in_executor(_THREADS, copy_context().run, operation)
-
-
-def plan_rows(person: str, memories: Sequence[NewMemory]) -> tuple[list[NewMemory], list[NewMemory]]:
-    """Split memories into those that get a row each, and windows: runs of chat messages that share a row.
-
-    Imported messages are packed into windows only if there are at least `MIN_BULK_MESSAGES`.
-    """
-    if sum(map(windows.is_message, memories)) < windows.MIN_BULK_MESSAGES:
-        return list(memories), []
-
-    messages = (
-        Memory(id=memory.derive_id(person), person=person, text=memory.text, metadata=build_metadata(memory))
-        for memory in filter(windows.is_message, memories)
-    )
-    return [memory for memory in memories if not windows.is_message(memory)], windows.pack_messages(messages)
 
 
 def build_metadata(memory: NewMemory) -> dict[str, Any]:

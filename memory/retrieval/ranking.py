@@ -3,26 +3,33 @@
 The weights are in units of cosine. They were chosen with `python -m evals locomo`, `lifebench` and `prefeval`.
 """
 
+import heapq
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from statistics import fmean
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from datetime import tzinfo
+from functools import lru_cache
 
 import numpy as np
 
-from memory.retrieval.catalogue import UNDATED, Days
-from memory.retrieval.keyword_index import KeywordIndex, Scores, take_best
+from memory.retrieval.catalogue import find_day, is_message, read_day, read_titled
+from memory.retrieval.keyword_index import Posting, Scores, score_bm25, tokenize
 from memory.retrieval.periods import TIME_WORD
-from memory.retrieval.windows import find_session
+from memory.retrieval.pool import Mask, Pool
 from parley.records import Memory
 
-type Terms = Sequence[tuple[float, set[str]]]
-"""For each word of a query, its weight and the IDs of the memories that have it."""
+type Terms = Sequence[tuple[float, Mask]]
+"""For each word of a query, its weight and which memories have it."""
+
+_LEADING_HITS = 5
+_CLOSEST_HITS = 3
 
 _BM25_WEIGHT = 0.25
 _COVERAGE_WEIGHT = 0.4
 _TRUSTED_COVERAGE = 0.4
 _TRUSTED_MESSAGE_COVERAGE = 0.3  # Messages share vectors, so their cosine says less.
 
+_NEIGHBOURS = 2  # on each side
 _NEIGHBOUR_WEIGHT = 0.3
 _SESSION_WEIGHT = 0.1
 _TIME_WEIGHT = 0.1
@@ -30,7 +37,7 @@ _QUESTION_PENALTY = 0.05  # A question is rarely the answer.
 _OPENING_WEIGHT = 0.1  # News comes first.
 _ASKS_WHEN = re.compile(r"\b(when|how long|(?:what|which) (?:time|date|day|week|month|year))\b", re.IGNORECASE)
 
-_WORD_EXAMPLES = 5
+_MAX_SIMILAR_TERMS = 25
 _RESEMBLANCE_WEIGHT = 1.0
 _DAY_EXAMPLES = 10
 _NEARNESS_WEIGHT = 0.4
@@ -42,47 +49,51 @@ _SHORT_SESSION = 6  # messages; a longer one gains less, so that a busy day does
 _COST_PER_CHAR = 0.0002  # A long text takes the room of several short ones.
 
 
-def match_words(
-    index: KeywordIndex, words: str, known: Mapping[str, Memory], allowed: Callable[[Memory], bool]
-) -> tuple[Scores, Terms]:
+async def match_words(pool: Pool, postings: Sequence[Posting]) -> tuple[Scores, Terms]:
     """Return what a query's words add to the cosine of every memory, and their weights for `score_in_context`.
 
     Both fade if even the best text has few of the words: one in common is chance, but all of them are a lookup.
     Only an allowed text counts as the best, or the order of the results would show what a hidden one says.
     """
-    bm25 = index.score(words)
-    ranked = take_best(bm25, np.flatnonzero(bm25), index.ids)
-    best = next((id for id in ranked if allowed(known[id])), None)
-    if best is None:
+    bm25 = score_bm25(postings, pool.size, pool.texts)
+    best = await pool.take_best(bm25, bm25 > 0, 1)
+    if not best:
         return np.zeros_like(bm25), ()
 
-    terms = index.weigh_terms(words)
-    enough = _TRUSTED_MESSAGE_COVERAGE if find_session(known[best]) else _TRUSTED_COVERAGE
-    trust = min(1.0, _measure_coverage(terms, [best]) / enough) ** 2
-    scale = trust * _BM25_WEIGHT / bm25[index.numbers[best]]
-    return scale * bm25, [(trust * share, texts) for share, texts in terms]
+    total = sum(posting.measure_rarity(pool.texts) for posting in postings)
+    terms = [(posting.measure_rarity(pool.texts) / total, pool.mark([posting.numbers])) for posting in postings]
+    number = pool.numbers[best[0].id]
+    coverage = sum(share for share, has_term in terms if has_term[number])
+
+    enough = _TRUSTED_MESSAGE_COVERAGE if is_message(best[0]) else _TRUSTED_COVERAGE
+    trust = min(1.0, coverage / enough) ** 2
+    scale = trust * _BM25_WEIGHT / bm25[number]
+    return scale * bm25, [(trust * share, has_term) for share, has_term in terms]
 
 
 def score_in_context(
-    session: Sequence[Memory], matches: Sequence[float], terms: Terms, question: str
+    session: Sequence[Memory], numbers: list[int], all_matches: Scores, terms: Terms, question: str
 ) -> Iterator[float]:
     """Yield a score for each message of a session. A reply matches at least as well as the question before it.
 
     Args:
         session: The messages, in order, or any other memory by itself.
-        matches: How well each matches by itself.
+        numbers: Their numbers.
+        all_matches: How well every memory matches by itself.
         terms: From `match_words`.
         question: If it asks when, messages that name a time score higher.
     """
+    matches = all_matches[numbers].tolist()
+    coverage = _measure_coverage(terms, numbers)
     best = max(matches, default=0.0)
     asks_when = _ASKS_WHEN.search(question)
     for index, message in enumerate(session):
         is_reply = index > 0 and "?" in session[index - 1].text
         own = max(matches[index], matches[index - 1]) if is_reply else matches[index]
 
-        near = slice(max(0, index - 2), index + 3)
-        score = own + _NEIGHBOUR_WEIGHT * (fmean(matches[near]) - own) + _SESSION_WEIGHT * (best - own)
-        score += _COVERAGE_WEIGHT * _measure_coverage(terms, [neighbour.id for neighbour in session[near]])
+        near = matches[max(0, index - _NEIGHBOURS) : index + _NEIGHBOURS + 1]
+        score = own + _NEIGHBOUR_WEIGHT * (sum(near) / len(near) - own) + _SESSION_WEIGHT * (best - own)
+        score += _COVERAGE_WEIGHT * coverage[index]
 
         if asks_when and TIME_WORD.search(message.text):
             score += _TIME_WEIGHT
@@ -91,22 +102,47 @@ def score_in_context(
         yield score + _OPENING_WEIGHT / (1 + index // 2)
 
 
-def score_resemblance(index: KeywordIndex, hits: Sequence[Memory]) -> Scores:
-    """Return every memory's bonus for sharing rare words with the best hits. The nth hit counts 1/n."""
-    examples = {hit.id: _RESEMBLANCE_WEIGHT / rank for rank, hit in enumerate(hits[:_WORD_EXAMPLES], 1)}
-    return index.score_similarity(examples)
+def _measure_coverage(terms: Terms, numbers: list[int]) -> list[float]:
+    """Return, for each message of a session, the weight of the query's words in it and its neighbours, up to 1."""
+    coverage = np.zeros(len(numbers))
+    for share, has_term in terms:
+        uses = np.convolve(has_term[numbers], np.ones(2 * _NEIGHBOURS + 1))[_NEIGHBOURS:-_NEIGHBOURS]
+        coverage += share * (uses > 0)
+    return coverage.tolist()
 
 
-def score_nearness(days: Days, hits: Sequence[int]) -> Scores:
-    """Return every memory's bonus for being written near the days of the best hits, which are given by number."""
-    examples = [days[hit] for hit in hits[:_DAY_EXAMPLES] if days[hit] != UNDATED]
+def score_shared_words(pool: Pool, hits: Sequence[Memory], postings: Sequence[Sequence[Posting]]) -> Scores:
+    """Return every memory's bonus for sharing the rarest words of the best hits. The nth hit counts 1/n.
+
+    Divided by the square root of the memory's length in characters, it estimates a sum of TF-IDF cosines.
+
+    Args:
+        postings: Those of each hit's terms.
+    """
+    scores = np.zeros(pool.size)
+    for rank, (hit, terms) in enumerate(zip(hits, postings, strict=True), 1):
+        total = sum(term.measure_rarity(pool.texts) ** 2 for term in terms)
+        shares = np.zeros(pool.size)
+        for term in heapq.nsmallest(_MAX_SIMILAR_TERMS, terms, key=lambda term: len(term.numbers)):
+            shares[pool.mark([term.numbers])] += term.measure_rarity(pool.texts) ** 2 / total
+
+        shares[pool.numbers[hit.id]] = 0.0
+        scores += _RESEMBLANCE_WEIGHT / rank * len(read_titled(hit)) ** 0.5 * shares
+    return scores
+
+
+def score_nearness(memories: Sequence[Memory], hits: Sequence[Memory], zone: tzinfo | None) -> Scores:
+    """Return the bonus of each of these memories for being written near the days of the best hits."""
+    days = [find_day(memory, zone) for memory in memories]
+    ordinals = np.array([day.toordinal() if day else 0 for day in days])
+    examples = filter(None, (find_day(hit, zone) for hit in hits[:_DAY_EXAMPLES]))
 
     nearness = np.zeros(len(days))
     for rank, example in enumerate(examples, 1):
-        distances = np.abs(days - example) / _HALF_NEARNESS_DAYS
+        distances = np.abs(ordinals - example.toordinal()) / _HALF_NEARNESS_DAYS
         nearness += 1 / (1 + distances) / (1 + rank)
 
-    nearness[days == UNDATED] = _UNDATED_NEARNESS
+    nearness[ordinals == 0] = _UNDATED_NEARNESS
     return _NEARNESS_WEIGHT * nearness
 
 
@@ -126,6 +162,40 @@ def rank_with_feedback(sessions: Iterable[Sequence[Memory]], feedback: Mapping[s
     return [hit for _, hit in sorted(raised, key=lambda pair: -pair[0])]
 
 
-def _measure_coverage(terms: Terms, ids: Sequence[str]) -> float:
-    """Return the total weight, from 0 to 1, of the query's words that occur in any of the texts with these IDs."""
-    return sum(share for share, texts in terms if not texts.isdisjoint(ids))
+def select_leading(hits: Sequence[Memory], matches: Mapping[str, float]) -> list[Memory]:
+    """Return the best hits, and then those that are closest in words and meaning alone.
+
+    The day or name in a question may be beside the point ("What shall I cook today?"). For the same reason, a note
+    that is the closest of all goes before a leading message.
+    """
+    closest = heapq.nlargest(_CLOSEST_HITS, hits, key=lambda hit: matches[hit.id])
+    leading = [*hits[:_LEADING_HITS], *closest]
+    if hits and is_message(hits[0]) and not is_message(closest[0]):
+        return [closest[0], *leading]
+    return leading
+
+
+def deduplicate(ranked: Iterable[Memory], dated: Collection[str] = ()) -> list[Memory]:
+    """Merge memories with the same author and words, keeping the latest at the best rank.
+
+    A message is preferred to the preference that was extracted from it. "I ran today" is kept once for each day,
+    and so are the memories whose IDs are in `dated`, because their time was asked about.
+    """
+    copies: defaultdict[tuple[object, ...], list[Memory]] = defaultdict(list)
+    for memory in ranked:
+        words, names_time = _read_wording(memory.text)
+        data = memory.metadata
+        day = read_day(memory) if names_time or memory.id in dated else None
+        copies[data.get("whose"), data.get("speaker"), day, "?" in memory.text, words].append(memory)
+    return [max(group, key=_recency_key).with_score(group[0].score) for group in copies.values()]
+
+
+@lru_cache(maxsize=20_000)
+def _read_wording(text: str) -> tuple[str, bool]:
+    """Return a text's normalised words, and whether it names a time, such as "today"."""
+    return " ".join(tokenize(text)), TIME_WORD.search(text) is not None
+
+
+def _recency_key(memory: Memory) -> tuple[str, bool]:
+    """Return a sort key that puts later memories last and, within one second, a message after its entry."""
+    return memory.metadata["created_at"][:19], memory.metadata.get("source") != "preference"

@@ -2,8 +2,8 @@
 
 import threading
 import time
-from collections.abc import Callable, Sequence
-from typing import LiteralString, override
+from collections.abc import Callable
+from typing import override
 
 import psycopg
 from psycopg import sql
@@ -44,23 +44,8 @@ CREATE INDEX IF NOT EXISTS memory_text_lemmatized_idx
     ON memory USING gin (to_tsvector('simple', payload->>'text_lemmatized'));
 ALTER INDEX memory_text_lemmatized_idx ALTER COLUMN 1 SET STATISTICS 0;
 
-CREATE INDEX IF NOT EXISTS memory_created ON memory ((payload->>'user_id'), (payload->'created_epoch'), id);
 -- Both casts are those of Mem0's filter: see findings/mem0-range-filter-skips-a-numeric-index.sh.
 CREATE INDEX IF NOT EXISTS memory_expiry ON memory (((payload->>'expires_epoch')::numeric::float8));
-CREATE INDEX IF NOT EXISTS memory_members ON memory
-    USING gin (jsonb_path_query_array((payload->>'members')::jsonb, 'strict $.**.journal_id')) WITH (fastupdate = off);
-"""
-
-# Mem0's listing has no order, and cannot look into a list. These two ask our own indexes for IDs instead.
-NEWEST_IDS = """
-SELECT id FROM memory WHERE payload->>'user_id' = %s ORDER BY payload->'created_epoch' DESC, id DESC LIMIT %s
-"""
-WINDOW_IDS = """
-WITH found AS MATERIALIZED (
-    SELECT id, payload->>'user_id' AS person FROM memory
-    WHERE jsonb_path_query_array((payload->>'members')::jsonb, 'strict $.**.journal_id') ?| %s
-)
-SELECT id FROM found WHERE person = %s
 """
 
 
@@ -116,15 +101,6 @@ class VectorCollection:
                 time.sleep(_RETRY_DELAY_S)
             except psycopg.Error as cause:
                 raise RetrievalError(f"Memory store query failed: {str(cause).strip()}") from cause
-
-    def fetch_ids(self, query: LiteralString, parameters: Sequence[object]) -> list[str]:
-        """Run a query that selects row IDs, such as `NEWEST_IDS`, and return them. Raises like `run`."""
-
-        def fetch(pool: ConnectionPool) -> list[str]:
-            with pool.connection() as connection:
-                return [str(id) for (id,) in connection.execute(query, parameters)]
-
-        return self.run(fetch)
 
     def close(self) -> None:
         """Close the pool. The next operation opens a new one."""

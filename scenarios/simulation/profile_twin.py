@@ -11,15 +11,16 @@ from typing import cast
 from actors.checking import Checker, frame_question
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
-from actors.profile.memories import as_stored, build_memories
+from actors.profile.memories import build_indexed
 from actors.rating.ballot import cast_ballot, list_busy_times, propose_days
 from actors.selection import EntrySelector
 from actors.speaking import Speaker
 from memory.retrieval.namespace import Namespace
+from memory.retrieval.volatile_index import VolatileIndex
 from parley.events.twin import PreferenceStated
 from parley.journal import NewEvent, StoredEvent
 from parley.options import Candidate
-from parley.ports import ChatModel, MemoryStore
+from parley.ports import ChatModel, Embedder, MemoryStore
 from parley.profile.matching import OptionMatcher
 from parley.records import Memory
 from parley.rooms.ballots import Ballot
@@ -31,8 +32,11 @@ from scenarios.simulation.room import build_stored_event
 from serving.jobs import build_matcher, build_twin_jobs
 
 
-class _NoVectorStore:
-    """Stands in for a `MemoryStore`, and finds nothing."""
+class _NoVectors:
+    """Stands in for a `MemoryStore` and an `Embedder`, so that only words find a memory."""
+
+    async def embed(self, texts: Sequence[str]) -> list[list[float]]:
+        return [[] for _ in texts]
 
     async def search(self, *_: object, **__: object) -> list[Memory]:
         return []
@@ -89,8 +93,9 @@ class ProfileTwin:
 
     async def _load_namespace(self) -> Namespace:
         """Build the person's searchable memories from the journal."""
-        memories = (as_stored(self.person, memory) for memory in build_memories(self.person, self._journal.values()))
-        return Namespace(self.person, cast(MemoryStore, _NoVectorStore()), memories)
+        index = VolatileIndex()
+        await index.write(self.person, build_indexed(self.person, self._journal.values()))
+        return Namespace(self.person, index, cast(MemoryStore, _NoVectors()), cast(Embedder, _NoVectors()))
 
     def _build_speaker(self, proposal: RoomQuestion) -> Speaker:
         """Build the writer of the twin's messages in a room."""

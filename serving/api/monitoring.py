@@ -350,6 +350,7 @@ async def _collect_quality(services: Services, store: MetricsStore) -> AsyncIter
 
     differences: Counter[str] = Counter()
     for report in await store.list_reconciliations():
+        differences["index"] += report.index.missing + report.index.stray
         differences["mem0"] += report.mem0.missing + report.mem0.stray
         differences["graph"] += report.graph.missing + report.graph.stray
     yield _build_labelled_gauge(

@@ -76,7 +76,7 @@ async def list_memories(
         memories = await services.twin(uid).call(TwinMemory.search_memories, about, min(offset + limit, _MAX_MEMORIES))
     else:
         newest = offset + limit + len(list_profile_memory_ids(uid))
-        memories = await services.stores.memory_store.list_memories(uid, newest=newest)
+        memories = await services.adapters.index.list_memories(uid, newest=newest)
 
     found = [memory for memory in memories if memory.metadata["journal_id"] not in list_profile_memory_ids(uid)]
     return [cite_memory(memory) for memory in found[offset : offset + limit]]

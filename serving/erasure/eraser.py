@@ -21,7 +21,7 @@ from pathlib import Path
 from subprocess import DEVNULL
 from typing import Any
 
-from actors.profile.memories import build_memories, make_style_memory_id, make_value_summary_id
+from actors.profile.memories import build_indexed, build_memories, make_style_memory_id, make_value_summary_id
 from graph.projection import build_personal_facts
 from memory.erasure.compaction import compact
 from memory.erasure.rewrite import JournalRewrite
@@ -279,6 +279,7 @@ class Eraser:
 
         async with self.projector.pause([*pending.twins, *chain(*pending.projects.values())]):
             if pending.gone and pending.person:
+                await self.adapters.index.clear(pending.person)  # The twin may have stored its style meanwhile.
                 removed["mem0"] += await self.memory_store.clear(pending.person)
                 removed["graph"] += await self.graph.clear(person_group(pending.person))
                 stream = twin_address(pending.person)  # The uid may be in use again by now.
@@ -287,7 +288,9 @@ class Eraser:
             for stream, ids in pending.streams.items():
                 owner = parse_owner(stream)
                 voice = [make_style_memory_id(owner)] if owner == pending.person else []
-                removed["mem0"] += await self.memory_store.forget(owner, [*ids, *voice, make_value_summary_id(owner)])
+                outdated = [*ids, *voice, make_value_summary_id(owner)]
+                removed["indexed_text"] += await self.adapters.index.write(owner, [], outdated)
+                removed["mem0"] += await self.memory_store.forget(owner, outdated)
                 removed["graph"] += await self.graph.retract(person_group(owner), ids)
                 await self._reproject(stream, ids)
 
@@ -307,7 +310,7 @@ class Eraser:
         await asyncio.gather(*(self.sleep(parse_owner(twin)) for twin in twins))
 
     async def _reproject(self, stream: str, ids: list[str]) -> None:
-        """Write the current form of these events to the memory store and the graph."""
+        """Write the current form of these events to the search index, Mem0 and the graph."""
         events = await self._transact(
             lambda rewrite: rewrite.fetch_events("unretracted_events", stream=stream, ids=ids)
         )
@@ -315,6 +318,7 @@ class Eraser:
             return
 
         for person in await self.adapters.registry.list_people([parse_owner(stream)]):
+            await self.adapters.index.write(person.uid, build_indexed(person.uid, events))
             await self.memory_store.write(person.uid, build_memories(person.uid, events))
             name = name_or_default(person.name, person.uid)
             await self.graph.put_facts(build_personal_facts(person.uid, name, events))

@@ -61,6 +61,7 @@ _LOCK_TTL_S = 900.0
 
 async def trim_memories(adapters: Adapters) -> None:
     """Delete everybody's expired memories."""
+    await adapters.index.delete_expired(adapters.clock.now())
     trimmed = await adapters.stores.memory_store.delete_expired(adapters.clock.now())
     log.info("expired memories were trimmed", extra={"memories": trimmed})
 
@@ -165,7 +166,7 @@ async def reconcile(adapters: Adapters, twins: Directory) -> JobOutcome:
         rows = await stores.graph.cypher(project_group(project.id), DECISION_IDS)
         await adapters.decisions.store.mark_unprojected(project.id, but=rows[0]["ids"] if rows else ())
 
-    auditor = ProjectionAuditor(adapters.journal, stores.memory_store, stores.graph, adapters.clock)
+    auditor = ProjectionAuditor(adapters.journal, stores.memory_store, adapters.index, stores.graph, adapters.clock)
     inconsistent = 0
     for person in await adapters.registry.list_people():
         try:
@@ -189,11 +190,16 @@ async def _reconcile_person(
 ) -> ReconciliationReport:
     """Compare a person's memories and graph with the journal, repair them if they differ, and report on it."""
     position = await adapters.leases.get_position(twin_address(person.uid))
-    mem0, graph = await auditor.compare(person.uid, name_or_default(person.name, person.uid), position)
-    consistent = not (mem0 or graph) or await _repair(person.uid, adapters, twins)
+    mem0, index, graph = await auditor.compare(person.uid, name_or_default(person.name, person.uid), position)
+    consistent = not (mem0 or index or graph) or await _repair(person.uid, adapters, twins)
     at = adapters.clock.now()
     return ReconciliationReport(
-        person=person.uid, at=at, mem0=_count_differences(mem0), graph=_count_differences(graph), consistent=consistent
+        person=person.uid,
+        at=at,
+        mem0=_count_differences(mem0),
+        index=_count_differences(index),
+        graph=_count_differences(graph),
+        consistent=consistent,
     )
 
 

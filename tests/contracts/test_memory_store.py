@@ -10,7 +10,7 @@ import pytest
 
 from memory import embedded_postgres
 from memory.retrieval.mem0_store import Mem0Store
-from memory.retrieval.namespace import is_expired
+from memory.retrieval.search import is_expired
 from parley.clock import FixedClock
 from parley.errors import RetrievalError
 from parley.identity import derive_id

@@ -107,8 +107,6 @@ async def test_erased_words_leave_the_index(journal: PostgresJournal, postgres: 
     async def erase(connection: Any) -> list[tuple[str]]:
         await JournalRewrite(connection).replace(note, NoteAdded(text="van"))
         await JournalRewrite(connection).blank([str(message.id)])
-        return await (
-            await connection.execute("SELECT term FROM project_term WHERE stream = %s", [note.stream])
-        ).fetchall()
+        return await (await connection.execute("SELECT term FROM posting WHERE stream = %s", [note.stream])).fetchall()
 
     assert await postgres.run(erase) == [("van",)]

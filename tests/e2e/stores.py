@@ -15,11 +15,9 @@ from graph.graphiti_graph import GraphitiGraph
 from memory import embedded_postgres
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
-from memory.retrieval.windows import unpack_row
 from parley.clock import FixedClock
 from parley.events.base import Event
 from parley.journal import NewEvent
-from parley.records import Memory
 from tests.e2e.server import RunningServer
 from tests.graph_fixtures import WordsEmbedder
 
@@ -27,7 +25,12 @@ JOURNAL = """
 SELECT e.stream, e.key, e.id::text, e.kind, e.occurred_at, e.payload FROM event e
 WHERE starts_with(e.stream, %s) ORDER BY e.stream, e.version
 """
-MEMORIES = "SELECT payload FROM memory WHERE payload->>'user_id' = %s"
+MEMORIES = """
+SELECT payload->>'data', payload FROM memory WHERE payload->>'user_id' = %s
+UNION ALL
+SELECT text, metadata::jsonb FROM text_window w JOIN indexed_text t ON t.stream = w.stream AND number = ANY(numbers)
+WHERE w.stream = 'twin/' || %s AND vector IS NOT NULL
+"""
 FACTS = """
 MATCH (a)-[e:RELATES_TO {group_id: $group}]->(b)
 RETURN e.uuid AS id, e.name AS relation, e.fact AS text, a.name AS source, b.name AS target,
@@ -57,17 +60,11 @@ def read_events[E: Event](server: RunningServer, person: str, *types: type[E]) -
 
 
 def memories(server: RunningServer, person: str) -> list[tuple[Any, ...]]:
-    """(id, text, source, domain, journal id) of every row of a person's namespace, by id."""
-    rows = (Memory(id="", person=person, text=row["data"], metadata=row) for (row,) in _query(server, MEMORIES, person))
-    found = [
-        (
-            ":".join(str(memory.metadata[name]) for name in ("journal_id", "part") if name in memory.metadata),
-            memory.text,
-            *map(memory.metadata.get, ("source", "domain", "journal_id")),
-        )
-        for row in rows
-        for memory in unpack_row(row)
-    ]
+    """(id, text, source, domain, journal id) of every memory that has a vector, in Mem0 or in the history, by id."""
+    found = []
+    for text, data in _query(server, MEMORIES, person, person):
+        id = ":".join(str(data[name]) for name in ("journal_id", "part") if name in data)
+        found.append((id, text, *map(data.get, ("source", "domain", "journal_id"))))
     return sorted(found, key=lambda row: row[0])
 
 

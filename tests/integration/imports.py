@@ -7,6 +7,7 @@ from actors.dependencies import Principal
 from actors.twin import Twin
 from ingestion.reading.queue import QueueReader
 from memory.journal.uploads import READ_ALL, FileKey, NewFile, NewUpload, ReadingChoice
+from memory.retrieval.catalogue import is_history
 from parley.events.twin import PreferenceStated, TwinEvent
 from parley.identity import new_transaction, person_group, twin_address
 from parley.journal import StoredEvent, select
@@ -36,7 +37,9 @@ async def load_knowledge(harness: TwinHarness, uid: str) -> tuple[list[str], lis
     twin = harness.twins.get(uid) or await harness.activate(uid)
     await harness.project_everything()
     entries = await twin.memory.profile()
-    memories = await harness.memory_store.list_memories(uid)
+    memories = await harness.adapters.index.list_memories(uid)
+    in_mem0 = await harness.memory_store.list_memories(uid)
+    assert {memory.id for memory in in_mem0} == {memory.id for memory in memories if not is_history(memory)}
     facts = await harness.graph.list_facts(person_group(uid), harness.adapters.clock.now())
     return (
         sorted(entry.value.describe() for entry in entries.current),

@@ -6,7 +6,6 @@ from unittest.mock import patch
 import pytest
 import pytest_asyncio
 
-from memory.retrieval.namespace import Namespace
 from parley.events.imports import AppointmentImported, ItemImported
 from parley.events.project import PassageShared
 from parley.events.twin import PreferenceStated, Retracted
@@ -37,7 +36,7 @@ async def test_only_own_messages_become_preferences(harness: TwinHarness) -> Non
     assert facts == ["Olga likes sushi"]
     assert memories == ["I hate sushi.", "I love sushi.", "I love sushi."]
     others = [
-        memory for memory in await harness.memory_store.list_memories(uid) if memory.metadata["source"] == "context"
+        memory for memory in await harness.adapters.index.list_memories(uid) if memory.metadata["source"] == "context"
     ]
     assert [(memory.text, memory.metadata["speaker"], memory.metadata.get("sender")) for memory in others] == [
         ("I hate sushi.", "Ben", None)
@@ -51,16 +50,17 @@ async def test_reply_finds_its_question_unless_that_is_hidden_or_erased(harness:
     await harness.upload(uid, "result.json", chat)
     await harness.project_everything()
     memories = {
-        memory.text: memory for memory in await harness.memory_store.list_memories(uid) if memory.metadata.get("thread")
+        memory.text: memory
+        for memory in await harness.adapters.index.list_memories(uid)
+        if memory.metadata.get("thread")
     }
-    namespace = Namespace(uid, harness.memory_store, memories.values())
+    namespace = await harness.twins[uid].memory.load_namespace()
     question = memories["Seen it?"]
     reply = memories["Twice"]
-    assert namespace.find_question(reply, lambda _: True) == question
-    assert namespace.find_question(memories["Bye"], lambda _: True) is None
-    assert namespace.find_question(reply, lambda other: other != question) is None
-    namespace.forget([question.metadata["journal_id"]])
-    assert namespace.find_question(reply, lambda _: True) is None
+    assert await namespace.find_questions([reply, memories["Bye"]], bool) == {reply.id: question}
+    assert await namespace.find_questions([reply], lambda other: other != question) == {}
+    await harness.adapters.index.write(uid, [], [question.metadata["journal_id"]])
+    assert await namespace.find_questions([reply], bool) == {}
 
 
 async def test_reimported_messages_are_not_duplicated(harness: TwinHarness) -> None:

@@ -70,6 +70,7 @@ async def take_snapshot(harness: TwinHarness) -> dict[str, Any]:
     for uid in PEOPLE:
         memories = await harness.memory_store.list_memories(uid)
         snapshot[f"memories of {uid}"] = {memory.id: (memory.text, memory.metadata) for memory in memories}
+        snapshot[f"index of {uid}"] = sorted(await harness.adapters.index.list_memories(uid))
         for question in QUESTIONS:
             found = await harness.memory_store.search(uid, question)
             snapshot[f"{uid} recalls for {question}"] = sort_results((hit.score, hit.id) for hit in found)
@@ -115,6 +116,7 @@ async def test_rebuilt_projections_are_identical(harness: TwinHarness) -> None:
     assert await drop_projections(harness.adapters) > 10
     for uid in PEOPLE:
         assert await harness.memory_store.list_memories(uid) == []
+        assert await harness.adapters.index.list_memories(uid) == []
         assert await harness.graph.list_facts(person_group(uid), harness.adapters.clock.now()) == []
         assert await harness.adapters.leases.get_position(twin_address(uid)) == 0
 

@@ -88,7 +88,7 @@ async def test_changed_answer_corrects_every_export_and_the_project(harness: Twi
     assert await list_shared(harness, project) == ["Ben: I love golf.", "sailor: I love jazz.", "sailor: I love tea."]
     await harness.activate(uid)
     await harness.project_everything()
-    memories = await harness.memory_store.list_memories(uid)
+    memories = await harness.adapters.index.list_memories(uid)
     assert [memory.text for memory in memories if memory.metadata["source"] == "context"] == ["I love golf."]
 
 

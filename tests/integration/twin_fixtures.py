@@ -62,6 +62,7 @@ class TwinHarness:
             leases=adapters.leases,
             snapshots=PostgresSnapshots(adapters.postgres),
             memory_store=self.memory_store,
+            index=adapters.index,
             graph=self.graph,
             embedder=self.embedder,
             people=adapters.registry,

@@ -14,6 +14,6 @@ async def test_memories_are_not_read_in_the_event_loop() -> None:
     stores.list_memories.return_value = [memory]
     stores.read.return_value = []
     stores.cypher.return_value = []
-    await ProjectionAuditor(stores, stores, stores, MagicMock()).compare("ana", "Ana", 0)
+    await ProjectionAuditor(stores, stores, stores, stores, MagicMock()).compare("ana", "Ana", 0)
     assert threads
     assert threading.get_ident() not in threads

@@ -15,6 +15,7 @@ from ingestion.events.project_copies import build_shared_events
 from ingestion.events.upload import UploadContext
 from ingestion.parsers.registry import parse_file
 from memory.encoders.caching import CachingEmbedder
+from memory.retrieval.volatile_index import VolatileIndex
 from negotiation.config import RoomEnvironment, RoomRequest
 from negotiation.room import Room
 from negotiation.rooms import Rooms
@@ -103,6 +104,7 @@ class TwinWorld:
             leases=self.leases,
             snapshots=cast(Any, Discard()),
             memory_store=cast(Any, self.memory_store),
+            index=VolatileIndex(),
             graph=cast(Any, self.graph),
             embedder=embedder,
             people=self,

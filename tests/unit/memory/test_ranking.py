@@ -3,21 +3,25 @@
 from datetime import UTC, datetime
 from math import log
 from typing import Any
-from unittest.mock import AsyncMock
 
 import pytest
 
 from memory.retrieval.keyword_index import KeywordIndex, extract_terms
-from memory.retrieval.namespace import MemoryQuery, Namespace, deduplicate, is_expired
 from memory.retrieval.periods import find_periods
 from memory.retrieval.query import find_people, strip_names, to_first_person
+from memory.retrieval.ranking import deduplicate
+from memory.retrieval.search import MemoryQuery, is_expired
+from memory.retrieval.volatile_index import VolatileIndex
 from parley.records import Memory
+from tests.unit.memory.namespaces import build_namespace
 
 NOW = datetime(2026, 6, 2, tzinfo=UTC)
 
 
 def memory(id: str, text: str = "", score: float = 0.0, **metadata: Any) -> Memory:
-    return Memory(id=id, person="mel", text=text, metadata={"created_at": "2026-01-01"} | metadata, score=score)
+    return Memory(
+        id=id, person="mel", text=text, metadata={"created_at": "2026-01-01", "journal_id": id} | metadata, score=score
+    )
 
 
 def message(id: str, text: str, **metadata: Any) -> Memory:
@@ -33,13 +37,13 @@ async def search(question: str, *memories: Memory, hidden: str = "") -> list[str
 
     The store returns the memories that have a score, which is their cosine.
     """
-    memory_store = AsyncMock(search=AsyncMock(return_value=[memory for memory in memories if memory.score]))
+    namespace = await build_namespace("mel", memories)
 
     def is_allowed(memory: Memory) -> bool:
         return memory.id != hidden
 
     query = MemoryQuery(question, ["Mel"], NOW, is_allowed)
-    return [hit.id for hit in await Namespace("mel", memory_store, memories).search(query)]
+    return [hit.id for hit in await namespace.search(query)]
 
 
 # --- BM25 ---
@@ -157,27 +161,23 @@ async def test_a_code_is_found_although_the_store_misses_it() -> None:
     assert (await search("QX7731", *others, memory("exact", "Booking QX7731")))[0] == "exact"
 
 
-@pytest.mark.parametrize("indexed", [[], ["old"]])
-async def test_a_memory_is_found_although_only_the_store_knows_it_yet(indexed: list[str]) -> None:
-    stored = [memory("new", "Hot broth", 0.9), memory("old", "Tea", 0.1)]
-    memory_store = AsyncMock(search=AsyncMock(return_value=stored))
-    namespace = Namespace("mel", memory_store, [memory for memory in stored if memory.id in indexed])
+async def test_a_retracted_memory_is_not_found_although_mem0_still_has_it() -> None:
+    index = VolatileIndex()
+    namespace = await build_namespace("mel", [memory("gone", "Hot broth", 0.9), memory("kept", "Tea", 0.1)], index)
+    await index.write("mel", [], ["gone"])
 
-    hits = await namespace.search(MemoryQuery("soup", ["Mel"], NOW, allow_all))
-
-    assert [hit.id for hit in hits] == ["new", "old"]
+    assert [hit.id for hit in await namespace.search(MemoryQuery("soup", ["Mel"], NOW, allow_all))] == ["kept"]
 
 
 @pytest.mark.parametrize("question", ["soup", "1 January", "Who is Bo?"])
 async def test_a_search_follows_what_was_added_replaced_and_forgotten_since_the_last(question: str) -> None:
     memories = [message(id, f"Soup {id}", speaker="Bo", journal_id=id) for id in ("gone", "edited", "kept", "new")]
-    namespace = Namespace("mel", AsyncMock(search=AsyncMock(return_value=[])), memories[:3])
+    index = VolatileIndex()
+    namespace = await build_namespace("mel", [memory.with_score(0) for memory in memories[:3]], index)
     query = MemoryQuery(question, ["Mel"], NOW, allow_all)
     await namespace.search(query)
 
-    namespace.forget(["gone"])
-    namespace.add(memory("edited", "Tea", created_at="2026-03-01"))
-    namespace.add(memories[3])
+    await index.write("mel", [memory("edited", "Tea", created_at="2026-03-01"), memories[3]], ["gone", "edited"])
 
     assert {hit.id for hit in await namespace.search(query)} == {"kept", "new"}
 
@@ -188,7 +188,7 @@ async def test_expired_and_hidden_memories_are_left_out() -> None:
 
 
 async def test_a_reply_is_found_by_its_question_unless_that_is_hidden() -> None:
-    chat = message("a", "Nice weather.", thread="other"), message("b", "Which instrument?"), message("c", "The oboe.")
+    chat = message("b", "Which instrument?"), message("c", "The oboe."), message("a", "Nice weather.", thread="other")
     assert await search("instrument", *chat) == ["c", "b", "a"]
     assert await search("instrument", *chat, hidden="b") == ["a", "c"]
 
@@ -304,16 +304,13 @@ def test_an_entry_expires_when_its_utc_day_has_passed() -> None:
     assert not is_expired(memory("b"), datetime(2999, 1, 1, tzinfo=UTC))
 
 
-def test_surrounding_passages_come_by_distance_and_without_the_forgotten() -> None:
+async def test_surrounding_passages_come_by_distance_and_without_the_forgotten() -> None:
     passages = [
         memory(str(n), journal_id=f"j{n}", source="document", sha256="file", start=10 * n, end=10 * n + 9)
         for n in range(6)
     ]
-    namespace = Namespace("mel", AsyncMock(), [*reversed(passages), *passages])
-    namespace.forget(["j1"])
-    assert [memory.id for memory in namespace.find_surrounding([passages[3]])] == ["2", "4", "5", "0"]
-
-    namespace.forget(["j2"])
-    assert [memory.id for memory in namespace.find_surrounding([passages[3]])] == ["4", "5", "0"]
-    namespace.add(passages[2])
-    assert [memory.id for memory in namespace.find_surrounding([passages[3]])] == ["2", "4", "5", "0"]
+    index = VolatileIndex()
+    namespace = await build_namespace("mel", [*reversed(passages), *passages], index)
+    for added, removed, expected in (([], ["j1"], "2450"), ([], ["j2"], "450"), ([passages[2]], [], "2450")):
+        await index.write("mel", added, removed)
+        assert [memory.id for memory in await namespace.find_surrounding([passages[3]], 9)] == list(expected)

@@ -1,7 +1,6 @@
 """Which of a person's words reach the matcher."""
 
 from datetime import UTC, datetime, timedelta
-from typing import Any, cast
 from uuid import uuid4
 
 import pytest
@@ -18,9 +17,9 @@ from parley.profile.matching import Passage
 from parley.profile.withheld import fingerprint_sentence
 from parley.records import Memory
 from scenarios.simulation.room import build_profile_event, build_stored_event
-from scenarios.volatile_twin import Discard
 from tests.profiles import NOW, make_entry, make_profile
 from tests.unit.matching.requests import make_request
+from tests.unit.memory.namespaces import build_namespace
 from tests.unit.rating.fixtures import like
 
 PAGE_ID = str(uuid4())
@@ -45,7 +44,7 @@ async def retrieve(
     memories: list[Memory], *events: NewEvent, use: Use = "value_summary", importing: bool = False
 ) -> tuple[Passage, ...]:
     async def load() -> Namespace:
-        return Namespace("ana", cast(Any, Discard()), memories)
+        return await build_namespace("ana", memories)
 
     fold = ProfileFold("ana", "Ana", "UTC")
     fold.is_importing = importing

@@ -32,7 +32,8 @@ def world() -> TwinWorld:
 
 
 async def read_projections(world: TwinWorld) -> str:
-    return " ".join(record.text for record in (*await world.memory_store.list_memories("ana"), *world.graph.stored))
+    memories = await world.memory_store.list_memories("ana") + await world.dependencies.index.list_memories("ana")
+    return " ".join(record.text for record in (*memories, *world.graph.stored))
 
 
 @pytest.mark.parametrize(
@@ -183,13 +184,13 @@ async def test_other_twins_forget_shared_text_until_it_is_undone(world: TwinWorl
     assert "my tent" in await world.ask("ben", "Who can lend a tent?", "m2", "ben")
 
 
-@pytest.mark.parametrize("method", ["list_memories", "search"])
+@pytest.mark.parametrize(("store", "method"), [("index", "list_memories"), ("memory_store", "search")])
 async def test_nothing_is_forgotten_during_an_outage(
-    world: TwinWorld, monkeypatch: pytest.MonkeyPatch, method: str
+    world: TwinWorld, monkeypatch: pytest.MonkeyPatch, store: str, method: str
 ) -> None:
     await send(world, OLIVES)
     with monkeypatch.context() as outage:
-        outage.setattr(world.memory_store, method, AsyncMock(side_effect=RetrievalError("down")))
+        outage.setattr(getattr(world.dependencies, store), method, AsyncMock(side_effect=RetrievalError("down")))
         assert "ask me again" in (await send(world, f"Forget what I said about olives. {ALLERGY}")).full_text
     assert await list_profile(world) == {"Likes olives", ALLERGIC}
     assert (await send(world, "Forget what I said about olives.")).full_text.startswith("I've forgotten")

@@ -1,6 +1,5 @@
 """What the twin reports about a message, and what evidence reaches a generator. LLM outputs are scripted."""
 
-import asyncio
 from dataclasses import replace
 from typing import Any
 from unittest.mock import AsyncMock, Mock
@@ -15,7 +14,7 @@ from parley.cost import Cost, report_cost
 from parley.errors import LlmUnavailable
 from parley.identity import project_group
 from parley.profile.extraction import Extraction
-from parley.records import Entity, Fact, Memory
+from parley.records import Entity, Fact
 from parley.text.caches import clear_caches
 from parley.text.words import fold_text
 from tests.profiles import NOW
@@ -196,30 +195,9 @@ async def test_a_fact_inside_an_earlier_question_reaches_the_llm(world: TwinWorl
 
 async def test_a_question_is_found_by_search_like_any_other_message(world: TwinWorld) -> None:
     await send(world, message := "Can we avoid stairs, with my bad knee?")
-    index = retrieval.Retrieval(await world.get_person("ana"), world.dependencies)
+    index = (await world.twin("ana")).memory.retrieval
     found = await index.gather(retrieval.RetrievalRequest("knee", "another", "", "ana"))
     assert [evidence.quote for evidence in found.evidence] == [message]
-
-
-async def test_the_index_is_built_once_and_loses_what_is_forgotten_meanwhile(
-    world: TwinWorld, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    await send(world, "The tent is green.")
-    [stored] = await world.memory_store.list_memories("ana")
-    release = asyncio.Event()
-
-    async def load_slowly(_: str) -> list[Memory]:
-        await release.wait()
-        return [stored]
-
-    monkeypatch.setattr(world.memory_store, "list_memories", load := AsyncMock(side_effect=load_slowly))
-    index = retrieval.Retrieval(await world.get_person("ana"), world.dependencies)
-    together = asyncio.gather(
-        index.load_namespace(), index.load_namespace(), index.update_index([], [stored.metadata["journal_id"]])
-    )
-    asyncio.get_running_loop().call_soon(release.set)
-    namespace, *_ = await together
-    assert (load.await_count, namespace.known) == (1, {})
 
 
 def test_no_function_keeps_a_text_once_caches_are_cleared() -> None:

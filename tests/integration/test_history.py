@@ -1,30 +1,28 @@
-"""Messages in bulk share rows in Mem0, but are found, cited and deleted one by one."""
+"""Messages in bulk share vectors in the search index, but are found, cited and deleted one by one."""
 
 from collections.abc import AsyncIterator, Sequence
-from datetime import timedelta
-from functools import partial
+from contextlib import suppress
 from typing import Any
+from unittest.mock import AsyncMock
 
 import psycopg
 import pytest
 import pytest_asyncio
 
-from actors.profile.memories import as_stored
+from actors.chat.retrieval import RetrievalRequest
+from actors.indexing import Indexer
 from actors.reconciliation import ProjectionAuditor
-from memory.retrieval.mem0_store import build_metadata, plan_rows
-from memory.retrieval.windows import unpack_row
+from memory.retrieval.catalogue import is_history
 from parley.errors import RetrievalError, SyncError
 from parley.events.twin import Retracted
 from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent
-from parley.ports import NewMemory
 from serving.erasure.receipts import ErasureTarget
-from tests.contracts.memories import NOW, make_memory
+from tests.contracts.memories import KAYAK, NOW, make_messages
 from tests.e2e.exports import make_whatsapp_export
 from tests.integration.erasure import make_eraser
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
-KAYAK = "The kayak is in the boathouse."
 CHAT = "WhatsApp Chat with Ben.txt"
 
 
@@ -36,78 +34,20 @@ async def harness(
         yield harness
 
 
-def make_messages(count: int) -> list[NewMemory]:
-    return [
-        make_memory(
-            f"event-{number}",
-            KAYAK if number == 10 else "schön 👍\nok",
-            domain="message",
-            whose="other" if number % 2 else "own",
-            speaker="Ben" if number % 2 else None,
-            created_at=NOW + timedelta(hours=number),
-            extra={"part": 0, "thread": "Ben", "start": number},
-        )
-        for number in range(count)
-    ]
-
-
 def make_export(name: str, count: int) -> Any:
     return make_whatsapp_export([(name, KAYAK) if n == 10 else ("Ben", f"ok {n}") for n in range(count)])
 
 
 def read_rows(database: str, person: str) -> list[str]:
     with psycopg.connect(database) as connection:
-        query = "SELECT payload::text FROM memory WHERE payload->>'user_id' = %s"
-        return [payload for (payload,) in connection.execute(query, [person])]
-
-
-async def assert_stored(harness: TwinHarness, person: str, expected: Sequence[NewMemory]) -> None:
-    stored = sorted(await harness.memory_store.list_memories(person), key=lambda memory: memory.metadata["start"])
-    assert [(memory.text, memory.metadata) for memory in stored] == [
-        (memory.text, build_metadata(memory)) for memory in expected
-    ]
+        query = """SELECT r::text FROM indexed_text r WHERE stream = %(stream)s
+            UNION ALL SELECT r::text FROM posting r WHERE stream = %(stream)s
+            UNION ALL SELECT r::text FROM text_window r WHERE stream = %(stream)s"""
+        return [row for (row,) in connection.execute(query, {"stream": twin_address(person)})]
 
 
 async def fail(*_: object) -> None:
     raise RetrievalError("interrupted")
-
-
-async def test_overlapping_writes_store_each_message_once(harness: TwinHarness, fresh_database: str) -> None:
-    messages = make_messages(450)
-    for batch in (messages[:3], messages[:230], messages[1:], messages[300:302]):  # the first get a row each
-        await harness.memory_store.write("retry", batch)
-    await assert_stored(harness, "retry", messages)
-    rows = read_rows(fresh_database, "retry")
-    assert len(rows) < 30
-    assert "".join(rows).count("event-") == 450
-    assert await harness.memory_store.clear("retry") == 450
-
-
-@pytest.mark.parametrize(("count", "step"), [(1, "_add"), (40, "_delete")])
-async def test_interrupted_forget_keeps_only_the_neighbours(
-    harness: TwinHarness, fresh_database: str, monkeypatch: pytest.MonkeyPatch, count: int, step: str
-) -> None:
-    person = f"forget{count}"
-    messages = make_messages(200)
-    await harness.memory_store.write(person, messages)
-    before = (await harness.memory_store.search(person, "kayak"))[0].score
-    forget = partial(harness.memory_store.forget, person, [message.journal_id for message in messages[10 : 10 + count]])
-    with monkeypatch.context() as patch, pytest.raises(RetrievalError):
-        patch.setattr(harness.memory_store, step, fail)
-        await forget()
-    await assert_stored(harness, person, messages)
-    assert await forget() == count
-    await assert_stored(harness, person, messages[:10] + messages[10 + count :])
-    assert "kayak" not in "".join(read_rows(fresh_database, person))
-    assert (await harness.memory_store.search(person, "kayak"))[0].score < before - 0.2
-
-
-@pytest.mark.parametrize("difference", [{"private": True}, {"project": "trip"}, {"thread": "Cleo"}])
-def test_audiences_and_threads_share_no_window(difference: dict[str, Any]) -> None:
-    messages = make_messages(200)
-    messages[10].extra.update(difference)
-    (window,) = (row for row in plan_rows("ana", messages)[1] if "kayak" in str(row.embedded_text))
-    assert [memory.text for memory in unpack_row(as_stored("ana", window))] == [KAYAK]
 
 
 async def test_message_is_cited_before_and_after_embedding(harness: TwinHarness) -> None:
@@ -123,7 +63,9 @@ async def test_message_is_cited_before_and_after_embedding(harness: TwinHarness)
         assert event
         assert (evidence.quote, evidence.whose, event.event.text) == (KAYAK, "own", KAYAK)
         position = await twin.memory.observe([])
-        auditor = ProjectionAuditor(adapters.journal, harness.memory_store, harness.graph, adapters.clock)
+        auditor = ProjectionAuditor(
+            adapters.journal, harness.memory_store, adapters.index, harness.graph, adapters.clock
+        )
         assert not any(await auditor.compare(uid, "Early", position))
     assert KAYAK in [memory.text for memory in await harness.twins[uid].memory.search_memories("canoe in a shed", 3)]
 
@@ -148,7 +90,7 @@ async def test_backlog_survives_a_restart_and_follows_retractions(
     await harness.upload(uid, CHAT, make_export("Late", 210))
     monkeypatch.setattr("actors.twin_memory._BATCH_SIZE", 205)
     with monkeypatch.context() as patch, pytest.raises(SyncError):
-        patch.setattr(harness.memory_store, "write", fail)
+        patch.setattr(harness.adapters.index, "set_vectors", fail)
         await (await harness.activate(uid)).memory.observe([])  # leaves a snapshot that is ahead of the projections
     twin = await harness.activate(uid)
     (found,) = await twin.memory.search_memories("kayak", 1)
@@ -159,7 +101,7 @@ async def test_backlog_survives_a_restart_and_follows_retractions(
     await twin.memory.observe([])
     stored = [
         memory.text
-        for memory in await harness.memory_store.list_memories(uid)
+        for memory in await harness.adapters.index.list_memories(uid)
         if memory.metadata["domain"] == "message"
     ]
     assert len(stored) == 209
@@ -174,16 +116,72 @@ async def test_erasing_one_message_keeps_its_neighbours(harness: TwinHarness, fr
     (found,) = await twin.memory.search_memories("kayak", 1)
     target = ErasureTarget(what="memory", of=uid, name=found.metadata["journal_id"])
     receipt = await make_eraser(harness, rewrite_after_s=3600).erase(target)
-    assert receipt.removed["mem0"] == 1
+    assert receipt.removed["indexed_text"] == 1
     assert "kayak" not in "".join(read_rows(fresh_database, uid))
-    auditor = ProjectionAuditor(adapters.journal, harness.memory_store, harness.graph, adapters.clock)
+    auditor = ProjectionAuditor(adapters.journal, harness.memory_store, adapters.index, harness.graph, adapters.clock)
     assert not any(await auditor.compare(uid, "Erin", position))
 
 
-async def test_the_newest_are_a_prefix_of_all_memories(harness: TwinHarness) -> None:
-    notes = [make_memory(f"note-{n}", "A note.", created_at=NOW + timedelta(hours=197)) for n in range(5)]
-    await harness.memory_store.write("pages", [*make_messages(200), *notes])
-    everything = await harness.memory_store.list_memories("pages")
-    assert [memory.metadata["journal_id"] for memory in everything[:2]] == ["event-199", "event-198"]
-    for count in (1, 3, 6, 50):
-        assert await harness.memory_store.list_memories("pages", newest=count) == everything[:count]
+async def test_a_woken_twin_loads_little_of_a_history_and_mem0_has_none(
+    harness: TwinHarness, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    uid = await harness.person("wren")
+    index = harness.adapters.index
+    await index.write(uid, make_messages(5000))
+    await harness.upload(uid, CHAT, make_export("Wren", 20))
+    await (await harness.activate(uid)).memory.observe([])
+    assert not any(map(is_history, await harness.memory_store.list_memories(uid)))
+
+    monkeypatch.setattr(index, "load", load := AsyncMock(wraps=index.load))
+    request = RetrievalRequest("Where is Ben's kayak?", "s", "", uid, wide=True)
+    found = await (await harness.activate(uid)).memory.retrieval.gather(request)
+
+    assert KAYAK in [evidence.quote for evidence in found.evidence]
+    assert sum(len(call.args[1]) for call in load.call_args_list) < 1500
+
+
+async def test_an_empty_index_answers_by_words_and_is_then_embedded_without_a_new_event(harness: TwinHarness) -> None:
+    """That is the state after an upgrade."""
+    uid = await harness.person("uma")
+    await harness.upload(uid, CHAT, make_export("Uma", 210))
+    await (await harness.activate(uid)).memory.observe([])
+    await harness.adapters.index.clear(uid)
+
+    memory = (await harness.activate(uid)).memory
+    assert KAYAK in [found.text for found in await memory.search_memories("kayak", 3)]
+    assert KAYAK not in [found.text for found in await memory.search_memories("canoe", 3)]
+    await memory.observe([])
+    assert KAYAK in [found.text for found in await memory.search_memories("canoe", 3)]
+
+
+async def test_a_damaged_index_is_repaired(harness: TwinHarness) -> None:
+    uid = await harness.person("dora")
+    await harness.upload(uid, CHAT, make_export("Dora", 20))
+    memory = (await harness.activate(uid)).memory
+    await memory.observe([])
+    index = harness.adapters.index
+    before = await index.list_memories(uid)
+    await index.write(uid, make_messages(1), [next(filter(is_history, before)).metadata["journal_id"]])
+
+    assert await memory.repair_projections()
+    assert sorted(await index.list_memories(uid)) == sorted(before)
+
+
+@pytest.mark.parametrize(("refused", "waiting"), [("kayak", 0), ("", 20)])
+async def test_a_refused_text_holds_up_no_other_but_a_broken_embedder_loses_none(
+    harness: TwinHarness, refused: str, waiting: int
+) -> None:
+    async def embed(texts: Sequence[str]) -> list[list[float]]:
+        if any(refused in text for text in texts):
+            raise RetrievalError("refused")
+        return await harness.embedder.embed(texts)
+
+    uid = f"refused{waiting}"
+    index = harness.adapters.index
+    await index.write(uid, make_messages(20))
+    with suppress(RetrievalError):
+        await Indexer(uid, harness.build_dependencies(embedder=AsyncMock(embed=embed))).embed_history(1)
+
+    [vector] = await harness.embedder.embed(["boat"])
+    assert len(await index.list_unembedded(uid, 1, 99)) == waiting
+    assert len(await index.find_nearest(uid, vector, 99)) == (0 if waiting else 19)

@@ -1,0 +1,95 @@
+"""What one search has read from the index. It loads a memory only when the search gets to it."""
+
+from collections.abc import Callable, Collection, Iterable, Sequence
+from itertools import batched
+
+import numpy as np
+from numpy.typing import NDArray
+
+from memory.retrieval.catalogue import is_message, label_session
+from memory.retrieval.index import IndexStatus, SearchIndex
+from memory.retrieval.keyword_index import Numbers, Scores
+from memory.retrieval.windows import locate_message
+from parley.records import Memory
+
+type Mask = NDArray[np.bool_]
+"""A flag for every text, at the position of its number."""
+
+_MIN_PAGE = 32
+
+
+class Pool:
+    """The memories that one search may see, by their numbers. Those that are indexed meanwhile are left out.
+
+    Args:
+        allowed: The access filter. No method returns a memory that it rejects.
+
+    Attributes:
+        scope: Which memories are worth loading. The search narrows it.
+        numbers: The numbers of the loaded memories, by ID.
+    """
+
+    def __init__(self, person: str, index: SearchIndex, status: IndexStatus, allowed: Callable[[Memory], bool]) -> None:
+        self._person = person
+        self._index = index
+        self._allowed = allowed
+        self.size = status.size
+        self.texts = status.texts
+        self.scope: Mask = np.ones(status.size, dtype=bool)
+        self.numbers: dict[str, int] = {}
+        self._loaded: dict[int, Memory | None] = {}
+
+    def mark(self, groups: Iterable[Numbers]) -> Mask:
+        """Return which memories are in any of these groups."""
+        mask = np.zeros(self.size, dtype=bool)
+        for numbers in groups:
+            mask[numbers[numbers < self.size]] = True
+        return mask
+
+    def narrow(self, numbers: Numbers) -> list[int]:
+        """Return the numbers that are in scope, in order."""
+        known = numbers[numbers < self.size]
+        return known[self.scope[known]].tolist()
+
+    def look_up[T: np.generic](self, values: NDArray[T], memories: Iterable[Memory]) -> NDArray[T]:
+        """Return the values of some loaded memories, from an array over all."""
+        return values[[self.numbers[memory.id] for memory in memories]]
+
+    async def load(self, numbers: Sequence[int]) -> list[Memory]:
+        """Return the allowed memories with these numbers, in order."""
+        if missing := dict.fromkeys(number for number in numbers if number not in self._loaded):
+            self._loaded |= missing
+            for number, memory in (await self._index.load(self._person, missing)).items():
+                if self._allowed(memory):
+                    self._loaded[number] = memory
+                    self.numbers[memory.id] = number
+        return [memory for number in numbers if (memory := self._loaded[number])]
+
+    async def take(self, numbers: Numbers, count: int) -> list[Memory]:
+        """Return the first `count` allowed memories among these numbers."""
+        taken: list[Memory] = []
+        for page in batched(self.narrow(numbers), max(count, _MIN_PAGE)):
+            taken += await self.load(page)
+            if len(taken) >= count:
+                break
+        return taken[:count]
+
+    async def take_best(self, scores: Scores, among: Mask, count: int) -> list[Memory]:
+        """Return the `count` allowed memories with the highest scores `among` the marked. A tie goes to the newer."""
+        numbers = np.flatnonzero(among)[::-1]
+        return await self.take(numbers[np.argsort(-scores[numbers], kind="stable")], count)
+
+    async def find_sessions(self, memories: Collection[Memory]) -> list[list[int]]:
+        """Return the numbers in each message's session, and that of any other memory alone, without repeats."""
+        firsts: dict[str, Memory] = {}
+        for memory in memories:
+            firsts.setdefault(label_session(memory) if is_message(memory) else memory.id, memory)
+
+        labels = [label for label, memory in firsts.items() if is_message(memory)]
+        members = await self._index.find_labelled(self._person, labels)
+        return [self.narrow(members[key]) if key in members else [self.numbers[key]] for key in firsts]
+
+    async def load_sessions(self, sessions: Sequence[Sequence[int]]) -> list[list[Memory]]:
+        """Return the allowed memories of each session, in the order in which they were written."""
+        await self.load([number for session in sessions for number in session])  # in one round trip
+        return [sorted(await self.load(session), key=locate_message) for session in sessions]

@@ -1,0 +1,276 @@
+"""One search of a person's memories: by meaning, by words and titles, and by when and with whom they were written.
+
+The index gives the numbers of what matches, and arrays over all numbers add that up. Only the most promising
+memories are then loaded, and scored within their conversations.
+"""
+
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from datetime import date, datetime, timedelta
+from itertools import chain
+from typing import NamedTuple
+
+import numpy as np
+
+from memory.retrieval import ranking
+from memory.retrieval.catalogue import PROJECT, WITH, label_participant, read_titled
+from memory.retrieval.index import SearchIndex
+from memory.retrieval.keyword_index import Posting, Scores
+from memory.retrieval.periods import find_periods
+from memory.retrieval.pool import Mask, Pool
+from memory.retrieval.query import find_names, find_people, find_subjects, has_name, strip_names
+from parley.records import Memory
+from parley.schedule import DateRange
+
+_MAX_CANDIDATES = 250
+_MAX_PLAIN_HITS = 5  # that are scored even if many others fit the period or the person
+_MAX_SESSIONS = 80
+_MIN_SESSIONS = 16
+_ENOUGH_MEMORIES = 330  # Long sessions take time to score, so fewer of them are taken.
+_WORD_EXAMPLES = 5
+_USUAL_CHARS = 100  # of a memory that has not been loaded
+_MAX_ENTITY_TEXTS = 60
+_MAX_DELAY = timedelta(days=4)  # between an event and a text about it
+
+# Weights, in units of cosine.
+_ENTITY_WEIGHT = 0.15
+_PERSON_WEIGHT = 0.3
+_SPEAKER_WEIGHT = 0.2
+_PERIOD_WEIGHT = 0.4
+_AFTER_PERIOD_WEIGHT = 0.3
+
+
+class MemoryQuery(NamedTuple):
+    """A search request.
+
+    Attributes:
+        text: The question. It may be empty if there is a period or a person.
+        names: The name and aliases of the owner of the memories.
+        at: The current time, for expiry and relative dates. Days are counted in its zone.
+        allowed: The access filter. Other memories are neither returned nor used as context.
+        entities: The names of the graph entities that match the question.
+        period: Search only what is from these days.
+        person: Search only what names this person, or is from a conversation with them.
+        is_topic: The days and people in the text are options to choose from, and do not say where to look.
+        projects: Search only what was shared with these projects. It spares `allowed` the rest of a history.
+    """
+
+    text: str
+    names: Sequence[str]
+    at: datetime
+    allowed: Callable[[Memory], bool]
+    entities: Sequence[str] = ()
+    period: DateRange | None = None
+    person: str = ""
+    is_topic: bool = False
+    projects: Collection[str] | None = None
+
+    def admits(self, memory: Memory) -> bool:
+        """Whether a memory is allowed and has not expired."""
+        return self.allowed(memory) and not is_expired(memory, self.at)
+
+
+class Search:
+    """The steps of one search. Call `read_question`, and then `rank`. Both raise `RetrievalError`."""
+
+    def __init__(self, person: str, index: SearchIndex, pool: Pool, query: MemoryQuery) -> None:
+        self._person = person
+        self._index = index
+        self._pool = pool
+        self._query = query
+
+        self._matches = np.zeros(pool.size)  # how well each memory fits the question's words and meaning
+        self._bonuses = np.zeros(pool.size)  # from the period, the people and the entities that were asked about
+        self._by_period = np.zeros(pool.size)
+        self._terms: ranking.Terms = ()
+        self._subjects: set[str] = set()  # the names of those whom the question is about
+        self._scored: dict[str, list[Memory]] = {}  # sessions, by the ID of their first memory
+
+    async def read_question(self) -> None:
+        """Score all memories by the question's words, days and people, and apply the query's filters.
+
+        A period or person in the question's words only raises the memories that fit, because code may misread them.
+        """
+        query = self._query
+        pool = self._pool
+        hints = "" if query.is_topic else query.text
+        if query.projects is not None:
+            pool.scope &= await self._find_labelled([PROJECT + project for project in query.projects])
+
+        labels = await self._index.list_labels(self._person, WITH) if hints or query.person else []
+        correspondents = [label.removeprefix(WITH) for label in labels]
+        speakers = await self._keep_visible(find_names(hints, correspondents), WITH)
+        people = [query.person] if query.person else list(find_people(hints, query.names, speakers))
+        self._subjects = find_subjects(query.text, query.names, speakers)
+
+        words = strip_names(query.text, [*query.names, *speakers])
+        phrases = [words, *people, *query.entities]
+        postings = dict(zip(phrases, await self._index.match(self._person, phrases), strict=True))
+        self._matches, self._terms = await ranking.match_words(pool, postings[words])
+
+        is_with = pool.mark([])
+        for name in people:
+            is_with |= self._find_containing(postings[name]) | await self._find_conversations(name, correspondents)
+        periods = [query.period] if query.period else find_periods(hints, query.at.date())
+        self._by_period = await self._score_periods(periods)
+        self._bonuses = self._by_period + _PERSON_WEIGHT * is_with + self._score_entities(postings)
+
+        if query.period:
+            pool.scope &= self._by_period == _PERIOD_WEIGHT
+        if query.person:
+            pool.scope &= is_with
+
+    async def rank(self, cosines: Mapping[int, float]) -> list[Memory]:
+        """Return the matching memories, best first, and each wording once.
+
+        Args:
+            cosines: Those of the memories that are nearest in meaning, by number. All others count as the last of them.
+        """
+        pool = self._pool
+        nearest = {number: cosine for number, cosine in cosines.items() if number < pool.size}
+        is_match = self._matches > 0
+        is_match[list(nearest)] = True
+        by_meaning = np.full(pool.size, min(nearest.values(), default=0.0))
+        by_meaning[list(nearest)] = list(nearest.values())
+        self._matches += by_meaning
+
+        is_candidate = is_match | (self._bonuses > 0)
+        promising = await pool.take_best(self._matches + self._bonuses, is_candidate, _MAX_CANDIDATES)
+        plain = await pool.take_best(self._matches, is_match, _MAX_PLAIN_HITS)
+        sessions = await self._score_sessions([*plain, *promising])
+        hits = self._deduplicate(sorted(chain.from_iterable(sessions), key=lambda hit: -hit.score))
+        if self._query.is_topic or not hits:
+            return hits
+
+        is_candidate[[pool.numbers[hit.id] for hit in hits]] = True
+        leading = ranking.select_leading(hits, {hit.id: self._matches[pool.numbers[hit.id]] for hit in hits})
+        return self._deduplicate(leading + await self._follow_hits(hits, plain, is_candidate))
+
+    async def _follow_hits(self, hits: Sequence[Memory], plain: Sequence[Memory], is_candidate: Mask) -> list[Memory]:
+        """Rank again, in favour of the words and days of the best hits (pseudo-relevance feedback).
+
+        One event leaves several texts, and many of them share no word with a question about it.
+
+        Args:
+            plain: The best matches without any bonus.
+            is_candidate: What the question itself has found.
+        """
+        pool = self._pool
+        examples = hits[:_WORD_EXAMPLES]
+        postings = await self._index.match(self._person, [read_titled(hit) for hit in examples])
+        shared_words = ranking.score_shared_words(pool, examples, postings)
+        is_related = is_candidate | (shared_words > 0)  # Its day alone does not make a memory related.
+
+        def score_feedback(memories: Sequence[Memory]) -> Scores:
+            """Return what each of these memories gains from the best hits."""
+            lengths = [len(read_titled(memory)) for memory in memories]
+            resemblance = pool.look_up(shared_words, memories) / np.sqrt(lengths)
+            nearness = ranking.score_nearness(memories, hits, self._query.at.tzinfo)
+            return pool.look_up(is_related, memories) * (resemblance + nearness)
+
+        # A memory's day and length are known only once it is loaded, so an estimate chooses which are.
+        scores = self._matches + self._bonuses
+        candidates = await pool.take_best(scores + shared_words / _USUAL_CHARS**0.5, is_related, _MAX_CANDIDATES)
+        order = np.argsort(-pool.look_up(scores, candidates) - score_feedback(candidates), kind="stable")
+        sessions = await self._score_sessions([*plain, *(candidates[place] for place in order)])
+
+        scored = list(chain.from_iterable(sessions))
+        feedback = dict(zip((hit.id for hit in scored), score_feedback(scored).tolist(), strict=True))
+        return ranking.rank_with_feedback(sessions, feedback)
+
+    def _deduplicate(self, ranked: Sequence[Memory]) -> list[Memory]:
+        """Merge the repetitions among the best of these memories, except on the days that were asked about."""
+        best = ranked[:_ENOUGH_MEMORIES]
+        return ranking.deduplicate(best, {hit.id for hit in best if self._by_period[self._pool.numbers[hit.id]]})
+
+    async def _score_sessions(self, candidates: Sequence[Memory]) -> list[list[Memory]]:
+        """Score the first candidates: a message with its day of the conversation, and any other memory alone."""
+        chosen: list[list[int]] = []
+        for numbers in await self._pool.find_sessions(candidates):
+            chosen.append(numbers)
+            if len(chosen) >= (_MAX_SESSIONS if sum(map(len, chosen)) < _ENOUGH_MEMORIES else _MIN_SESSIONS):
+                break
+
+        sessions = list(filter(None, await self._pool.load_sessions(chosen)))
+        for session in sessions:
+            if session[0].id not in self._scored:
+                self._scored[session[0].id] = self._score_session(session)
+        return [self._scored[session[0].id] for session in sessions]
+
+    def _score_session(self, session: Sequence[Memory]) -> list[Memory]:
+        """Score a session's memories. If the person asked about writes in it, what others write there counts less."""
+        by_others: list[bool] = []
+        for memory in session:
+            data = memory.metadata
+            writers = self._query.names if data.get("sender") == self._person else [data.get("speaker")]
+            by_others.append(self._subjects.isdisjoint(writers))
+
+        numbers = [self._pool.numbers[memory.id] for memory in session]
+        in_context = ranking.score_in_context(session, numbers, self._matches, self._terms, self._query.text)
+        scores = self._bonuses[numbers] + list(in_context)
+        if not all(by_others):
+            scores[by_others] -= _SPEAKER_WEIGHT
+        return [memory.with_score(score) for memory, score in zip(session, scores.tolist(), strict=True)]
+
+    async def _find_labelled(self, labels: Collection[str]) -> Mask:
+        """Return which memories have any of these labels."""
+        return self._pool.mark((await self._index.find_labelled(self._person, labels)).values())
+
+    async def _keep_visible(self, endings: Sequence[str], prefix: str) -> list[str]:
+        """Return the endings that make `prefix` the label of an allowed memory.
+
+        A hidden message must not reveal that its writer took part.
+        """
+        labelled = await self._index.find_labelled(self._person, [prefix + ending for ending in endings])
+        groups = {ending: labelled[prefix + ending] for ending in endings}
+
+        # One round trip usually settles all of them, since the first memory of each is allowed.
+        await self._pool.load([number for numbers in groups.values() for number in self._pool.narrow(numbers[:1])])
+        take = self._pool.take
+        return [ending for ending, numbers in groups.items() if await take(numbers[:1], 1) or await take(numbers, 1)]
+
+    async def _find_conversations(self, name: str, correspondents: Iterable[str]) -> Mask:
+        """Return what a person wrote or was sent, and the other messages in their conversations."""
+        labels: list[str] = []
+        for correspondent in correspondents:
+            if has_name(correspondent, name):
+                prefix = label_participant(correspondent)
+                parts = await self._index.list_labels(self._person, prefix)
+                labels += await self._keep_visible([part.removeprefix(prefix) for part in parts], prefix)
+                labels.append(WITH + correspondent)
+        return await self._find_labelled(labels)
+
+    def _find_containing(self, postings: Sequence[Posting]) -> Mask:
+        """Return which memories have all terms of a phrase. None do if it has only stop words."""
+        found = np.full(self._pool.size, bool(postings))
+        for posting in postings:
+            found &= self._pool.mark([posting.numbers])
+        return found
+
+    async def _score_periods(self, periods: Sequence[DateRange]) -> Scores:
+        """Return every memory's bonus for being from one of the periods, or a smaller one for the days after it."""
+        at = self._query.at
+        after = [DateRange(period.last, period.last + _MAX_DELAY) for period in periods if period.last < at.date()]
+
+        scores = np.zeros(self._pool.size)
+        for spans, weight in ((after, _AFTER_PERIOD_WEIGHT), (periods, _PERIOD_WEIGHT)):
+            found = [await self._index.find_during(self._person, span, at.tzinfo) for span in spans]
+            scores[self._pool.mark(found)] = weight
+        return scores
+
+    def _score_entities(self, postings: Mapping[str, Sequence[Posting]]) -> Scores:
+        """Return every memory's bonus for naming one of the query's entities. It is smaller for a frequent name.
+
+        Names are looked up in the current texts, so they also lead to chat turns, and never to a deleted memory.
+        """
+        scores = np.zeros(self._pool.size)
+        for name in self._query.entities:
+            numbers = np.flatnonzero(self._find_containing(postings[name]))
+            if 0 < len(numbers) <= _MAX_ENTITY_TEXTS:
+                scores[numbers] = np.maximum(scores[numbers], _ENTITY_WEIGHT / len(numbers) ** 0.5)
+        return scores
+
+
+def is_expired(memory: Memory, at: datetime) -> bool:
+    """Return whether the memory's `expiration_date`, a UTC day, has ended by `at`."""
+    last_day = memory.metadata.get("expiration_date")
+    return last_day is not None and date.fromisoformat(last_day) < at.date()
