@@ -35,7 +35,6 @@ from parley.profile.decisions import OwnChoice
 from parley.profile.estimates import Basis
 from parley.records import Evidence
 from parley.rooms.recommendations import Advice, RecommendationRecord, RecommendationRequest
-from parley.text.quotation import FIRST_PERSON
 from parley.text.words import split_words
 from serving.api.decisions import list_decisions
 from serving.api.operation import operation, route
@@ -184,7 +183,7 @@ async def choose(services: Services, access: Access, id: Uid, body: ChoiceIn) ->
         raise RequestError("It is not clear which option was chosen.", 422, "Pick it from the list, and give a reason.")
 
     decision = record_choice(record, label or text, body.why or "", await services.next_event_time(uid))
-    own_words = text if label is None and FIRST_PERSON.search(text) and text not in decision.why else ""
+    own_words = text if label is None and text not in decision.why else ""
     return await _save_choice(decision, own_words, record, uid, services)
 
 

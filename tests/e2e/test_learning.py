@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from tests.e2e.server import ApiClient, assert_accepted, assert_problem, make_options, summarise_entry, wait_for
-from tests.fakes.scripted import ScriptedLlm
+from tests.fakes.scripted import Scenario, ScriptedLlm, entry
 
 DINNERS = ("Sushi", "Pizza", "Peanut curry")
 
@@ -48,6 +48,15 @@ def test_choice_outweighs_statements_and_is_measured(client: ApiClient) -> None:
     assert "Pizza" in client.ask(ana, "What did I choose for dinner on Friday?")["answer"]
     client.api.erase_memory(ana, choice["id"])
     assert 0 not in [point["top1"] for point in client.profile(ana)["faithfulness"]["history"]]
+
+
+def test_a_choice_in_ones_own_words_is_read_in_any_language(client: ApiClient, llm: ScriptedLlm) -> None:
+    words = "Une soupe, je suis allergique au sésame."
+    llm.play(Scenario(sentences={words: entry("allergy", "sesame")}))
+    ana = client.create_person("ana-choisit")
+    choose(client, recommend(client, ana), words=words)
+    client.wait_for_jobs()
+    assert "Allergic to sesame" in [known["description"] for known in client.profile(ana)["entries"]]
 
 
 @pytest.mark.parametrize("change", ["not_me", "not_any_more", "private"])
