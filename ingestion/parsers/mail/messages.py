@@ -62,6 +62,8 @@ _CHARSET_SUPERSETS = {
 }
 """The charset that clients really use when they declare a narrower one."""
 _MOZILLA_EXPUNGED = 0x8
+_MAILDIR_FLAGS = {"D": "draft", "T": "trash"}
+"""The labels for the flags that end a file's name in a Maildir, as in "1697.M2.host:2,DS"."""
 _MAX_MAILS = 20_000
 MAX_PARTS = 100  # MIME parts per email, including nested ones.
 _MAX_HEADER_BYTES = 262_144
@@ -325,6 +327,7 @@ def _list_labels(name: str, mail: Mail) -> set[str]:
     path = PurePosixPath(_get_header(mail, PATH_HEADER) or name)
     labels = [part.removesuffix(".mbox").partition(" (part ")[0] for part in path.parts]
     labels += [part.rpartition(".")[2] for part in path.parts if part.startswith(".")]  # a Maildir's ".INBOX.Sent"
+    labels += [label for flag, label in _MAILDIR_FLAGS.items() if flag in path.name.partition(":2,")[2]]
     labels += _get_header(mail, "X-Gmail-Labels").split(",")
     labels += _get_header(mail, "X-Keywords").replace(",", " ").split()
     return {unicodedata.normalize("NFC", label.strip(' $"')).lower() for label in labels}

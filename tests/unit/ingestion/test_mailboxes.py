@@ -203,6 +203,16 @@ def test_the_folders_of_a_zipped_maildir_are_not_hidden(prefix: str) -> None:
     assert own_words(parse_chat(mailbox.name, mailbox.data)) == SESAME
 
 
+@pytest.mark.parametrize("flags", ["DS", "ST"])
+def test_a_maildirs_flags_leave_out_drafts_and_deleted_mail(flags: str) -> None:
+    members = {
+        "Maildir/cur/1697.M2.DESKTOP:2,RS": write_mail(1, HOME, SESAME),
+        f"Maildir/cur/1698.M3.DESKTOP:2,{flags}": write_mail(2, HOME, "I hate Mondays."),
+    }
+    [mailbox] = Unpacker("mail.zip", io.BytesIO(pack(members)), 1_000_000).iter_files()
+    assert own_words(parse_chat(mailbox.name, mailbox.data)) == SESAME
+
+
 def test_a_folder_of_mails_is_a_mailbox_but_a_saved_mail_is_not_in_it() -> None:
     files = [(name, io.BytesIO(data)) for name, data in {**FOLDER, "quote.eml": b""}.items()]
     (saved, _), (name, mailbox) = merge_mail_folders(files)
