@@ -18,6 +18,8 @@ from parley.text.words import STOP_WORDS, space_characters, split_words, stem
 type CodeFinding = Literal["breach", "named", "cannot_tell", "cleared"]
 """`named`: the words of a dish hold the person's allergen."""
 
+_LOOKALIKES = ("eggplant", "nutmeg")  # Unlike eggnog and a nutloaf, these have no egg or nut.
+
 
 def decide_limit(by_code: CodeFinding, by_llm: LimitStatus) -> Finding:
     """Decide whether an option keeps a limit, from what code found in its typed values and what the LLM answered.
@@ -125,8 +127,8 @@ def _names_allergen(text: str, allergen: Sequence[str]) -> bool:
     if set(allergen) <= set(words):  # A Chinese name has a stem for each character, which means little alone.
         return True
     parts = tuple(part for part in allergen if len(part) > 2 and part not in STOP_WORDS)
-    long_parts = tuple(part for part in parts if len(part) > 3)  # An eggplant has no egg.
-    return any(word.startswith(long_parts) or word.endswith(parts) for word in words)
+    suspects = [word for word in words if word in parts or word not in _LOOKALIKES]
+    return any(word.startswith(parts) or word.endswith(parts) for word in suspects)
 
 
 def _list_stems(text: str) -> list[str]:
