@@ -451,6 +451,45 @@ def imports(
 
 
 @register
+def peers(
+    data: Data,
+    only: Parts = None,
+    messages: Annotated[int, Option(min=100, help="In all ten chats. REALTALK has almost 9,000.")] = 9_000,
+    characters: Annotated[int, Option(min=1, help="The budget of a search, if Parley does not run.")] = 18_000,
+    venv: Annotated[Path, Option(resolve_path=True, help="Hindsight is installed here.")] = Path("out/hindsight"),
+    baseline: Baseline = None,
+) -> Benchmark:
+    """Import and search REALTALK's chats with Parley and its peers. --limit sets the number of questions (100).
+
+    The parts are parley, embedder, baseline, mem0, hindsight and hindsight-chunks.
+    """
+    from evals.history.peers import PARTS, print_result, run
+
+    options = {"messages": messages, "characters": characters, "venv": venv, "baseline": baseline}
+    return Benchmark(run, data, print_result, options | {"only": select_choices(only, PARTS)})
+
+
+@register
+def lifetime(
+    data: Data,
+    only: Parts = None,
+    stage: Annotated[list[int] | None, Option(min=100, help="Measure at so many messages. Repeatable.")] = None,
+    state: Annotated[Path | None, Option(resolve_path=True, help="Keep the states here, and resume them.")] = None,
+    baseline: Baseline = None,
+    baseline_up_to: Annotated[int, Option(help="The baseline skips the stages beyond this one.")] = 50_000,
+) -> Benchmark:
+    """Grow a twin to 100,000 messages made from REALTALK's, and time its searches and another person's chat.
+
+    The parts are parley and baseline. --limit sets the number of questions after each stage (60).
+    """
+    from evals.history.lifetime import PARTS, STAGES, run
+    from evals.history.peers import print_result
+
+    options = {"stages": stage or STAGES, "state": state, "baseline": baseline, "baseline_up_to": baseline_up_to}
+    return Benchmark(run, data, print_result, options | {"only": select_choices(only, PARTS)})
+
+
+@register
 def footprint(baseline: Baseline = None) -> Benchmark:
     """Measure a default server's start-up time, memory and idle CPU, and Ray's share. --limit sets the rounds (3)."""
     from evals.footprint import run

@@ -8,8 +8,8 @@ import json
 import random
 import re
 import time
-from collections.abc import Iterator, Mapping, Sequence
-from datetime import datetime, timedelta
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import UTC, datetime, timedelta
 from itertools import cycle, islice
 from pathlib import Path
 from typing import Any, NamedTuple, TextIO, get_args, override
@@ -21,7 +21,8 @@ from parley.llm.queued import estimate_tokens
 from parley.profile.categories import EntryCategory
 from scenarios.reporting import Figures, Progress, print_table
 
-_OWNER = "Robin Hale"
+OWNER = "Robin Hale"
+OWNER_ID = "robin"
 _PERIOD = timedelta(days=3 * 365)
 _CHARS_PER_ENTRY = 590  # A reader counted 1.7 entries per 1,000 characters of own text in these chats.
 _QUOTE_WORDS = 5
@@ -37,9 +38,13 @@ _NAME = re.compile(r"(?<=[a-z,] )[A-Z][a-z]{2,}(?: [A-Z][a-z]+)*")
 type _Report = dict[str, Figures]
 
 
-class _Message(NamedTuple):
+class Message(NamedTuple):
+    """A message of REALTALK. Its `id` is unique within its chat."""
+
     author: str
     text: str
+    at: datetime
+    id: str
 
 
 class _Call(NamedTuple):
@@ -49,38 +54,50 @@ class _Call(NamedTuple):
     ended_at: float
 
 
-def _load_chat(path: Path) -> Iterator[_Message]:
+def load_chat(path: Path) -> Iterator[Message]:
     """Yield the messages of a REALTALK file. Its first speaker becomes the owner."""
     chat = json.loads(path.read_bytes())
     sessions = [value for key, value in chat.items() if key.removeprefix("session_").isdecimal()]
     for session in sessions:
         for message in session:
-            author = _OWNER if message["speaker"] == chat["name"]["speaker_1"] else message["speaker"].title()
+            author = OWNER if message["speaker"] == chat["name"]["speaker_1"] else message["speaker"].title()
             if text := " ".join(message["clean_text"].split()):
-                yield _Message(author, text)
+                at = datetime.strptime(message["date_time"], "%d.%m.%Y, %H:%M:%S").replace(tzinfo=UTC)
+                yield Message(author, text, at, message["dia_id"])
 
 
-def _load_chats(folder: Path, messages: int) -> list[list[_Message]]:
+def list_chat_files(folder: Path) -> list[Path]:
+    """Return REALTALK's files. Raises `ValueError` if there is none."""
+    if paths := sorted(folder.glob("Chat_*.json")):
+        return paths
+    raise ValueError(f"{folder} has no Chat_*.json. Pass the folder `data` of github.com/danny911kr/REALTALK.")
+
+
+def _load_chats(folder: Path, messages: int) -> list[list[Message]]:
     """Load the chats, each cut or repeated in proportion, so that together they have about this many `messages`."""
-    chats = [list(_load_chat(path)) for path in sorted(folder.glob("Chat_*.json"))]
-    if not chats:
-        raise ValueError(f"{folder} has no Chat_*.json. Pass the folder `data` of github.com/danny911kr/REALTALK.")
+    chats = [list(load_chat(path)) for path in list_chat_files(folder)]
     scale = messages / sum(map(len, chats))
     return [list(islice(cycle(chat), round(len(chat) * scale))) for chat in chats]
 
 
-def _write_export(chat: Sequence[_Message]) -> bytes:
-    """Write a WhatsApp export, in conversations of 20 messages that are spread over three years."""
+def spread_over_years(chat: Sequence[Message]) -> Iterator[Message]:
+    """Yield the messages with new times: in conversations of 20 that are spread over three years."""
     start = datetime.fromisoformat(NOW) - _PERIOD - timedelta(days=2)
-    lines = []
-    for number, (author, text) in enumerate(chat):
+    for number, message in enumerate(chat):
         turn = number % 20
-        at = start + _PERIOD * (number - turn) / len(chat) + timedelta(minutes=turn)
-        lines.append(f"{at:%d/%m/%Y, %H:%M} - {author}: {text}\n")
-    return "".join(lines).encode()
+        yield message._replace(at=start + _PERIOD * (number - turn) / len(chat) + timedelta(minutes=turn))
 
 
-class _ScriptedReader(LocalEndpoint):
+def upload_chats(server: TemporaryServer, chats: Iterable[Iterable[Message]], first_number: int = 0) -> str:
+    """Upload the owner's chats as WhatsApp exports with numbered names, and return the upload's ID."""
+    files = []
+    for number, chat in enumerate(chats, first_number):
+        export = "".join(f"{message.at:%d/%m/%Y, %H:%M} - {message.author}: {message.text}\n" for message in chat)
+        files.append(("files", (f"WhatsApp Chat with {number}.txt", export.encode())))
+    return server.call("POST", "/upload", data={"person": OWNER_ID}, files=files)["upload_id"]
+
+
+class ScriptedReader(LocalEndpoint):
     """Answers after `delay_s`, with entries from random messages and capitalised words as names. It finds no links."""
 
     def __init__(self, delay_s: float) -> None:
@@ -149,7 +166,7 @@ def _find_names(text: str) -> list[str]:
     return sorted(set(_NAME.findall(text)))
 
 
-def _is_imported(server: TemporaryServer, upload: str) -> bool:
+def is_imported(server: TemporaryServer, upload: str) -> bool:
     """Return whether an upload is done. Raises `ValueError` if a file has failed, or waits, as for a budget."""
     status = server.call("GET", f"/uploads/{upload}")
     for file in status["files"]:
@@ -158,21 +175,20 @@ def _is_imported(server: TemporaryServer, upload: str) -> bool:
     return status["done"]
 
 
-def _measure(chats: Sequence[Sequence[_Message]], delay_s: float, checkout: Path | None = None) -> _Report:
+def _measure(chats: Sequence[Sequence[Message]], delay_s: float, checkout: Path | None = None) -> _Report:
     """Import the chats as one upload into a new server, and return the figures by job."""
-    files = [("files", (f"WhatsApp Chat with {number}.txt", _write_export(chat))) for number, chat in enumerate(chats)]
     with (
-        _ScriptedReader(delay_s) as llm,
+        ScriptedReader(delay_s) as llm,
         temporary_server({"INGESTION__ENTITIES": "true"}, endpoint=llm.environment, checkout=checkout) as server,
     ):
-        server.call("PUT", "/people/robin", json={"name": _OWNER})
+        server.call("PUT", f"/people/{OWNER_ID}", json={"name": OWNER})
         started = time.monotonic()
-        upload = server.call("POST", "/upload", data={"person": "robin"}, files=files)["upload_id"]
-        wait_until(lambda: _is_imported(server, upload), "the import", _POLL_S, _MAX_WAIT_S)
+        upload = upload_chats(server, map(spread_over_years, chats))
+        wait_until(lambda: is_imported(server, upload), "the import", _POLL_S, _MAX_WAIT_S)
         done_s = time.monotonic() - started
 
         print_progress(f"Imported in {done_s:.0f} s. Waiting for the names.")
-        status = "/people/robin/ingestion?limit=0"
+        status = f"/people/{OWNER_ID}/ingestion?limit=0"
         wait_until(lambda: not server.call("GET", status)["names_waiting"], "the names", _POLL_S, _MAX_WAIT_S)
 
     source_tokens = estimate_tokens(message.text for chat in chats for message in chat)

@@ -161,6 +161,7 @@ def temporary_server(
     endpoint: Mapping[str, str] | None = None,
     wait_s: float = _TIMEOUT_S,
     checkout: Path | None = None,
+    kept_state: Path | None = None,
 ) -> Generator[TemporaryServer]:
     """Run a server in a temporary state folder, which is removed afterwards.
 
@@ -172,8 +173,9 @@ def temporary_server(
         endpoint: Variables for another LLM: `OPENAI_BASE_URL` and its key.
         wait_s: How long the client waits for a response, an import or a room.
         checkout: See `TemporaryServer`.
+        kept_state: Use this state folder instead, and remove nothing from it.
     """
-    state = Path(tempfile.mkdtemp(prefix="parley-bench-"))
+    state = kept_state or Path(tempfile.mkdtemp(prefix="parley-bench-"))
     dropped = _NOT_INHERITED if with_model else (*_NOT_INHERITED, *LLM_VARIABLES)
     inherited = {name: value for name, value in os.environ.items() if not name.startswith(dropped)}  # noqa: TID251
     if os.environ.get("PARLEY_RAY__ADDRESS") == "none":  # noqa: TID251  any other address is somebody's cluster
@@ -196,9 +198,9 @@ def temporary_server(
             raise
         finally:
             server.stop()
-            if failed:
+            if failed and not kept_state:
                 _remove_all_but_logs(state)
-            else:
+            elif not kept_state:
                 shutil.rmtree(state, ignore_errors=True)
 
 

@@ -74,7 +74,7 @@ def measure_chat(server: TemporaryServer, seed: int) -> Iterator[tuple[int, dict
     with _serve_plain_mem0(server), (server.state / LOG_FILE).open() as log:
         send_requests(server, [*islice(chats, _WARM_UP), *islice(searches, _WARM_UP)])
         wait_until_idle(server, _PEOPLE)
-        with ServerStopwatch(server) as stopwatch:
+        with ServerStopwatch(server.pid, server.state) as stopwatch:
             time.sleep(_IDLE_S)
             idle = stopwatch.read()
         log.read()
@@ -83,7 +83,7 @@ def measure_chat(server: TemporaryServer, seed: int) -> Iterator[tuple[int, dict
             figures: dict[str, float] = {}
             for name, requests, seconds in (("chat", chats, _CHAT_S), ("plain", searches, _PLAIN_S)):
                 schedule = [(rng.uniform(0, seconds), request) for request in islice(requests, rate * seconds)]
-                with ServerStopwatch(server) as stopwatch:
+                with ServerStopwatch(server.pid, server.state) as stopwatch:
                     latencies = asyncio.run(_time_requests(server.url, schedule))
                     figures[f"{name}_p95_ms"] = np.percentile(latencies, 95)
                     wait_until_idle(server)

@@ -6,6 +6,7 @@ import time
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from itertools import chain
+from pathlib import Path
 from typing import Any, NamedTuple, Self
 
 import aiohttp
@@ -32,14 +33,14 @@ class Elapsed(NamedTuple):
 
 
 class ServerStopwatch:
-    """Measures a server from the start of a `with` block.
+    """Measures a process, its descendants and the stores in the folder `state`, from the start of a `with` block.
 
     Ray ends idle workers, so each process is sampled every second. One that ends loses at most its last second.
     """
 
-    def __init__(self, server: TemporaryServer) -> None:
-        stores = (file for name in ("postgres", "graph") for file in (server.state / name).glob("*.pid"))
-        self._roots = [server.pid, *(int(file.read_text().split()[0]) for file in stores)]
+    def __init__(self, pid: int, state: Path) -> None:
+        stores = (file for name in ("postgres", "graph") for file in (state / name).glob("*.pid"))
+        self._roots = [pid, *(int(file.read_text().split()[0]) for file in stores)]
         self._cpu: dict[psutil.Process, float] = {}
         self._lock = threading.Lock()
         self._stopped = threading.Event()

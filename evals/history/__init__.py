@@ -1,0 +1,1 @@
+"""Benchmarks of importing and searching a long history of chats."""
