@@ -116,7 +116,7 @@ class EntrySelector:
         An entry that has ended comes right after the one that holds instead, whatever that one's words.
         """
         profile = self._fold.profile
-        searches = list(dict.fromkeys(search[:_MAX_SEARCH_CHARS] for search in searches if search))
+        searches = list(dict.fromkeys(search[:_MAX_SEARCH_CHARS] for search in map(str.strip, searches) if search))
         unranked = self._list_unindexed()
 
         rankings = await self._search_store(searches)
@@ -139,22 +139,23 @@ class EntrySelector:
 
         limit = _HITS_OF_FEW if len(searches) <= _FEW_SEARCHES else _HITS
         try:
-            return [await self._find_nearest(self._store, search, limit) for search in searches]
+            return await self._find_nearest(self._store, searches, limit)
         except RetrievalError:
             log.warning("Memory store unavailable; selecting entries by their words")
             return []
 
-    async def _find_nearest(self, store: MemoryStore, search: str, limit: int) -> list[str]:
-        """Return the IDs that Mem0 finds for one search, from the cache if possible. Raises RetrievalError."""
+    async def _find_nearest(self, store: MemoryStore, searches: Sequence[str], limit: int) -> list[list[str]]:
+        """Return the IDs that Mem0 finds for each search, from the cache if possible. Raises RetrievalError."""
         if len(self._hits) > _MAX_CACHED_SEARCHES:
             self.clear_cache()
 
         hits = self._hits  # taken once, so that no outdated result enters a cleared cache
-        key = derive_id("search", search, limit)
-        if key not in hits:
-            found = await store.search(self._fold.person, search, limit=limit, source="preference")
-            hits[key] = [memory.metadata["journal_id"] for memory in found]
-        return hits[key]
+        keys = {search: derive_id("search", search, limit) for search in searches}
+        if new := [search for search in searches if keys[search] not in hits]:
+            found = await store.search_entries(self._fold.person, new, limit=limit)
+            for search, nearest in zip(new, found, strict=True):
+                hits[keys[search]] = [hit.journal_id for hit in nearest]
+        return [hits[keys[search]] for search in searches]
 
     def _rank_by_words(self, ids: Collection[str], searches: Sequence[str]) -> list[str]:
         """Return those of the IDs that are entries or choices: by BM25 for the searches, and then newest first."""

@@ -2,7 +2,7 @@
 
 from collections.abc import AsyncGenerator, Callable, Mapping, Sequence
 from datetime import UTC, date, datetime, timedelta
-from typing import Any, Protocol, runtime_checkable
+from typing import Any, NamedTuple, Protocol, runtime_checkable
 
 from pydantic import Field
 from pydantic.alias_generators import to_snake
@@ -182,17 +182,26 @@ class NewMemory(Value):
         return str(derive_id("memory", person, self.journal_id, self.extra.get("part", 0)))
 
 
+class EntryHit(NamedTuple):
+    """An entry, choice or value that a search has found, and its cosine with the query."""
+
+    journal_id: str
+    cosine: float
+
+
 class MemoryStore(Protocol):
     """A vector store with one namespace of memories per person. All methods raise `RetrievalError`."""
 
     async def write(self, person: str, memories: Sequence[NewMemory]) -> list[str]:
         """Store memories and return their IDs in order. Idempotent by journal ID and part."""
 
-    async def search(self, person: str, query: str, *, limit: int = 60, source: str | None = None) -> list[Memory]:
-        """Return the most similar unexpired memories, best first, with the cosine as `score`.
+    async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
+        """Return the most similar unexpired memories, best first, with the cosine as `score`."""
 
-        Args:
-            source: Search only the memories with this source, such as "preference".
+    async def search_entries(self, person: str, queries: Sequence[str], *, limit: int) -> list[list[EntryHit]]:
+        """Return for each query the `limit` nearest memories whose source is "preference", best first.
+
+        Those are the person's entries, choices and values, which never expire. No query may be blank.
         """
 
     async def list_memories(self, person: str) -> list[Memory]:

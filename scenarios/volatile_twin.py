@@ -16,6 +16,7 @@ from actors.profile.memories import as_stored
 from actors.twin import Twin
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from memory.retrieval.index import SearchIndex
+from memory.retrieval.nearest import pick_nearest
 from memory.retrieval.volatile_index import VolatileIndex
 from negotiation.rooms import Rooms
 from negotiation.shared.advice import AdviceReader
@@ -26,7 +27,7 @@ from parley.events.chat import MessageSent
 from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent, StoredEvent
 from parley.people import Project
-from parley.ports import ChatModel, Clock, Embedder, FactGraph, MemoryStore, NewMemory
+from parley.ports import ChatModel, Clock, Embedder, EntryHit, FactGraph, MemoryStore, NewMemory
 from parley.profile.decisions import OwnChoice
 from parley.profile.entries import ProfileEntry
 from parley.profile.extraction import Author, Caution, Extraction, PreferenceExtractor, SourceText
@@ -54,23 +55,30 @@ class VolatileMemoryStore:
         for new in memories:
             self._memories[person].setdefault(new.derive_id(person), new)
 
-    async def search(self, person: str, query: str, *, limit: int = 60, source: str | None = None) -> list[Memory]:
-        """Return a person's memories that are most similar to `query`, best first, with the cosine as `score`.
+    async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
+        """Return a person's memories that are most similar to `query`, best first, with the cosine as `score`."""
+        rows = list(self._memories[person].values())
 
-        If `questions` is false, memories that are questions are left out. With a `source`, so are those of any other.
-        """
-        rows = [row for row in self._memories[person].values() if source in (None, row.source)]
-        texts = [query, *(row.embedded_text or row.text for row in rows)]
+        vectors = await self._embed([query, *(row.embedded_text or row.text for row in rows)])
+        cosines = vectors[1:] @ vectors[0]
+        best = np.argsort(-cosines, kind="stable")[:limit]
+        return [as_stored(person, rows[index]).with_score(float(cosines[index])) for index in best]
 
+    async def search_entries(self, person: str, queries: Sequence[str], *, limit: int) -> list[list[EntryHit]]:
+        """Return for each query the `limit` nearest entries, choices and values, best first."""
+        entries = [memory for memory in self._memories[person].values() if memory.source == "preference"]
+        ids = [entry.journal_id for entry in entries]
+        vectors = await self._embed([*queries, *(entry.embedded_text or entry.text for entry in entries)])
+        asked, stored = np.split(vectors, [len(queries)])
+        return [pick_nearest(ids, stored @ query, limit) for query in asked]
+
+    async def _embed(self, texts: Sequence[str]) -> np.ndarray:
+        """Return the vectors of texts, shape (texts, dimension). Each text is embedded only once."""
         async with self._embedding_lock:
             new = list(dict.fromkeys(text for text in texts if text not in self._vectors))
             embedded = np.array(await self._embedder.embed(new), dtype=np.float32)
             self._vectors.update(zip(new, embedded, strict=True))
-
-        vectors = np.array([self._vectors[text] for text in texts])
-        cosines = vectors[1:] @ vectors[0]
-        best = np.argsort(-cosines, kind="stable")[:limit]
-        return [as_stored(person, rows[index]).with_score(float(cosines[index])) for index in best]
+        return np.array([self._vectors[text] for text in texts])
 
     async def list_memories(self, person: str) -> list[Memory]:
         """Return all of a person's memories, the last written first."""

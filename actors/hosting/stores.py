@@ -24,6 +24,7 @@ from parley.system.concurrency import Backoff
 _BACKOFF = Backoff(retries=5, initial_s=0.125)
 _READS = (
     MemoryStore.search,
+    MemoryStore.search_entries,
     MemoryStore.list_memories,
     FactGraph.cypher,
     FactGraph.list_facts,
@@ -120,6 +121,7 @@ class RemoteMemoryStore(_RemoteStore[MemoryStore]):
     """A `MemoryStore` that forwards to the twin hosts."""
 
     search = Forwarded(MemoryStore.search)
+    search_entries = Forwarded(MemoryStore.search_entries)
     list_memories = Forwarded(MemoryStore.list_memories)
     forget = Forwarded(MemoryStore.forget)
     delete_expired = Forwarded(MemoryStore.delete_expired)

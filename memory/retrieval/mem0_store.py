@@ -28,10 +28,11 @@ from psycopg.errors import UniqueViolation
 from psycopg_pool import ConnectionPool
 
 from memory.postgres import PostgresSource, ping
+from memory.retrieval.nearest import pick_nearest
 from memory.retrieval.vector_collection import PgVector, VectorCollection
 from parley.errors import RetrievalError, translate_errors
 from parley.identity import derive_id
-from parley.ports import NO_EVENT, Clock, Embedder, NewMemory
+from parley.ports import NO_EVENT, Clock, Embedder, EntryHit, NewMemory
 from parley.records import Memory
 from parley.settings import configure_vendors
 from parley.system.compat import disable_mem0_history, disable_mem0_spacy
@@ -136,13 +137,10 @@ class Mem0Store:
 
         await self._run(add)
 
-    async def search(self, person: str, query: str, *, limit: int = 60, source: str | None = None) -> list[Memory]:
+    async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
         """Return the most similar unexpired memories, best first, with the cosine (>= 0) as `score`.
 
         Mem0 selects them by meaning and keywords. Only the cosine is passed on: our ranking weighs keywords itself.
-
-        Args:
-            source: Search only the memories with this source, such as "preference".
         """
         query = query.strip()
         if not query or limit < 1:
@@ -160,8 +158,6 @@ class Mem0Store:
             return response["results"]
 
         wanted: _Row = {"user_id": person}
-        if source:
-            wanted["source"] = source
 
         # The expiry filter slows the scan of every row, and is rarely needed: expired rows are deleted each night.
         rows = await self._run(partial(search, wanted))
@@ -170,6 +166,17 @@ class Mem0Store:
 
         found = [_parse_memory(row, row["score_details"]["semantic_score"]) for row in rows]
         return sorted(found, key=lambda memory: (-memory.score, memory.id))
+
+    async def search_entries(self, person: str, queries: Sequence[str], *, limit: int) -> list[list[EntryHit]]:
+        """Return for each query the `limit` nearest entries, choices and values, best first.
+
+        Mem0 would scan them once for each query, so this reads its table directly.
+        """
+        if not queries:
+            return []
+        vectors = await self._embedder.embed(queries)
+        ids, by_query = await self._run_in_thread(partial(self._collection.compare_entries, person, vectors))
+        return [pick_nearest(ids, cosines, limit) for cosines in by_query]
 
     async def list_memories(self, person: str) -> list[Memory]:
         """Return all of a person's memories, including expired ones, in any order."""

@@ -2,12 +2,14 @@
 
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import override
 
+import numpy as np
 import psycopg
 from psycopg import sql
 from psycopg.adapt import Dumper
+from psycopg.rows import TupleRow
 from psycopg.types.json import set_json_loads
 from psycopg_pool import ConnectionPool, PoolTimeout
 from pydantic_core import from_json, to_json
@@ -19,6 +21,13 @@ from parley.system.processes import ServerFailed
 _SCHEMA_LOCK_ID = 7_021_978  # arbitrary, but the same in every process
 _CONNECTIONS = 4
 _RETRY_DELAY_S = 0.1
+
+# One column for each query. That costs half as much as fetching the vectors, and a third of a lateral join.
+_COMPARE_ENTRIES = sql.SQL("""
+SELECT payload->>'journal_id', {cosines} FROM memory
+WHERE payload->>'user_id' = %s AND payload->>'source' = 'preference'
+""")
+_COSINE = sql.SQL("inner_product(vector, %s::vector)")  # of unit vectors
 
 _RECONNECT_ERRORS = (psycopg.OperationalError, psycopg.InterfaceError, psycopg.errors.UndefinedTable, ServerFailed)
 """The server is unavailable, or another process dropped the table to rebuild it."""
@@ -101,6 +110,22 @@ class VectorCollection:
                 time.sleep(_RETRY_DELAY_S)
             except psycopg.Error as cause:
                 raise RetrievalError(f"Memory store query failed: {str(cause).strip()}") from cause
+
+    def compare_entries(self, person: str, queries: Sequence[list[float]]) -> tuple[list[str], np.ndarray]:
+        """Compare one or more unit vectors with all of a person's entries, in one scan. Raises like `run`.
+
+        Returns:
+            The entries' journal IDs, sorted, and their cosines, shape (queries, entries).
+        """
+        statement = _COMPARE_ENTRIES.format(cosines=sql.SQL(", ").join([_COSINE] * len(queries)))
+
+        def fetch(pool: ConnectionPool) -> list[TupleRow]:
+            with pool.connection() as connection:
+                return connection.execute(statement, [*map(PgVector, queries), person], binary=True).fetchall()
+
+        rows = sorted(self.run(fetch))
+        cosines = np.array([row[1:] for row in rows]).reshape(len(rows), len(queries))
+        return [row[0] for row in rows], cosines.T
 
     def close(self) -> None:
         """Close the pool. The next operation opens a new one."""

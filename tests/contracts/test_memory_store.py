@@ -15,6 +15,7 @@ from parley.clock import FixedClock
 from parley.errors import RetrievalError
 from parley.identity import derive_id
 from parley.ports import Embedder
+from scenarios.volatile_twin import VolatileMemoryStore
 from tests.contracts.memories import NOW, ConstantEmbedder, MovingClock, make_memory, texts
 from tests.stores_fixtures import Database
 
@@ -242,9 +243,30 @@ async def test_different_embedder_is_rejected(
     assert not error.value.retryable
 
 
-async def test_a_search_can_be_confined_to_one_source(memory_store: Mem0Store) -> None:
-    memories = [make_memory("text", "Where is the tent?"), make_memory("entry", "I like camping.", source="preference")]
-    await memory_store.write("ana", memories)
-    assert texts(await memory_store.search("ana", "Where is the tent?", limit=1, source="preference")) == [
-        "I like camping."
-    ]
+async def check_search_of_entries(store: Mem0Store | VolatileMemoryStore) -> None:
+    queries = ["Who likes camping?", "Who plays the violin?"]
+    assert await store.search_entries("ana", queries, limit=2) == [[], []]
+
+    stated = {"camping": "I like camping.", "violin": "I play the violin.", "soup": "I hate soup."}
+    await store.write("ana", [make_memory(id, text, source="preference") for id, text in stated.items()])
+    await store.write("ana", [make_memory("no entry", queries[0])])
+    await store.write("ben", [make_memory("not hers", queries[1], source="preference")])
+
+    found = await store.search_entries("ana", queries, limit=2)
+    assert [best.journal_id for best, _ in found] == ["camping", "violin"]
+    for query, hits in zip(queries, found, strict=True):
+        cosines = {memory.metadata["journal_id"]: memory.score for memory in await store.search("ana", query)}
+        assert hits[0].cosine == pytest.approx(cosines[hits[0].journal_id], abs=1e-4)
+    assert await store.search_entries("ana", [], limit=2) == []
+
+    await store.forget("ana", ["camping"])
+    [hits] = await store.search_entries("ana", queries[:1], limit=5)
+    assert {hit.journal_id for hit in hits} == {"violin", "soup"}
+
+
+async def test_each_query_finds_the_persons_nearest_entries(memory_store: Mem0Store) -> None:
+    await check_search_of_entries(memory_store)
+
+
+async def test_the_volatile_store_searches_entries_alike(embedder: Embedder) -> None:
+    await check_search_of_entries(VolatileMemoryStore(embedder))

@@ -4,6 +4,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from datetime import timedelta
 from typing import Any
+from unittest.mock import AsyncMock
 
 import pytest
 
@@ -169,12 +170,23 @@ async def test_a_new_entry_counts_before_and_after_mem0_has_it(ana: Ana) -> None
     assert "ferries" in ana.last_prompt
 
 
+async def test_new_searches_reach_the_store_in_one_call(ana: Ana, monkeypatch: pytest.MonkeyPatch) -> None:
+    selector = (await ana.wake(FERRIES, VIOLIN)).memory.selector
+    search = AsyncMock(wraps=ana.world.memory_store.search_entries)
+    monkeypatch.setattr(ana.world.memory_store, "search_entries", search)
+
+    await selector.rank(["ferries", " ", "boats"])
+    ranking = await selector.rank(["violin", "ferries"])
+    assert [call.args[1] for call in search.await_args_list] == [["ferries", "boats"], ["violin"]]
+    assert set(ranking[:2]) == {ana.ids[FERRIES.id], ana.ids[VIOLIN.id]}
+
+
 async def test_words_decide_while_mem0_is_down(ana: Ana, monkeypatch: pytest.MonkeyPatch) -> None:
     async def fail(*_: object, **__: object) -> None:
         raise RetrievalError("down")
 
     twin = await ana.wake(VIOLIN)
-    monkeypatch.setattr(ana.world.memory_store, "search", fail)
+    monkeypatch.setattr(ana.world.memory_store, "search_entries", fail)
     await twin.cast_ballot(OUTING.replace(question="Who plays the violin?"))
     assert "violin sonatas" in ana.last_prompt
 
