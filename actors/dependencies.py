@@ -46,6 +46,10 @@ async def _queue_nothing(person: str, ids: Sequence[str]) -> None:
     pass
 
 
+async def _count_nothing(seconds: float) -> None:
+    pass
+
+
 async def _find_no_decisions(project: str, query: str, at: datetime) -> list[FoundDecision]:
     return []
 
@@ -158,6 +162,7 @@ class TwinDependencies:
     schedule_consolidation: Callable[[str], Awaitable[None]] = _schedule_nothing  # `TwinMemory.consolidate_next`
     schedule_values: Callable[[str], Awaitable[None]] = _schedule_nothing  # `ProfileEditor.refresh_values`
     open_workspace: Callable[[], Awaitable[Workspace]] = _open_no_workspace
+    count_retrieval: Callable[[float], Awaitable[None]] = _count_nothing  # takes a chat message's time in seconds
 
 
 async def load_name(people: PeopleLookup, uid: str) -> str:

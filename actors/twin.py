@@ -12,6 +12,7 @@ from actors.advice import Adviser
 from actors.brief import Briefer, MemberBrief, TwinAnswer
 from actors.chat.retrieval import RetrievalRequest
 from actors.chat.sayable import select_sayable
+from actors.chat.stopwatch import Stopwatch
 from actors.checking import Checker, describe_evidence, frame_question, may_need_unread
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.similarity import SimilarityService
@@ -147,11 +148,12 @@ class Twin:
         """Answer one message, and journal the answer with its cost and with the changes that the message asks for."""
         costs: list[Cost] = []
         with collect_costs(costs):
+            stopwatch = Stopwatch()
             search = await self._chat.plan_search(message)
             if search.projects:
-                answer, changes = await self._answer_member(message, search, sorted(search.projects))
+                answer, changes = await self._answer_member(message, search, sorted(search.projects), stopwatch)
             else:
-                answer, changes = await self._chat.answer(message, search)
+                answer, changes = await self._chat.answer(message, search, stopwatch)
         recorded = await self.memory.recorder.report(str(message.id))
         answer = answer.replace(cost=sum(costs, recorded.cost))
 
@@ -164,7 +166,7 @@ class Twin:
         return answer
 
     async def _answer_member(
-        self, message: StoredEvent[MessageSent], search: RetrievalRequest, projects: Sequence[str]
+        self, message: StoredEvent[MessageSent], search: RetrievalRequest, projects: Sequence[str], stopwatch: Stopwatch
     ) -> tuple[Answer, Sequence[NewEvent]]:
         """Answer somebody who has these `projects` in common with the person as an inquiry there, and log it.
 
@@ -175,7 +177,7 @@ class Twin:
         projects = [project for project in projects if project == sent.project] or projects
         policies = [await self.editor.load_policy(project) for project in projects]
         sayable = await select_sayable(policies, sent.content, self.memory.selector, self._similarity, search.cited)
-        answer, changes = await self._chat.answer(message, replace(search, sayable=sayable))
+        answer, changes = await self._chat.answer(message, replace(search, sayable=sayable), stopwatch)
 
         said = [Source(id=cited.id, text=cited.quote) for cited in answer.evidence if cited.whose == "own"]
         ids = {source.id for source in said}

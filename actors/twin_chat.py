@@ -30,6 +30,7 @@ from actors.chat.portrait import count_messages
 from actors.chat.request import build_request
 from actors.chat.retraction import preview_events
 from actors.chat.retrieval import RetrievalRequest, Retrieved
+from actors.chat.stopwatch import Stopwatch
 from actors.chat.tool_calls import parse_call
 from actors.chat.toolbox import Toolbox
 from actors.chat.workspace import SearchMemory
@@ -95,6 +96,7 @@ class _Exchange:
     toolbox: Toolbox
     sink: TextSink
     fold: ProfileFold
+    stopwatch: Stopwatch
     recorded: ProfileUpdate = field(default_factory=ProfileUpdate)
     answer: Answer = field(default_factory=lambda: Answer(text=""))
     events: Sequence[NewEvent] = ()
@@ -121,7 +123,7 @@ class TwinChat:
         self._stops[message.id].set()
 
     async def answer(
-        self, message: StoredEvent[MessageSent], search: RetrievalRequest
+        self, message: StoredEvent[MessageSent], search: RetrievalRequest, stopwatch: Stopwatch
     ) -> tuple[Answer, Sequence[NewEvent]]:
         """Answer a message of the owner or of a guest, and stream the text on its channel.
 
@@ -129,6 +131,7 @@ class TwinChat:
 
         Args:
             search: From `plan_search`. It says what the sender may see.
+            stopwatch: Times the retrieval. It was started before the search was planned.
 
         Returns:
             The answer, and the events that must be committed with it.
@@ -136,9 +139,10 @@ class TwinChat:
         is_owner = message.event.sender == self._principal.uid
         was_importing = await self._dependencies.is_importing(self._principal.uid)  # It may end while the LLM writes.
         await self._announce(message.event, "Looking through what I know")
-        exchange = await self._gather_evidence(message, search, is_owner=is_owner)
+        exchange = await self._gather_evidence(message, search, stopwatch, is_owner=is_owner)
 
         reply = await self._generate_reply(exchange)
+        await self._report_retrieval(stopwatch.stop())
         exchange.answer = _convert_reply(reply, exchange.found)
         if is_owner and reply.stands_alone:
             self._memory.recorder.note_standalone(str(message.id))
@@ -162,13 +166,13 @@ class TwinChat:
         return answer, exchange.events
 
     async def _gather_evidence(
-        self, message: StoredEvent[MessageSent], search: RetrievalRequest, *, is_owner: bool
+        self, message: StoredEvent[MessageSent], search: RetrievalRequest, stopwatch: Stopwatch, *, is_owner: bool
     ) -> _Exchange:
         """Start an exchange with all that its answer may rest on."""
         sent = message.event
         fold = self._memory.fold
 
-        written = await self._write_searches(message, search) if is_owner and not sent.tool else ()
+        written = await self._write_searches(message, search, stopwatch) if is_owner and not sent.tool else ()
         fresh = await self._load_fresh(message)
         found = await self._retrieve(search, fresh, written)
         found.turns = [turn for turn in found.turns if _precedes(turn, message)]
@@ -178,9 +182,11 @@ class TwinChat:
                 await self._retrieval.add_cited(search, found)
 
         toolbox = self._build_toolbox(sent, search, fresh)
-        return _Exchange(message, search, found, toolbox, self._build_sink(sent), fold)
+        return _Exchange(message, search, found, toolbox, self._build_sink(sent), fold, stopwatch)
 
-    async def _write_searches(self, message: StoredEvent[MessageSent], search: RetrievalRequest) -> Sequence[str]:
+    async def _write_searches(
+        self, message: StoredEvent[MessageSent], search: RetrievalRequest, stopwatch: Stopwatch
+    ) -> Sequence[str]:
         """Have an LLM write searches for the owner's message, which it reads after their previous ones.
 
         It sees no answer: that may quote other people, whose erasure would not reach the cached searches.
@@ -191,7 +197,13 @@ class TwinChat:
         turns = [turn for turn in await self._retrieval.load_turns(search) if _precedes(turn, message)]
         request = build_request(search, Retrieved(turns=turns), self._memory.fold, self._dependencies.clock.now())
         earlier = [turn.content for turn in request.history if turn.role == "user"]
-        return await self._memory.selector.write_searches("\n\n".join([*earlier[-_SEARCH_CONTEXT:], search.text]))
+        with stopwatch.pause():
+            return await self._memory.selector.write_searches("\n\n".join([*earlier[-_SEARCH_CONTEXT:], search.text]))
+
+    async def _report_retrieval(self, seconds: float) -> None:
+        """Log a message's retrieval time, and add it to the server's metrics."""
+        log.info("evidence was gathered", extra={"retrieval_ms": round(1000 * seconds, 1)})
+        await self._dependencies.count_retrieval(seconds)
 
     async def _generate_reply(self, exchange: _Exchange) -> Reply:
         """Have the generator answer the message, or recognise its command.
@@ -381,7 +393,7 @@ class TwinChat:
     def _build_request(self, exchange: _Exchange) -> AnswerRequest:
         """Build the generator's input from what the sender may see. Only the owner's can give rise to a command."""
         request = build_request(exchange.search, exchange.found, exchange.fold, self._dependencies.clock.now())
-        request = replace(request, recorded=exchange.recorded, tools=exchange.toolbox)
+        request = replace(request, recorded=exchange.recorded, tools=exchange.toolbox, stopwatch=exchange.stopwatch)
         if not request.is_owner:
             return request
 

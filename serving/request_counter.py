@@ -2,12 +2,16 @@
 
 import asyncio
 import math
+from bisect import bisect_left
 
 from memory.metrics import MetricsStore, RequestCount
 from parley.errors import SyncError
 
-BUCKETS_S = (0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0, 30.0, 60.0, math.inf)
+BUCKETS_S = (0.005, 0.01, 0.025, 0.05, 0.1, 0.2, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0, 30.0, 60.0, math.inf)
 _FLUSH_INTERVAL_S = 5.0
+
+RETRIEVAL = "retrieval"
+"""In place of a route, this names the retrieval times of chat messages."""
 
 
 class RequestCounter:
@@ -17,7 +21,12 @@ class RequestCounter:
         self._counts: dict[tuple[str, str, float], RequestCount] = {}
         self._flushing = asyncio.Lock()
 
-    def add(self, increment: RequestCount) -> None:
+    def count(self, route: str, seconds: float, code: str = "") -> None:
+        """Count one request, with its error code if it failed."""
+        bucket = BUCKETS_S[bisect_left(BUCKETS_S, seconds)]
+        self._add(RequestCount(route, code, bucket, 1, seconds))
+
+    def _add(self, increment: RequestCount) -> None:
         """Add to the totals for a route, error code and latency bucket."""
         key = (increment.route, increment.code, increment.bucket)
         count = self._counts.setdefault(key, RequestCount(*key))
@@ -36,7 +45,7 @@ class RequestCounter:
                 await store.add_request_counts(counts)
             except SyncError:
                 for count in counts:
-                    self.add(count)
+                    self._add(count)
 
     async def flush_periodically(self, store: MetricsStore) -> None:
         """Flush every few seconds until cancelled."""

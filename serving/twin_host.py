@@ -19,6 +19,7 @@ from actors.hosting.twin_actor import TwinInActor
 from actors.twin import Twin
 from memory.journal.leases import PostgresSnapshots
 from memory.journal.text_queue import TextQueue
+from memory.metrics import MetricsStore
 from negotiation.rooms import Rooms
 from negotiation.shared.advice import AdviceReader
 from parley.errors import Fenced
@@ -28,6 +29,7 @@ from parley.settings import Settings
 from parley.system.concurrency import AsyncLazy
 from serving.composition import Adapters, open_adapters
 from serving.jobs import build_parser
+from serving.request_counter import RETRIEVAL, RequestCounter
 from serving.twin_actor import build_local_dependencies, connect_to_host
 from serving.workers.periodic import schedule_values
 
@@ -140,8 +142,15 @@ def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
         open_workspace=AsyncLazy(partial(_open_workspace, adapters)),
         schedule_consolidation=lambda person: TextQueue(adapters.postgres, person).schedule(),
         schedule_values=partial(schedule_values, adapters),
+        count_retrieval=partial(_count_retrieval, RequestCounter(), MetricsStore(adapters.postgres)),
         **build_local_dependencies(adapters.settings, adapters.model, stores.embedder),
     )
+
+
+async def _count_retrieval(counter: RequestCounter, store: MetricsStore, seconds: float) -> None:
+    """Add a retrieval time to the server's histogram. Those that arrive during a write share the next one."""
+    counter.count(RETRIEVAL, seconds)
+    await counter.flush(store)
 
 
 async def _open_workspace(adapters: Adapters) -> Workspace:

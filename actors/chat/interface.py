@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 from pydantic import Field
 
 from actors.chat.decisions import FoundDecision
+from actors.chat.stopwatch import Stopwatch
 from actors.chat.workspace import ToolResult, ToolTarget
 from parley.chat import Answer, AnswerKind, GroupQuestion, PageLink, PickList, Receipt
 from parley.commands import Command
@@ -78,6 +79,7 @@ class AnswerRequest:
         tools: None if no tool may be used.
         targets: The projects and rooms that they can name.
         results: What tools have found for this message.
+        stopwatch: Times the retrieval. The generator stops it when its first prompt is finished.
     """
 
     message: str
@@ -97,6 +99,7 @@ class AnswerRequest:
     tools: ToolRunner | None = None
     targets: Sequence[ToolTarget] = ()
     results: Sequence[ToolResult] = ()
+    stopwatch: Stopwatch = field(default_factory=Stopwatch, compare=False, repr=False)
 
     def without_passages(self) -> Self:
         """Return the request without raw text but the message, and without tools, which would find that text again."""

@@ -157,6 +157,7 @@ class LlmAnswerGenerator:
         If part of the invalid answer has been streamed, the repair is not: the final answer replaces that part.
         """
         output = _CheckedOutput(request, items, sink)
+        request.stopwatch.stop()
         if problem := await output.read(self._model.stream(messages)):
             repair = request_repair(messages, output.raw, problem)
             output = _CheckedOutput(request, items, discard_text if output.sent else sink)

@@ -1,8 +1,6 @@
 """Retrieve what an answer may rest on: recent turns, memories, graph facts, decisions and what projects share."""
 
 import asyncio
-import logging
-import time
 from bisect import bisect_right
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -30,8 +28,6 @@ from parley.identity import derive_id, person_group, project_group
 from parley.journal import StoredEvent, select_events
 from parley.records import Evidence, Fact, Memory
 from parley.schedule import DateRange
-
-log = logging.getLogger(__name__)
 
 MAX_MEMORIES = 30
 """On unseen questions, the best 5 memories hold the answer 68 % of the time, 12 hold it 83 %, and 24 hold it 91 %."""
@@ -160,7 +156,6 @@ class Retrieval:
         """
         if request.is_filtered:
             return await self._gather_filtered(request)
-        started = time.perf_counter()
 
         # Separate results keep the order independent of timing.
         found = Retrieved()
@@ -176,7 +171,6 @@ class Retrieval:
         found.decisions = shared.decisions
         found.facts = own.facts + shared.facts
         found.missing += own.missing + shared.missing
-        log.info("evidence was gathered", extra={"retrieval_ms": round(1000 * (time.perf_counter() - started), 1)})
         return found
 
     async def find_chats(self, name: str) -> tuple[list[Evidence], Retrieved]:

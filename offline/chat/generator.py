@@ -59,6 +59,7 @@ class OfflineAnswerGenerator:
 
     async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
         """Return a command, a lookup or search results. Any text goes to `sink` in one piece."""
+        request.stopwatch.stop()  # There is no prompt to build.
         if request.record:  # Only its entries show whether a message is a statement.
             request = await request.record()
 

@@ -27,7 +27,7 @@ from serving.api.schema import Offset, PageSize, Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import OPERATOR, PUBLIC, is_omitted, is_self, owns_dead_letter
 from serving.auth.tokens import Caller
-from serving.request_counter import BUCKETS_S, RequestCounter
+from serving.request_counter import BUCKETS_S, RETRIEVAL, RequestCounter
 from serving.services import Services
 from serving.workers.periodic import NIGHTLY_TASKS, PERIODIC_TASKS, RECONCILE
 
@@ -264,20 +264,29 @@ async def render_server_metrics(services: Services, store: MetricsStore) -> byte
 
 
 def _collect_requests(counts: Sequence[RequestCount]) -> Iterator[Metric]:
-    """Yield the histogram of request times by route, and the counter of errors by code."""
+    """Yield the histograms of request times by route and of retrieval times, and the counter of errors by code."""
     seconds = HistogramMetricFamily("parley_request_seconds", "Time to the last byte", labels=["route"])
     for path, group in groupby(counts, lambda count: count.route):
-        rows = list(group)
-        buckets = []
-        for bound, label in _BUCKET_LABELS.items():
-            buckets.append((label, sum(row.requests for row in rows if row.bucket <= bound)))
-        seconds.add_metric([path], buckets, sum(row.seconds for row in rows))
+        if path != RETRIEVAL:
+            seconds.add_metric([path], *_sum_buckets(list(group)))
     yield seconds
+
+    retrieval = HistogramMetricFamily("parley_retrieval_seconds", "From a chat message to its prompt, without the LLM")
+    retrieval.add_metric([], *_sum_buckets([count for count in counts if count.route == RETRIEVAL]))
+    yield retrieval
 
     errors = CounterMetricFamily("parley_errors", "Requests that were answered with an error", labels=["code"])
     for code in sorted({*ErrorCode, "INTERNAL", *(count.code for count in counts)} - {""}):
         errors.add_metric([code], sum(count.requests for count in counts if count.code == code))
     yield errors
+
+
+def _sum_buckets(counts: Sequence[RequestCount]) -> tuple[list[tuple[str, float]], float]:
+    """Return a histogram's cumulative count for each bucket's label, and its total seconds."""
+    buckets: list[tuple[str, float]] = []
+    for bound, label in _BUCKET_LABELS.items():
+        buckets.append((label, sum(count.requests for count in counts if count.bucket <= bound)))
+    return buckets, sum(count.seconds for count in counts)
 
 
 async def _collect_workers(services: Services, store: MetricsStore) -> AsyncIterator[Metric]:

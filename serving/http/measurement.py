@@ -1,15 +1,13 @@
 """Times and traces requests by route pattern, since a path may contain an ID or a secret."""
 
 import time
-from bisect import bisect_left
 
 from starlette.datastructures import Headers
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from actors.hosting.tracing import span
-from memory.metrics import RequestCount
 from serving.http.problems import ERROR_CODE_KEY
-from serving.request_counter import BUCKETS_S, RequestCounter
+from serving.request_counter import RequestCounter
 
 
 class MetricsMiddleware:
@@ -35,9 +33,7 @@ class MetricsMiddleware:
             finally:
                 route = _get_route_label(scope)
                 code = scope.get(ERROR_CODE_KEY, "")
-                seconds = time.monotonic() - started
-                bucket = BUCKETS_S[bisect_left(BUCKETS_S, seconds)]
-                self._counter.add(RequestCount(route, code, bucket, 1, seconds))
+                self._counter.count(route, time.monotonic() - started, code)
                 request.update_name(route)
                 request.set_attributes({"error.type": code} if code else {})
 

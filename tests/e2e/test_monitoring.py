@@ -60,6 +60,17 @@ def test_requests_are_counted_by_route_without_paths(client: ApiClient) -> None:
     assert read_metric(client, "entity_f1", type="place") == 0.75
 
 
+def test_each_chat_message_adds_one_retrieval_time(client: ApiClient) -> None:
+    [person] = client.create_group("timed", {"ana": {}})
+    count = read_metric(client, "retrieval_seconds_count")
+    seconds = read_metric(client, "retrieval_seconds_sum")
+
+    client.ask(person, "What do I like?")
+    assert read_metric(client, "retrieval_seconds_count") == count + 1
+    assert read_metric(client, "retrieval_seconds_sum") > seconds
+    assert 'route="retrieval"' not in client.api.get_metrics()
+
+
 def run_reconciliation(client: ApiClient, person: str) -> ReconciliationReport:
     before = wait_for(lambda: client.api.get_health().last_success["reconcile"], "the one that was due at the start")
     client.api.run_task("reconcile")
