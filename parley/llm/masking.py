@@ -7,6 +7,7 @@ twins read what the group reads.
 import json
 import re
 from collections.abc import Sequence
+from functools import lru_cache
 
 from parley.ports import ChatMessage
 from parley.text.credentials import mask_secrets
@@ -45,7 +46,16 @@ def mask_messages(messages: Sequence[ChatMessage]) -> list[ChatMessage]:
 def _mask_content(content: str) -> str:
     """Mask each text of a message on its own, so that its JSON and tags stay whole, and no label reaches the next."""
     parts = _STRUCTURE.split(content)
-    return "".join(_JSON_STRING.sub(_mask_string, part) if _is_json(part) else mask_text(part) for part in parts)
+    return "".join(map(_mask_part, parts))
+
+
+def _mask_part(part: str) -> str:
+    """Mask a line of JSON, a tag, or the text between them."""
+    if part.isspace():
+        return part
+    if _is_json(part):
+        return _JSON_STRING.sub(lambda string: _mask_string(string["key"] or "", string["value"]), part)
+    return mask_text(part)
 
 
 def _is_json(text: str) -> bool:
@@ -59,13 +69,13 @@ def _is_json(text: str) -> bool:
     return True
 
 
-def _mask_string(string: re.Match[str]) -> str:
+@lru_cache(maxsize=4_096)  # Most fields of a chat's evidence recur: numbers, authors, dates and file names.
+def _mask_string(key: str, encoded: str) -> str:
     """Mask the text of a JSON string, in which escapes hide line breaks. Its key counts as a label, like "password"."""
-    key = string["key"] or ""
-    text = key + json.loads(string["value"])
+    text = key + json.loads(encoded)
     masked = mask_text(text)
     if masked == text:
-        return string[0]
+        return key + encoded
 
     value = json.dumps(masked.removeprefix(key), ensure_ascii=False)
     return key + value.replace("<", "\\u003c")  # It must not close a tag around it.

@@ -67,6 +67,15 @@ _LABELLED = re.compile(
     ),
     re.IGNORECASE,
 )
+_LABEL_KEYWORD = re.compile(
+    r"pass|kennwort|pw|contraseña|senha|wachtwoord|hasło|lösenord|пароль|密|パスワード|비밀번호"
+    r"|key|token|secret|bearer|schlüssel|phrase|words|wörter|seed"
+    r"|code|pin(?!g)|tans?(?![a-z])|otp|cvv|cvc|geheim|prüfziffer|ombination|lock|acc\b|alarm|zugang|tresor"
+    r"|number|nummer|no\b|nr|#|id\b|ref\b|reference|ssn|nino|iban"
+    r"|type \d|enter \d|use \d|punch in|opens|disarm|entsperr"
+)
+"""Every match of `_LABELLED` has one of these in lower case. Most texts have none, and are spared that slow pattern."""
+_DOTTED_I = re.compile("[İı]")  # `re.IGNORECASE` takes these for "i", and `casefold` does not.
 _KEY_FORMATS = (
     r"\b(?:sk|pk|rk)[-_][\w-]{16,}|\b(?:gh[pousr]|github_pat|hf)_\w{20,}|\bglpat-[\w-]{16,}|\bxox[a-z]-[\w-]{10,}"
     r"|\b(?:AKIA|ASIA)[A-Z\d]{16}\b|\bAIza[\w-]{30,}|(?<![\w-])eyJ[\w-]{10,}(?:\.[\w-]{10,}){1,2}|\b[A-Z\d]{5}(?:-[A-Z\d]{5}){3,}\b"
@@ -135,6 +144,9 @@ def find_credentials(text: str) -> list[tuple[int, int]]:
 
 def _find_secret_cells(text: str) -> Iterator[tuple[int, int]]:
     """Yield the spans of the cells below a head such as "Password", in Markdown tables and pasted CSV."""
+    if "\n" not in text:
+        return
+
     is_secret: list[bool] = []  # for each column of the current table
     has_logins = False
     position = 0
@@ -170,6 +182,9 @@ def _find_search_windows(text: str) -> Iterator[tuple[int, int]]:
 
     Only these are searched, because running the full patterns over a long text takes seconds.
     """
+    if not _LABEL_KEYWORD.search(_DOTTED_I.sub("i", text).casefold()):
+        return
+
     start = 0
     end = 0
     for hint in _HINT.finditer(text):

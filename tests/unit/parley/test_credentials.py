@@ -1,8 +1,11 @@
 """Credentials are detected, and shown only to their owner."""
 
+import re
 import time
 
 import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
 
 from actors.chat.retrieval import RetrievalRequest
 from actors.profile import fold as profile_fold
@@ -10,6 +13,7 @@ from parley.journal import NewEvent, StoredEvent
 from parley.profile.facts import PersonalFact
 from parley.profile.food import Allergy
 from parley.records import Memory
+from parley.text import credentials
 from parley.text.credentials import find_credentials, has_credentials
 from tests.fakes.events import make_stated
 from tests.profiles import make_entry
@@ -20,6 +24,22 @@ def test_paraphrased_secrets_are_detected() -> None:
     assert [text for text in SECRETS if not has_credentials(text)] == []
     assert [text for text in MORE_SECRETS if not has_credentials(text)] == []
     assert [text for text in MORE_HARMLESS if has_credentials(text)] == []
+
+
+@pytest.mark.parametrize("name", ["_CODE", "_DOCUMENT_NUMBER", "_KEYS", "_PASSWORD", "_LOCK", "_RECOVERY_PHRASE"])
+@settings(max_examples=100, deadline=None, derandomize=True)
+@given(data=st.data())
+def test_every_label_has_a_keyword(name: str, data: st.DataObject) -> None:
+    label = data.draw(st.from_regex(re.compile(vars(credentials)[name]), fullmatch=True))
+    assert vars(credentials)["_LABEL_KEYWORD"].search(label.casefold())
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["PİN: 4821", "TAN是 4821", "Type 4821 at the door", "Punch in 4821 at the gate", "It opens with 4821"],
+)
+def test_the_search_for_keywords_misses_no_label(text: str) -> None:
+    assert has_credentials(text)
 
 
 def test_sensitive_text_is_not_a_credential() -> None:
