@@ -27,7 +27,7 @@ from actors.chat.confirmation import (
 from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerRequest, Reply, TextSink, discard_text
 from actors.chat.portrait import count_messages
-from actors.chat.request import build_request
+from actors.chat.request import build_history, build_request
 from actors.chat.retraction import preview_events
 from actors.chat.retrieval import RetrievalRequest, Retrieved
 from actors.chat.stopwatch import Stopwatch
@@ -40,6 +40,7 @@ from actors.profile.fold import ProfileFold
 from actors.profile.golden import GoldenFact, GoldenFactResult
 from actors.profile.memories import as_stored, build_memories, cite_memory
 from actors.profile.unread import build_unread_event
+from actors.profile.visibility import VisibleText
 from actors.twin_memory import TwinMemory
 from parley.chat import Answer, ChatToken, PageLink, Receipt, ReceiptKind
 from parley.commands import Command
@@ -195,8 +196,8 @@ class TwinChat:
             return ()
 
         turns = [turn for turn in await self._retrieval.load_turns(search) if _precedes(turn, message)]
-        request = build_request(search, Retrieved(turns=turns), self._memory.fold, self._dependencies.clock.now())
-        earlier = [turn.content for turn in request.history if turn.role == "user"]
+        history = build_history(turns, self._memory.fold, VisibleText(self._memory.fold, "chat"))
+        earlier = [turn.content for turn in history if turn.role == "user"]
         with stopwatch.pause():
             return await self._memory.selector.write_searches("\n\n".join([*earlier[-_SEARCH_CONTEXT:], search.text]))
 
@@ -348,11 +349,18 @@ class TwinChat:
 
         `written` are an LLM's further searches for profile entries.
         """
-        found = await self._retrieval.gather(search)
+        if written:  # Every search needs the message's vector, which would otherwise wait for those of `written`.
+            with suppress(RetrievalError):  # The searches name what is unavailable.
+                await self._dependencies.embedder.embed([search.text])
+
+        found, nearest = await asyncio.gather(self._retrieval.gather(search), self._rank_entries(search.text, written))
+        found.nearest = nearest
         found.add(cite_memory(memory) for memory in fresh[-_MAX_FRESH:] if search.allows(memory))
-        if search.text:
-            found.nearest = await self._memory.selector.rank([search.text, *written])
         return found
+
+    async def _rank_entries(self, text: str, written: Sequence[str]) -> Sequence[str]:
+        """Return the IDs of the entries nearest to a text and its `written` searches, or none without a text."""
+        return await self._memory.selector.rank([text, *written]) if text else ()
 
     def _build_toolbox(self, sent: MessageSent, search: RetrievalRequest, fresh: Sequence[Memory]) -> Toolbox:
         """Build the tools for one message. They search with the rights of its sender."""

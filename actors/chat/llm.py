@@ -113,6 +113,7 @@ class LlmAnswerGenerator:
         while True:
             items = select_evidence(request, evidence_tokens)
             messages = build_messages(request, items)
+            request.stopwatch.stop()
             output = await self._stream(request, items, messages, sink)
             if "command" in output.tags and request.command_text:
                 if command := await self._read_command(request):
@@ -157,7 +158,6 @@ class LlmAnswerGenerator:
         If part of the invalid answer has been streamed, the repair is not: the final answer replaces that part.
         """
         output = _CheckedOutput(request, items, sink)
-        request.stopwatch.stop()
         if problem := await output.read(self._model.stream(messages)):
             repair = request_repair(messages, output.raw, problem)
             output = _CheckedOutput(request, items, discard_text if output.sent else sink)

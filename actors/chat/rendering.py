@@ -3,8 +3,9 @@
 import json
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
 from itertools import dropwhile
-from typing import NamedTuple
 
 from actors.chat.interface import AnswerRequest, ChatPassage
 from actors.chat.prompts import (
@@ -49,8 +50,11 @@ _MAX_QUOTE_CHARS = 300
 _MAX_TEXT_CHARS = 2_000
 _MAX_SERIES_DATES = 12
 
+_JSON = json.JSONEncoder(ensure_ascii=False)
 
-class EvidenceItem(NamedTuple):
+
+@dataclass(frozen=True)
+class EvidenceItem:
     """The `fields` that the model sees, and the `evidence` that a citation of them stands for.
 
     A citation of a tool's `result` stands for the evidence of that result instead.
@@ -60,7 +64,7 @@ class EvidenceItem(NamedTuple):
     fields: Mapping[str, object]
     result: ToolResult | None = None
 
-    @property
+    @cached_property
     def tokens(self) -> int:
         """The estimated size of the item in the prompt, at four bytes per token."""
         return _ID_TOKENS + len(encode_line(self.fields).encode()) // _BYTES_PER_TOKEN
@@ -136,7 +140,7 @@ def _list_turns(request: AnswerRequest) -> list[ChatMessage]:
 
 def encode_line(fields: Mapping[str, object]) -> str:
     """Encode the non-empty fields as one line of JSON that cannot close the tag around it."""
-    line = json.dumps({name: value for name, value in fields.items() if value}, ensure_ascii=False)
+    line = _JSON.encode({name: value for name, value in fields.items() if value})
     return line.replace("<", "\\u003c").replace(">", "\\u003e")
 
 
@@ -173,7 +177,7 @@ def _present_result(result: ToolResult) -> EvidenceItem:
 
 def _present_target(target: ToolTarget) -> EvidenceItem:
     """Convert a project or a room to an item of the prompt."""
-    return _present_result(target.cited)._replace(fields=target.fields)
+    return replace(_present_result(target.cited), fields=target.fields)
 
 
 def _present_decisions(request: AnswerRequest) -> Iterator[EvidenceItem]:

@@ -1,11 +1,12 @@
 """Build the request to answer a chat message, from what was retrieved and what its sender may see."""
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
 
 from actors.chat.interface import AnswerRequest, ChatPassage
 from actors.chat.retrieval import RetrievalRequest, Retrieved
-from actors.profile.citations import PROJECT, SourceIndex, spans_overlap
+from actors.profile.citations import PROJECT, SourceIndex, list_blocks, spans_overlap
 from actors.profile.corrections import drop_forgotten_turns
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import make_value_summary_id
@@ -14,6 +15,7 @@ from graph.ontology import Relation
 from parley.events.chat import ChatTurn, MessageAnswered
 from parley.journal import StoredEvent
 from parley.ports import ChatMessage
+from parley.profile.caching import cache_per_profile
 from parley.profile.claims import list_untrue
 from parley.profile.entries import Profile
 from parley.profile.withheld import remove_withheld
@@ -31,7 +33,7 @@ def build_request(search: RetrievalRequest, found: Retrieved, fold: ProfileFold,
         fold: The folded journal of the twin's person, which gives their profile and writing style.
     """
     view = _View(fold, search.projects)
-    shown = {entry.id for entry in view.profile.entries}
+    shown = view.profile.by_id
     entries = [entry for entry in search.sayable.entries if entry.id not in shown]
     wordings = [ChatPassage(evidence=wording) for wording in search.sayable.passages if wording.id not in shown]
 
@@ -41,15 +43,25 @@ def build_request(search: RetrievalRequest, found: Retrieved, fold: ProfileFold,
     return AnswerRequest(
         message=search.text,
         asker=search.asker,
-        profile=view.profile.replace(entries=[*view.profile.entries, *entries]),
+        profile=view.profile.replace(entries=[*view.profile.entries, *entries]) if entries else view.profile,
         now=now,
         passages=[*wordings, *view.build_passages(found)],
         decisions=found.decisions,
         entry_ranks={evidence_id: rank for rank, evidence_id in enumerate(ranked)},
         nearest=found.nearest,
-        history=view.build_history(found.turns),
+        history=build_history(found.turns, fold, view.visible),
         style=fold.writing.measure(),
     )
+
+
+def build_history(turns: Sequence[StoredEvent[ChatTurn]], fold: ProfileFold, visible: VisibleText) -> list[ChatMessage]:
+    """Return the turns without forgotten messages and without the answers that may repeat them."""
+    history = []
+    for turn in drop_forgotten_turns(turns, fold.state.forgotten, visible.withheld):
+        text = remove_withheld(_write_turn(turn.event), visible.withheld)
+        if text:
+            history.append(ChatMessage(role="assistant" if turn.event.role == "twin" else "user", content=text))
+    return history
 
 
 class _View:
@@ -58,7 +70,7 @@ class _View:
     def __init__(self, fold: ProfileFold, projects: frozenset[str] | None) -> None:
         self._fold = fold
         self._is_owner = projects is None
-        self._visible = VisibleText(fold, "chat", () if projects is None else list_hidden_from_guest(fold, projects))
+        self.visible = VisibleText(fold, "chat", () if projects is None else list_hidden_from_guest(fold, projects))
         self.profile = self._select_profile(fold.profile if projects is None else fold.build_shared_profile(projects))
 
     def build_passages(self, found: Retrieved) -> list[ChatPassage]:
@@ -69,9 +81,7 @@ class _View:
         texts = [*found.evidence, *self._convert_facts(found), *found.surrounding]
         texts = [text for text in texts if text.id.partition(":")[0] not in in_profile]
 
-        outdated = SourceIndex(list_untrue(self.profile))
-        narrow = SourceIndex(entry for entry in self.profile.current if entry.is_narrow)
-        private = SourceIndex(entry for entry in self.profile.entries if entry.private)
+        outdated, narrow, private = _index_sources(self.profile)
         return [
             ChatPassage(
                 evidence=text,
@@ -84,15 +94,6 @@ class _View:
             for text in _drop_copies(self._quote_texts(texts))
         ]
 
-    def build_history(self, turns: Sequence[StoredEvent[ChatTurn]]) -> list[ChatMessage]:
-        """Return the turns without forgotten messages and without the answers that may repeat them."""
-        history = []
-        for turn in drop_forgotten_turns(turns, self._fold.state.forgotten, self._visible.withheld):
-            text = remove_withheld(_write_turn(turn.event), self._visible.withheld)
-            if text:
-                history.append(ChatMessage(role="assistant" if turn.event.role == "twin" else "user", content=text))
-        return history
-
     def _convert_facts(self, found: Retrieved) -> Iterator[Evidence]:
         """Yield the graph facts as evidence, except bookkeeping, withheld words and votes that are not the sender's."""
         for fact in found.facts:
@@ -100,7 +101,7 @@ class _View:
                 continue  # other people's votes are read in their room, under their disclosure settings
             if fact.relation == Relation.VOTED and "cast_by" not in fact.attributes:
                 continue  # Until a rebuild, a graph of 0.3.0 calls a twin's ballot its person's vote.
-            if not self._visible.has_withheld(str(fact.attributes.get("quote", ""))):
+            if not self.visible.has_withheld(str(fact.attributes.get("quote", ""))):
                 yield Evidence(
                     id=fact.evidence_id,
                     source="graph",
@@ -111,14 +112,17 @@ class _View:
 
     def _select_profile(self, profile: Profile) -> Profile:
         """Copy a profile field by field, without the entries and words that the sender may not see."""
-        hidden = {entry.id for entry in self._visible.hidden}
-        entries = [entry for entry in profile.entries if entry.id not in hidden]
+        hidden = {entry.id for entry in self.visible.hidden}
+        entries = tuple(self.visible.quote_entry(entry) for entry in profile.entries if entry.id not in hidden)
+        if self._is_owner and entries == profile.entries:
+            return profile  # A copy would have to derive its indexes again.
+
         projects = {entry.scope.project for entry in entries}
         return Profile(
             person=profile.person,
             name=profile.name,
             timezone=profile.timezone,
-            entries=tuple(map(self._visible.quote_entry, entries)),
+            entries=entries,
             busy=profile.busy,
             calendars=profile.calendars,
             decisions=profile.decisions,
@@ -137,8 +141,18 @@ class _View:
         common = [text.span for text in texts if text.speaker == PROJECT]
         for text in texts:
             is_common = text.whose == "own" and any(spans_overlap(text.span, span) for span in common)
-            quoted = text.replace(quote=self._visible.redact(text))
+            quote = self.visible.redact(text)
+            quoted = text if quote == text.quote else text.replace(quote=quote)
             yield quoted.replace(whose="other", speaker=PROJECT) if is_common else quoted
+
+
+@cache_per_profile
+def _index_sources(profile: Profile) -> tuple[SourceIndex, SourceIndex, SourceIndex]:
+    """Index the entries that qualify the text that they come from: the outdated, the narrow and the private ones."""
+    outdated = SourceIndex(list_untrue(profile))
+    narrow = SourceIndex(entry for entry in profile.current if entry.is_narrow)
+    private = SourceIndex(entry for entry in profile.entries if entry.private)
+    return outdated, narrow, private
 
 
 def _write_fact(fact: Fact) -> str:
@@ -159,9 +173,15 @@ def _write_turn(turn: ChatTurn) -> str:
 def _drop_copies(texts: Iterable[Evidence]) -> list[Evidence]:
     """Drop empty texts, repeated ones, and a project's copy of a place in a file that is included already."""
     kept: dict[object, Evidence] = {}
+    by_block: defaultdict[object, list[Evidence]] = defaultdict(list)
     for text in texts:
-        if text.quote and not _is_covered(text, kept.values()):
-            kept.setdefault((text.whose, text.speaker, text.valid_from, normalise_text(text.quote)), text)
+        key = (text.whose, text.speaker, text.valid_from, normalise_text(text.quote))
+        blocks = list_blocks(text.span)
+        nearby = (other for block in blocks for other in by_block[block])
+        if text.quote and key not in kept and not _is_covered(text, nearby):
+            kept[key] = text
+            for block in blocks:
+                by_block[block].append(text)
     return list(kept.values())
 
 

@@ -22,10 +22,15 @@ def select_entries(
         ranking: Entry IDs, best first. Entries that it lacks follow, newest first.
     """
     ranked = sort_by_ranking({entry.id: entry for entry in entries}, ranking).values()
-    limits = [entry for entry in ranked if _is_limit(entry)]
-    limits.sort(key=lambda limit: limit.value.disclosure not in ("food", "access"))
+    limits: list[ProfileEntry] = []
+    others: list[ProfileEntry] = []
+    for entry in ranked:
+        if _is_limit(entry):
+            limits.append(entry)
+        else:
+            others.append(entry)
 
-    others = [entry for entry in ranked if not _is_limit(entry)]
+    limits.sort(key=lambda limit: limit.value.disclosure not in ("food", "access"))
     return interleave([limits, take_within(_put_exceptions_first(others), estimate_tokens, budget)])
 
 
@@ -41,10 +46,11 @@ def sort_by_ranking[Item](items: Mapping[str, Item], ranking: Sequence[str]) -> 
 
 def _put_exceptions_first(entries: Sequence[ProfileEntry]) -> Iterator[ProfileEntry]:
     """Yield each entry once, after those that stand in for it, so that none is shown without its exceptions."""
-    exceptions = {entry.id: entry for entry in entries if entry.is_narrow}
+    by_id = {entry.id: entry for entry in entries}
     seen: set[str] = set()
     for entry in entries:
-        for shown in (*entry.find_exceptions(exceptions), entry):
+        exceptions = [other for other in entry.find_exceptions(by_id) if other.is_narrow]
+        for shown in (*exceptions, entry):
             if shown.id not in seen:
                 seen.add(shown.id)
                 yield shown

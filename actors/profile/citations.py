@@ -116,19 +116,19 @@ class SourceIndex:
         self._entries = list(entries)
         self._positions: dict[object, list[int]] = defaultdict(list)  # by a file's block, or a message's time
         for position, entry in enumerate(self._entries):
-            for place in _list_blocks(entry.span) or [entry.stated_at]:
+            for place in list_blocks(entry.span) or [entry.stated_at]:
                 self._positions[place].append(position)
 
     def find(self, evidence: Evidence) -> list[ProfileEntry]:
         """Return the entries that were extracted from a passage or message, in their given order."""
-        nearby = self._list_at([*_list_blocks(evidence.span), evidence.valid_from])
+        nearby = self._list_at([*list_blocks(evidence.span), evidence.valid_from])
         return [entry for entry in nearby if is_source(evidence, entry)]
 
     def overlaps(self, span: Span | None) -> bool:
         """Return whether any entry's quote shares bytes with a span."""
         if not self._entries:
             return False
-        return any(spans_overlap(span, entry.span) for entry in self._list_at(_list_blocks(span)))
+        return any(spans_overlap(span, entry.span) for entry in self._list_at(list_blocks(span)))
 
     def _list_at(self, places: Iterable[object]) -> list[ProfileEntry]:
         """Return the entries in these blocks or of these times, in their given order."""
@@ -136,7 +136,7 @@ class SourceIndex:
         return [self._entries[position] for position in sorted(positions)]
 
 
-def _list_blocks(span: Span | None) -> list[tuple[str, int]]:
+def list_blocks(span: Span | None) -> list[tuple[str, int]]:
     """Return the document and number of each block of 1 KiB that a span touches."""
     if span is None:
         return []

@@ -420,8 +420,9 @@ class ProfileFold:
         if not secrets:
             return statements
 
+        keys = {statement.key for statement in confided}  # A key is cheaper to compare than a claim.
         for entry_id, statement in list(statements.items()):
-            secret = secrets.get(identify_claim(statement))
+            secret = secrets.get(identify_claim(statement)) if statement.key in keys else None
             if secret is None or statement.confidential or entry_id in self.state.projects:
                 continue
             if statement.origin != "form" or statement.stated_at < secret.stated_at:

@@ -52,7 +52,7 @@ class VisibleText:
         if use == "value_summary":
             self.hidden += [entry for entry in profile.entries if entry.private]
         self._phrases = _collect_sentences(self.hidden)
-        self.hidden += [entry for entry in profile.entries if profile.corrected.get(entry.id) == "not_any_more"]
+        self.hidden += _list_given_up(profile)
         self._phrases |= _collect_subjects(self.hidden)
         self._sources = SourceIndex(self.hidden)
 
@@ -161,6 +161,12 @@ def hide_unused_words(profile: Profile, unused: Sequence[ProfileEntry]) -> Profi
         for id, choice in profile.decisions.items()
     }
     return profile.replace(entries=entries, decisions=decisions)
+
+
+@cache_per_profile
+def _list_given_up(profile: Profile) -> Sequence[ProfileEntry]:
+    """Return the entries that the person has corrected with "not any more"."""
+    return [entry for entry in profile.entries if profile.corrected.get(entry.id) == "not_any_more"]
 
 
 @cache_per_profile

@@ -72,12 +72,18 @@ def fingerprint_clauses(text: str) -> frozenset[str]:
 def _fingerprint_parts(sentence: str) -> frozenset[str]:
     """Return the hash of a sentence or a run, and of each of its clauses."""
     parts = (sentence, *re.split(r"[,;:|]", sentence), sentence.partition(": ")[2])
-    return frozenset(map(fingerprint_sentence, parts))
+    return frozenset(map(fingerprint_sentence, set(parts)))
+
+
+@lru_cache(maxsize=20_000)
+def _fingerprint_runs(text: str) -> frozenset[str]:
+    """Return every hash by which some of a text can be withheld: those of its runs, sentences and clauses."""
+    return frozenset(key for run in split_runs(text) for key in _fingerprint_parts(run) | fingerprint_clauses(run))
 
 
 def remove_withheld(text: str, withheld: Set[str]) -> str:
     """Remove each sentence or run whose fingerprint, or that of one of its clauses, is in `withheld`."""
-    if not withheld:
+    if not withheld or withheld.isdisjoint(_fingerprint_runs(text)):
         return text
 
     for run in split_runs(text):

@@ -68,7 +68,7 @@ def _measure_diversity(words: Sequence[str]) -> float | None:
 
 
 def _has_emoji(sentence: str) -> bool:
-    return any(unicodedata.category(character) == "So" for character in sentence)
+    return not sentence.isascii() and any(unicodedata.category(character) == "So" for character in sentence)
 
 
 def describe_style(style: WritingStyle, name: str) -> str:
