@@ -129,7 +129,9 @@ def describe_fact(fact: Fact) -> str:
     """
     if fact.relation in STRUCTURAL_RELATIONS:
         return ""
-    return fact.text.removeprefix(f"{fact.source.name} ") if fact.relation == Relation.VOTED else fact.text
+    if fact.relation == Relation.VOTED:
+        return fact.text.removeprefix(f"{fact.source.name} ")
+    return fact.embedded_text or fact.text
 
 
 def get_relation_family(relation: str) -> tuple[str, ...]:

@@ -161,6 +161,7 @@ def _build_statement_fact(owner: Entity, evidence_id: str, statement: Statement)
         relation=_RELATIONS[edge.kind],
         target=user(value.key, edge.object) if edge.kind == "relation" else topic(edge.object),
         text=statement.scope.qualify(_describe_statement(owner.name, statement, edge)),
+        embedded_text=statement.describe_for_search(),  # as for Mem0, so the embedder has the vector already
         slot=slot,
         valid_at=statement.valid_from,
         invalid_at=statement.valid_until,

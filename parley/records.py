@@ -109,6 +109,7 @@ class Fact(Value):
     relation: str  # one of graph.ontology.RELATIONS
     target: Entity
     text: str
+    embedded_text: str | None = Field(default=None, exclude=True)  # if it is not `text`. Only its vector is stored.
     slot: str = ""
     valid_at: AwareDatetime
     invalid_at: AwareDatetime | None = None

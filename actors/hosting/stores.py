@@ -17,6 +17,7 @@ from actors.hosting.runtime import ActorFailed, ActorUnavailable, ActorUnrespons
 from actors.hosting.tracing import call_span
 from memory.encoders.caching import CachingEmbedder
 from parley.errors import RetrievalError
+from parley.identity import person_group
 from parley.ports import Embedder, FactGraph, MemoryStore, NewMemory
 from parley.records import Entity, Fact
 from parley.system.concurrency import Backoff
@@ -54,10 +55,13 @@ def choose_host(hosts: Collection[str], partition: str) -> str:
 
 
 def _find_partition(invocation: Invocation) -> str:
-    """Return the person or graph partition that a call is about, or the first of the texts to embed."""
+    """Return the person or graph partition that a call is about, or the first of the texts to embed.
+
+    A person's graph goes with their memories, since only that host has the vectors of their new entries.
+    """
     match invocation.args:
         case (str(partition), *_) | ([Fact(group=partition) | str(partition), *_],):
-            return partition
+            return partition.removeprefix(person_group(""))
         case _:
             return ""
 

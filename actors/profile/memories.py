@@ -138,10 +138,7 @@ def _project_event(person: str, stored: StoredEvent) -> Iterator[NewMemory]:
 
 
 def _project_statement(person: str, stored: StoredEvent, event: PreferenceStated) -> NewMemory:
-    """Build the memory of an extracted statement, with its scope, its source and its privacy.
-
-    What an LLM has read is embedded with its description, since the quote may be "Me too", or in another language.
-    """
+    """Build the memory of an extracted statement, with its scope, its source and its privacy."""
     statement = event.statement
     span = event.statement.span
     edge = statement.value.to_edge()
@@ -156,11 +153,10 @@ def _project_statement(person: str, stored: StoredEvent, event: PreferenceStated
 
     if span:
         extra |= _omit_none(sha256=span.document, start=span.start, end=span.end, page=span.page)
-    text = statement.scope.qualify(statement.quote)
     return NewMemory(
         **_describe_origin(stored, "preference"),
-        text=text,
-        embedded_text=f"{statement.value.describe()}. {text}" if statement.origin == "llm" else None,
+        text=statement.scope.qualify(statement.quote),
+        embedded_text=statement.describe_for_search(),
         whose="own",
         domain=edge.kind,
         extra=extra,

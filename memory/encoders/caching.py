@@ -1,4 +1,4 @@
-"""An embedding cache: a question goes to both Mem0 and the graph, and a room's options to every twin."""
+"""An embedding cache: a question or an entry goes to both Mem0 and the graph, and a room's options to every twin."""
 
 import asyncio
 import hashlib
@@ -10,8 +10,8 @@ from parley.ports import Embedder
 from parley.system.concurrency import Batcher
 from parley.text.caches import clear_caches
 
-MAX_CACHED_BATCH_CHARS = 24_000
-"""Larger batches come from documents and bypass the cache, so that no question waits for one."""
+_MAX_SHARED_BATCH_CHARS = 24_000
+"""Larger batches come from imports. They enter the cache only when they are done, so that no question waits for one."""
 
 _MAX_QUESTION_CHARS = 500
 
@@ -35,23 +35,27 @@ class CachingEmbedder:
 
     async def clear(self) -> None:
         """Empty this cache and the text caches after an erasure, since a vector reveals much of its text."""
-        self._recent.clear()
+        self._recent = OrderedDict()
         clear_caches()
 
     async def embed(self, texts: Sequence[str]) -> list[list[float]]:
         """Return one unit vector per text, in order, computing only those that are not cached."""
-        if sum(map(len, texts)) > MAX_CACHED_BATCH_CHARS:
-            return await self._embedder.embed(texts)
-
+        recent = self._recent  # taken once, so that no erased text's vector enters a cleared cache
         keys = [hashlib.sha256(text.encode(errors="replace")).digest() for text in texts]
-        if new := {key: text for key, text in zip(keys, texts, strict=True) if key not in self._recent}:
-            batch = asyncio.create_task(self._compute(new))
-            self._recent.update({key: (batch, index) for index, key in enumerate(new)})
+        places = {key: recent[key] for key in keys if key in recent}
 
-        entries = [self._recent[key] for key in keys]
-        while len(self._recent) > self._capacity:
-            self._recent.popitem(last=False)
-        return [(await asyncio.shield(batch))[index].tolist() for batch, index in entries]
+        if new := {key: text for key, text in zip(keys, texts, strict=True) if key not in places}:
+            batch = asyncio.create_task(self._compute(new))
+            if sum(map(len, new.values())) > _MAX_SHARED_BATCH_CHARS:
+                await batch
+            for index, key in enumerate(new):
+                places[key] = (batch, index)
+                recent[key] = (batch, index)
+
+        while len(recent) > self._capacity:
+            recent.popitem(last=False)
+        wanted = [places[key] for key in keys]
+        return [(await asyncio.shield(batch))[index].tolist() for batch, index in wanted]
 
     async def _compute(self, texts: dict[bytes, str]) -> list[array[float]]:
         """Embed texts, given by their cache keys. On failure, drop those keys so that the error is not cached."""

@@ -217,6 +217,14 @@ class Statement(Value):
         scope = self.scope.describe(titles)
         return f"{value} ({scope})" if scope else value
 
+    def describe_for_search(self) -> str:
+        """Return the text that is embedded for it, for Mem0 and the graph alike.
+
+        What an LLM has read comes with its description, since the quote may be "Me too", or in another language.
+        """
+        quote = self.scope.qualify(self.quote)
+        return f"{self.value.describe()}. {quote}" if self.origin == "llm" else quote
+
     def softens(self, other: "Statement") -> bool:
         """Whether it is a soft limit and the other a hard one, which it replaces only if the person agrees."""
         return self.value.is_soft_limit and other.value.is_hard

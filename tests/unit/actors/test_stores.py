@@ -14,6 +14,7 @@ from actors.hosting.runtime import ActorUnavailable, ActorUnreachable, LocalActo
 from actors.hosting.stores import Stores, choose_host
 from memory.encoders.priority import run_in_thread
 from parley.errors import SyncError
+from parley.ports import NewMemory
 from parley.records import Fact
 from parley.settings import Settings
 
@@ -74,6 +75,16 @@ async def test_all_writes_of_a_partition_meet_in_one_host() -> None:
         written = [fact.group for call in client.put_facts.mock_calls for fact in call.args[0]]
         assert written
         assert written == [call.args[0] for call in client.retract.mock_calls]
+
+
+async def test_a_persons_memories_and_facts_share_an_embedder() -> None:
+    hosts = TwoHosts()
+    for person in "abcdefgh":
+        await hosts.outside.memory_store.write(person, [NewMemory.model_construct()])
+        await hosts.outside.graph.put_facts([Fact.model_construct(group=f"person-{person}")])
+    for client in hosts.clients.values():
+        groups = [call.args[0][0].group for call in client.put_facts.mock_calls]
+        assert groups == [f"person-{call.args[0]}" for call in client.write.mock_calls]
 
 
 async def test_an_erasure_reaches_every_host() -> None:

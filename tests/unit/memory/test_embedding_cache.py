@@ -47,13 +47,27 @@ async def test_failures_are_not_cached() -> None:
     assert await cache.embed(["a"]) == [[1]]
 
 
-async def test_large_batches_bypass_the_cache() -> None:
+PASSAGES = [f"{n} {'word ' * 200}" for n in range(30)]
+
+
+async def test_a_large_batch_is_embedded_once() -> None:
     cache = CachingEmbedder(inner := LengthEmbedder())
-    sentences = [f"Sentence {n}." for n in range(200)]
-    passages = [f"{n} {'word ' * 200}" for n in range(30)]
-    for texts in (sentences, passages, sentences, passages):
-        await cache.embed(texts)
-    assert inner.texts == sentences + 2 * passages
+    for texts in (PASSAGES[:1], PASSAGES, PASSAGES):
+        assert await cache.embed(texts) == [[len(text)] for text in texts]
+    assert inner.texts == PASSAGES
+
+
+async def test_no_question_waits_for_a_large_batch() -> None:
+    cache = CachingEmbedder(inner := LengthEmbedder())
+    await asyncio.gather(cache.embed([*PASSAGES, "Why?"]), cache.embed(["Why?"]))
+    assert inner.texts.count("Why?") == 2
+
+
+async def test_a_batch_that_outlasts_an_erasure_is_not_kept() -> None:
+    cache = CachingEmbedder(inner := LengthEmbedder())
+    await asyncio.gather(cache.embed(PASSAGES), cache.clear())
+    await cache.embed(PASSAGES)
+    assert inner.texts == 2 * PASSAGES
 
 
 async def test_concurrent_questions_share_one_model_call() -> None:
