@@ -834,11 +834,13 @@ ORDER BY source, state;
 SELECT id, person, project, uploaded_at, left_out, connection, reading, read_since FROM upload WHERE id = %(id)s;
 
 -- name: upload_files
+WITH unprojected AS MATERIALIZED (SELECT transaction_id, count(*) AS events FROM outbox GROUP BY transaction_id)
 SELECT place, found, owned, since, until, left_out, coalesce(speakers -> 'needs_answer', 'false'),
        name, sha256, state, code, reason, source, items, done, cautions,
        (SELECT count(*) FROM text_queue q JOIN upload u USING (person)
         WHERE u.id = f.upload AND q.state = 'failed' AND q.sha256 = f.sha256),
-       CASE WHEN state = 'reading' THEN least(done, (SELECT count(*) FROM outbox o WHERE o.transaction_id = f.transaction_id))
+       CASE WHEN state = 'reading'
+            THEN least(done, coalesce((SELECT events FROM unprojected o WHERE o.transaction_id = f.transaction_id), 0))
             ELSE 0 END,
        version IS NOT NULL OR state = 'failed', has_held_entries
 FROM upload_file f WHERE upload = %(id)s ORDER BY place;

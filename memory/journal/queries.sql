@@ -272,13 +272,14 @@ SELECT id::text, sha256, state, chars, source, is_of_large_import FROM ranked WH
 SELECT FROM text_queue WHERE person = %(person)s AND state = 'waiting' LIMIT 1;
 
 -- An earlier export may have brought a message's context, so that is not limited to its file.
+-- OFFSET 0 has each earlier message looked up by itself. As a join, every batch would read the whole history.
 -- name: keys_of_queued_texts
 WITH texts AS (SELECT key, kind, payload FROM event WHERE id = ANY(%(ids)s::uuid[]))
 SELECT key FROM texts
 UNION
-SELECT key FROM event
-WHERE stream = 'twin/' || %(person)s AND kind = 'item_imported'
-  AND item_of(payload) IN (SELECT jsonb_array_elements_text(payload #> '{links,earlier}') FROM texts)
+SELECT key FROM (SELECT DISTINCT jsonb_array_elements_text(payload #> '{links,earlier}') AS item FROM texts) earlier,
+     LATERAL (SELECT key, kind FROM event WHERE stream = 'twin/' || %(person)s AND item_of(payload) = item OFFSET 0) found
+WHERE kind = 'item_imported'
 UNION
 SELECT key FROM event
 WHERE stream = 'twin/' || %(person)s AND kind = 'chunk_imported'
