@@ -1,7 +1,8 @@
 """Find the words that an LLM quotes, whatever it did to their case, accents, punctuation and emphasis."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from functools import lru_cache
 from typing import NamedTuple
 
 from parley.text.credentials import SECRET_MARK
@@ -25,8 +26,15 @@ def find_quote(quote: str, texts: Sequence[str]) -> list[QuoteMatch]:
     """Return where a quote occurs: exact matches first, then the shortest. A match includes what an ellipsis omits."""
     if not quote.strip():
         return []
-    exact = _search(rf"(?<!\w){re.escape(quote.strip())}(?!\w)", texts)
-    loose = _search(_build_loose_pattern(_fold_letters(quote.strip())), [_fold_letters(text) for text in texts])
+
+    # A request has hundreds of texts, and the patterns are slow. Only a text with the quote's letters can match.
+    quote = quote.strip()
+    opening = _join_letters(_OMISSION.split(_fold_letters(quote))[0])
+    candidates = {index: text for index, text in enumerate(texts) if opening in _join_letters(text)}
+    folded = {index: _fold_letters(text) for index, text in candidates.items()}
+
+    exact = _search(rf"(?<!\w){re.escape(quote)}(?!\w)", candidates)
+    loose = _search(_build_loose_pattern(_fold_letters(quote)), folded)
     return exact + sorted(loose, key=lambda match: match.end - match.start)
 
 
@@ -42,11 +50,11 @@ def copy_quote(quote: str, text: str) -> str:
     return text[start:end]
 
 
-def _search(pattern: str, texts: Sequence[str]) -> list[QuoteMatch]:
-    """Return all matches of a regular expression in the texts, including overlapping ones."""
+def _search(pattern: str, texts: Mapping[int, str]) -> list[QuoteMatch]:
+    """Return all matches of a regular expression in texts that are given by index, including overlapping ones."""
     overlapping = re.compile(f"(?=({pattern}))", re.DOTALL)
     matches: list[QuoteMatch] = []
-    for index, text in enumerate(texts):
+    for index, text in texts.items():
         matches += (QuoteMatch(index, *match.span(1)) for match in overlapping.finditer(text))
     return matches
 
@@ -61,6 +69,12 @@ def _build_loose_pattern(quote: str) -> str:
     first, *rest = parts or [re.escape(quote)]
     gap = ".*?" if DATA_MARK in quote else f".{{0,{_MAX_OMITTED_CHARS}}}?"
     return first + "".join(f"(?>{gap}{part})" for part in rest)
+
+
+@lru_cache(maxsize=512)  # Each quote of an answer is looked for in the same texts.
+def _join_letters(text: str) -> str:
+    """Return only the letters and digits of a text, without case and accents."""
+    return "".join(filter(str.isalnum, _fold_letters(text)))
 
 
 def _fold_letters(text: str) -> str:
