@@ -86,9 +86,14 @@ def split_chunks(
 
 def split_passages(text: str, wordpieces: Wordpieces, offset: int = 0) -> tuple[EmbeddedPassage, ...]:
     """Split an item's text, which starts at byte `offset` of its document, into passages to embed."""
-    fits = text.isprintable() and len(text.encode()) <= PASSAGE_WORDPIECES  # A wordpiece has at least one byte.
+    size = len(text.encode(errors="replace"))
+    fits = text.isprintable() and size <= PASSAGE_WORDPIECES  # A wordpiece has at least one byte.
+    data = list(find_encoded_data(text))
+    if fits and not data and text[:1].isalnum() and text == text.strip():  # most messages: one line without markup
+        return (EmbeddedPassage(text=text, start=offset, end=offset + size),)
+
     split: Wordpieces = (lambda unit: [(0, len(unit))]) if fits else wordpieces
-    passages = _pack_passages(text, list(_iter_prose(text, list(find_encoded_data(text)))), split, ByteOffsets(text))
+    passages = _pack_passages(text, list(_iter_prose(text, data)), split, ByteOffsets(text))
     return tuple(
         EmbeddedPassage(text=passage.text, start=passage.start + offset, end=passage.end + offset)
         for passage in passages

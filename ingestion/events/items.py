@@ -57,12 +57,18 @@ class DocumentItems:
 
     def build_source(self, item: Item) -> SourceText | None:
         """Return the text to extract from, or None if the item is not the person's own writing."""
+        source = self._build_bare_source(item)
+        if source is None:
+            return None
+        return add_context(add_origin(source, self._document.source, item.thread), self.get_links(item), self._messages)
+
+    def _build_bare_source(self, item: Item) -> SourceText | None:
+        """Return the same without the item's origin and the messages before it."""
         if not self.is_own(item) or item.kind == "repost":
             return None
-        source = SourceText(
+        return SourceText(
             text=item.text, quoted=item.quoted, written_at=self._get_time(item), dated_by=self._get_dated_by(item)
         )
-        return add_context(add_origin(source, self._document.source, item.thread), self.get_links(item), self._messages)
 
     def get_links(self, item: Item) -> ReplyLinks:
         """Return the IDs of the message that an item answers and of those before it. Empty if it answers nothing."""
@@ -155,7 +161,7 @@ class DocumentItems:
 
     def _find_provenance(self, item: Item) -> Provenance:
         """Find the block quotes and dated sections in an item. Somebody else's item is foreign throughout."""
-        source = self.build_source(item)
+        source = self._build_bare_source(item)
         if source is None:
             return Provenance([(item.start, item.end)])
         provenance = find_provenance(source, self._upload.person, self._upload.uploaded_at.date(), item.start)

@@ -4,7 +4,7 @@ from unittest.mock import patch
 
 import pytest
 
-from ingestion.events.chunking import CHUNK_TOKENS, PASSAGE_WORDPIECES, find_page, split_chunks
+from ingestion.events.chunking import CHUNK_TOKENS, PASSAGE_WORDPIECES, find_page, split_chunks, split_passages
 from memory.encoders.tokenizer import count_tokens
 from tests.unit.parsers.builders import four_letter_pieces
 
@@ -66,3 +66,12 @@ def test_previous_chunk_boundaries_are_reused(kept: int) -> None:
 def test_find_page() -> None:
     assert [find_page(at, ((0, 10), (12, 30))) for at in (0, 9, 12, 29)] == [1, 1, 2, 2]
     assert find_page(5, ()) is None
+
+
+def test_a_short_message_is_one_passage_without_being_parsed() -> None:
+    with patch("ingestion.events.chunking.split_blocks", side_effect=AssertionError):
+        [passage] = split_passages("Café at 8? See you.", four_letter_pieces, 100)
+    assert (passage.text, passage.start, passage.end) == ("Café at 8? See you.", 100, 120)
+
+    [passage] = split_passages("Look " + "aB3xQ9" * 20, four_letter_pieces)
+    assert passage.text.strip() == "Look"
