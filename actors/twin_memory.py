@@ -27,9 +27,9 @@ from graph.ontology import twin
 from memory.retrieval.namespace import Namespace
 from parley.errors import LlmError, LlmOverBudget, RetrievalError, SyncError, is_outage
 from parley.events.chat import MessageSent
-from parley.events.twin import Confided, ExtractionFinished
+from parley.events.twin import ChoiceMade, Confided, ExtractionFinished, PreferenceStated
 from parley.identity import derive_id, is_sample, new_transaction, person_group, twin_address
-from parley.journal import NewEvent, StoredEvent, select_events
+from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.llm.cause import Cause, Priority, bind_cause, wait_for_llm
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.extraction import ProfileUpdate
@@ -46,6 +46,7 @@ from parley.text.style import WritingStyle, describe_style
 log = logging.getLogger(__name__)
 
 _BATCH_SIZE = 1000
+_FOLD_BATCH_SIZE = 200  # The host's other twins wait while these events are parsed and folded.
 _SNAPSHOT_INTERVAL = 200  # events
 _SNAPSHOT_SCHEMA = "profile-19"  # Change it when the fold changes, so that older snapshots are ignored.
 
@@ -143,9 +144,9 @@ class TwinMemory:
         journal = self._dependencies.journal
         async with self._read_lock:
             while True:
-                events = await journal.read(self._stream, after=self.fold.position, limit=_BATCH_SIZE)
+                events = await journal.read(self._stream, after=self.fold.position, limit=_FOLD_BATCH_SIZE)
                 self._apply_events(events)
-                if len(events) < _BATCH_SIZE:
+                if len(events) < _FOLD_BATCH_SIZE:
                     break
 
     async def _reload_project_titles(self) -> None:
@@ -201,8 +202,8 @@ class TwinMemory:
         self.unprojected += [stored for stored in events if stored.version > self._projected_to]
 
     def _list_unprojected(self) -> list[str]:
-        """Return the journal IDs of the events that Mem0 and the graph have yet to get, oldest first."""
-        return [str(stored.id) for stored in self.unprojected]
+        """Return the journal IDs of the entries and choices that Mem0 and the graph have yet to get, oldest first."""
+        return [str(stored.id) for stored in select(self.unprojected, PreferenceStated, ChoiceMade)]
 
     async def _record_secrets(self) -> None:
         """Append a `Confided` event for each request for secrecy that has none yet, and the secrets from links."""

@@ -10,6 +10,7 @@ import re
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from datetime import UTC, datetime, timedelta
+from itertools import batched
 from typing import Any
 
 import numpy as np
@@ -40,6 +41,8 @@ from parley.ports import NO_EVENT, Clock, Embedder
 from parley.records import Entity, Fact
 from parley.system.concurrency import LivenessMonitor, PeerUnresponsive, SingleFlight
 from parley.system.processes import ServerFailed
+
+_EDGES_PER_QUERY = 50  # The driver writes out their vectors on the event loop, which other twins share.
 
 
 class GraphitiGraph:
@@ -295,8 +298,8 @@ class GraphitiGraph:
             if retargeted := rows.find_retargeted(changed_facts, stored):
                 await self._database.write(group, queries.DELETE_FACTS, {"ids": retargeted})
             await self._write_typed_edges(group, changed_facts.values(), edges)
-            if edges:
-                await graphiti.edges.entity.save_bulk(edges)
+            for batch in batched(edges, _EDGES_PER_QUERY):
+                await graphiti.edges.entity.save_bulk(list(batch))
             await self._invalidate_superseded(group, intervals)
 
     async def _retract(self, group: str, evidence_ids: list[str]) -> int:

@@ -10,6 +10,7 @@ from typing import NamedTuple
 from actors.consolidation.lines import EntryLine, measure_lines
 from actors.profile.budget import sort_by_ranking
 from actors.selection import EntrySelector, join_searches
+from memory.encoders.priority import low_priority
 from parley.iterables import interleave, take_within
 
 SMALL_REQUEST_CHARS = 24_000  # about 6,000 tokens
@@ -45,7 +46,8 @@ async def choose_batch(
     if measure_lines(_select_related(lines, new)) > budget * _CATEGORY_SHARE:
         new = _take_first(new, budget * _NEW_SHARE)
 
-    ranking = await selector.rank(join_searches([line.subject for line in new], _FEW_LINES))
+    with low_priority(True):  # Nobody waits for these searches.
+        ranking = await selector.rank(join_searches([line.subject for line in new], _FEW_LINES))
     others = sort_by_ranking({line.id: line for line in _leave_out(lines, new)}, ranking)
     return Batch(_mark_lines(lines, new, _add_neighbours(new, list(others.values()), budget)))
 

@@ -17,7 +17,7 @@ _is_low_priority = ContextVar("is_low_priority", default=False)
 
 def low_priority(enabled: bool) -> AbstractContextManager[None]:
     """If `enabled`, lower the priority of `run_in_thread` calls in this block and in the tasks it starts."""
-    return bind_variable(_is_low_priority, enabled)
+    return bind_variable(_is_low_priority, enabled or _is_low_priority.get())
 
 
 async def run_in_thread[T](work: Callable[[], T], *, long: bool = False) -> T:

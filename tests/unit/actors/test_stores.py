@@ -12,7 +12,7 @@ from actors.hosting.local_stores import LocalStores
 from actors.hosting.remote import Invocation
 from actors.hosting.runtime import ActorUnavailable, ActorUnreachable, LocalActor
 from actors.hosting.stores import Stores, choose_host
-from memory.encoders.priority import run_in_thread
+from memory.encoders.priority import low_priority, run_in_thread
 from parley.errors import SyncError
 from parley.ports import NewMemory
 from parley.records import Fact
@@ -42,6 +42,9 @@ async def test_writes_run_at_a_lower_priority_than_reads() -> None:
         lowered,
         usual,
     ]
+
+    with low_priority(True):  # as in a consolidation
+        assert await host.invoke("memory_store", Invocation("search", (), {})) == lowered
 
 
 PEOPLE = [f"person-{number}" for number in range(30)]
