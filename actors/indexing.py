@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from actors.chat.retraction import load_restored
 from actors.dependencies import TwinDependencies
 from actors.profile.memories import build_indexed, list_retracted_ids
+from memory.encoders.priority import low_priority
 from memory.retrieval.index import Advance
 from parley.errors import is_outage
 from parley.identity import new_transaction
@@ -56,7 +57,8 @@ class Indexer:
         """Embed the indexed history at least up to a journal version. Raises RetrievalError or SyncError."""
         index = self._dependencies.index
         while windows := await index.list_unembedded(self._person, version, _BATCH_WINDOWS):
-            vectors = await self._embed([window.words for window in windows])
+            with low_priority(True):
+                vectors = await self._embed([window.words for window in windows])
             await index.set_vectors(self._person, windows, vectors)
 
     async def _embed(self, texts: Sequence[str]) -> Sequence[list[float] | None]:

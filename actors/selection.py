@@ -17,7 +17,7 @@ from memory.retrieval.keyword_index import KeywordIndex
 from parley.errors import LlmError, RetrievalError
 from parley.identity import derive_id
 from parley.iterables import take_within
-from parley.ports import MemoryStore
+from parley.ports import EntryHit, MemoryStore
 from parley.profile.entries import ProfileEntry
 from parley.profile.lines import MAX_DETAILED, estimate_tokens
 from parley.rooms.question import RoomQuestion
@@ -40,6 +40,11 @@ def join_searches(texts: Sequence[str], limit: int = _MAX_SEARCHES_OF_A_KIND) ->
     """Return texts of one kind, such as options or messages, as at most `limit` searches."""
     per_search = max(1, ceil(len(texts) / limit))
     return [", ".join(group) for group in batched(texts, per_search)]
+
+
+def _clean(searches: Sequence[str]) -> list[str]:
+    """Return the distinct searches that are not blank, each cut to its greatest length."""
+    return list(dict.fromkeys(search[:_MAX_SEARCH_CHARS].strip() for search in map(str.strip, searches) if search))
 
 
 def _fuse(rankings: Sequence[Sequence[str]]) -> list[str]:
@@ -71,7 +76,7 @@ class EntrySelector:
         self._store = store
         self._expand = expand
         self._list_unindexed = list_unindexed
-        self._hits: dict[UUID, list[str]] = {}  # by the hash of a search, since a room's steps repeat theirs
+        self._hits: dict[UUID, list[EntryHit]] = {}  # by the hash of a search, since a room's steps repeat theirs
 
     def clear_cache(self) -> None:
         """Drop the results of earlier searches. Call it when the store's entries have changed."""
@@ -116,7 +121,7 @@ class EntrySelector:
         An entry that has ended comes right after the one that holds instead, whatever that one's words.
         """
         profile = self._fold.profile
-        searches = list(dict.fromkeys(search[:_MAX_SEARCH_CHARS] for search in map(str.strip, searches) if search))
+        searches = _clean(searches)
         unranked = self._list_unindexed()
 
         rankings = await self._search_store(searches)
@@ -134,27 +139,31 @@ class EntrySelector:
     async def _search_store(self, searches: Sequence[str]) -> list[list[str]]:
         """Return the IDs that Mem0 finds for each search, or no list if it is unavailable or the profile is small."""
         profile = self._fold.profile
-        if self._store is None or len(profile.entries) + len(profile.decisions) <= MAX_DETAILED:
+        if len(profile.entries) + len(profile.decisions) <= MAX_DETAILED:
             return []
 
-        limit = _HITS_OF_FEW if len(searches) <= _FEW_SEARCHES else _HITS
         try:
-            return await self._find_nearest(self._store, searches, limit)
+            return [[hit.journal_id for hit in hits] for hits in await self.find_nearest(searches)]
         except RetrievalError:
             log.warning("Memory store unavailable; selecting entries by their words")
             return []
 
-    async def _find_nearest(self, store: MemoryStore, searches: Sequence[str], limit: int) -> list[list[str]]:
-        """Return the IDs that Mem0 finds for each search, from the cache if possible. Raises RetrievalError."""
+    async def find_nearest(self, searches: Sequence[str]) -> list[list[EntryHit]]:
+        """Return what Mem0 finds for each distinct search, in one pass or from the cache. Raises RetrievalError."""
+        if self._store is None:
+            return []
+
+        searches = _clean(searches)
+        limit = _HITS_OF_FEW if len(searches) <= _FEW_SEARCHES else _HITS
         if len(self._hits) > _MAX_CACHED_SEARCHES:
             self.clear_cache()
 
         hits = self._hits  # taken once, so that no outdated result enters a cleared cache
         keys = {search: derive_id("search", search, limit) for search in searches}
         if new := [search for search in searches if keys[search] not in hits]:
-            found = await store.search_entries(self._fold.person, new, limit=limit)
+            found = await self._store.search_entries(self._fold.person, new, limit=limit)
             for search, nearest in zip(new, found, strict=True):
-                hits[keys[search]] = [hit.journal_id for hit in nearest]
+                hits[keys[search]] = nearest
         return [hits[keys[search]] for search in searches]
 
     def _rank_by_words(self, ids: Collection[str], searches: Sequence[str]) -> list[str]:

@@ -349,18 +349,9 @@ class TwinChat:
 
         `written` are an LLM's further searches for profile entries.
         """
-        if written:  # Every search needs the message's vector, which would otherwise wait for those of `written`.
-            with suppress(RetrievalError):  # The searches name what is unavailable.
-                await self._dependencies.embedder.embed([search.text])
-
-        found, nearest = await asyncio.gather(self._retrieval.gather(search), self._rank_entries(search.text, written))
-        found.nearest = nearest
+        found = await self._retrieval.gather(replace(search, written=written))
         found.add(cite_memory(memory) for memory in fresh[-_MAX_FRESH:] if search.allows(memory))
         return found
-
-    async def _rank_entries(self, text: str, written: Sequence[str]) -> Sequence[str]:
-        """Return the IDs of the entries nearest to a text and its `written` searches, or none without a text."""
-        return await self._memory.selector.rank([text, *written]) if text else ()
 
     def _build_toolbox(self, sent: MessageSent, search: RetrievalRequest, fresh: Sequence[Memory]) -> Toolbox:
         """Build the tools for one message. They search with the rights of its sender."""

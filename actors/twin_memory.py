@@ -73,7 +73,7 @@ class TwinMemory:
         self.recorder = Recorder(principal, dependencies, self.fold, self.selector)
         self._indexer = Indexer(principal.uid, dependencies)
         self._namespace = Namespace(principal.uid, dependencies.index, dependencies.memory_store, dependencies.embedder)
-        self.retrieval = Retrieval(principal, dependencies, self.load_namespace)
+        self.retrieval = Retrieval(principal, dependencies, self.load_namespace, self.selector)
         self._consolidator = Consolidator(self.fold, self.selector, dependencies.clock)
         self._is_consolidation_scheduled = False
         self._is_over_budget = False  # whether that is why a message was last left to the queue

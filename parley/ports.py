@@ -195,8 +195,12 @@ class MemoryStore(Protocol):
     async def write(self, person: str, memories: Sequence[NewMemory]) -> list[str]:
         """Store memories and return their IDs in order. Idempotent by journal ID and part."""
 
-    async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
-        """Return the most similar unexpired memories, best first, with the cosine as `score`."""
+    async def search(self, person: str, query: str, *, limit: int = 60, with_entries: bool = True) -> list[Memory]:
+        """Return the most similar unexpired memories, best first, with the cosine as `score`.
+
+        Args:
+            with_entries: If false, leave out what `search_entries` finds.
+        """
 
     async def search_entries(self, person: str, queries: Sequence[str], *, limit: int) -> list[list[EntryHit]]:
         """Return for each query the `limit` nearest memories whose source is "preference", best first.

@@ -81,7 +81,7 @@ class Memory(NamedTuple):
 
     def with_score(self, score: float) -> "Memory":
         """Return a copy with `score` as its similarity to a search query."""
-        return self._replace(score=score)
+        return Memory(self.id, self.person, self.text, self.metadata, score)
 
 
 Attribute = str | int | float | bool | tuple[str, ...] | tuple[float, ...]

@@ -55,9 +55,9 @@ class VolatileMemoryStore:
         for new in memories:
             self._memories[person].setdefault(new.derive_id(person), new)
 
-    async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
+    async def search(self, person: str, query: str, *, limit: int = 60, with_entries: bool = True) -> list[Memory]:
         """Return a person's memories that are most similar to `query`, best first, with the cosine as `score`."""
-        rows = list(self._memories[person].values())
+        rows = [row for row in self._memories[person].values() if with_entries or row.source != "preference"]
 
         vectors = await self._embed([query, *(row.embedded_text or row.text for row in rows)])
         cosines = vectors[1:] @ vectors[0]

@@ -18,6 +18,7 @@ from actors.profile.citations import contains_words
 from actors.profile.memories import cite_memory
 from actors.profile.visibility import is_shared_with
 from actors.rating.passages import LoadNamespace
+from actors.selection import EntrySelector
 from graph.ontology import twin
 from memory.retrieval.query import has_name, strip_names, to_first_person
 from memory.retrieval.search import MemoryQuery, is_expired
@@ -62,6 +63,7 @@ class RetrievalRequest:
         cited: What the last answer cited. It is fetched again, because the sender may no longer see all of it.
         period: Retrieve only the texts from these days.
         person: Retrieve only the texts that are by, with or about the person of this name.
+        written: An LLM's further searches for profile entries.
     """
 
     text: str
@@ -74,6 +76,7 @@ class RetrievalRequest:
     cited: Sequence[Evidence] = ()
     period: DateRange | None = None
     person: str = ""
+    written: Sequence[str] = ()
 
     @property
     def is_filtered(self) -> bool:
@@ -138,7 +141,14 @@ class Retrieval:
         load_namespace: Returns their memories, once the index has all that the twin has read.
     """
 
-    def __init__(self, principal: Principal, dependencies: TwinDependencies, load_namespace: LoadNamespace) -> None:
+    def __init__(
+        self,
+        principal: Principal,
+        dependencies: TwinDependencies,
+        load_namespace: LoadNamespace,
+        selector: EntrySelector,
+    ) -> None:
+        self._selector = selector
         self._principal = principal
         self._dependencies = dependencies
         self.shared = SharedContext(principal.uid, dependencies)
@@ -283,23 +293,29 @@ class Retrieval:
         return [*memories, *nearby]
 
     async def _search_memories(self, request: RetrievalRequest, found: Retrieved) -> None:
-        """Add memories to `found`, or note that they are unavailable."""
+        """Add the nearest memories and entries to `found`, or note that the memories are unavailable."""
+        searches = [to_first_person(request.text, self._names), *request.written] if request.text.strip() else []
         try:
-            await self._add_memories(request, found)
+            await self._add_memories(request, searches, found)
         except RetrievalError:
             found.missing.append("memories")
+        if searches:  # The selector still has their hits.
+            found.nearest = await self._selector.rank(searches)
 
-    async def _add_memories(self, request: RetrievalRequest, found: Retrieved) -> None:
+    async def _add_memories(self, request: RetrievalRequest, searches: Sequence[str], found: Retrieved) -> None:
         """Add to `found` the best memories that the sender may see and, in a wide search, the text around them.
 
         A wide search by period or person adds its other results instead.
+
+        Args:
+            searches: Those for entries, with the message first. They share one pass over the entries' vectors.
         """
-        namespace = await self.load_namespace()
-        # The personal graph also holds names from private files, so it is never read for a guest.
-        entities = await self._find_entities(request.text) if request.text and request.projects is None else []
+        namespace, entities, hits = await asyncio.gather(
+            self.load_namespace(), self._find_entities(request), self._selector.find_nearest(searches)
+        )
         now = self._dependencies.clock.now().astimezone(ZoneInfo(self._principal.timezone))
         query = MemoryQuery(request.text, self._names, now, request.allows, entities, request.period, request.person)
-        ranked = await namespace.search(query._replace(projects=request.projects))
+        ranked = await namespace.search(query._replace(projects=request.projects), hits[0] if hits else ())
 
         # Earlier questions resemble a new one more than its answer does, so only a few chat messages come first.
         said = [memory.id for memory in ranked if memory.metadata["domain"] == "chat"]
@@ -318,10 +334,13 @@ class Retrieval:
             nearby = await namespace.find_surrounding(best, _MAX_SURROUNDING, request.allows)
             found.surrounding += map(found.register, nearby)
 
-    async def _find_entities(self, question: str) -> list[str]:
+    async def _find_entities(self, request: RetrievalRequest) -> list[str]:
         """Return the names in the person's graph that resemble a question: "Which cities?" finds Porto."""
+        if not request.text or request.projects is not None:  # It also holds names from private files.
+            return []
+
         group = person_group(self._principal.uid)
-        query = to_first_person(question, self._names)
+        query = to_first_person(request.text, self._names)
         try:
             return [entity.name for entity in await self._dependencies.graph.search_entities(group, query)]
         except RetrievalError:

@@ -26,6 +26,8 @@ from pydantic_core import to_json
 
 from actors.chat.retrieval import Retrieval, RetrievalRequest
 from actors.dependencies import Principal, TwinDependencies
+from actors.profile.fold import ProfileFold
+from actors.selection import EntrySelector
 from evals.prose import ProseGenerator
 from evals.scale.plain_mem0 import open_plain_mem0
 from graph import embedded_falkordb
@@ -128,7 +130,8 @@ async def _index_memories(person: str, dependencies: TwinDependencies) -> Retrie
     async def load_namespace() -> Namespace:
         return Namespace(person, dependencies.index, dependencies.memory_store, dependencies.embedder)
 
-    return Retrieval(Principal(person, "Sam", (), "UTC"), dependencies, load_namespace)
+    selector = EntrySelector(ProfileFold(person, "Sam", "UTC"), dependencies.memory_store)
+    return Retrieval(Principal(person, "Sam", (), "UTC"), dependencies, load_namespace, selector)
 
 
 async def _time_searches(

@@ -9,7 +9,7 @@ import json
 import logging
 import threading
 import time
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
 from functools import partial
@@ -78,9 +78,9 @@ class Mem0Cloud:
                     raise RetrievalError("Mem0 Cloud failed to store a memory.", retryable=True)
         return ids
 
-    async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
+    async def search(self, person: str, query: str, *, limit: int = 60, with_entries: bool = True) -> list[Memory]:
         """Return the most similar unexpired memories, best first."""
-        return await self._search(person, query, limit)
+        return await self._search(person, query, limit, lambda source: with_entries or source != "preference")
 
     async def search_entries(self, person: str, queries: Sequence[str], *, limit: int) -> list[list[EntryHit]]:
         """Return for each query the `limit` nearest entries, choices and values, best first.
@@ -89,7 +89,7 @@ class Mem0Cloud:
         """
 
         async def search(query: str) -> list[EntryHit]:
-            found = await self._search(person, query, limit, "preference")
+            found = await self._search(person, query, limit, lambda source: source == "preference")
             return [EntryHit(memory.metadata["journal_id"], memory.score) for memory in found]
 
         hits: list[list[EntryHit]] = []
@@ -97,10 +97,10 @@ class Mem0Cloud:
             hits += await asyncio.gather(*map(search, batch))
         return hits
 
-    async def _search(self, person: str, query: str, limit: int, source: str | None = None) -> list[Memory]:
+    async def _search(self, person: str, query: str, limit: int, is_wanted: Callable[[str], bool]) -> list[Memory]:
         """Return the most similar memories, best first.
 
-        Expired memories are left out. With a `source`, so are those of other sources.
+        Expired memories are left out. So are those whose source is not wanted.
 
         Expiry follows our clock, not the platform's. If it or a filter removes results, a larger search follows.
         """
@@ -114,7 +114,7 @@ class Mem0Cloud:
                 "search", query=query, filters=self._build_filters(person), top_k=top_k, threshold=0.0
             )
             found = [memory for memory in _parse_memories(response["results"]) if not is_expired(memory, now)]
-            found = [memory for memory in found if source in (None, memory.metadata["source"])]
+            found = [memory for memory in found if is_wanted(memory.metadata["source"])]
             if len(found) >= limit or len(response["results"]) < top_k:
                 break
 

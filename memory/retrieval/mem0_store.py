@@ -137,7 +137,7 @@ class Mem0Store:
 
         await self._run(add)
 
-    async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
+    async def search(self, person: str, query: str, *, limit: int = 60, with_entries: bool = True) -> list[Memory]:
         """Return the most similar unexpired memories, best first, with the cosine (>= 0) as `score`.
 
         Mem0 selects them by meaning and keywords. Only the cosine is passed on: our ranking weighs keywords itself.
@@ -158,6 +158,8 @@ class Mem0Store:
             return response["results"]
 
         wanted: _Row = {"user_id": person}
+        if not with_entries:
+            wanted["source"] = {"ne": "preference"}
 
         # The expiry filter slows the scan of every row, and is rarely needed: expired rows are deleted each night.
         rows = await self._run(partial(search, wanted))

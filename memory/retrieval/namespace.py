@@ -12,7 +12,8 @@ from memory.retrieval.keyword_index import score_bm25
 from memory.retrieval.pool import Pool
 from memory.retrieval.query import to_first_person
 from memory.retrieval.search import MemoryQuery, Search
-from parley.ports import NO_EVENT, Embedder, MemoryStore
+from parley.identity import derive_id
+from parley.ports import NO_EVENT, Embedder, EntryHit, MemoryStore
 from parley.records import Memory
 
 type _Filter = Callable[[Memory], bool]
@@ -34,15 +35,19 @@ class Namespace:
     async def _open_pool(self, allowed: _Filter) -> Pool:
         return Pool(self._person, self._index, await self._index.get_status(self._person), allowed)
 
-    async def search(self, query: MemoryQuery) -> list[Memory]:
-        """Return the matching memories, best first, and each wording once."""
+    async def search(self, query: MemoryQuery, entries: Sequence[EntryHit] = ()) -> list[Memory]:
+        """Return the matching memories, best first, and each wording once.
+
+        Args:
+            entries: Those nearest to the question, from `MemoryStore.search_entries`. Only their words find others.
+        """
         search = Search(self._person, self._index, await self._open_pool(query.admits), query)
         question = to_first_person(query.text, query.names)
         limit = _MAX_SIMILAR if query.is_topic else _MAX_NEAREST
-        cosines, _ = await asyncio.gather(self._find_nearest(question, limit), search.read_question())
+        cosines, _ = await asyncio.gather(self._find_nearest(question, entries, limit), search.read_question())
         return await search.rank(cosines)
 
-    async def _find_nearest(self, text: str, limit: int) -> dict[int, float]:
+    async def _find_nearest(self, text: str, entries: Sequence[EntryHit], limit: int) -> dict[int, float]:
         """Return the cosines of the memories with the `limit` vectors that are nearest to a text, by number."""
         if not text.strip():
             return {}
@@ -50,12 +55,17 @@ class Namespace:
         [vector] = await self._embedder.embed([text])
         found, in_mem0 = await asyncio.gather(
             self._index.find_nearest(self._person, vector, limit),
-            self._memory_store.search(self._person, text, limit=limit),
+            self._memory_store.search(self._person, text, limit=limit, with_entries=False),
         )
-        # The index is ahead of Mem0, so what it lacks has been retracted.
+        cosines = {memory.id: memory.score for memory in in_mem0}
         events = {memory.metadata.get("journal_id", NO_EVENT) for memory in in_mem0}
+        for entry in entries[:limit]:
+            cosines[str(derive_id("memory", self._person, entry.journal_id, 0))] = entry.cosine
+            events.add(entry.journal_id)
+
+        # The index is ahead of Mem0, so what it lacks has been retracted.
         indexed = await self._index.find_events(self._person, events)
-        found += [([indexed[memory.id]], memory.score) for memory in in_mem0 if memory.id in indexed]
+        found += [([indexed[id]], cosine) for id, cosine in cosines.items() if id in indexed]
 
         found.sort(key=lambda hit: -hit[1])
         return {number: max(0.0, cosine) for numbers, cosine in found[:limit] for number in numbers}

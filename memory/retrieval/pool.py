@@ -1,6 +1,6 @@
 """What one search has read from the index. It loads a memory only when the search gets to it."""
 
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from itertools import batched
 
 import numpy as np
@@ -79,11 +79,13 @@ class Pool:
         numbers = np.flatnonzero(among)[::-1]
         return await self.take(numbers[np.argsort(-scores[numbers], kind="stable")], count)
 
-    async def find_sessions(self, memories: Collection[Memory]) -> list[list[int]]:
-        """Return the numbers in each message's session, and that of any other memory alone, without repeats."""
+    async def find_sessions(self, memories: Iterable[Memory], limit: int) -> list[list[int]]:
+        """Return the numbers in the first `limit` sessions of these memories. Any but a message is a session alone."""
         firsts: dict[str, Memory] = {}
         for memory in memories:
             firsts.setdefault(label_session(memory) if is_message(memory) else memory.id, memory)
+            if len(firsts) == limit:
+                break
 
         labels = [label for label, memory in firsts.items() if is_message(memory)]
         members = await self._index.find_labelled(self._person, labels)

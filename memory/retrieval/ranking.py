@@ -162,15 +162,14 @@ def rank_with_feedback(sessions: Iterable[Sequence[Memory]], feedback: Mapping[s
     return [hit for _, hit in sorted(raised, key=lambda pair: -pair[0])]
 
 
-def select_leading(hits: Sequence[Memory], matches: Mapping[str, float]) -> list[Memory]:
-    """Return the best hits, and then those that are closest in words and meaning alone.
+def select_leading(hits: Sequence[Memory], closest: Sequence[Memory]) -> list[Memory]:
+    """Return the best hits, and then those that are `closest` in words and meaning alone.
 
     The day or name in a question may be beside the point ("What shall I cook today?"). For the same reason, a note
     that is the closest of all goes before a leading message.
     """
-    closest = heapq.nlargest(_CLOSEST_HITS, hits, key=lambda hit: matches[hit.id])
-    leading = [*hits[:_LEADING_HITS], *closest]
-    if hits and is_message(hits[0]) and not is_message(closest[0]):
+    leading = [*hits[:_LEADING_HITS], *closest[:_CLOSEST_HITS]]
+    if is_message(hits[0]) and not is_message(closest[0]):
         return [closest[0], *leading]
     return leading
 

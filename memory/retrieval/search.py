@@ -22,6 +22,7 @@ from parley.records import Memory
 from parley.schedule import DateRange
 
 _MAX_CANDIDATES = 250
+_MAX_HITS = 80  # Comparing wordings takes time, and a question gets only the best 30.
 _MAX_PLAIN_HITS = 5  # that are scored even if many others fit the period or the person
 _MAX_SESSIONS = 80
 _MIN_SESSIONS = 16
@@ -137,12 +138,14 @@ class Search:
         promising = await pool.take_best(self._matches + self._bonuses, is_candidate, _MAX_CANDIDATES)
         plain = await pool.take_best(self._matches, is_match, _MAX_PLAIN_HITS)
         sessions = await self._score_sessions([*plain, *promising])
-        hits = self._deduplicate(sorted(chain.from_iterable(sessions), key=lambda hit: -hit.score))
+        scored = sorted(chain.from_iterable(sessions), key=lambda hit: -hit.score)
+        hits = self._deduplicate(scored)
         if self._query.is_topic or not hits:
             return hits
 
-        is_candidate[[pool.numbers[hit.id] for hit in hits]] = True
-        leading = ranking.select_leading(hits, {hit.id: self._matches[pool.numbers[hit.id]] for hit in hits})
+        is_candidate[[pool.numbers[hit.id] for hit in scored]] = True
+        closest = sorted(scored, key=lambda hit: -self._matches[pool.numbers[hit.id]])
+        leading = ranking.select_leading(hits, self._deduplicate(closest[:_MAX_PLAIN_HITS]))
         return self._deduplicate(leading + await self._follow_hits(hits, plain, is_candidate))
 
     async def _follow_hits(self, hits: Sequence[Memory], plain: Sequence[Memory], is_candidate: Mask) -> list[Memory]:
@@ -179,15 +182,16 @@ class Search:
 
     def _deduplicate(self, ranked: Sequence[Memory]) -> list[Memory]:
         """Merge the repetitions among the best of these memories, except on the days that were asked about."""
-        best = ranked[:_ENOUGH_MEMORIES]
+        is_listing = self._query.period or self._query.person or self._query.is_topic
+        best = ranked[: _ENOUGH_MEMORIES if is_listing else _MAX_HITS]
         return ranking.deduplicate(best, {hit.id for hit in best if self._by_period[self._pool.numbers[hit.id]]})
 
     async def _score_sessions(self, candidates: Sequence[Memory]) -> list[list[Memory]]:
         """Score the first candidates: a message with its day of the conversation, and any other memory alone."""
         chosen: list[list[int]] = []
-        for numbers in await self._pool.find_sessions(candidates):
+        for numbers in await self._pool.find_sessions(candidates, _MAX_SESSIONS):
             chosen.append(numbers)
-            if len(chosen) >= (_MAX_SESSIONS if sum(map(len, chosen)) < _ENOUGH_MEMORIES else _MIN_SESSIONS):
+            if len(chosen) >= _MIN_SESSIONS and sum(map(len, chosen)) >= _ENOUGH_MEMORIES:
                 break
 
         sessions = list(filter(None, await self._pool.load_sessions(chosen)))

@@ -43,6 +43,7 @@ CREATE TABLE IF NOT EXISTS memory (id uuid PRIMARY KEY, vector vector({size}), p
 -- Search is exact within one person's rows. An HNSW index would pick the nearest vectors of all people first and
 -- filter afterwards, which leaves almost nothing.
 CREATE INDEX IF NOT EXISTS memory_user_id ON memory ((payload->>'user_id'));
+CREATE INDEX IF NOT EXISTS memory_text ON memory ((payload->>'user_id')) WHERE payload->>'source' <> 'preference';
 
 -- Mem0's IDs are random, so this is what makes writes idempotent.
 CREATE UNIQUE INDEX IF NOT EXISTS memory_journal_id
