@@ -52,6 +52,8 @@ SENDER = re.compile(
 )
 _NAME_IN_COMMENT = re.compile(r"(?P<address>[^\s<>()]*(?: ?@| at )[^<>()]+) \((?P<name>[^<>]+)\)")
 """The older form "address (name)". Pipermail writes it, with " at " for "@" or with a scrambled address."""
+_REPLY_MARK = re.compile(r"\b(?:re?|res|rif|aw|antw|sv|vs|odp|fwd?|wg|tr|rv|enc|vb|回复|转发)[\[\d\] ]*[:\uff1a]", re.I)
+"""What mail programs put before the subject of a reply or forward. "Lunch:" and "FYI:" are the sender's own."""
 SNIFF_BYTES = 65_536
 _CHARSET_SUPERSETS = {
     "iso-8859-1": "cp1252",
@@ -123,7 +125,10 @@ class EmailParser:
 
 
 class _Email(NamedTuple):
-    """A parsed email. `ancestors` are the IDs of the earlier emails of its thread, the one that it answers first."""
+    """A parsed email. `ancestors` are the IDs of the earlier emails of its thread, the one that it answers first.
+
+    `own_subject` is empty in a reply or a forward, which repeats somebody else's.
+    """
 
     author: str
     recipients: tuple[str, ...]
@@ -132,6 +137,7 @@ class _Email(NamedTuple):
     key: str
     message_id: str
     ancestors: tuple[str, ...]
+    own_subject: str
     text: str
     attachments: tuple[str, ...]
     is_sent: bool
@@ -161,7 +167,12 @@ def _render_email(builder: TextBuilder, email: _Email) -> Item:
     stamp = f"{email.at:%Y-%m-%d %H:%M} UTC, " if email.at is not None else ""
     to = f" to {', '.join(email.recipients)}" if email.recipients else ""
     builder.add_line(f"{stamp}{email.author or 'somebody'}{to}:")
-    start, end = builder.add_line(email.text)
+
+    # Only an item's text can be quoted as evidence, and "No sesame for me" may stand in the subject alone.
+    text = "\n\n".join(filter(None, (email.own_subject, email.text)))
+    body_start = len(text.encode()) - len(email.text.encode())
+    quoted = [(body_start + start, body_start + end) for start, end in find_quotations(email.text, email.context)]
+    start, end = builder.add_line(text)
     if email.attachments:
         builder.add_line(f"(attached: {', '.join(email.attachments[:_MAX_ATTACHMENTS])})")
     builder.add_line()
@@ -173,8 +184,8 @@ def _render_email(builder: TextBuilder, email: _Email) -> Item:
         recipients=email.recipients,
         own=False if email.is_sender_doubtful else None,
         is_sent=email.is_sent,
-        text=email.text,
-        quoted=tuple(find_quotations(email.text, email.context)),
+        text=text,
+        quoted=tuple(quoted),
         start=start,
         end=end,
         at=email.at,
@@ -227,9 +238,8 @@ def _read_email(name: str, mail: Mail) -> _Email | str:
     references = f"{mail.get('References', '')} {mail.get('In-Reply-To', '')}"
     ancestors = re.findall(r"<([^<>]+)>", references)[::-1]
     text = clean_text(_extract_body(name, parts))
-    if not text and not ancestors and subject == remove_reply_prefix(subject):  # The subject says it all.
-        text = subject
-    if not text or _is_automated(mail, parts):
+    own_subject = "" if ancestors or _REPLY_MARK.search(subject) else subject
+    if not (text or own_subject) or _is_automated(mail, parts):
         return "Automatic mails and mails without text"
 
     author, address = _parse_sender(mail)
@@ -244,6 +254,7 @@ def _read_email(name: str, mail: Mail) -> _Email | str:
         key=f"mail:{address}:{message_id}" if message_id else "",
         message_id=message_id,
         ancestors=tuple(ancestors),
+        own_subject=own_subject,
         text=text,
         attachments=tuple(filter(None, map(_get_attachment_name, parts))),
         is_sent=not labels.isdisjoint(folders.SENT),

@@ -14,11 +14,15 @@ from ingestion.parsers.base import ParsedDocument
 from ingestion.unpacking import Unpacker, merge_mail_folders
 from memory.journal.file_queries import AnsweredFile, FileAuthors
 from parley.profile.extraction import Author
+from scenarios.volatile_import import GivenFile
+from scenarios.volatile_twin import VolatileTwin
 from tests.fakes.scripted.model import ScriptedLlm
-from tests.unit.actors.world import TwinWorld
+from tests.graph_fixtures import WordsEmbedder
+from tests.unit.actors.world import ManualClock, TwinWorld
 from tests.unit.ingestion.uploads import item_versions, make_upload
+from tests.unit.parsers.builders import NOW
 from tests.unit.parsers.chats import parse_chat
-from tests.unit.parsers.mail import BEN, HOME, write_mail
+from tests.unit.parsers.mail import BEN, HOME, remove_quotations, write_mail
 from tests.unit.parsers.outlook import msg
 from tests.unit.parsers.sources import own_words, pack
 
@@ -234,6 +238,31 @@ async def test_recipients_reach_the_search_and_the_extractor() -> None:
     events = await world.journal.read("twin/ana")
     [text] = rebuild_texts(events, {str(stored.id) for stored in events}, ClaimHistory(make_upload().person, events))
     assert "to Ben Hall" in text.source.kind
+
+
+@pytest.mark.parametrize(
+    ("headers", "is_learned"),
+    [
+        ("Subject: {}", True),
+        ("Subject: Lunch: a request. {}", True),
+        ("Subject: Re: A request. {}", False),
+        ("Subject: [club] AW: A request. {}", False),
+        ("Subject: Fwd: A request. {}", False),
+        ("Subject: {}\nIn-Reply-To: <2@mail.example>", False),
+    ],
+)
+async def test_an_allergy_is_learned_from_ones_own_subject(headers: str, is_learned: bool) -> None:
+    mail = write_mail(1, HOME, "I love sailing.", headers.format("I am allergic to sesame."))
+    ana = VolatileTwin(Author(uid="ana", name="Ana Sousa"), WordsEmbedder(), ManualClock(NOW), ScriptedLlm())
+    await ana.activate()
+    await ana.import_files([GivenFile("sent.mbox", mail.encode())])
+    entries = ana.twin.memory.fold.profile.entries
+    assert sorted(entry.value.is_hard for entry in entries) == ([False, True] if is_learned else [False])
+
+
+def test_a_subject_does_not_move_the_label_of_a_quotation() -> None:
+    [item] = parse_chat("sent.mbox", write_mail(1, HOME, f"{MARKED}\n\n{SESAME}", "Subject: Grüße")).items
+    assert remove_quotations(item.text, item.quoted) == f"Grüße\n\n{SESAME}"
 
 
 def test_of_hidden_folders_only_a_maildirs_are_listed(tmp_path: Path) -> None:

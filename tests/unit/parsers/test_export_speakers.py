@@ -180,7 +180,7 @@ def test_log_is_read_only_if_it_is_a_chat() -> None:
 
 
 def write_mail(sender: str, body: str, envelope: str = "From list Sat Jun 13 21:41:00 2026") -> str:
-    return f"{envelope}\nFrom: {sender}\nSubject: Trip\nMessage-ID: <{len(body)}@mail.example>\n\n{body}\n\n"
+    return f"{envelope}\nFrom: {sender}\nSubject: Re: Trip\nMessage-ID: <{len(body)}@mail.example>\n\n{body}\n\n"
 
 
 @pytest.mark.parametrize(

@@ -64,7 +64,7 @@ def test_mailbox_items_have_exact_offsets() -> None:
     document = parse_file("inbox.mbox", MBOX.encode(), make_parse_options())
     assert list_messages(document) == [
         ("Ana Sousá (@ana@mail.example)", OLA),
-        ("tom@mail.example", "I hate fish.\n\n> I love fish\n\nBye\n\nFrom here it is far."),
+        ("tom@mail.example", "html\n\nI hate fish.\n\n> I love fish\n\nBye\n\nFrom here it is far."),
     ]
     stored = document.text.encode()
     assert [stored[item.start : item.end].decode() for item in document.items] == [item.text for item in document.items]
@@ -288,7 +288,7 @@ def test_emlx_metadata_is_stripped() -> None:
     mail = "From: Ana Sousa <ana@mail.example>\nSubject: Hi\n\nI love hiking.\n"
     metadata = '<?xml version="1.0"?>\n<plist version="1.0"><dict><key>flags</key><integer>1</integer></dict></plist>\n'
     [item] = parse_file("1234.emlx", f"{len(mail)}        \n{mail}{metadata}".encode(), make_parse_options()).items
-    assert item.text == "I love hiking."
+    assert item.text == "Hi\n\nI love hiking."
 
 
 @pytest.mark.parametrize(
