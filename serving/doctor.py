@@ -63,8 +63,7 @@ async def run_checks(settings: Settings, *, quiet: bool = False) -> list[DoctorF
 
 async def check_llm(settings: Settings, traffic: TrafficStore | None = None) -> AsyncIterator[DoctorFinding]:
     """Check the selected LLM's connection, announced shutdown and abilities. `traffic` shares a server's queue."""
-    assert settings.llm is not None
-    async with aclosing(LlmEndpoint(settings.llm, settings, traffic, settings.model.timeout_s)) as endpoint:
+    async with aclosing(LlmEndpoint(settings.require_llm(), settings, traffic, settings.model.timeout_s)) as endpoint:
         with suppress(LlmError):  # The next check reports it.
             if shutdown := (await endpoint.connect()).describe_shutdown():
                 yield DoctorFinding("weak", "model, shutdown", shutdown)
@@ -85,9 +84,8 @@ async def require_response(settings: Settings) -> None:
     Raises:
         RequestError: It failed (409). The advice has the provider's own words, without the key.
     """
-    assert settings.llm is not None
     try:
-        async with aclosing(LlmEndpoint(settings.llm, settings, patience_s=0)) as endpoint:
+        async with aclosing(LlmEndpoint(settings.require_llm(), settings, patience_s=0)) as endpoint:
             await endpoint.probe()
     except LlmError as error:
         cause: BaseException = error
@@ -95,7 +93,7 @@ async def require_response(settings: Settings) -> None:
             cause = cause.__cause__
 
         detail = str(cause)
-        key = settings.llm.account.api_key
+        key = settings.require_llm().account.api_key
         if key:
             detail = detail.replace(key.get_secret_value(), "[key]")
 
@@ -121,7 +119,7 @@ async def _check_active_llm(settings: Settings) -> AsyncIterator[DoctorFinding]:
         llm = ActiveLlm(settings, postgres)
         await llm.refresh()
 
-        if llm.is_unreadable:
+        if llm.source == "unreadable":
             yield DoctorFinding("failed", "language model", "the encryption key has changed; connect it again")
         elif (choice := llm.settings.llm) is None:
             yield _OFFLINE

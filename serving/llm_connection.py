@@ -9,6 +9,7 @@ import logging
 import math
 import time
 from contextlib import AsyncExitStack
+from typing import Literal
 
 from cryptography.fernet import InvalidToken
 from pydantic import Field
@@ -79,12 +80,14 @@ class ActiveLlm:
     @property
     def name(self) -> str | None:
         """The model's name, or None offline."""
-        return self.settings.llm.name if self.settings.llm else None
+        return self.settings.llm_name
 
     @property
-    def is_unreadable(self) -> bool:
-        """Whether the stored connection was encrypted with another key."""
-        return self._encrypted is not None and not self.settings.has_model
+    def source(self) -> Literal["environment", "stored", "unreadable", "none"]:
+        """Where the LLM is configured. A stored connection is "unreadable" if it was encrypted with another key."""
+        if self._encrypted is None:
+            return "environment" if self.name else "none"
+        return "stored" if self.name else "unreadable"
 
     @property
     def model(self) -> ChatModel | None:

@@ -28,9 +28,8 @@ _calls: set[asyncio.Task[Any]] = set()
 
 def meter_and_cache(client: ChatModel, settings: Settings, ledger: Ledger) -> ChatModel:
     """Wrap an LLM client for `Job.run`, to record usage, keep budgets and cache answers."""
-    assert settings.llm is not None
     metered = MeteredModel(client, UsageMeter(ledger))
-    return CachedModel(metered, ledger, f"{settings.llm.name} {settings.model.thinking}")
+    return CachedModel(metered, ledger, f"{settings.llm_name} {settings.model.thinking}")
 
 
 class _PromptErased(Exception):

@@ -12,7 +12,7 @@ from parley.llm.traffic import LlmState
 from parley.ports import ChatMessage
 from parley.records import Value
 from parley.settings import Settings
-from parley.settings.model_choice import NO_LLM, choose_beside
+from parley.settings.model_choice import choose_beside
 
 
 class ProviderModel:
@@ -29,8 +29,7 @@ class ProviderModel:
         Raises:
             ValueError: They select none.
         """
-        if (choice := settings.llm) is None:
-            raise ValueError(NO_LLM)
+        choice = settings.require_llm()
         main = LlmEndpoint(choice, settings, store)
         if settings.model.smaller is None:
             return cls(main)

@@ -41,7 +41,7 @@ from parley.settings.groups import (
     WebhookSettings,
     WebsiteSettings,
 )
-from parley.settings.model_choice import ModelChoice, ProviderAccount, choose_model
+from parley.settings.model_choice import NO_LLM, ModelChoice, ProviderAccount, choose_model
 
 REPOSITORY = Path(__file__).resolve().parents[2]
 BASE_FOLDER = REPOSITORY if (REPOSITORY / "requirements.lock").exists() else Path.home() / ".local/share/parley"
@@ -194,6 +194,17 @@ class Settings(BaseSettings):
     def llm(self) -> ModelChoice | None:
         """The selected LLM, or None in offline mode."""
         return choose_model(self.model, self.provider_accounts)
+
+    @property
+    def llm_name(self) -> str | None:
+        """The selected LLM's name, or None in offline mode."""
+        return self.llm.name if self.llm else None
+
+    def require_llm(self) -> ModelChoice:
+        """Return the selected LLM. Raises ValueError if there is none."""
+        if self.llm is None:
+            raise ValueError(NO_LLM)
+        return self.llm
 
     @property
     def has_model(self) -> bool:

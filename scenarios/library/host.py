@@ -173,7 +173,7 @@ class VolatileRoomHost:
             context=[context] if context else [],
             description=context,
             answer_s=settings.room.answer_s + llm_s,
-            model=settings.llm.name if settings.llm else None,
+            model=settings.llm_name,
         )
 
         parser = PlanParser() if is_plan else build_parser(self._model)

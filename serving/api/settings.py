@@ -142,16 +142,9 @@ async def _describe_llm(services: Services) -> LlmOut:
     """Describe the LLM in use and where it is configured, without its key."""
     llm = services.adapters.llm
     await llm.refresh()
-    if services.settings.has_model:
-        source = "environment"
-    elif llm.name:
-        source = "stored"
-    else:
-        source = "unreadable" if llm.is_unreadable else "none"
-
     return LlmOut(
-        source=source,
-        base_url=None if services.settings.has_model else llm.settings.model.base_url,
+        source=llm.source,
+        base_url=None if llm.source == "environment" else llm.settings.model.base_url,
         name=llm.name and (llm.settings.model.name or llm.name),
         has_key=bool(llm.settings.llm and llm.settings.llm.account.api_key),
         thinking=llm.settings.model.thinking,
