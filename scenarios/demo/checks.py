@@ -6,23 +6,17 @@ from parley.client.models import ChatOut, RoomState, VoteOut
 from scenarios.demo.story import Expectation, StoryPerson
 
 
-def check_answer(person: StoryPerson, reply: ChatOut, *, is_offline: bool) -> Iterator[str]:
-    """Yield a problem if a twin's answer is empty, cites no evidence or lacks a source.
-
-    Without an LLM (`is_offline`), it must also contain each of the words in `person.names`.
-    """
+def check_answer(person: StoryPerson, reply: ChatOut) -> Iterator[str]:
+    """Yield a problem if a twin's answer is empty, cites no evidence, or lacks a source or one of `person.names`."""
     if reply.missing_sources or not (reply.answer.strip() and reply.evidence):
         yield f"{person.name}'s twin did not answer from all of its evidence."
     for word in person.names:
-        if is_offline and word.casefold() not in reply.answer.casefold():
+        if word.casefold() not in reply.answer.casefold():
             yield f"{person.name}'s twin did not mention {word}."
 
 
-def check_room(expect: Expectation, room: RoomState, *, is_offline: bool) -> Iterator[str]:
-    """Yield a problem if the room shows private words, has no winner, or got no usable answer from the LLM.
-
-    Without an LLM (`is_offline`), the outcome, the winner and the assigned tasks must also be the expected ones.
-    """
+def check_room(expect: Expectation, room: RoomState) -> Iterator[str]:
+    """Yield a problem if the room shows private words, got no usable answer from the LLM, or has the wrong result."""
     published = room.model_dump_json().casefold()
     for words in expect.private:
         if words.casefold() in published:
@@ -32,9 +26,9 @@ def check_room(expect: Expectation, room: RoomState, *, is_offline: bool) -> Ite
         yield "The room has no result."
     elif room.result.llm_failure:
         yield "The LLM gave no usable answer. Test it with: parley doctor"
-    elif is_offline:
+    else:
         label = room.result.winner.label.casefold()
-        if room.result.outcome != expect.outcome:
+        if expect.outcome and room.result.outcome != expect.outcome:
             yield f"The outcome is {room.result.outcome}, not {expect.outcome}."
         yield from (f"The result lacks {word}." for word in expect.chosen if word.casefold() not in label)
         yield from (f"The result includes {word}." for word in expect.never_chosen if word.casefold() in label)

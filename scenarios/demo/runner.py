@@ -73,11 +73,21 @@ class _StoryRun:
         """Run all steps, and return the room's ID. Raise `ClientError` if a request fails."""
         self.narrator.print_heading(self.story.title)
         self.narrator.print_line(self.story.summary, "italic")
-        offline = "There is no LLM, so twins repeat plain statements and code writes the record."
-        self.narrator.print_line(f"The twins and the mediator use {self.model}." if self.model else offline, "dim")
-
         self._create_project()
-        self._teach_twins()
+
+        if self.model:
+            self.story = self.story.adapt_to_llm()
+            self.narrator.print_line(f"The twins and the mediator use {self.model}.", "dim")
+            self._teach_twins()
+        else:
+            self.narrator.print_line(
+                "There is no LLM, so twins repeat plain statements and code writes the record.", "dim"
+            )
+            self._teach_twins()
+            self._share_statements()
+
+        for person in self.story.people:
+            self.client.change_disclosure(person.id, self.story.project.id, mode=person.mode)
         self._ask_twins()
         self._confirm_limits()
 
@@ -85,7 +95,7 @@ class _StoryRun:
         room = self._finish_debate(room) if room.debate else self._finish_poll(room)
 
         self.narrator.print_record(room.record)
-        self.problems += check_room(self.story.expect, room, is_offline=self.model is None)
+        self.problems += check_room(self.story.expect, room)
         self._read_votes(room)
         return room.room_id
 
@@ -101,10 +111,9 @@ class _StoryRun:
             self.client.add_context(project.id, text=text)
 
     def _teach_twins(self) -> None:
-        """Give each twin its person's files, form entries and speaking mode, and add failed imports to `problems`.
+        """Give each twin its person's files and form entries, and add failed imports to `problems`.
 
-        All files are released to the story's project. Without an LLM to judge audiences, people also let the group
-        hear their statements.
+        All files are released to the story's project.
         """
         self.narrator.print_heading("What each person gives their own twin")
         uploads = []
@@ -122,14 +131,11 @@ class _StoryRun:
             failed = [file for file in self.client.wait_for_upload(upload).files if file.state != "ingested"]
             self.problems += [f"{file.name} was not imported: {file.reason}" for file in failed]
 
+    def _share_statements(self) -> None:
+        """Have people let the group hear their statements, where no LLM judges the audiences."""
         for person in self.story.people:
-            if self.model is None:
-                opt_in(self.client, person.id, self.story.project.id)
-            self.client.change_disclosure(person.id, self.story.project.id, mode=person.mode)
-        if self.model is None:
-            self.narrator.print_line(
-                "They let the group hear their plain statements, but no hard limit or secret.", "dim"
-            )
+            opt_in(self.client, person.id, self.story.project.id)
+        self.narrator.print_line("They let the group hear their plain statements, but no hard limit or secret.", "dim")
 
     def _ask_twins(self) -> None:
         """Put each person's question to their own twin, then print and check the answer."""
@@ -141,7 +147,7 @@ class _StoryRun:
             reply = self.client.chat(person.id, message=person.ask, session_id=session, message_id=_MESSAGE_ID)
             self.narrator.print_row(person.name, person.ask, person.id)
             self.narrator.print_row(f"{person.name}'s twin", reply.answer, person.id)
-            self.problems += check_answer(person, reply, is_offline=self.model is None)
+            self.problems += check_answer(person, reply)
 
     def _confirm_limits(self) -> None:
         """Have each person whose twin did not understand all their text confirm the limits that it knows."""
@@ -171,7 +177,7 @@ class _StoryRun:
         self.narrator.print_heading("The debate")
         self.narrator.print_line(plan.question, "bold")
         request = plan.model_dump(exclude_none=True, exclude_defaults=True)
-        request["wait_for_people"] = self.model is not None  # Only then may a mediator ask them.
+        request["wait_for_people"] = plan.wait_for_people
         room = self.client.open_room(project=project, participants=self.story.members, **request).room_id
         self.narrator.print_line(f"Watch it live: {_build_room_url(str(self.client.http.base_url), room)}\n", "dim")
         return room

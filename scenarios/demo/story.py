@@ -64,19 +64,21 @@ class RoomPlan(Value):
     rule: Rule | None = None
     seed: int | None = None
     deadline_s: float | None = None
+    wait_for_people: bool = False
 
 
 class Expectation(Value):
     """The result that a story must reach. An LLM words its own options, so only `private` binds it.
 
     Attributes:
+        outcome: How the room must end. None accepts any.
         chosen: Words that the winner's label must contain.
         never_chosen: Words that it must not contain.
         assigned: Words of a task's name, and the person who must get that task.
         private: Words from people's files that neither the room nor its record may contain.
     """
 
-    outcome: Outcome = "decided"
+    outcome: Outcome | None = "decided"
     chosen: tuple[str, ...] = ()
     assigned: dict[str, PersonId] = Field(default_factory=dict)
     never_chosen: tuple[str, ...] = ()
@@ -107,6 +109,14 @@ class Story(Value):
             for name in person.files:
                 self.resolve_file(name)
         return self
+
+    def adapt_to_llm(self) -> Self:
+        """Return the story without its expected words and result, and with a room whose mediator may ask people."""
+        return self.replace(
+            people=[person.replace(names=()) for person in self.people],
+            room=self.room.replace(wait_for_people=True),
+            expect=Expectation(outcome=None, private=self.expect.private),
+        )
 
     def resolve_file(self, name: str) -> Path:
         """Return the absolute path of one of the story's files.

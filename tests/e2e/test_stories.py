@@ -55,7 +55,8 @@ def test_the_checks_find_what_is_wrong(barbecue: tuple[RoomState, str], keyless_
     room = barbecue[0]
     (ana, *_, dev) = load_story("barbecue").people
     wrong = Expectation(outcome="tied", chosen=["ribs"], never_chosen=["halloumi"], private=["Sardines"])
-    assert [len([*check_room(wrong, room, is_offline=offline)]) for offline in (True, False)] == [4, 1]
+    relaxed = load_story("barbecue").replace(expect=wrong).adapt_to_llm().expect
+    assert [len([*check_room(expect, room)]) for expect in (wrong, relaxed)] == [4, 1]
     with Client(keyless_server.url) as client:
         own, other = (
             client.get_proposal_status(room.config.proposal.id, person=person.id).votes for person in (ana, dev)
@@ -63,8 +64,8 @@ def test_the_checks_find_what_is_wrong(barbecue: tuple[RoomState, str], keyless_
         seen = client.get_room_details(room.room_id, person=ana.id)
         reply = client.chat(ana.id, message=ana.ask, session_id="s")
     assert [any(check_vote(ana, votes, seen)) for votes in (own, own * 2, other, [])] == [False, True, True, True]
-    assert any(check_answer(ana.replace(names=["caviar"]), reply, is_offline=True))
-    assert any(check_answer(ana, reply.model_copy(update={"evidence": []}), is_offline=False))
+    assert any(check_answer(ana.replace(names=["caviar"]), reply))
+    assert any(check_answer(ana, reply.model_copy(update={"evidence": []})))
 
 
 def test_the_tasks_are_split_by_skill(keyless_server: RunningServer, tmp_path: Path) -> None:
