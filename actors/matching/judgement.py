@@ -144,7 +144,6 @@ class _AnswerReader:
     """Reads the answer to one prompt, which showed this `evidence` by number."""
 
     def __init__(self, request: MatchRequest, evidence: Mapping[int, PromptEvidence]) -> None:
-        self._request = request
         self._evidence = evidence
         self._numbers = {source.entry.id: number for number, source in evidence.items() if source.entry}
 

@@ -53,13 +53,6 @@ class SourceState(BaseModel):
         """Return the IDs of the sources that hold a statement."""
         return self.holders.get(statement.file, set()) if statement.file else {TOLD}
 
-    def list_sources(self, statement: Statement) -> set[str]:
-        """Return the IDs of the sources that hold a statement, or another version of its file."""
-        sources = set(self.list_holders(statement))
-        for version in self.versions.get(statement.file or "", ()):
-            sources.update(self.holders.get(version, ()))
-        return sources
-
     def list_unanswered(self) -> set[str]:
         """Return the IDs of the private uploads and connections for which their person has made no choice."""
         sources = {source for holders in self.holders.values() for source in holders}

@@ -113,7 +113,6 @@ class _Decision:
 
     def __init__(self, history: RoomHistory, record: CountState, result: Result, id: UUID) -> None:
         self._id = str(id)
-        self._history = history
         self._record = record
         self._result = result
         self._config = history.get_config(record)
