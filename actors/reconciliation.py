@@ -122,7 +122,7 @@ class ProjectionAuditor:
             RetrievalError: A projection cannot be read.
             SyncError: The journal cannot be read.
         """
-        texts, sources = _index_memories(person, await self.memory_store.list_memories(person))
+        texts, sources = await asyncio.to_thread(_index_memories, person, await self.memory_store.list_memories(person))
         mem0 = ProjectionDifference[NewMemory](sources)
         indexed, sources = await asyncio.to_thread(_index_memories, person, await self.index.list_memories(person))
         index = ProjectionDifference[Memory](sources)

@@ -258,6 +258,7 @@ async def check_search_of_entries(store: Mem0Store | VolatileMemoryStore) -> Non
         cosines = {memory.metadata["journal_id"]: memory.score for memory in await store.search("ana", query)}
         assert hits[0].cosine == pytest.approx(cosines[hits[0].journal_id], abs=1e-4)
     assert await store.search_entries("ana", [], limit=2) == []
+    assert [memory.text for memory in await store.search("ana", "camping", with_entries=False)] == queries[:1]
 
     await store.forget("ana", ["camping"])
     [hits] = await store.search_entries("ana", queries[:1], limit=5)

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 from typing import Any
-from unittest.mock import AsyncMock, Mock
+from unittest.mock import AsyncMock
 
 import pytest
 
@@ -234,17 +234,22 @@ async def test_no_vote_reaches_the_prompt_of_a_guests_question() -> None:
     assert "no longer counts: Ana voted for Exa" in model.prompts[-1]
 
 
-async def test_memories_are_indexed_once(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
+async def test_a_questions_searches_are_one_pass_over_the_entries(monkeypatch: pytest.MonkeyPatch) -> None:
     world = make_world()
-    index = Mock(wraps=retrieval.Namespace)
-    monkeypatch.setattr(retrieval, "Namespace", index)
-    assert (
-        "Gaivota"
-        in (await send(world, "My boat is called Gaivota.", "Where is my bike?", "What is my boat called?")).full_text
+    await send(world, "I love sushi.")
+    monkeypatch.setattr("actors.selection.MAX_DETAILED", 0)
+    monkeypatch.setattr(
+        world.memory_store, "search_entries", scan := AsyncMock(wraps=world.memory_store.search_entries)
     )
-    index.assert_called_once()
+    monkeypatch.setattr(world.memory_store, "search", search := AsyncMock(return_value=[]))
+
+    request = retrieval.RetrievalRequest("Raw fish?", "s", "", "ana", written=["likes food", "hates food"])
+    found = await (await world.twin("ana")).memory.retrieval.gather(request)
+
+    assert [call.args[1] for call in scan.call_args_list] == [["Raw fish?", "likes food", "hates food"]]
+    assert [call.kwargs["with_entries"] for call in search.call_args_list] == [False]
+    assert [evidence.quote for evidence in found.evidence] == ["I love sushi."]
+    assert len(found.nearest) == 1
 
 
 async def test_the_writer_of_searches_sees_earlier_messages_unless_forgotten(monkeypatch: pytest.MonkeyPatch) -> None:

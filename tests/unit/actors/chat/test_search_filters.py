@@ -36,8 +36,11 @@ FILTERS = [
 
 async def build_retrieval(world: TwinWorld, principal: Principal | None = None) -> Retrieval:
     """Project Ana's files, and return a search of them."""
-    await (await world.twin("ana")).memory.observe(await world.journal.read_all("twin/ana"))
-    return Retrieval(principal or Principal("ana", "Ana", (), "UTC"), world.dependencies)
+    memory = (await world.twin("ana")).memory
+    await memory.observe(await world.journal.read_all("twin/ana"))
+    return Retrieval(
+        principal or Principal("ana", "Ana", (), "UTC"), world.dependencies, memory.load_namespace, memory.selector
+    )
 
 
 async def import_files(*, shared: bool = False) -> TwinWorld:
