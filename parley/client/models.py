@@ -2114,6 +2114,7 @@ class ReconciliationReport(Model):
     person: str
     at: datetime
     mem0: ProjectionCounts
+    index: ProjectionCounts | None = None
     graph: ProjectionCounts
     consistent: bool
 

@@ -4,8 +4,10 @@ import tomllib
 from collections import Counter
 from pathlib import Path
 
+import psycopg
 import pytest
 from packaging.version import Version
+from psycopg.types.json import Jsonb
 
 from memory import embedded_postgres
 from memory.journal.events import PostgresJournal
@@ -54,6 +56,27 @@ async def test_every_kind_of_event_is_readable_once_it_is_migrated(file: Path, p
             journal = PostgresJournal(postgres, FixedClock(AT))
             for stream, count in Counter(stored["stream"] for stored in events).items():
                 assert len(await journal.read(stream)) == count
+
+
+async def test_histories_leave_mem0_and_their_twins_are_woken_to_index_them(postgres_folder: Path) -> None:
+    release = read_release(SAVED["0.4.0"])
+    events = place_samples(release.events)
+    kept = [{"domain": "passage", "sha256": "f"}, {"domain": "post"}]  # That post was made in a project.
+    history = [{"domain": "window"}, {"domain": "message", "sha256": "f"}, {"domain": "post", "sha256": "f"}]
+
+    server = embedded_postgres.start_or_join(postgres_folder)
+    with new_database(server) as database:
+        conninfo = database.build_conninfo(server)
+        store_old_events(conninfo, release.migrations, events)
+        with psycopg.connect(conninfo, autocommit=True) as connection:
+            connection.execute("CREATE TABLE memory (payload jsonb)")
+            connection.execute("INSERT INTO memory SELECT jsonb_array_elements(%s)", [Jsonb(kept + history)])
+            terms = connection.execute("SELECT term FROM project_term").fetchall()
+            async with Postgres(conninfo):
+                assert [row for (row,) in connection.execute("SELECT payload FROM memory")] == kept
+                assert sorted(connection.execute("SELECT term FROM posting")) == sorted(terms) != []
+                woken = {stream for (stream,) in connection.execute("SELECT stream FROM outbox")}
+    assert woken >= {stored["stream"] for stored in events if stored["stream"].startswith("twin/")}
 
 
 @each_release
