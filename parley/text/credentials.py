@@ -40,7 +40,7 @@ _TOKEN = r"[!-~À-ÿ]{2,200}(?<![.,;:)\"'`*|])"
 _MIXED_TOKEN = rf"(?<![!#-&+-9?-_a-{{])(?!https?:)(?=[!-~]{{6}})(?=[!-~]{{0,60}}?[a-z])(?!\d+(?:-|[ap]m\b))(?=[!-~]{{0,60}}?(?:\d|\w[!#$%&*+@]\w)){_TOKEN}"
 """Is no word, time or amount: it has at least six characters, with a letter, and a digit or a sign inside."""
 _CURRENCY = r"(?:euros?|dollars?|pounds?|eur|usd|gbp|chf)"
-_NO_UNIT = rf"(?!\s?(?:[€$£%]|(?:{_CURRENCY}|characters?|zeichen|bits?|days?|tagen?|times|mal|people|lines?|zeilen)\b))"
+_NO_UNIT = r"(?!\s?(?:[€$£%]|(?:euros?|dollars?|pounds?|characters?|zeichen|bits?|days?|tagen?|times|mal|people|lines?|zeilen)\b))"
 _DIGITS = rf"(?<![\w€$£])(?-i:(?:[A-Z]{{1,5}}[ -]?)?\d(?:[ ./-]?(?:[A-Z]{{1,3}} ?)?\d){{2,30}}[A-Z]{{0,2}})(?![\w:]|[.,]\d){_NO_UNIT}"
 _NO_PRICE = rf"(?![^\d\n]{{0,40}}\b(?:{_CURRENCY}|costs?|kostet|budget is|at most) \d)"  # "The alarm costs 1500."
 _LONG_NUMBER = rf"(?<!\bat )(?!(?:19|20)\d\d\b)(?=\d{{4}}){_DIGITS}"  # no time or year
@@ -59,7 +59,7 @@ _LABELLED = re.compile(
             rf"{_RECOVERY_PHRASE}{_PURPOSE}{_IS}([a-z]{{3,8}}(?:,? (?!and\b|the\b)[a-z]{{3,8}}\b){{11,23}})",
             rf"(?:{_KEYS}|[_-]key|token|secret|bearer)\b{_PURPOSE}(?:{_IS}| )[\"'`]?((?=[\w/+.-]{{0,80}}\d)[a-z\d][a-z\d_/+=.-]{{11,200}}(?<!\.))",
             rf"(?:{_CODE}|{_DOCUMENT_NUMBER}|{_KEYS}|\b(?:passport|id card|lock ?box|key ?(?:box|safe|pad))){_PURPOSE}(?:{_IS}|[ ,|#-]{{1,3}})[\"'`*]*({_DIGITS})",
-            rf"{_LOCK}{_NO_PRICE}[^.,;!?\n\d€$£]{{0,40}}({_LONG_NUMBER})",
+            rf"{_LOCK}{_NO_PRICE}[^.,;!?\n\d€$£]{{0,40}}({_LONG_NUMBER})(?! ?{_CURRENCY}\b)",
             rf"\b(?:type|enter|use|punch in|key in) ({_LONG_NUMBER})(?= (?:for|at|on) (?:\w+ ){{0,2}}?{_LOCKED_THING}\b)",
             rf"\b(?:opens|unlocks?|disarms?|entsperr\w+)[^.,;!?\n]{{0,40}}? (?:with|mit) (\d{{4,}}){_NO_UNIT}",
             rf"\b(?<!\d[ ./-])({_DIGITS}|{_MIXED_TOKEN}) (?:is|ist) (?:my|y?our|the|mein|unser|d)\w* (?:\w+ ){{0,2}}?(?:{_CODE}|{_PASSWORD})\b",

@@ -80,6 +80,11 @@ def test_what_is_kept_from_the_llm_is_kept_from_other_people(text: str) -> None:
     assert has_credentials(text)
 
 
+@pytest.mark.parametrize("text", ["Account number: 48215678 GBP", "card PIN: 4821\nEUR account"])
+def test_a_currency_after_a_labelled_number_does_not_make_it_a_price(text: str) -> None:
+    assert "4821" not in mask_secrets(text)
+
+
 def test_other_words_stay() -> None:
     texts = (
         *HARMLESS,
