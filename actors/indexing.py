@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from actors.chat.retraction import load_restored
 from actors.dependencies import TwinDependencies
-from actors.profile.memories import build_indexed, list_retracted_ids
+from actors.profile.memories import build_memories, list_retracted_ids
 from memory.encoders.priority import low_priority
 from memory.retrieval.index import Advance
 from parley.errors import is_outage
@@ -31,15 +31,20 @@ class Indexer:
         self._position = 0  # The index is at least here.
         self._lock = asyncio.Lock()
 
+    async def has_reached(self, version: int) -> bool:
+        """Return whether the index has the words of the journal up to a version. Raises RetrievalError."""
+        if self._position < version:
+            status = await self._dependencies.index.get_status(self._person)
+            self._position = max(self._position, status.position)
+        return self._position >= version
+
     async def index_words(self, version: int, fence: Fence) -> None:
         """Index the journal at least up to a version. Raises RetrievalError, or SyncError such as Fenced."""
         while self._position < version:
             async with self._lock:
-                self._position = (await self._dependencies.index.get_status(self._person)).position
-                if self._position < version:
-                    await self._index_batch(
-                        Advance(fence, self._position, min(version, self._position + _BATCH_EVENTS))
-                    )
+                if not await self.has_reached(version):
+                    end = min(version, self._position + _BATCH_EVENTS)
+                    await self._index_batch(Advance(fence, self._position, end))
 
     async def _index_batch(self, advance: Advance) -> None:
         """Add what the next events store or restore, and remove what they retract."""
@@ -49,7 +54,7 @@ class Indexer:
 
         retracted = set(list_retracted_ids(events))
         current = [stored for stored in events if str(stored.id) not in retracted]
-        memories = await asyncio.to_thread(build_indexed, self._person, current)
+        memories = await asyncio.to_thread(build_memories, self._person, current)
         await self._dependencies.index.write(self._person, memories, retracted, advance)
         self._position = advance.after
 

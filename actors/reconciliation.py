@@ -8,7 +8,7 @@ from itertools import batched
 
 from actors.dependencies import Principal, TwinDependencies
 from actors.profile.memories import (
-    build_indexed,
+    build_for_mem0,
     build_memories,
     build_profile_memory,
     list_profile_memory_ids,
@@ -131,11 +131,11 @@ class ProjectionAuditor:
 
         def account_for(events: Sequence[StoredEvent], due: bool) -> None:
             """Expect the memories and facts of these events. Only if they are `due` can they count as missing."""
-            for memory in build_memories(person, events):
+            for memory in build_for_mem0(person, events):
                 id = memory.derive_id(person)
                 is_unexpired = memory.expires_at > self.clock.now()
                 mem0.expect(id, memory, due=due and is_unexpired, intact=texts.get(id) == memory.text)
-            for text in build_indexed(person, events):
+            for text in build_memories(person, events):
                 is_unexpired = not is_expired(text, self.clock.now())
                 index.expect(text.id, text, due=due and is_unexpired, intact=indexed.get(text.id) == text.text)
             for fact in build_personal_facts(person, name, events):
@@ -212,7 +212,7 @@ async def write_projections(
         RetrievalError: A store is down or misconfigured.
     """
     try:
-        memories = build_memories(person.uid, events)
+        memories = build_for_mem0(person.uid, events)
         await dependencies.memory_store.write(person.uid, memories)
         await dependencies.graph.put_facts(build_personal_facts(person.uid, person.name, events))
         return memories

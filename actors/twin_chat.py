@@ -38,7 +38,7 @@ from actors.dependencies import Principal, TwinDependencies
 from actors.profile.citations import cite_entries
 from actors.profile.fold import ProfileFold
 from actors.profile.golden import GoldenFact, GoldenFactResult
-from actors.profile.memories import as_stored, build_memories, cite_memory
+from actors.profile.memories import as_stored, build_for_mem0, cite_memory
 from actors.profile.unread import build_unread_event
 from actors.profile.visibility import VisibleText
 from actors.twin_memory import TwinMemory
@@ -340,7 +340,7 @@ class TwinChat:
     def _build_memories(self, events: Sequence[StoredEvent], before: int) -> list[Memory]:
         """Build the memories of the messages before a journal version, and of what forgetting left of them."""
         earlier = [stored for stored in select(events, MessageSent, Forgotten) if stored.version < before]
-        return [as_stored(self._principal.uid, memory) for memory in build_memories(self._principal.uid, earlier)]
+        return [as_stored(self._principal.uid, memory) for memory in build_for_mem0(self._principal.uid, earlier)]
 
     async def _retrieve(
         self, search: RetrievalRequest, fresh: Sequence[Memory], written: Sequence[str] = ()

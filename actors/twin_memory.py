@@ -47,6 +47,7 @@ log = logging.getLogger(__name__)
 
 _BATCH_SIZE = 1000
 _FOLD_BATCH_SIZE = 200  # The host's other twins wait while these events are parsed and folded.
+_MAX_AWAITED_EVENTS = 5000  # a few seconds of indexing
 _SNAPSHOT_INTERVAL = 200  # events
 _SNAPSHOT_SCHEMA = "profile-19"  # Change it when the fold changes, so that older snapshots are ignored.
 
@@ -599,6 +600,10 @@ class TwinMemory:
 
         Raises RetrievalError, or SyncError such as Fenced.
         """
+        # Only an upgrade leaves the index behind Mem0. Until `observe` has filled it, the profile has to answer.
+        if not await self._indexer.has_reached(self._projected_to - _MAX_AWAITED_EVENTS):
+            raise RetrievalError("The search index is being built.", retryable=True)
+
         await self._indexer.index_words(self.fold.position, self.fence)
         return self._namespace
 

@@ -1209,11 +1209,13 @@ BEGIN
 END $$;
 
 -- English stems, without accents, contractions and stop words. In Han and kana, each character is a word.
+-- Postgres takes the name Don for half of "don't", but keeps it as the stem of "dons".
 CREATE FUNCTION terms_of(words text) RETURNS tsvector LANGUAGE sql IMMUTABLE
-RETURN to_tsvector('english', regexp_replace(
+RETURN to_tsvector('english', regexp_replace(regexp_replace(
     regexp_replace(replace(lower(normalize(words, NFKD)), 'ß', 'ss'),
                    '[\u0300-\u036f]|n[''\u2019]t\M|(?<=\w)[''\u2019]\w\w?\M', '', 'g'),
-    '([\u3040-\u30ff\u3400-\u9fff])|[[:punct:]\u200b-\u200f\u2066-\u2069\ufe0f]', ' \1 ', 'g'));
+    '([\u3040-\u30ff\u3400-\u9fff])|[[:punct:]\u200b-\u200f\u2066-\u2069\ufe0f]', ' \1 ', 'g'),
+    '\mdon\M', 'dons', 'g'));
 
 -- The person whose own words a text is, if any.
 CREATE FUNCTION author_of(payload jsonb) RETURNS text LANGUAGE sql IMMUTABLE

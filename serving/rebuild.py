@@ -30,6 +30,8 @@ async def drop_projections(adapters: Adapters) -> int:
         await adapters.leases.rewind("twin/")
 
         people = await adapters.registry.list_people()
+        for person in people:
+            await adapters.index.clear(person.uid)
         if isinstance(memory_store, Mem0Store):
             await memory_store.drop()  # with the record of its embedder, which may have been changed
         else:
@@ -37,7 +39,6 @@ async def drop_projections(adapters: Adapters) -> int:
                 await memory_store.clear(person.uid)
 
         for person in people:
-            await adapters.index.clear(person.uid)
             await graph.clear(person_group(person.uid))
         for project in await adapters.registry.list_projects():
             await graph.clear(project_group(project.id))

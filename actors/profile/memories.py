@@ -34,12 +34,12 @@ type _Metadata = dict[str, str | int | float | bool | None]
 _AUTHORSHIP: dict[bool | None, Authorship] = {True: "own", False: "other", None: "unknown"}
 
 
-def build_memories(person: str, events: Iterable[StoredEvent]) -> list[NewMemory]:
+def build_for_mem0(person: str, events: Iterable[StoredEvent]) -> list[NewMemory]:
     """Return the memories that these events add to a person's Mem0 namespace, in order: all but their history."""
     return _project_events(person, (stored for stored in events if not _is_history(stored)))
 
 
-def build_indexed(person: str, events: Iterable[StoredEvent]) -> list[Memory]:
+def build_memories(person: str, events: Iterable[StoredEvent]) -> list[Memory]:
     """Return the memories that these events add to a person's search index, in order."""
     return [as_stored(person, new) for new in _project_events(person, events)]
 

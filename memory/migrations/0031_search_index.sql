@@ -69,11 +69,13 @@ CREATE TABLE posting (
 CREATE INDEX posting_batch ON posting (batch, stream);
 
 -- English stems, without accents, contractions and stop words. In Han and kana, each character is a word.
+-- Postgres takes the name Don for half of "don't", but keeps it as the stem of "dons".
 CREATE OR REPLACE FUNCTION terms_of(words text) RETURNS tsvector LANGUAGE sql IMMUTABLE
-RETURN to_tsvector('english', regexp_replace(
+RETURN to_tsvector('english', regexp_replace(regexp_replace(
     regexp_replace(replace(lower(normalize(words, NFKD)), 'ß', 'ss'),
                    '[\u0300-\u036f]|n[''\u2019]t\M|(?<=\w)[''\u2019]\w\w?\M', '', 'g'),
-    '([\u3040-\u30ff\u3400-\u9fff])|[[:punct:]\u200b-\u200f\u2066-\u2069\ufe0f]', ' \1 ', 'g'));
+    '([\u3040-\u30ff\u3400-\u9fff])|[[:punct:]\u200b-\u200f\u2066-\u2069\ufe0f]', ' \1 ', 'g'),
+    '\mdon\M', 'dons', 'g'));
 
 -- The weight is BM25's term frequency factor, with k1 = 0.9, b = 0.3 and a usual length of 20 terms.
 CREATE FUNCTION weigh_terms(words text) RETURNS TABLE (term text, weight real) LANGUAGE sql IMMUTABLE AS $$

@@ -15,6 +15,7 @@ RETURNING position, size, texts;
 UPDATE search_index SET position = %(position)s, size = size + %(added)s, texts = texts + %(added)s - %(removed)s
 WHERE stream = %(stream)s;
 
+-- A passage is short, but a title may be of any length, and a tsvector holds at most 1 MB.
 -- name: index_texts
 WITH given AS MATERIALIZED (
     SELECT * FROM json_to_recordset(%(texts)s::json) AS given (
@@ -29,7 +30,7 @@ WITH given AS MATERIALIZED (
 )
 INSERT INTO posting
 SELECT %(stream)s, term, %(batch)s, array_agg(number), array_agg(weight), %(transaction_id)s
-FROM (SELECT number, term, weight FROM given, weigh_terms(words)
+FROM (SELECT number, term, weight FROM given, weigh_terms(right(words, 50000))
       UNION ALL
       SELECT number, unnest(labels), 0 FROM given) found
 GROUP BY term;

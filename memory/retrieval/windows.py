@@ -4,7 +4,8 @@ Access rules, evidence and erasure still apply to single messages.
 """
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
+from functools import lru_cache
 from string import punctuation
 from typing import NamedTuple
 
@@ -83,6 +84,7 @@ def _split_by_size(messages: Mapping[int, Memory]) -> Iterator[dict[int, Memory]
     yield run
 
 
-def _list_content_words(text: str) -> list[str]:
+@lru_cache(maxsize=4 * _MAX_MESSAGES)  # A run is joined right after it was measured.
+def _list_content_words(text: str) -> Sequence[str]:
     """Drop English stop words and punctuation. Unlike index terms, the words keep their endings and accents."""
     return [word.strip(punctuation) for word in strip_vocatives(text).lower().split() if extract_terms(word)]

@@ -11,7 +11,7 @@ from typing import cast
 from actors.checking import Checker, frame_question
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
-from actors.profile.memories import build_indexed
+from actors.profile.memories import build_memories
 from actors.rating.ballot import cast_ballot, list_busy_times, propose_days
 from actors.selection import EntrySelector
 from actors.speaking import Speaker
@@ -94,7 +94,7 @@ class ProfileTwin:
     async def _load_namespace(self) -> Namespace:
         """Build the person's searchable memories from the journal."""
         index = VolatileIndex()
-        await index.write(self.person, build_indexed(self.person, self._journal.values()))
+        await index.write(self.person, build_memories(self.person, self._journal.values()))
         return Namespace(self.person, index, cast(MemoryStore, _NoVectors()), cast(Embedder, _NoVectors()))
 
     def _build_speaker(self, proposal: RoomQuestion) -> Speaker:

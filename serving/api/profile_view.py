@@ -12,7 +12,7 @@ from pydantic import Field
 
 from actors.profile.citations import cite_decision, cite_statement, cite_value
 from actors.profile.link_review import EntryLink, list_links
-from actors.profile.memories import as_stored, build_memories, cite_memory
+from actors.profile.memories import build_memories, cite_memory
 from actors.profile_editor import ProfileEditor
 from parley.events.chat import MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported, CalendarCovered, ChunkImported, ItemImported
@@ -233,7 +233,7 @@ async def load_evidence(adapters: Adapters, uid: str, ids: Iterable[str]) -> lis
         stored = await journal.find_by_id(id.split(":", 1)[0])
         if stored is None or stored.stream != stream:
             continue
-        passages = [cite_memory(as_stored(uid, memory)) for memory in build_memories(uid, [stored])]
+        passages = [cite_memory(memory) for memory in build_memories(uid, [stored])]
         if isinstance(stored.event, ValuesWritten):
             passages = [cite_value(statement) for statement in stored.event.statements]
         matching = [passage for passage in passages if passage.id == id and passage.source != "preference"]

@@ -21,7 +21,7 @@ from pathlib import Path
 from subprocess import DEVNULL
 from typing import Any
 
-from actors.profile.memories import build_indexed, build_memories, make_style_memory_id, make_value_summary_id
+from actors.profile.memories import build_for_mem0, build_memories, make_style_memory_id, make_value_summary_id
 from graph.projection import build_personal_facts
 from memory.erasure.compaction import compact
 from memory.erasure.rewrite import JournalRewrite
@@ -318,8 +318,8 @@ class Eraser:
             return
 
         for person in await self.adapters.registry.list_people([parse_owner(stream)]):
-            await self.adapters.index.write(person.uid, build_indexed(person.uid, events))
-            await self.memory_store.write(person.uid, build_memories(person.uid, events))
+            await self.adapters.index.write(person.uid, build_memories(person.uid, events))
+            await self.memory_store.write(person.uid, build_for_mem0(person.uid, events))
             name = name_or_default(person.name, person.uid)
             await self.graph.put_facts(build_personal_facts(person.uid, name, events))
 

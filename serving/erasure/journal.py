@@ -413,7 +413,7 @@ class JournalErasure:
             quotes = [
                 memory.text
                 for memory in build_memories(self._person, [origin])
-                if part in ("", str(memory.extra.get("part")))
+                if part in ("", str(memory.metadata.get("part")))
             ]
             sentences = SentenceRedactor([*quotes, _get_title(event)])
 

@@ -87,6 +87,7 @@ async def test_terms_have_the_weights_of_bm25(index: SearchIndex) -> None:
     ("text", "word"),
     [
         ("auf der STRASSE", "straße"),
+        ("Ask Don", "don"),
         ("Erdnüsse", "erdnusse"),
         ("私は魚が好きです", "魚"),
         ("Я люблю плавание", "ПЛАВАНИЕ"),

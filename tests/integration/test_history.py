@@ -154,6 +154,22 @@ async def test_an_empty_index_answers_by_words_and_is_then_embedded_without_a_ne
     assert KAYAK in [found.text for found in await memory.search_memories("canoe", 3)]
 
 
+async def test_a_large_twin_answers_while_its_index_is_built(
+    harness: TwinHarness, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("actors.twin_memory._MAX_AWAITED_EVENTS", 5)
+    uid = await harness.person("lars")
+    await harness.upload(uid, CHAT, make_export("Lars", 20))
+    await (await harness.activate(uid)).memory.observe([])
+    await harness.adapters.index.clear(uid)
+
+    memory = (await harness.activate(uid)).memory
+    request = RetrievalRequest("Where is the kayak?", "s", "", uid)
+    assert (await memory.retrieval.gather(request)).missing == ["memories"]
+    await memory.observe([])
+    assert (await memory.retrieval.gather(request)).evidence[0].quote == KAYAK
+
+
 async def test_a_damaged_index_is_repaired(harness: TwinHarness) -> None:
     uid = await harness.person("dora")
     await harness.upload(uid, CHAT, make_export("Dora", 20))

@@ -11,7 +11,7 @@ from unittest.mock import AsyncMock
 import pytest
 import pytest_asyncio
 
-from actors.profile.memories import build_indexed
+from actors.profile.memories import build_memories
 from ingestion.entities import EntityExtraction
 from ingestion.events.mentions import MentionTagger
 from ingestion.pipeline import IngestionPipeline
@@ -145,7 +145,7 @@ async def test_a_message_is_shared_only_after_it_was_found_not_to_be_private(own
     first, second = [await owner.harness.project(name, owner.uid) for name in ("choir", "club")]
     await owner.upload(["Steak?", *HISTORY], ScriptedExtraction(), first)
     assert await owner.list_shared(first) == {"Steak?"}
-    memories = build_indexed(owner.uid, await events(owner.harness, owner.uid, ItemImported))
+    memories = build_memories(owner.uid, await events(owner.harness, owner.uid, ItemImported))
     assert memories
     assert not any("project" in memory.metadata for memory in memories)
 

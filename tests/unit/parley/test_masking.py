@@ -12,7 +12,7 @@ from ingestion.extraction.llm import measure_text
 from parley.llm.answers import compose_prompt
 from parley.llm.masking import mask_messages, mask_text
 from parley.llm.quotes import copy_quote
-from parley.text.credentials import has_credentials
+from parley.text.credentials import has_credentials, mask_secrets
 from tests.unit.parley.secret_sentences import HARMLESS, MORE_HARMLESS, SENSITIVE
 
 BYTES = random.Random(1).randbytes(6_001)
