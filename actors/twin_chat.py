@@ -349,7 +349,10 @@ class TwinChat:
 
         `written` are an LLM's further searches for profile entries.
         """
+        stopwatch = Stopwatch()
         found = await self._retrieval.gather(replace(search, written=written))
+        log.info("the stores were searched", extra={"search_ms": round(1000 * stopwatch.stop(), 1)})
+
         found.add(cite_memory(memory) for memory in fresh[-_MAX_FRESH:] if search.allows(memory))
         return found
 

@@ -129,6 +129,7 @@ def _measure_waking(scripted: ScriptedServer, questions: Sequence[str], small_ta
             scripted.chat(person, next(small_talk))
         answers.append(scripted.chat_when_idle(question))
     return {
+        "woken_search_ms": round(median(answer.search_ms for answer in answers)),
         "woken_retrieval_ms": round(median(answer.retrieval_ms for answer in answers)),
         "woken_chat_ms": round(median(answer.request_ms for answer in answers)),
     }
@@ -138,6 +139,7 @@ def _measure_searches(scripted: ScriptedServer, questions: Sequence[str]) -> dic
     """Put questions to the twin while it is awake."""
     answers = [scripted.chat_when_idle(question) for question in questions]
     return {
+        **summarise_times("search", [answer.search_ms for answer in answers]),
         **summarise_times("retrieval", [answer.retrieval_ms for answer in answers]),
         **summarise_times("chat", [answer.request_ms for answer in answers]),
         "entries": scripted.count_entries(),

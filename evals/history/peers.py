@@ -92,7 +92,8 @@ def _measure_parley(
         return {
             "import_s": round(imported.wall),
             "import_CPU_s": round(imported.cpu, 1),
-            **summarise_times("search", [answer.retrieval_ms for answer in answers]),
+            **summarise_times("search", [answer.search_ms for answer in answers]),
+            **summarise_times("retrieval", [answer.retrieval_ms for answer in answers]),
             **score_results(questions, [answer.texts for answer in answers]),
             "entries": scripted.count_entries(),
             **summarise_times("chat", [answer.request_ms for answer in answers]),

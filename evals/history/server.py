@@ -33,10 +33,14 @@ _PHRASES = [" ".join(words) for words in product(_ATTITUDES, _QUALITIES, _TOPICS
 
 
 class TimedChat(NamedTuple):
-    """The time of a whole request, that of its retrieval as the twin logged it, and the texts in its prompt."""
+    """The time of a whole request, those that the twin logged, and the texts in its prompt.
+
+    The search of the stores is a part of the retrieval. It is all that 0.4.0 logs, and there it lacks the entries.
+    """
 
     request_ms: float
     retrieval_ms: float
+    search_ms: float
     texts: list[str]
 
 
@@ -76,12 +80,14 @@ class ScriptedServer:
             started = time.perf_counter()
             answer = self.server.call("POST", f"/twin/{person}/chat?stream=false", json=body)
             request_ms = 1000 * (time.perf_counter() - started)
-            retrievals = [json.loads(line)["retrieval_ms"] for line in log if b'"retrieval_ms"' in line]
+            lines = log.readlines()
+        retrievals = [json.loads(line)["retrieval_ms"] for line in lines if b'"retrieval_ms"' in line]
+        searches = [json.loads(line)["search_ms"] for line in lines if b'"search_ms"' in line] or retrievals
         if answer["answer"] != _ANSWER or not retrievals:
             raise ValueError(f"a chat was not answered by the LLM, or logged no retrieval: {answer}")
 
         items = [json.loads(line) for line in self.llm.context.split("\n") if line.startswith('{"id"')]
-        return TimedChat(request_ms, sum(retrievals), [item["text"] for item in items if "text" in item])
+        return TimedChat(request_ms, sum(retrievals), sum(searches), [item["text"] for item in items if "text" in item])
 
     def chat_when_idle(self, message: str) -> TimedChat:
         """Send the owner's message once the work on earlier ones is done."""
