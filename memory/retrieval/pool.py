@@ -39,16 +39,20 @@ class Pool:
         self.numbers: dict[str, int] = {}
         self._loaded: dict[int, Memory | None] = {}
 
+    def keep_known(self, numbers: Numbers) -> Numbers:
+        """Return the numbers that had been given out when the search began."""
+        return numbers[numbers < self.size]
+
     def mark(self, groups: Iterable[Numbers]) -> Mask:
         """Return which memories are in any of these groups."""
         mask = np.zeros(self.size, dtype=bool)
         for numbers in groups:
-            mask[numbers[numbers < self.size]] = True
+            mask[self.keep_known(numbers)] = True
         return mask
 
     def narrow(self, numbers: Numbers) -> list[int]:
         """Return the numbers that are in scope, in order."""
-        known = numbers[numbers < self.size]
+        known = self.keep_known(numbers)
         return known[self.scope[known]].tolist()
 
     def look_up[T: np.generic](self, values: NDArray[T], memories: Iterable[Memory]) -> NDArray[T]:

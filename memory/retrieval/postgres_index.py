@@ -112,7 +112,7 @@ class PostgresIndex(PostgresStore, SearchIndex):
 
     @override
     async def find_events(self, person: str, journal_ids: Collection[str]) -> dict[str, int]:
-        return dict(await self._read("texts_of_events", person, ids=list(journal_ids)))
+        return dict(await self._read("texts_of_events", person, ids=_encode(list(journal_ids))))
 
     @override
     async def find_around(self, person: str, passages: Sequence[Memory], count: int) -> list[Neighbour]:
@@ -125,7 +125,7 @@ class PostgresIndex(PostgresStore, SearchIndex):
     async def load(self, person: str, numbers: Collection[int]) -> dict[int, Memory]:
         memories: dict[int, Memory] = {}
         for page in batched(numbers, _PAGE_SIZE):
-            memories |= _parse_memories(person, await self._read("load_indexed", person, numbers=list(page)))
+            memories |= _parse_memories(person, await self._read("load_indexed", person, numbers=_encode(page)))
         return memories
 
     @override
@@ -175,7 +175,7 @@ class _Writer:
 
     async def remove(self, journal_ids: Collection[str]) -> int:
         """Delete the memories of these events with their terms and vectors, and return their number."""
-        numbers = [number for _, number in await self.run("texts_of_events", ids=list(set(journal_ids)))]
+        numbers = [number for _, number in await self.run("texts_of_events", ids=_encode(set(journal_ids)))]
         if not numbers:
             return 0
 
@@ -183,14 +183,14 @@ class _Writer:
         gone = set(numbers)
         for (members,) in await self.run("remove_windows", numbers=numbers):
             if kept := [number for number in members if number not in gone]:
-                messages = _parse_memories(self._person, await self.run("load_indexed", numbers=kept))
+                messages = _parse_memories(self._person, await self.run("load_indexed", numbers=_encode(kept)))
                 await self._add_windows([join_messages(messages)], after=0)
         return len(numbers)
 
     async def add(self, memories: Sequence[Memory], first: int, after: int) -> int:
         """Store the new memories, numbered from `first`, and return their count. `after` is a journal version."""
         journal_ids = {memory.metadata["journal_id"] for memory in memories}
-        stored = dict(await self.run("texts_of_events", ids=list(journal_ids)))
+        stored = dict(await self.run("texts_of_events", ids=_encode(list(journal_ids))))
         new = {memory.id: memory for memory in memories if memory.id not in stored}
         numbered = dict(enumerate(new.values(), first))
 
@@ -229,7 +229,7 @@ def _encode_texts(memories: Mapping[int, Memory]) -> str:
 
 
 def _encode(value: object) -> str:
-    """Return a value as JSON, which is also pgvector's format for a vector."""
+    """Return a value as JSON, which is also pgvector's format. Psycopg converts a long list much more slowly."""
     return to_json(value).decode()
 
 

@@ -108,7 +108,7 @@ SELECT pack(ARRAY(
     SELECT number FROM indexed_text WHERE stream = %(stream)s AND appointments && daterange(%(first)s, %(last)s, '[]')));
 
 -- name: texts_of_events
-SELECT id, number FROM unnest(%(ids)s::text[]) AS wanted,
+SELECT id, number FROM json_array_elements_text(%(ids)s::json) AS wanted,
      LATERAL (SELECT id, number, stream FROM indexed_text WHERE journal_id = wanted OFFSET 0) found
 WHERE stream = %(stream)s;
 
@@ -122,8 +122,8 @@ FROM unnest(%(files)s::text[], %(starts)s::int[]) WITH ORDINALITY AS hit (file, 
      WHERE (file, stream) = (hit.file, %(stream)s) AND start < hit.start ORDER BY start DESC LIMIT %(count)s)) near;
 
 -- name: load_indexed
-SELECT number, id, text, metadata FROM unnest(%(numbers)s::int[]) AS wanted,
-     LATERAL (SELECT number, id, text, metadata FROM indexed_text WHERE (number, stream) = (wanted, %(stream)s) OFFSET 0) found;
+SELECT number, id, text, metadata FROM json_array_elements_text(%(numbers)s::json) AS wanted,
+     LATERAL (SELECT number, id, text, metadata FROM indexed_text WHERE (number, stream) = (wanted::int, %(stream)s) OFFSET 0) found;
 
 -- name: newest_indexed
 SELECT number FROM indexed_text WHERE stream = %(stream)s ORDER BY created_at DESC, number DESC LIMIT %(limit)s;

@@ -124,7 +124,7 @@ def score_shared_words(pool: Pool, hits: Sequence[Memory], postings: Sequence[Se
         total = sum(term.measure_rarity(pool.texts) ** 2 for term in terms)
         shares = np.zeros(pool.size)
         for term in heapq.nsmallest(_MAX_SIMILAR_TERMS, terms, key=lambda term: len(term.numbers)):
-            shares[pool.mark([term.numbers])] += term.measure_rarity(pool.texts) ** 2 / total
+            shares[pool.keep_known(term.numbers)] += term.measure_rarity(pool.texts) ** 2 / total
 
         shares[pool.numbers[hit.id]] = 0.0
         scores += _RESEMBLANCE_WEIGHT / rank * len(read_titled(hit)) ** 0.5 * shares

@@ -2,6 +2,7 @@
 
 import unicodedata
 from collections.abc import Iterable, Sequence
+from functools import lru_cache
 from itertools import batched
 from statistics import fmean, median_low
 
@@ -41,22 +42,28 @@ class WritingStyle(Value):
 
 def measure_style(texts: Iterable[str]) -> WritingStyle:
     """Measure some messages, posts or passages together."""
-    parts: list[str] = []
-    for text in texts:
-        parts += [text[start:end] for start, end in split_sentences(text, 0, len(text))]
-    sentences = list(filter(split_words, parts))
+    split = [part for text in texts for part in _split_text(text)]
+    parts = [part for part, _ in split]
+    sentences = [part for part, words in split if words]
     if not sentences:
         return WritingStyle()
 
     return WritingStyle(
         sentences=len(sentences),
-        words_a_sentence=median_low(len(split_words(sentence)) for sentence in sentences),
-        vocabulary_diversity=_measure_diversity(split_words(" ".join(sentences))),
+        words_a_sentence=median_low(len(words) for _, words in split if words),
+        vocabulary_diversity=_measure_diversity([word for _, words in split for word in words]),
         lower_case=fmean(sentence[0].islower() for sentence in sentences),
         unpunctuated=fmean(sentence[-1].isalnum() for sentence in sentences),
         exclamations=fmean("!" in sentence for sentence in sentences),
         emoji=min(1, sum(map(_has_emoji, parts)) / len(sentences)),  # One after a full stop is a part by itself.
     )
+
+
+@lru_cache(maxsize=2_000)  # Each chat message changes the sample by one text.
+def _split_text(text: str) -> Sequence[tuple[str, Sequence[str]]]:
+    """Return a text's sentences, each with its words."""
+    parts = [text[start:end] for start, end in split_sentences(text, 0, len(text))]
+    return [(part, split_words(part)) for part in parts]
 
 
 def _measure_diversity(words: Sequence[str]) -> float | None:
