@@ -24,6 +24,7 @@ from functools import partial
 from typing import Any, Self, override
 from weakref import WeakValueDictionary
 
+import numpy as np
 from psycopg.errors import UniqueViolation
 from psycopg_pool import ConnectionPool
 
@@ -177,7 +178,9 @@ class Mem0Store:
         if not queries:
             return []
         vectors = await self._embedder.embed(queries)
-        ids, by_query = await self._run_in_thread(partial(self._collection.compare_entries, person, vectors))
+        rows = await self._run_in_thread(partial(self._collection.compare_entries, person, vectors))
+        ids = [row[0] for row in rows]
+        by_query = np.array([row[1:] for row in rows]).reshape(len(rows), len(queries)).T
         return [pick_nearest(ids, cosines, limit) for cosines in by_query]
 
     async def list_memories(self, person: str) -> list[Memory]:

@@ -9,9 +9,9 @@ import numpy as np
 from memory.retrieval.catalogue import OWN, WITH, is_history, is_message, is_passage, label_session
 from memory.retrieval.index import SearchIndex
 from memory.retrieval.keyword_index import score_bm25
-from memory.retrieval.pool import Pool
+from memory.retrieval.pool import MemoryPool
 from memory.retrieval.query import to_first_person
-from memory.retrieval.search import MemoryQuery, Search
+from memory.retrieval.search import MemoryQuery, MemorySearch
 from parley.identity import derive_id
 from parley.ports import NO_EVENT, Embedder, EntryHit, MemoryStore
 from parley.records import Memory
@@ -32,8 +32,8 @@ class Namespace:
         self._memory_store = memory_store
         self._embedder = embedder
 
-    async def _open_pool(self, allowed: _Filter) -> Pool:
-        return Pool(self._person, self._index, await self._index.get_status(self._person), allowed)
+    async def _open_pool(self, allowed: _Filter) -> MemoryPool:
+        return MemoryPool(self._person, self._index, await self._index.get_status(self._person), allowed)
 
     async def search(self, query: MemoryQuery, entries: Sequence[EntryHit] = ()) -> list[Memory]:
         """Return the matching memories, best first, and each wording once.
@@ -41,7 +41,7 @@ class Namespace:
         Args:
             entries: Those nearest to the question, from `MemoryStore.search_entries`. Only their words find others.
         """
-        search = Search(self._person, self._index, await self._open_pool(query.admits), query)
+        search = MemorySearch(self._person, self._index, await self._open_pool(query.admits), query)
         question = to_first_person(query.text, query.names)
         limit = _MAX_SIMILAR if query.is_topic else _MAX_NEAREST
         cosines, _ = await asyncio.gather(self._find_nearest(question, entries, limit), search.read_question())

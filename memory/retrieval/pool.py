@@ -18,7 +18,7 @@ type Mask = NDArray[np.bool_]
 _MIN_PAGE = 32
 
 
-class Pool:
+class MemoryPool:
     """The memories that one search may see, by their numbers. Those that are indexed meanwhile are left out.
 
     Args:

@@ -15,7 +15,7 @@ import numpy as np
 from memory.retrieval.catalogue import find_day, is_message, read_day, read_titled
 from memory.retrieval.keyword_index import Posting, Scores, score_bm25, tokenize
 from memory.retrieval.periods import TIME_WORD
-from memory.retrieval.pool import Mask, Pool
+from memory.retrieval.pool import Mask, MemoryPool
 from parley.records import Memory
 
 type Terms = Sequence[tuple[float, Mask]]
@@ -49,7 +49,7 @@ _SHORT_SESSION = 6  # messages; a longer one gains less, so that a busy day does
 _COST_PER_CHAR = 0.0002  # A long text takes the room of several short ones.
 
 
-async def match_words(pool: Pool, postings: Sequence[Posting]) -> tuple[Scores, Terms]:
+async def match_words(pool: MemoryPool, postings: Sequence[Posting]) -> tuple[Scores, Terms]:
     """Return what a query's words add to the cosine of every memory, and their weights for `score_in_context`.
 
     Both fade if even the best text has few of the words: one in common is chance, but all of them are a lookup.
@@ -111,7 +111,7 @@ def _measure_coverage(terms: Terms, numbers: list[int]) -> list[float]:
     return coverage.tolist()
 
 
-def score_shared_words(pool: Pool, hits: Sequence[Memory], postings: Sequence[Sequence[Posting]]) -> Scores:
+def score_shared_words(pool: MemoryPool, hits: Sequence[Memory], postings: Sequence[Sequence[Posting]]) -> Scores:
     """Return every memory's bonus for sharing the rarest words of the best hits. The nth hit counts 1/n.
 
     Divided by the square root of the memory's length in characters, it estimates a sum of TF-IDF cosines.

@@ -16,7 +16,7 @@ from memory.retrieval.catalogue import PROJECT, WITH, label_participant, read_ti
 from memory.retrieval.index import SearchIndex
 from memory.retrieval.keyword_index import Posting, Scores
 from memory.retrieval.periods import find_periods
-from memory.retrieval.pool import Mask, Pool
+from memory.retrieval.pool import Mask, MemoryPool
 from memory.retrieval.query import find_names, find_people, find_subjects, has_name, strip_names
 from parley.records import Memory
 from parley.schedule import DateRange
@@ -70,10 +70,10 @@ class MemoryQuery(NamedTuple):
         return self.allowed(memory) and not is_expired(memory, self.at)
 
 
-class Search:
+class MemorySearch:
     """The steps of one search. Call `read_question`, and then `rank`. Both raise `RetrievalError`."""
 
-    def __init__(self, person: str, index: SearchIndex, pool: Pool, query: MemoryQuery) -> None:
+    def __init__(self, person: str, index: SearchIndex, pool: MemoryPool, query: MemoryQuery) -> None:
         self._person = person
         self._index = index
         self._pool = pool

@@ -5,7 +5,6 @@ import time
 from collections.abc import Callable, Sequence
 from typing import override
 
-import numpy as np
 import psycopg
 from psycopg import sql
 from psycopg.adapt import Dumper
@@ -112,11 +111,11 @@ class VectorCollection:
             except psycopg.Error as cause:
                 raise RetrievalError(f"Memory store query failed: {str(cause).strip()}") from cause
 
-    def compare_entries(self, person: str, queries: Sequence[list[float]]) -> tuple[list[str], np.ndarray]:
+    def compare_entries(self, person: str, queries: Sequence[list[float]]) -> list[TupleRow]:
         """Compare one or more unit vectors with all of a person's entries, in one scan. Raises like `run`.
 
         Returns:
-            The entries' journal IDs, sorted, and their cosines, shape (queries, entries).
+            A row for each entry, sorted: its journal ID, and then its cosine with each query.
         """
         statement = _COMPARE_ENTRIES.format(cosines=sql.SQL(", ").join([_COSINE] * len(queries)))
 
@@ -124,9 +123,7 @@ class VectorCollection:
             with pool.connection() as connection:
                 return connection.execute(statement, [*map(PgVector, queries), person], binary=True).fetchall()
 
-        rows = sorted(self.run(fetch))
-        cosines = np.array([row[1:] for row in rows]).reshape(len(rows), len(queries))
-        return [row[0] for row in rows], cosines.T
+        return sorted(self.run(fetch))
 
     def close(self) -> None:
         """Close the pool. The next operation opens a new one."""
