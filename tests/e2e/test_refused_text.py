@@ -64,6 +64,7 @@ def test_a_debate_goes_on_after_such_a_comment(team: Team, llm: ScriptedLlm) -> 
     api = team.client.api
     room = team.open_room()
     api.post_room_message(room, text=TEXT, person=team.ana)
+    team.client.wait_for_jobs()  # No pass is held while her twin reads the comment.
     api.request_pass(room)
     api.wait_for_result(room)
 

@@ -31,7 +31,7 @@ async def test_who_sees_a_stored_connection(tmp_path: Path, fresh_database: str)
         configured = (await start(openai_base_url="https://other.example")).settings
         assert configured.llm.account == ("https://other.example", None)
         rotated = await start(secret_key="x" * 32)
-        assert rotated.is_unreadable
+        assert rotated.source == "unreadable"
         assert rotated.model is None
 
 

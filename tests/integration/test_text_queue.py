@@ -558,12 +558,13 @@ async def test_an_event_that_a_working_store_refuses_is_left_out(ana: Writer, mo
         return await write(person, memories)
 
     monkeypatch.setattr(ana.harness.memory_store, "write", refuse)
-    await ana.upload("export", SUSHI, JAZZ)
+    for text in (SUSHI, JAZZ):
+        await ana.upload("note", text)
     with pytest.raises(SyncError):  # A store that refuses everything is waited for.
         await ana.twin.memory.observe([])
     refused = "sushi"
     await ana.drain()
-    stored = {memory.text for memory in await ana.harness.adapters.index.list_memories(ana.uid)}
+    stored = {memory.text for memory in await ana.harness.memory_store.list_memories(ana.uid)}
     assert stored & {SUSHI, JAZZ, ana.uid.title()} == {JAZZ}
     assert await ana.list_subjects() == ["bebop", "raw fish"]
 
