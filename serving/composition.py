@@ -174,7 +174,8 @@ async def build_stores(settings: Settings) -> "tuple[Mem0Store | Mem0Cloud, Grap
 
     configure(settings)
     redis = RedisStreams(redis_source(settings))  # It connects only if it is used.
-    encoder = make_embedder(settings, RedisTrafficStore(redis), threads=settings.ray.cpus)
+    threads = max(1, settings.ray.cpus - 1)  # An import leaves a core to the people who chat meanwhile.
+    encoder = make_embedder(settings, RedisTrafficStore(redis), threads=threads)
 
     embedder = CachingEmbedder(encoder)
     memory_store = _build_memory_store(settings, embedder)
