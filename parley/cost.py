@@ -1,7 +1,7 @@
 """LLM usage counters, and their collection per task."""
 
 import math
-from collections.abc import Generator
+from collections.abc import Generator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import override
@@ -57,6 +57,13 @@ class PricedCost(Cost):
         """Return a copy that is marked as rounded, with coarse counts and the price rounded up to a cent."""
         dollars = self.dollars and math.ceil(self.dollars * 100) / 100
         return PricedCost(**super().round_up().model_dump(), dollars=dollars, is_rounded=True)
+
+
+def sum_costs(costs: Sequence[Cost]) -> PricedCost:
+    """Add up usage. The price is unknown if that of any call is."""
+    prices = [cost.dollars if isinstance(cost, PricedCost) else None for cost in costs if cost.calls]
+    dollars = None if None in prices else math.fsum(filter(None, prices))
+    return PricedCost(**dict(sum(costs, Cost())), dollars=dollars)
 
 
 _COSTS = ContextVar[list[Cost] | None]("costs", default=None)

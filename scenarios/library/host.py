@@ -11,6 +11,7 @@ from actors.profile.citations import cite_entries
 from negotiation.commands import AnswerQuestion, Command, PostComment
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.debate.commands import Object, RequestPass
+from negotiation.debate.mediator import Mediator
 from negotiation.debate.schedule import awaits_answers, find_next_pass
 from negotiation.debate.state import Debate
 from negotiation.reopening import Role
@@ -25,6 +26,7 @@ from negotiation.shared.turns import run_together
 from negotiation.view import RoomView
 from parley.clock import next_timestamp
 from parley.context import ProjectBriefing
+from parley.cost import Cost, collect_costs
 from parley.errors import LlmError
 from parley.identity import new_transaction, room_address, twin_address
 from parley.ports import ChatModel
@@ -74,13 +76,25 @@ class VolatileRoomHost:
 
     Args:
         model: Reads the question and mediates, in place of the LLM of the settings.
+        mediator: Leads a debate, in place of the product's.
+
+    Attributes:
+        costs: Those of the room's LLM calls.
     """
 
-    def __init__(self, twins: Sequence[VolatileTwin], settings: Settings, model: ChatModel | None = None) -> None:
+    def __init__(
+        self,
+        twins: Sequence[VolatileTwin],
+        settings: Settings,
+        model: ChatModel | None = None,
+        mediator: Mediator | None = None,
+    ) -> None:
+        self.costs: list[Cost] = []
         self._id = new_transaction()
         self._twins = {twin.person.uid: twin for twin in twins}
         self._settings = settings
         self._model = model or build_model(settings)
+        self._mediator = mediator or build_mediator(self._model)
         self._responses: dict[str, str] = {}
 
         self._leases = VolatileLeases()
@@ -125,6 +139,11 @@ class VolatileRoomHost:
 
         Nobody is asked to agree or to vote, so the twins stand in for everybody.
         """
+        await self.consult(ask)
+        return await self.submit(CloseRequested())
+
+    async def consult(self, ask: AskPerson) -> None:
+        """Put the private questions to `ask`. If the mediator still waits after that, have it propose."""
         asked: set[str] = set()
         for _ in range(_ROUNDS_OF_QUESTIONS):
             private = [question for question in await self.list_questions() if _is_private(question)]
@@ -135,7 +154,6 @@ class VolatileRoomHost:
 
         if Debate(await self.read_history()).outcome == "awaits_answers":
             await self.submit(RequestPass(None, is_organiser=True))
-        return await self.submit(CloseRequested())
 
     async def list_questions(self, person: str | None = None) -> list[Question]:
         """Return the open questions to everybody or to one `person`, each with their own words as its `evidence`."""
@@ -177,7 +195,8 @@ class VolatileRoomHost:
         )
 
         parser = PlanParser() if is_plan else build_parser(self._model)
-        parsed = await parser.parse(make_parse_request(request, environment))
+        with collect_costs(self.costs):
+            parsed = await parser.parse(make_parse_request(request, environment))
         return build_room_config(request, environment, parsed).replace(is_plan=is_plan, paired_draws=True)
 
     async def _settle(self) -> RoomView:
@@ -222,12 +241,17 @@ class VolatileRoomHost:
         """Run the product's room from its journal. That asks no twin if nothing is new."""
         journal = RoomJournal(self._id, self._journal, self._leases, self._settings.clock, owner="library")
         participants = {uid: AuditedParticipant(twin.twin, twin.journal) for uid, twin in self._twins.items()}
-        mediator = build_mediator(self._model)
         parser = build_parser(self._model)
         project = _Project(config.proposal.description)
-        with cache_responses(self._id, self._responses):
+        with cache_responses(self._id, self._responses), collect_costs(self.costs):
             room = Room(
-                config, participants, journal, mediator=mediator, parser=parser, project=project, learner=self._learner
+                config,
+                participants,
+                journal,
+                mediator=self._mediator,
+                parser=parser,
+                project=project,
+                learner=self._learner,
             )
             await room.run()
 

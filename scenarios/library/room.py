@@ -17,6 +17,7 @@ from negotiation.records import format_markdown
 from negotiation.reopening import Role
 from negotiation.shared.state import RoomHistory
 from negotiation.view import RoomView
+from parley.cost import PricedCost, sum_costs
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.options import NO_OPINION
 from parley.rooms.ballots import Rating
@@ -49,6 +50,7 @@ class Decision:
         impossible: The lines of a plan that break somebody's limit, or may.
         ratings: A poll's sealed ballots: by name and option, a score from 0 to 5, or None if the twin does not know.
             A veto is 0. A person's own vote replaces their twin's score.
+        cost: The `calls`, `tokens` and `dollars` of the room so far. What twins read of their people is not in it.
         history: The room's whole state, with its confidential notes and its `Result` in `history.current.result`.
     """
 
@@ -59,6 +61,7 @@ class Decision:
     verdicts: dict[str, Verdict]
     impossible: tuple[ImpossibleLine, ...]
     ratings: dict[str, dict[str, float | None]]
+    cost: PricedCost
     history: RoomHistory
 
     @property
@@ -107,12 +110,12 @@ def decide(
         LlmError: The LLM was unavailable, or could not read the question.
     """
     with explain_bad_input():
-        request = _build_request(question, twins, options, mode=mode, rounds=rounds, rule=rule, seed=seed)
+        request = build_request(question, twins, options, mode=mode, rounds=rounds, rule=rule, seed=seed)
         host = _build_host(twins)
         view = run_blocking(host.open(request.replace(wait_for_people=ask is not None), context))
         if ask:
             view = run_blocking(host.consult_and_close(_adapt_callback(ask, twins)))
-        return _build_decision(host, view)
+        return build_decision(host, view)
 
 
 class Room:
@@ -145,7 +148,7 @@ class Room:
     ) -> None:
         with explain_bad_input():
             mode = mode if plan is None else "debate"
-            request = _build_request(question, twins, options, mode=mode, rounds=rounds, rule=rule, seed=seed)
+            request = build_request(question, twins, options, mode=mode, rounds=rounds, rule=rule, seed=seed)
             if len(twins) < 2:
                 raise ValueError("A room needs at least two twins. For one person, use `twin.recommend`.")
 
@@ -159,7 +162,7 @@ class Room:
     @property
     def decision(self) -> Decision:
         """What is proposed or leads now or, once the room is closed, what was decided."""
-        return _build_decision(self._host, self._refresh())
+        return build_decision(self._host, self._refresh())
 
     @property
     def proposal(self) -> ShownProposal | None:
@@ -268,7 +271,7 @@ class Room:
 
     def close(self) -> Decision:
         """Close the room, and return its decision. Twins stand in for those who have not answered."""
-        return _build_decision(self._host, self._submit(CloseRequested()))
+        return build_decision(self._host, self._submit(CloseRequested()))
 
     def reopen(self) -> None:
         """Open a closed room again, until you `close` it."""
@@ -325,7 +328,7 @@ def _adapt_callback(ask: Ask, twins: Sequence[Twin]) -> AskPerson:
     return ask_person
 
 
-def _build_request(
+def build_request(
     question: str,
     twins: Sequence[Twin],
     options: Sequence[str],
@@ -363,7 +366,7 @@ def _check_twins(twins: Sequence[Twin]) -> None:
         raise ValueError("Give each twin once, and each a name of its own.")
 
 
-def _build_decision(host: VolatileRoomHost, view: RoomView) -> Decision:
+def build_decision(host: VolatileRoomHost, view: RoomView) -> Decision:
     """Present a room as its organiser reads it, and add the sealed ballots and checks."""
     state = view.build_state()
     history = run_blocking(host.read_history())
@@ -375,6 +378,7 @@ def _build_decision(host: VolatileRoomHost, view: RoomView) -> Decision:
         verdicts=_collect_verdicts(history),
         impossible=state.debate.impossible if state.debate else (),
         ratings=_collect_ratings(history),
+        cost=sum_costs(host.costs),
         history=history,
     )
 

@@ -11,6 +11,7 @@ from typing import Any, cast
 from memory.encoders.caching import CachingEmbedder
 from memory.encoders.embedding import make_embedder
 from parley.cost import Cost
+from parley.identity import new_transaction
 from parley.llm.cached import CachedModel
 from parley.llm.metered import Ledger
 from parley.llm.model import ProviderModel
@@ -52,8 +53,10 @@ def _load_provider(settings: Settings) -> ChatModel:
     return ProviderModel.from_settings(settings)
 
 
-def build_model(settings: Settings) -> ChatModel | None:
-    """Return the LLM for one twin or room, if one is configured."""
+def build_model(settings: Settings, own: ChatModel | None = None) -> ChatModel | None:
+    """Return the LLM for one twin or room: the caller's `own`, or else the configured one, if any."""
+    if own:  # Its name is unique, because another twin's model may answer the same prompt differently.
+        return CachedModel(own, cast(Ledger, _RoomLedger()), new_transaction())
     if settings.llm is None:
         return None
     return CachedModel(_load_provider(settings), cast(Ledger, _RoomLedger()), settings.llm.name)

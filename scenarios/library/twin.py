@@ -19,6 +19,7 @@ from parley.events.twin import ChoiceMade, WordsPosted
 from parley.identity import derive_id, is_uid, new_transaction
 from parley.journal import select
 from parley.people import Person
+from parley.ports import ChatModel
 from parley.profile.categories import describe_counts
 from parley.profile.entries import Profile
 from parley.profile.extraction import Author, Caution
@@ -88,8 +89,10 @@ class Twin:
         aliases: Other names and e-mail addresses under which they write.
         timezone: Their IANA time zone, such as "Europe/Lisbon".
         settings: By default, those of the environment and `.env`.
+        model: A `ChatModel` of your own, in place of theirs.
 
     Attributes:
+        model: Its LLM, if it has one.
         core: The product's twin and its journal. Their coroutines belong to the library's event loop.
 
     Raises:
@@ -103,6 +106,7 @@ class Twin:
         aliases: Sequence[str] = (),
         timezone: str = "UTC",
         settings: Settings | None = None,
+        model: ChatModel | None = None,
     ) -> None:
         if not isinstance(name, str) or quote_unsafe_name(name) != name.strip():
             raise ValueError(f'{name!r} is not a name. Give that first: Twin("Ana", "I love pizza.").')
@@ -114,15 +118,17 @@ class Twin:
         self._note_count = 0
         self._person = person
 
-        model = build_model(self.settings)
-        self.core = VolatileTwin(Author(**dict(person)), load_embedder(self.settings), self.settings.clock, model)
+        self.model = build_model(self.settings, model)
+        self.core = VolatileTwin(Author(**dict(person)), load_embedder(self.settings), self.settings.clock, self.model)
         run_blocking(self.core.activate())
         if sources:
             self.learn(*sources)
 
     @classmethod
-    def load(cls, path: str | Path, *, settings: Settings | None = None) -> Self:
-        """Load a twin that `save` has written, without asking an LLM. Each call gives a copy of its own.
+    def load(
+        cls, path: str | Path | SavedTwin, *, settings: Settings | None = None, model: ChatModel | None = None
+    ) -> Self:
+        """Load a twin from `save` or `snapshot`, without asking an LLM. Each call gives a copy of its own.
 
         Args:
             settings: By default, those of the environment and `.env`. They may differ from the saved twin's.
@@ -131,9 +137,9 @@ class Twin:
             ValueError: The file is no saved twin, is damaged, or needs a newer Parley.
             OSError: It cannot be opened.
         """
-        saved = read_twin(Path(path))
+        saved = path if isinstance(path, SavedTwin) else read_twin(Path(path))
         person = saved.person
-        twin = cls(person.name, aliases=person.aliases, timezone=person.timezone, settings=settings)
+        twin = cls(person.name, aliases=person.aliases, timezone=person.timezone, settings=settings, model=model)
         run_blocking(twin._restore(saved))
         return twin
 
@@ -143,7 +149,11 @@ class Twin:
         Raises:
             OSError: It cannot be written. An earlier file is then unchanged.
         """
-        write_twin(run_blocking(self._collect_state()), Path(path))
+        write_twin(self.snapshot(), Path(path))
+
+    def snapshot(self) -> SavedTwin:
+        """Return what `save` would write. `Twin.load` makes copies from it."""
+        return run_blocking(self._collect_state())
 
     def learn(self, *sources: str | Path) -> None:
         """Read more about the person. Without an LLM, the group may then hear their plain tastes, skills and opinions.

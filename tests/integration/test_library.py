@@ -129,6 +129,15 @@ def llm(monkeypatch: pytest.MonkeyPatch) -> Iterator[CountingEndpoint]:
         yield endpoint
 
 
+def test_a_decision_has_the_cost_of_its_own_calls(llm: CountingEndpoint) -> None:
+    twins = [Twin("Ana", "I keep things plain these days."), Twin("Ben", "I never want any fuss.")]
+    llm.prompts.clear()
+    cost = decide("How do we celebrate?", twins).cost
+    assert cost.calls == llm.prompts.total()
+    assert cost.tokens_read == sum(len(prompt) // 4 for _, prompt in llm.prompts.elements())
+    assert cost.dollars is None  # No price is listed for the script.
+
+
 def test_the_configured_llm_extracts_answers_debates_and_mediates(llm: CountingEndpoint, tmp_path: Path) -> None:
     (diary := tmp_path / "diary.md").write_text("I keep things plain these days. The boiler broke again.")
     ana = Twin("Ana", diary)
