@@ -324,10 +324,10 @@ def disputes(
     The roles are files, twins, mediator, people, baselines and judge.
     """
     from evals.negotiation import scoring
-    from evals.negotiation.disputes import cases, runner
+    from evals.negotiation.disputes import DISPUTES, runner
 
     options = {"only": only or [], "records": records, "roles": role or [], "ask": ask, "judge": judge}
-    return Benchmark(runner.run, data or cases.DISPUTES, scoring.print_by_metric, options)
+    return Benchmark(runner.run, data or DISPUTES, scoring.print_by_metric, options)
 
 
 @register
@@ -360,10 +360,10 @@ def large_twins(
 ) -> Benchmark:
     """Decide disputes with and without a year of unrelated entries in every twin. It needs an LLM."""
     from evals.negotiation import scoring
-    from evals.negotiation.disputes import cases, large_twins
+    from evals.negotiation.disputes import DISPUTES, large_twins
 
     options = {"lives": life, "judge": judge, "records": records}
-    return Benchmark(large_twins.run, data or cases.DISPUTES, scoring.print_results, options)
+    return Benchmark(large_twins.run, data or DISPUTES, scoring.print_results, options)
 
 
 @register
@@ -503,6 +503,14 @@ def advice(baseline: Baseline = None) -> Benchmark:
     from evals.advice import run
 
     return Benchmark(run, options={"baseline": baseline})
+
+
+@register
+def study() -> Benchmark:
+    """Time a study of 40 debates and one of a single debate, with a scripted LLM that takes 2 s a call."""
+    from evals.study import run
+
+    return Benchmark(run)
 
 
 @register

@@ -7,7 +7,7 @@ import asyncio
 from collections.abc import Sequence
 from pathlib import Path
 
-from pydantic import ConfigDict, TypeAdapter
+from pydantic import TypeAdapter
 
 from evals.bench import Bench
 from evals.negotiation.judging import PATIENCE_S
@@ -20,28 +20,14 @@ from parley.issues.request import IssueRequest, OptionRequest
 from parley.profile.entries import Statement
 from parley.profile.extraction import Author
 from parley.profile.facts import Knowledge
-from parley.records import Value
 from scenarios.library.runtime import run_blocking
 from scenarios.reporting import Figures, Progress
 from scenarios.simulation.room import NOW, build_profile_event
+from scenarios.studies.negotiations.tasks import HiddenTask
 from scenarios.volatile_twin import PROJECT, VolatileTwin
 
-_NAMES = ("Ana", "Ben", "Cleo", "Dev", "Eva", "Finn")
 _QUESTION = "Which one do we choose?"
 _MAX_TEXT = 300  # of a typed value; its wording is whole
-
-
-class HiddenTask(Value):
-    """One task. It has a member for each piece of `hidden_information`."""
-
-    model_config = ConfigDict(extra="ignore")
-
-    name: str
-    description: str
-    shared_information: tuple[str, ...]
-    hidden_information: tuple[str, ...]
-    possible_answers: tuple[str, ...]
-    correct_answer: str
 
 
 def run(bench: Bench, progress: Progress) -> Result:
@@ -76,8 +62,8 @@ async def _run_all(bench: Bench, tasks: Sequence[HiddenTask], progress: Progress
 async def _decide(cast: Cast, task: HiddenTask, transcript: Path, *, reads_files: bool) -> Figures:
     """Hold a task's room, and save its debate and record. It is right if it adopts the correct answer and no other."""
     calls: list[str] = []
-    members = range(len(task.hidden_information))
-    twins = await asyncio.gather(*(_create_twin(cast, task, number, calls, reads_files) for number in members))
+    members = task.distribute_facts().items()
+    twins = await asyncio.gather(*(_create_twin(cast, name, facts, calls, reads_files) for name, facts in members))
 
     options = [OptionRequest(label=label) for label in task.possible_answers]
     request = RoomRequest(
@@ -99,11 +85,9 @@ async def _decide(cast: Cast, task: HiddenTask, transcript: Path, *, reads_files
     return {"right": int(picks == (task.correct_answer,)), "decided": int(bool(picks)), "calls": len(calls)}
 
 
-async def _create_twin(cast: Cast, task: HiddenTask, number: int, calls: list[str], reads_files: bool) -> VolatileTwin:
-    """Return the twin of the member with this number, from 0. Their own fact stands among the shared ones."""
-    facts = list(task.shared_information)
-    facts.insert(number % (len(facts) + 1), task.hidden_information[number])
-    person = Author(uid=_NAMES[number].lower(), name=_NAMES[number])
+async def _create_twin(cast: Cast, name: str, facts: list[str], calls: list[str], reads_files: bool) -> VolatileTwin:
+    """Return the twin of a member who knows these facts."""
+    person = Author(uid=name.lower(), name=name)
     if reads_files:
         return await cast.create_twin(person, {"what-i-know.md": "\n\n".join(facts).encode()}, NOW, calls)
 

@@ -8,7 +8,6 @@ from datetime import datetime
 from pathlib import Path
 from typing import Literal, get_args
 
-from actors.prompts import OBJECTION_PROMPT, PRIVATE_ANSWER_PROMPT
 from evals.bench import print_progress
 from evals.negotiation.judging import PATIENCE_S, load_patient_settings
 from parley.llm.model import ProviderModel
@@ -18,25 +17,11 @@ from parley.records import Value
 from parley.settings import Settings
 from scenarios.library.host import VolatileRoomHost
 from scenarios.library.runtime import load_embedder
+from scenarios.studies.negotiations.roles import name_step
 from scenarios.volatile_import import GivenFile
 from scenarios.volatile_twin import VolatileTwin
 
 Role = Literal["files", "twins", "mediator", "people", "baselines", "judge"]
-
-_STEPS_BY_PROMPT = {OBJECTION_PROMPT: "objection", PRIVATE_ANSWER_PROMPT: "private_answer"}
-_STEPS_BY_SCHEMA = {
-    "QuestionOutput": "reading_question",
-    "WrittenSearches": "search",
-    "EntryShortlist": "note",
-    "Speech": "position",
-    "OpenQuestions": "open_questions",
-    "OpenAnswers": "open_answer",
-    "Judgements": "ballot",
-    "MediatorText": "proposal",
-    "CheckedProposal": "check",
-    "ExtractionResponse": "learning",
-    "Consolidation": "learning",
-}
 
 
 @dataclass(frozen=True)
@@ -49,7 +34,7 @@ class _Player:
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
         name = schema.__name__ if schema else "text"
-        self.calls.append(_STEPS_BY_PROMPT.get(messages[0].content) or _STEPS_BY_SCHEMA.get(name, name))
+        self.calls.append(name_step(messages, schema))
 
         request = json.dumps([name, [message.model_dump() for message in messages]])
         file = self.folder / hashlib.sha256(request.encode()).hexdigest()

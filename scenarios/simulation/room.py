@@ -22,16 +22,15 @@ from negotiation.shared.state import RoomHistory
 from negotiation.shared.turns import Chat, PlainTeam
 from parley.clock import FixedClock
 from parley.events.imports import AppointmentImported, Revision
-from parley.events.room import BallotCast
 from parley.events.twin import PreferenceStated
 from parley.identity import new_transaction, room_address, twin_address
 from parley.issues.request import IssueRequest, OptionRequest
-from parley.journal import NewEvent, StoredEvent, select
+from parley.journal import NewEvent, StoredEvent
 from parley.ports import Participant
 from parley.profile.calendars import Busy
 from parley.profile.entries import Statement
 from parley.rooms.ballots import CountedBallot
-from parley.rooms.config import WEEK_S, RoomConfig
+from parley.rooms.config import RoomConfig
 from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, PauseEnded
@@ -80,14 +79,6 @@ class RoomRun:
         """The winning candidate's ID by issue, or None if there is no winner."""
         winner = self.result.winner
         return {choice.issue: choice.candidates[0].id for choice in winner.choices} if winner else None
-
-    @property
-    def llm_failures(self) -> int:
-        """The number of positions and ballots for which the LLM gave no usable answer."""
-        ballots = [stored.event.ballot for stored in select(self.events, BallotCast)]
-        return sum(
-            answer.llm_failure is not None for answer in (*self.history.conversation.openings.values(), *ballots)
-        )
 
     @property
     def ballots(self) -> dict[str, CountedBallot]:
@@ -139,7 +130,6 @@ async def simulate_room(
     chat: Chat = PlainTeam,
     mediator: Mediator | None = None,
     commands: Sequence[Command] = (),
-    answer_s: float | None = None,
     llm: str | None = None,
     **request_fields: Any,
 ) -> RoomRun:
@@ -153,7 +143,6 @@ async def simulate_room(
         mediator: Leads a debate, which also needs the `llm`. Otherwise the room is a poll.
         commands: What people do, one after the other, in a room that has `wait_for_people`. It is then closed.
         llm: The name of the twins' LLM.
-        answer_s: Seconds allowed for each answer, instead of the usual limits per answer and per room.
         **request_fields: Fields of a `RoomRequest`, such as `issues` or `rule`.
 
     Raises:
@@ -163,8 +152,6 @@ async def simulate_room(
     config = config.replace(model=llm)
     if mediator:
         config = config.replace(mode=choose_mode(request_fields.get("mode"), config))
-    if answer_s:
-        config = config.replace(answer_s=answer_s, deadline_s=WEEK_S)
 
     present = [twin for twin in people if twin.person not in absent]
     participants = {twin.person: AuditedParticipant(twin, twin) if audit else twin for twin in present}

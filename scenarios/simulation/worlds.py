@@ -15,7 +15,6 @@ from parley.attributes import Category
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.journal import NewEvent
 from parley.options import Option
-from parley.ports import ChatModel
 from parley.profile.conditions import TextLimit
 from parley.profile.entries import Statement
 from parley.profile.facts import Knowledge
@@ -289,9 +288,9 @@ def build_entry(person: str, value: ProfileValue) -> NewEvent:
     return build_profile_event(person, value.key, statement)
 
 
-def build_twin(world: World, person: str, model: ChatModel | None = None) -> ProfileTwin:
+def build_twin(world: World, person: str) -> ProfileTwin:
     """Build a person's twin from their tastes, limits and knowledge."""
-    return ProfileTwin(person, [build_entry(person, value) for value in _list_values(world, person)], NOW, model)
+    return ProfileTwin(person, [build_entry(person, value) for value in _list_values(world, person)], NOW)
 
 
 def _list_values(world: World, person: str) -> Iterator[ProfileValue]:

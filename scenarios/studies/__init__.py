@@ -1,9 +1,24 @@
-"""Run many rooms over a population and compare variants. This is the Python API behind `parley simulate`."""
+"""Hold the same rooms under several conditions, and compare them. This is the Python API behind `parley simulate`."""
 
 from scenarios.simulation.policy import TwinPolicy
+from scenarios.studies.negotiations.protocol import Outcome, SimulatedRoom, Utterance, Vote
+from scenarios.studies.negotiations.study import NegotiationStudy
+from scenarios.studies.polls.study import Study
+from scenarios.studies.polls.tables import Trial
 from scenarios.studies.results import StudyResults
-from scenarios.studies.runner import run_study
-from scenarios.studies.study import Study, read_study
-from scenarios.studies.tables import Trial
+from scenarios.studies.runner import estimate_study, read_study, run_study
 
-__all__ = ["Study", "StudyResults", "Trial", "TwinPolicy", "read_study", "run_study"]
+__all__ = [
+    "NegotiationStudy",
+    "Outcome",
+    "SimulatedRoom",
+    "Study",
+    "StudyResults",
+    "Trial",
+    "TwinPolicy",
+    "Utterance",
+    "Vote",
+    "estimate_study",
+    "read_study",
+    "run_study",
+]

@@ -1,29 +1,30 @@
-"""Plot a study's paired differences as SVG."""
+"""Plot a study's means and paired differences as SVG."""
 
 from collections.abc import Generator, Mapping
 from contextlib import contextmanager
 from io import StringIO
 from typing import TYPE_CHECKING
 
-from scenarios.studies.differences import PairedDifference
+from scenarios.studies.intervals import MeanInterval
 
 if TYPE_CHECKING:
     from matplotlib.figure import Figure
 
 
-def plot_differences(
-    title: str, reference: str, rows: Mapping[str, PairedDifference], variants: Mapping[str, str]
+def plot_intervals(
+    title: str, rows: Mapping[str, MeanInterval], variants: Mapping[str, str], reference: str | None = None
 ) -> str:
-    """Return an `<svg>` element with a dot and an interval per row. A dot is filled if its interval excludes zero.
+    """Return an `<svg>` element with a dot and an interval per row.
 
     Args:
-        reference: What the rows were compared with.
-        rows: The differences by label, from top to bottom.
+        rows: By label, from top to bottom.
         variants: Each label's variant, which sets its colour.
+        reference: For differences, what the rows were compared with. A dot is hollow unless its interval excludes 0.
     """
     colours = {name: f"C{index}" for index, name in enumerate(dict.fromkeys(variants[label] for label in rows))}
     with open_figure(6.5 + 0.075 * max(30, *map(len, rows)), 1.1 + 0.3 * len(rows)) as figure:
-        axes = figure.add_subplot(title=title, xlabel=f"Paired difference from {reference} (95% CI)")
+        quantity = f"Paired difference from {reference}" if reference else "Mean"
+        axes = figure.add_subplot(title=title, xlabel=f"{quantity} (95% CI)")
         axes.axvline(0, color="0.3", linewidth=1)
 
         for index, (label, row) in enumerate(rows.items()):
@@ -32,9 +33,9 @@ def plot_differences(
             if row.low is not None and row.high is not None:
                 axes.plot([row.low, row.high], [index, index], color=colour, linewidth=2)
                 fill = "white" if row.low <= 0 <= row.high else colour
-            if row.difference is not None:
-                axes.plot(row.difference, index, "o", color=colour, markerfacecolor=fill)
-            axes.text(1.03, index, _format_difference(row), transform=axes.get_yaxis_transform(), va="center")
+            if row.mean is not None:
+                axes.plot(row.mean, index, "o", color=colour, markerfacecolor=fill if reference else colour)
+            axes.text(1.03, index, _format_interval(row), transform=axes.get_yaxis_transform(), va="center")
 
         axes.set_yticks(range(len(rows)), list(rows))
         axes.set_ylim(len(rows) - 0.5, -0.5)
@@ -45,11 +46,13 @@ def plot_differences(
         return export_svg(figure, title)
 
 
-def _format_difference(row: PairedDifference) -> str:
-    """Format a difference with any confidence interval, as in "+0.012 [-0.003, +0.027]", or as "no pairs"."""
-    if row.difference is None:
-        return "no pairs"
-    return f"{row.difference:+.3f}" + ("" if row.low is None else f" [{row.low:+.3f}, {row.high:+.3f}]")
+def _format_interval(row: MeanInterval) -> str:
+    """Format a mean with any confidence interval, as in "0.012 [-0.003, 0.027]"."""
+    if row.mean is None:
+        return "undefined"
+    digits = 0 if abs(row.mean) >= 100 else 3
+    interval = "" if row.low is None else f" [{row.low:.{digits}f}, {row.high:.{digits}f}]"
+    return f"{row.mean:.{digits}f}{interval}"
 
 
 @contextmanager

@@ -16,6 +16,7 @@ from typing import Any
 
 from pydantic import ConfigDict, ValidationError, model_validator
 
+from parley.errors import LlmError
 from parley.invalid_input import describe_invalid_input
 from parley.records import Value
 
@@ -83,14 +84,14 @@ class Plugin(Value):
 
     @contextmanager
     def explain_errors(self, problem: str = "failed.") -> Generator[None]:
-        """Turn any exception into a `PluginError` that names the plugin and the line in its module.
+        """Turn any exception but the LLM's into a `PluginError` that names the plugin and the line in its module.
 
         Args:
             problem: The words that follow the plugin's name in the message.
         """
         try:
             yield
-        except PluginError:
+        except (PluginError, LlmError):
             raise
         except Exception as cause:
             module = self.use.partition(":")[0].rpartition(".")[2]

@@ -1,56 +1,33 @@
-"""Save batches, and merge them into a study's tables, plots and report."""
+"""Save batches, and merge them into a study's tables and report."""
 
-from collections.abc import Iterator, Mapping, Sequence
+import sys
+import time
+from collections.abc import Generator, Mapping, Sequence
+from contextlib import ExitStack, closing
 from dataclasses import dataclass
-from itertools import chain
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 from zipfile import ZipFile
 
+import numpy as np
 import pyarrow as pa
-from jinja2 import Template
 from pyarrow import csv, parquet
 from pydantic import JsonValue
 
-from scenarios.reporting import Figures
-from scenarios.studies.differences import PairedDifference, average, compare_pairs
-from scenarios.studies.plots import plot_differences
-from scenarios.studies.study import Study, StudyArm
-from scenarios.studies.tables import COLUMNS, StudyTables
+from scenarios.reporting import Figures, Progress
+from scenarios.studies.intervals import average, compare_pairs, compare_shares, estimate_mean, estimate_share
+from scenarios.studies.report import Analysis, Intervals, Report
+from scenarios.studies.study import BaseStudy, StudyArm
+from scenarios.studies.tables import BOOLEAN, INTEGER, NUMBER, TEXT, StudyTables
 
-_TITLES = {
-    "mean": "Mean utility",
-    "worst_off": "Utility of the worst off",
-    "first": "Utility of the first participant",
-    "messages": "Messages per room",
-}
-_DIFFERENCE_SCHEMA = pa.schema(
-    {"metric": pa.string(), "pairs": pa.int64()} | dict.fromkeys(("difference", "low", "high"), pa.float64())
-)
-
-
-def _summarise_rooms(rooms: pa.Table, reference: pa.Table, metrics: Sequence[str]) -> Figures:
-    """Return each metric's mean over the rooms, and the shares of rooms with a winner and with a tie.
-
-    `another_result` is the share whose winner differs from that of the same room in `reference`.
-    """
-    winners = rooms["winner"].to_numpy()
-    return {
-        "with_a_winner": average(winners != ""),
-        "tied": average(rooms["outcome"].to_numpy() == "tied"),
-        "another_result": average(winners != reference["winner"].to_numpy()),
-        **{name: average(rooms[name].drop_null().to_numpy()) for name in metrics},
-    }
-
-
-type _Differences = Mapping[str, Mapping[str, PairedDifference]]
-"""By metric and arm label."""
+type _Arm = StudyArm[Any]
+type _Study = BaseStudy[Any]
 
 
 class SavedBatch(NamedTuple):
     """A batch's file and its place in the study. Arms with the same condition share files."""
 
-    arm: StudyArm
+    arm: _Arm
     seed: int
     file: Path
 
@@ -61,10 +38,12 @@ class StudyResults:
 
     Attributes:
         summary: The mean of each metric, by variant and sweep point.
+        warnings: Why those may mislead: twins were mute, or the LLM failed.
     """
 
     folder: Path
     summary: dict[str, Figures]
+    warnings: Sequence[str] = ()
 
     @property
     def rooms(self) -> pa.Table:
@@ -72,22 +51,50 @@ class StudyResults:
         return parquet.read_table(self.folder / "rooms.parquet")
 
     @property
-    def ballots(self) -> pa.Table:
-        """One row per room, voter and option."""
-        return parquet.read_table(self.folder / "ballots.parquet")
-
-    @property
     def transcripts(self) -> pa.Table:
-        """One row per position and reply."""
+        """One row per message."""
         return parquet.read_table(self.folder / "transcripts.parquet")
 
     @property
+    def ballots(self) -> pa.Table:
+        """In a study of polls, one row per room, voter and option."""
+        return parquet.read_table(self.folder / "ballots.parquet")
+
+    @property
+    def verdicts(self) -> pa.Table:
+        """In a study of negotiations, one row per twin or person, and option or proposal."""
+        return parquet.read_table(self.folder / "verdicts.parquet")
+
+    @property
+    def calls(self) -> pa.Table:
+        """In a study of negotiations, one row per LLM call. Those that read people have no variant and no room."""
+        return parquet.read_table(self.folder / "calls.parquet")
+
+    @property
+    def means(self) -> pa.Table:
+        """One row per variant, sweep point and metric: the mean and its 95 % confidence interval."""
+        return parquet.read_table(self.folder / "means.parquet")
+
+    @property
     def differences(self) -> pa.Table:
-        """One row per variant, sweep point and metric: the paired difference and its 95 % confidence interval."""
+        """Likewise, the paired difference from the baseline."""
         return parquet.read_table(self.folder / "differences.parquet")
 
 
-def save_batch(file: Path, tables: StudyTables) -> None:
+def save_batches(labels: Mapping[Path, str], finished: Generator[tuple[Path, StudyTables]]) -> None:
+    """Save each batch under its path as it finishes, and print the progress with its label."""
+    started = time.monotonic()
+    rooms = 0
+    with Progress(sys.stderr) as progress, closing(finished):
+        progress.begin(len(labels))
+        for file, tables in finished:
+            _save_batch(file, tables)
+            rooms += len(tables["rooms"])
+            progress.step(labels[file])
+    print(f"Simulated {rooms} rooms in {time.monotonic() - started:.1f} s", file=sys.stderr)
+
+
+def _save_batch(file: Path, tables: StudyTables) -> None:
     """Write a batch's tables into one archive, which appears only once it is complete."""
     file.parent.mkdir(parents=True, exist_ok=True)
     with ZipFile(file.with_suffix(".part"), "w") as archive:
@@ -97,63 +104,121 @@ def save_batch(file: Path, tables: StudyTables) -> None:
     file.with_suffix(".part").replace(file)
 
 
-def write_results(folder: Path, study: Study, batches: Sequence[SavedBatch]) -> StudyResults:
-    """Write the Parquet files, rooms.csv, a plot per metric and report.html. `batches` must be in arm order."""
-    for name in COLUMNS:
-        _write_parquet(folder / f"{name}.parquet", (_read_batch(study, batch, name) for batch in batches))
-    table = parquet.read_table(folder / "rooms.parquet")
-    csv.write_csv(table, folder / "rooms.csv")
+def write_results(
+    folder: Path, study: _Study, batches: Sequence[SavedBatch], shared: StudyTables, warnings: Sequence[str] = ()
+) -> StudyResults:
+    """Write the Parquet files, rooms.csv and the report, and print all warnings.
 
+    Args:
+        batches: In the order of the arms.
+        shared: Rows that belong to no arm.
+    """
+    report = Report(folder, study)
+    with ExitStack() as stack:  # One batch at a time, because all prompts may not fit into memory.
+        writers = {}
+        for name, table in _read_batch(study, batches[0]).items():
+            writers[name] = stack.enter_context(parquet.ParquetWriter(folder / f"{name}.parquet", table.schema))
+            if name in shared:
+                writers[name].write_table(pa.Table.from_pylist(shared[name].to_pylist(), table.schema))
+        for batch in batches:
+            tables = _read_batch(study, batch)
+            report.add_rooms(batch.arm.label, tables)
+            for name, table in tables.items():
+                writers[name].write_table(table)
+
+    rooms = parquet.read_table(folder / "rooms.parquet")
+    csv.write_csv(rooms, folder / "rooms.csv")
     arms = [*{batch.arm.label: batch.arm for batch in batches}.values()]
-    count = study.rooms * len(study.seeds)
+    analysis = _analyse(study, arms, rooms)
+    analysis.warnings.extend(warnings)
+
+    parquet.write_table(_tabulate(study, arms, analysis.means, "rooms", "mean"), folder / "means.parquet")
+    differences = _tabulate(study, arms, analysis.differences, "pairs", "difference")
+    parquet.write_table(differences, folder / "differences.parquet")
+    report.write(arms, analysis)
+    for warning in analysis.warnings:
+        print(f"WARNING: {warning}", file=sys.stderr)
+    return StudyResults(folder, analysis.summary, analysis.warnings)
+
+
+def _analyse(study: _Study, arms: Sequence[_Arm], table: pa.Table) -> Analysis:
+    """Compare the arms in each metric that is defined in some room."""
+    count = len(table) // len(arms)
     rooms = {arm.label: table.slice(index * count, count) for index, arm in enumerate(arms)}
     references = {arm.label: _find_reference(arm, arms).label for arm in arms}
-    metrics = [*_TITLES, *study.metrics]
-    if any(arm.conditions[0].llm for arm in arms):
-        metrics.append("llm_failures")
+    summary = {label: _count_winners(rooms[label], rooms[other]) for label, other in references.items()}
 
-    summary = {label: _summarise_rooms(rooms[label], rooms[other], metrics) for label, other in references.items()}
-    compared = [(label, other) for label, other in references.items() if label != other]
+    means = {}
     differences = {}
-    for metric in metrics:
-        values = {label: arm_rooms[metric].to_numpy() for label, arm_rooms in rooms.items()}
-        differences[metric] = {label: compare_pairs(values[label], values[other]) for label, other in compared}
+    for metric in [*study.measures, *study.metrics]:
+        if table[metric].null_count == len(table):
+            continue
+        is_share = table[metric].type == BOOLEAN
+        estimate, compare = (estimate_share, compare_shares) if is_share else (estimate_mean, compare_pairs)
+        values = {label: own[metric].cast(NUMBER).to_numpy() for label, own in rooms.items()}
+        means[metric] = {label: estimate(own) for label, own in values.items()}
+        differences[metric] = {}
+        for label, other in references.items():
+            summary[label][metric] = means[metric][label].mean
+            if label != other:
+                differences[metric][label] = compare(values[label], values[other])
+    return Analysis(summary, means, differences, _list_warnings(table))
 
-    _write_parquet(folder / "differences.parquet", (_tabulate_differences(study, arm, differences) for arm in arms))
-    _write_report(folder, study, arms, summary, differences)
-    return StudyResults(folder, summary)
+
+def _count_winners(rooms: pa.Table, reference: pa.Table) -> Figures:
+    """Return the shares of rooms with a winner, with another than in `reference` and, in polls, with a tie."""
+    winners = rooms["winner"].to_numpy()
+    shares = {
+        "with_a_winner": average(winners != ""),
+        "another_result": average(winners != reference["winner"].to_numpy()),
+    }
+    if "outcome" in rooms.column_names:
+        shares["tied"] = average(rooms["outcome"].to_numpy() == "tied")
+    return shares
 
 
-def _find_reference(arm: StudyArm, arms: Sequence[StudyArm]) -> StudyArm:
+def _list_warnings(rooms: pa.Table) -> list[str]:
+    """Say in how many negotiations nobody spoke, or the LLM failed."""
+    if "speakers" not in rooms.column_names:
+        return []
+
+    warnings = []
+    if mute := rooms["speakers"].to_pylist().count(0):
+        warnings.append(f"NO TWIN SPOKE in {mute} of {len(rooms)} rooms, so those show nothing about negotiating.")
+    if failed := np.count_nonzero(rooms["llm_failures"].to_numpy()):
+        advice = "See `llm_failures` in rooms.csv, and test the model with: parley doctor"
+        warnings.append(f"The LLM refused or gave an unusable answer in {failed} of {len(rooms)} rooms. {advice}")
+    return warnings
+
+
+def _find_reference(arm: _Arm, arms: Sequence[_Arm]) -> _Arm:
     """Return what `arm` is compared with: the baseline at the same swept values or, without variants, the first arm."""
     has_variants = arms[0].variant != arms[-1].variant
     return next(other for other in arms if other.point == arm.point) if has_variants else arms[0]
 
 
-def _write_parquet(file: Path, parts: Iterator[pa.Table]) -> None:
-    """Write one or more tables of the same schema into one file, without holding them all in memory."""
-    first = next(parts)
-    with parquet.ParquetWriter(file, first.schema) as writer:
-        for part in chain([first], parts):
-            writer.write_table(part)
-
-
-def _read_batch(study: Study, batch: SavedBatch, name: str) -> pa.Table:
-    """Read the table called `name` from a saved batch, and prepend its variant, sweep point and seed."""
+def _read_batch(study: _Study, batch: SavedBatch) -> StudyTables:
+    """Read a saved batch, and prepend its variant, sweep point and seed to each table."""
+    tables = {}
     with ZipFile(batch.file) as archive:
-        table = parquet.ParquetFile(pa.BufferReader(archive.read(f"{name}.parquet"))).read(use_threads=False)
-    return _label_rows(table.add_column(0, "seed", pa.repeat(batch.seed, len(table))), study, batch.arm)
+        for name in study.columns:
+            table = parquet.ParquetFile(pa.BufferReader(archive.read(f"{name}.parquet"))).read(use_threads=False)
+            tables[name] = _label_rows(table.add_column(0, "seed", pa.repeat(batch.seed, len(table))), study, batch.arm)
+    return tables
 
 
-def _tabulate_differences(study: Study, arm: StudyArm, differences: _Differences) -> pa.Table:
-    """Return an arm's paired differences as a table with one row per metric."""
-    rows = [
-        {"metric": name, **by_arm[arm.label]._asdict()} for name, by_arm in differences.items() if arm.label in by_arm
-    ]
-    return _label_rows(pa.Table.from_pylist(rows, _DIFFERENCE_SCHEMA), study, arm)
+def _tabulate(study: _Study, arms: Sequence[_Arm], intervals: Intervals, count: str, value: str) -> pa.Table:
+    """Return a row for each arm and metric. `count` and `value` name the first two fields of its interval."""
+    schema = pa.schema({"metric": TEXT, count: INTEGER, value: NUMBER, "low": NUMBER, "high": NUMBER})
+    parts = []
+    for arm in arms:
+        found = [(metric, *by_arm[arm.label]) for metric, by_arm in intervals.items() if arm.label in by_arm]
+        rows = [dict(zip(schema.names, row, strict=True)) for row in found]
+        parts.append(_label_rows(pa.Table.from_pylist(rows, schema), study, arm))
+    return pa.concat_tables(parts)
 
 
-def _label_rows(table: pa.Table, study: Study, arm: StudyArm) -> pa.Table:
+def _label_rows(table: pa.Table, study: _Study, arm: _Arm) -> pa.Table:
     """Prepend columns for the arm's variant and for each swept parameter."""
     point = {name: _convert_swept(value, study.sweep[name]) for name, value in arm.point.items()}
     for index, (name, value) in enumerate({"variant": arm.variant, **point}.items()):
@@ -167,22 +232,3 @@ def _convert_swept(value: JsonValue, values: list[JsonValue]) -> pa.Scalar:
     if types <= {int, float} or types == {bool}:
         return pa.scalar(value, pa.infer_type(values))
     return pa.scalar(str(value))
-
-
-def _write_report(
-    folder: Path, study: Study, arms: Sequence[StudyArm], summary: Mapping[str, Figures], differences: _Differences
-) -> None:
-    """Write report.html, and an SVG plot for each metric that has differences."""
-    reference = "the baseline" if len(study.variants) > 1 else arms[0].label
-    variants = {arm.label: arm.variant for arm in arms}
-    plots = {
-        metric: plot_differences(_TITLES.get(metric, metric), reference, rows, variants)
-        for metric, rows in differences.items()
-        if rows
-    }
-    for metric, plot in plots.items():
-        (folder / f"{metric}.svg").write_text(plot, encoding="utf-8")
-
-    template = Template(Path(__file__).with_name("report.html").read_text(encoding="utf-8"), autoescape=True)
-    page = template.render(study=study, reference=reference, figures=summary, plots=plots.values())
-    (folder / "report.html").write_text(page, encoding="utf-8")

@@ -1,153 +1,85 @@
-"""Run a study in resumable batches and write its results."""
+"""Read, estimate and run a study of either kind."""
 
-import asyncio
-import os
 import sys
-import time
-from collections.abc import Generator, Mapping
-from concurrent.futures import BrokenExecutor, ProcessPoolExecutor, ThreadPoolExecutor, as_completed
-from contextlib import closing
-from multiprocessing import get_context, parent_process
+from concurrent.futures import BrokenExecutor
 from pathlib import Path
-from threading import Thread
 
-from parley.settings import PROVIDER_FIELDS, Settings, load_settings
-from scenarios.reporting import Progress
-from scenarios.studies.batches import FinishedBatch, StudyBatch, run_batch
-from scenarios.studies.condition import StudyCondition
-from scenarios.studies.responses import ResponseFolder
-from scenarios.studies.results import SavedBatch, StudyResults, save_batch, write_results
-from scenarios.studies.study import Study
+import yaml
+from pydantic import ValidationError
 
-ROOMS_PER_BATCH = 50
-LLM_ROOMS_PER_BATCH = 5
+from parley.cost import PricedCost
+from scenarios.studies.mistakes import describe_error, find_line, list_keys
+from scenarios.studies.negotiations.runner import NegotiationRun
+from scenarios.studies.negotiations.study import NegotiationStudy
+from scenarios.studies.polls.runner import run_polls
+from scenarios.studies.polls.study import Study
+from scenarios.studies.results import StudyResults
 
-type _FinishedBatches = Generator[tuple[Path, FinishedBatch]]
+
+def read_study(file: Path | str) -> Study | NegotiationStudy:
+    """Load a study from YAML: one of polls if it has a `population`. Its paths and plugins are relative to the file.
+
+    Raises:
+        ValueError: The file is unreadable or invalid. The message names the line.
+    """
+    try:
+        text = Path(file).read_text(encoding="utf-8")
+        content = yaml.safe_load(text)
+    except (OSError, ValueError, yaml.YAMLError) as cause:
+        raise ValueError(f"{file} cannot be read: {cause}") from cause
+    if not isinstance(content, dict):
+        raise ValueError(f"{file}, line 1: A study begins with its `title:`, `question:` and `people:`.")
+
+    content["folder"] = Path(file).resolve().parent / str(content.get("folder", ""))
+    try:
+        return (Study if "population" in content else NegotiationStudy).model_validate(content)
+    except ValidationError as cause:
+        raise ValueError(f"{file}, line {find_line(text, list_keys(cause))}: {describe_error(cause)}") from cause
+
+
+def estimate_study(study: Study | NegotiationStudy, out: Path | str, *, cache: Path | str | None = None) -> PricedCost:
+    """Estimate what `run_study` would still spend, without calling an LLM. Raises ValueError if none is configured."""
+    return PricedCost(dollars=0) if isinstance(study, Study) else _plan(study, out, cache).estimate()
+
+
+def describe_estimate(cost: PricedCost) -> str:
+    """Put an estimate into a sentence."""
+    price = "at a price that is not listed" if cost.dollars is None else f"for ${cost.dollars:,.2f}"
+    return f"Estimate: about {cost.calls:,} LLM calls and {cost.tokens:,} tokens, {price}."
 
 
 def run_study(
-    study: Study,
+    study: Study | NegotiationStudy,
     out: Path | str,
     *,
-    workers: int | None = 1,
+    workers: int | None = None,
     ray_address: str | None = None,
     cache: Path | str | None = None,
 ) -> StudyResults:
-    """Run the batches that are missing from the folder `out`, then write the tables and the report there.
+    """Run the rooms that are missing from the folder `out`, then write the tables and the report there.
 
     Args:
-        workers: The number of local processes. 1 runs in this process, and None uses one per core.
-        ray_address: A Ray cluster to use instead of local processes.
+        workers: For polls, the number of processes; by default only this one. For negotiations, the number of rooms
+            that this process holds at once; by default 64.
+        ray_address: A Ray cluster to use instead.
         cache: The folder for LLM responses, which studies may share. By default `out/responses`.
 
     Raises:
         ValueError: The study is invalid, a plugin or the LLM failed, or the run was interrupted.
     """
-    folder = Path(out)
-    conditions = [(arm, condition) for arm in study.list_arms() for condition in arm.conditions]
-    if (ray_address or workers != 1) and any(_uses_main_module(condition) for _, condition in conditions):
+    has_processes = ray_address or (isinstance(study, Study) and (workers or 1) > 1)
+    if has_processes and any(arm.conditions[0].uses_main_module for arm in study.list_arms()):
         raise ValueError("Other processes cannot import plugins from a script or notebook. Move them to a module.")
-    settings = _load_llm_settings() if any(condition.llm for _, condition in conditions) else None
 
-    saved: list[SavedBatch] = []
-    pending: dict[Path, StudyBatch] = {}
-    for arm, condition in conditions:
-        for path, rooms in _split_rooms(condition, range(study.rooms), folder / "batches").items():
-            saved.append(SavedBatch(arm, condition.seed, path))
-            if not path.exists() or _uses_main_module(condition):
-                pending[path] = StudyBatch(arm.label, condition, rooms, settings)
-
-    responses = ResponseFolder(Path(cache or folder / "responses").resolve())
     try:
-        _save_batches(pending, _run_batches(pending, responses, workers, ray_address))
+        if isinstance(study, Study):
+            return run_polls(study, Path(out), workers or 1, ray_address)
+        run = _plan(study, out, cache)
+        print(describe_estimate(run.estimate()), file=sys.stderr)
+        return run.complete(workers, ray_address)
     except (KeyboardInterrupt, BrokenExecutor) as error:
         raise ValueError("The study was interrupted. Run the same command again to resume.") from error
-    return write_results(folder, study, saved)
 
 
-def _uses_main_module(condition: StudyCondition) -> bool:
-    """Return whether a plugin is defined in the running script or notebook.
-
-    Such code can be neither fingerprinted nor imported elsewhere.
-    """
-    return any(path.startswith("__main__:") for path in condition.import_paths)
-
-
-def _load_llm_settings() -> Settings:
-    """Load only the LLM's settings. They are sent to the workers, so all other secrets are left out."""
-    own = load_settings()
-    return Settings.model_construct(
-        model=own.model, gemini=own.gemini, **{name: getattr(own, name) for name in PROVIDER_FIELDS}
-    )
-
-
-def _split_rooms(condition: StudyCondition, rooms: range, folder: Path) -> dict[Path, range]:
-    """Split room numbers into batches, keyed by the file in `folder` that each is saved to."""
-    size = LLM_ROOMS_PER_BATCH if condition.llm else ROOMS_PER_BATCH
-    fingerprint = condition.compute_fingerprint()
-    parts = (rooms[start : start + size] for start in rooms[::size])
-    return {folder / f"{fingerprint}-{part.start}-{part.stop}.zip": part for part in parts}
-
-
-def _save_batches(pending: Mapping[Path, StudyBatch], finished: _FinishedBatches) -> None:
-    """Save each batch as it finishes, and print the progress and the final speed."""
-    started = time.monotonic()
-    cpu_s = 0.0
-    with Progress(sys.stderr) as progress, closing(finished):
-        progress.begin(len(pending))
-        for path, batch in finished:
-            save_batch(path, batch.tables)
-            cpu_s += batch.cpu_s
-            progress.step(pending[path].label)
-
-    rooms = sum(len(batch.rooms) for batch in pending.values())
-    seconds = time.monotonic() - started
-    rates = f": {rooms / seconds:.1f} a second, {rooms / cpu_s:.1f} per CPU second of a started worker" if cpu_s else ""
-    print(f"Simulated {rooms} rooms in {seconds:.1f} s{rates}", file=sys.stderr)
-
-
-def _run_batches(
-    batches: Mapping[Path, StudyBatch], responses: ResponseFolder, workers: int | None, ray_address: str | None
-) -> _FinishedBatches:
-    """Run batches on Ray, in this process or in a process pool, and yield each with its path as it finishes."""
-    if ray_address and batches:
-        from scenarios.studies.on_ray import run_batches_on_ray  # Ray takes a second to import
-
-        yield from run_batches_on_ray(batches, responses, ray_address)
-    elif workers == 1:
-        yield from ((path, _run_here(batch, responses)) for path, batch in batches.items())
-    else:
-        pool = ProcessPoolExecutor(workers, get_context("spawn"), _exit_with_parent)
-        try:
-            running = {pool.submit(run_batch, batch, responses): path for path, batch in batches.items()}
-            yield from ((running.pop(done), done.result()) for done in as_completed(running))
-        finally:
-            pool.shutdown(cancel_futures=True)
-
-
-def _run_here(batch: StudyBatch, responses: ResponseFolder) -> FinishedBatch:
-    """Run a batch in this process: in another thread if this one already has an event loop, as in a notebook."""
-    if not _has_event_loop():
-        return run_batch(batch, responses)
-    with ThreadPoolExecutor(1) as thread:
-        return thread.submit(run_batch, batch, responses).result()
-
-
-def _has_event_loop() -> bool:
-    """Return whether an asyncio event loop is running in this thread."""
-    try:
-        return asyncio.get_running_loop().is_running()
-    except RuntimeError:
-        return False
-
-
-def _exit_with_parent() -> None:
-    """Make a pool worker exit when its parent is killed, which it would otherwise outlive."""
-
-    def watch() -> None:
-        """Wait until the parent process ends, then exit this one at once."""
-        if (parent := parent_process()) is not None:
-            parent.join()
-            os._exit(1)
-
-    Thread(target=watch, daemon=True).start()
+def _plan(study: NegotiationStudy, out: Path | str, cache: Path | str | None) -> NegotiationRun:
+    return NegotiationRun(study, Path(out), Path(cache or Path(out, "responses")))

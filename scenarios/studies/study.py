@@ -1,32 +1,70 @@
-"""The schema of a study, and its expansion into conditions."""
+"""What all studies share: variants and sweeps, and their expansion into conditions."""
 
+from abc import abstractmethod
 from collections.abc import Mapping
-from dataclasses import asdict, replace
+from hashlib import sha256
 from itertools import product
 from pathlib import Path
-from typing import Annotated, Any, NamedTuple, Self
+from typing import Annotated, Any, ClassVar, NamedTuple, Self
 
-import yaml
-from pydantic import AwareDatetime, Field, JsonValue, ValidationError, model_validator
+from pydantic import AwareDatetime, Field, JsonValue, model_validator
 
-from parley.invalid_input import describe_invalid_input
+from negotiation.poll.rules.registry import load_rule
 from parley.records import Value
 from scenarios.simulation.room import NOW
-from scenarios.studies.condition import StudyCondition
-from scenarios.studies.plugins import Plugin, make_importable, replace_callables
-from scenarios.studies.populations import PopulationSource
-from scenarios.studies.tables import COLUMNS
+from scenarios.studies.mistakes import StudyMistake, blame, describe_error, list_keys
+from scenarios.studies.plugins import Plugin, find_sources, hash_source, make_importable, replace_callables
+from scenarios.studies.tables import Columns
 
 BASELINE = "baseline"
-_TAKEN_NAMES = {"variant", "seed", "with_a_winner", "tied", "another_result", *COLUMNS["rooms"]}
+_TAKEN_NAMES = {"variant", "seed", "with_a_winner", "tied", "another_result"}
+_BY_ROLE = ("models", "instructions")  # A variant changes only the roles that it names.
 
 
-class StudyArm(NamedTuple):
+class StudyCondition(Value):
+    """All that determines a series of rooms: one variant at one point of a sweep, with one seed."""
+
+    seed: int = Field(ge=0)
+    metrics: dict[str, Plugin]
+
+    @property
+    def import_paths(self) -> list[str]:
+        """The import paths of all plugins."""
+        return [metric.use for metric in self.metrics.values()]
+
+    @property
+    def uses_main_module(self) -> bool:
+        """Whether a plugin is in the running script or notebook, where it can be neither hashed nor imported."""
+        return any(path.startswith("__main__:") for path in self.import_paths)
+
+    def check_plugins(self) -> None:
+        """Import the plugins, and raise `StudyMistake` if one is missing or has the wrong shape."""
+        for name, metric in self.metrics.items():
+            with blame("metrics", name):
+                metric.check("A metric is a function that takes a finished room and returns a number.", 1)
+
+    def compute_fingerprint(self) -> str:
+        """Hash the settings and the plugins' code, to name saved batches."""
+        digest = sha256(self.model_dump_json().encode())
+        for source in find_sources(self.import_paths):
+            digest.update(hash_source(source).encode())
+        return digest.hexdigest()[:16]
+
+
+def check_rule(rule: str) -> None:
+    """Raise `StudyMistake` unless this is the name or import path of a voting rule."""
+    with blame("rule"):
+        if ":" in rule:
+            Plugin(use=rule).check("A voting rule takes a BallotMatrix and returns one number per option.", 1)
+        load_rule(rule)
+
+
+class StudyArm[C: StudyCondition](NamedTuple):
     """A variant with one value of each swept parameter (`point`). It has a condition for each seed."""
 
     variant: str
     point: Mapping[str, JsonValue]
-    conditions: list[StudyCondition]
+    conditions: list[C]
 
     @property
     def label(self) -> str:
@@ -34,23 +72,25 @@ class StudyArm(NamedTuple):
         return ", ".join([self.variant, *(f"{name}={value}" for name, value in self.point.items())])
 
 
-class Study(Value):
+class BaseStudy[C: StudyCondition](Value):
     """A simulation study. Room n has the same people and seed in every variant, so results are paired.
 
     Attributes:
+        columns: Those of its tables.
+        measures: The columns of `rooms` that the report compares, with their titles.
         rooms: The number of rooms per variant, sweep point and seed.
-        size: The number of participants per room. None means 5, unless the population sets it.
-        baseline: Fields of `StudyCondition` or `RoomRequest`, which all variants inherit.
+        baseline: Fields of its condition, which all variants inherit.
         what_if: The variants by name, each with the fields that differ from the baseline.
-        sweep: Values by field, such as `seed`, `size` or `policy.strength`. Every combination is run.
-        metrics: By column name, functions from a `Trial` to a number or None.
-        folder: Where plugin modules and the population's path are looked up.
+        sweep: Values by field, such as `seed`, `rounds` or `policy.strength`. Every combination is run.
+        metrics: By column name, functions from a finished room to a number or None.
+        folder: Where plugin modules and people's files are looked up.
     """
 
+    columns: ClassVar[Columns]
+    measures: ClassVar[Mapping[str, str]]
+
     title: str
-    population: PopulationSource
-    rooms: int = Field(ge=1)
-    size: int | None = None
+    rooms: int = Field(default=1, ge=1)
     seed: int = 0
     now: AwareDatetime = NOW
     baseline: dict[str, Any] = Field(default_factory=dict)
@@ -59,52 +99,52 @@ class Study(Value):
     metrics: dict[str, Plugin] = Field(default_factory=dict)
     folder: Path = Field(default_factory=Path.cwd)
 
+    @abstractmethod
+    def build_condition(self, fields: dict[str, Any]) -> C:
+        """Validate the fields of one arm with one seed. Raises ValueError."""
+
     @property
     def variants(self) -> dict[str, dict[str, Any]]:
         """The fields of each variant before the sweep is applied, with the baseline first."""
-        shared = {"population": asdict(self.population), "now": self.now}
-        size = {} if self.size is None else {"size": self.size}
-        return {
-            name: {**shared, **size, **self.baseline, **own} for name, own in {BASELINE: {}, **self.what_if}.items()
-        }
+        return {name: _override(self.baseline, own) for name, own in {BASELINE: {}, **self.what_if}.items()}
 
     @property
     def seeds(self) -> list[JsonValue]:
         """The swept seeds, or the only one."""
         return self.sweep.get("seed", [self.seed])
 
-    def list_arms(self) -> list[StudyArm]:
+    def list_arms(self) -> list[StudyArm[C]]:
         """Return every variant at every point of the sweep. Plugins are imported, from `folder` if they are there.
 
         Raises:
-            ValueError: A combination is invalid, or a plugin is missing or has the wrong shape.
+            StudyMistake: A combination is invalid, or a plugin is missing or has the wrong shape.
         """
         swept = {name: values for name, values in self.sweep.items() if name != "seed"}
         points = [dict(zip(swept, values, strict=True)) for values in product(*swept.values())]
-        arms = [StudyArm(variant, point, []) for variant in self.variants for point in points]
+        arms = [StudyArm[C](variant, point, []) for variant in self.variants for point in points]
         for arm in arms:
             try:
-                arm.conditions.extend(self._build_condition(arm, seed) for seed in self.seeds)
+                arm.conditions.extend(self._expand(arm, seed) for seed in self.seeds)
             except ValueError as cause:
-                raise ValueError(f"{arm.label}: {_describe_error(cause)}") from cause
+                keys = list_keys(cause)
+                section = "sweep" if keys and keys[0] in self.sweep else arm.variant
+                raise StudyMistake(f"in {arm.label}: {describe_error(cause)}", section, *keys) from cause
         return arms
 
-    def _build_condition(self, arm: StudyArm, seed: JsonValue) -> StudyCondition:
-        """Build an arm's condition for one seed, check its plugins, and make its population's path absolute."""
+    def _expand(self, arm: StudyArm[C], seed: JsonValue) -> C:
+        """Build an arm's condition for one seed, and check its plugins."""
         fields = self.variants[arm.variant]
         for name, value in arm.point.items():
             field, _, parameter = name.partition(".")
             if not parameter:
                 fields[field] = value
             elif _has_parameter(fields, name):
-                fields[field] = {**fields[field], parameter: value}
-        condition = StudyCondition.model_validate(fields | {"seed": seed, "metrics": self.metrics})
+                fields[field] = {**fields.get(field, {}), parameter: value}
 
-        folder = self.folder.resolve()
-        make_importable(folder, condition.import_paths)
+        condition = self.build_condition(fields | {"seed": seed, "metrics": self.metrics})
+        make_importable(self.folder.resolve(), condition.import_paths)
         condition.check_plugins()
-        population = replace(condition.population, path=(folder / condition.population.path).resolve())
-        return condition.replace(population=population)
+        return condition
 
     @model_validator(mode="before")
     @classmethod
@@ -115,50 +155,45 @@ class Study(Value):
     @model_validator(mode="after")
     def _check_study(self) -> Self:
         """Reject names that clash, inconsistent sweeps, and any arm that cannot be built."""
-        if taken := self.metrics.keys() & (_TAKEN_NAMES | self.sweep.keys()):
-            raise ValueError(f"there is already a column called {min(taken)}: rename the metric")
+        for name in self.metrics:
+            if name in {*_TAKEN_NAMES, *self.columns["rooms"], *self.sweep}:
+                raise StudyMistake(f"there is already a column called {name}: rename the metric", "metrics", name)
+            if not name.isidentifier():
+                raise StudyMistake("name metrics with letters, digits and underscores", "metrics", name)
         if BASELINE in self.what_if:
-            raise ValueError(f"rename the variant {BASELINE}, or move its settings to the top-level `{BASELINE}`")
-        if not all(name.isidentifier() for name in self.metrics):
-            raise ValueError("name metrics with letters, digits and underscores")
+            advice = f"rename the variant {BASELINE}, or move its settings to the top-level `{BASELINE}`"
+            raise StudyMistake(advice, "what_if", BASELINE)
 
-        if "metrics" in self.sweep or any(fields.keys() & {"seed", "metrics"} for fields in self.variants.values()):
-            raise ValueError("all variants share `seed` and `metrics`: set them at the top level")
+        for variant, fields in {**self.variants, "sweep": self.sweep.keys() - {"seed"}}.items():
+            if shared := {"seed", "metrics"}.intersection(fields):
+                raise StudyMistake(f"all variants share `{min(shared)}`: set it at the top level", variant, min(shared))
         for name, values in self.sweep.items():
-            if any(values.count(value) > 1 for value in values):
-                raise ValueError(f"the sweep repeats a value of {name}")
-            if any(name in fields for fields in self.what_if.values()):
-                raise ValueError(f"`{name}` is in both `sweep` and `what_if`: remove one")
-            if "." in name and not any(_has_parameter(fields, name) for fields in self.variants.values()):
-                raise ValueError(f"no variant has {name}: give it a value in those that the sweep should change")
+            with blame("sweep", name):
+                self._check_sweep(name, values)
 
         self.list_arms()
         return self
 
+    def _check_sweep(self, name: str, values: list[JsonValue]) -> None:
+        if any(values.count(value) > 1 for value in values):
+            raise ValueError(f"the sweep repeats a value of {name}")
+        if any(name in fields for fields in self.what_if.values()):
+            raise ValueError(f"`{name}` is in both `sweep` and `what_if`: remove one")
+        if "." in name and not any(_has_parameter(fields, name) for fields in self.variants.values()):
+            raise ValueError(f"no variant has {name}: give it a value in those that the sweep should change")
 
-def read_study(file: Path | str) -> Study:
-    """Load a study from YAML. Plugins and the population's path are relative to the file.
 
-    Raises:
-        ValueError: The file is unreadable or invalid. The message names the fields.
-    """
-    try:
-        content = yaml.safe_load(Path(file).read_bytes())
-        if isinstance(content, dict):
-            content["folder"] = Path(file).resolve().parent / str(content.get("folder", ""))
-        return Study.model_validate(content)
-    except (OSError, yaml.YAMLError) as cause:
-        raise ValueError(f"{file} cannot be read: {cause}") from cause
-    except ValidationError as cause:
-        raise ValueError(f"{file} is not a valid study: {_describe_error(cause)}") from cause
+def _override(baseline: Mapping[str, Any], own: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the baseline's fields with a variant's in their place."""
+    fields = {**baseline, **own}
+    for name in _BY_ROLE:
+        if isinstance(baseline.get(name), Mapping) and isinstance(own.get(name), Mapping):
+            fields[name] = {**baseline[name], **own[name]}
+    return fields
 
 
 def _has_parameter(fields: Mapping[str, Any], name: str) -> bool:
-    """Return whether a variant's fields set a nested parameter, named like `policy.strength`."""
+    """Return whether a variant has a nested parameter, named like `policy.strength` or `models.twins`."""
     field, _, parameter = name.partition(".")
-    return isinstance(fields.get(field), Mapping) and parameter in fields[field]
-
-
-def _describe_error(error: ValueError) -> str:
-    """Describe an error in one line, naming each invalid field if it is a validation error."""
-    return describe_invalid_input(error) if isinstance(error, ValidationError) else str(error)
+    nested = fields.get(field, {})
+    return isinstance(nested, Mapping) and (parameter in nested or field in _BY_ROLE)

@@ -1,5 +1,6 @@
 """Commands that run demos, simulations and self-tests."""
 
+import os
 import sys
 from functools import partial
 from pathlib import Path
@@ -53,25 +54,33 @@ def demo(
 def simulate(
     file: Annotated[Path, Argument(help="The study, as YAML.")],
     out: Annotated[Path | None, Option(help="Results folder; a partial run is resumed. Default: out/NAME.")] = None,
-    workers: Annotated[int | None, Option(min=1, help="Number of processes. Default: one per core.")] = None,
+    workers: Annotated[int | None, Option(min=1, help="Rooms at once. Default: 64, or one poll per core.")] = None,
     ray: Annotated[str | None, Option(metavar="ADDRESS", help="Run on a Ray cluster.")] = None,
     cache: Annotated[Path | None, Option(help="Folder for LLM responses. Default: in the results folder.")] = None,
+    estimate: Annotated[bool, Option("--estimate", help="Only say what the LLM would cost.")] = False,
     as_json: Json = False,
 ) -> None:
     """Simulate many rooms and compare variants of a study."""
     require_extra("studies")
     from scenarios.reporting import print_table
-    from scenarios.studies import read_study, run_study
+    from scenarios.studies import Study, estimate_study, read_study, run_study
+    from scenarios.studies.runner import describe_estimate
 
     study = read_study(file)
     folder = out or Path("out", file.stem)
-    variants = run_study(study, folder, workers=workers, ray_address=ray, cache=cache).summary
+    if estimate:
+        cost = estimate_study(study, folder, cache=cache)
+        report(as_json, cost, describe_estimate(cost))
+        return
 
+    if isinstance(study, Study):
+        workers = workers or os.cpu_count()
+    results = run_study(study, folder, workers=workers, ray_address=ray, cache=cache)
     if not as_json:
-        print_table(study.title, {name: {"": figures} for name, figures in variants.items()}, sys.stdout)
-    files = {"report": str(folder / "report.html"), "rooms": str(folder / "rooms.csv")}
-    files |= {name: str(folder / f"{name}.parquet") for name in ("ballots", "transcripts", "differences")}
-    report(as_json, {"variants": variants, **files}, *files.values())
+        print_table(study.title, {name: {"": figures} for name, figures in results.summary.items()}, sys.stdout)
+    files = {name: str(folder / f"{name}.parquet") for name in (*study.columns, "means", "differences")}
+    files |= {"rooms": str(folder / "rooms.csv"), "report": str(folder / "report.html")}
+    report(as_json, {"variants": results.summary, "warnings": results.warnings, **files}, *files.values())
 
 
 @command()

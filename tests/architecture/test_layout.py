@@ -84,8 +84,9 @@ def test_the_tests_that_the_requirements_name_exist() -> None:
     assert missing == []
 
 
-def test_the_study_that_the_docs_show_is_the_one_that_they_run() -> None:
-    study = (REPOSITORY / "examples/studies/rules.yaml").read_text()
+@pytest.mark.parametrize("name", ["retreat", "rules"])
+def test_the_study_that_the_docs_show_is_the_one_that_they_run(name: str) -> None:
+    study = (REPOSITORY / f"examples/studies/{name}.yaml").read_text()
     assert study in (REPOSITORY / "docs/how-to/run-a-study.md").read_text()
 
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from evals.negotiation.disputes.cases import DISPUTES
+from evals.negotiation.disputes import DISPUTES
 from tests.cli import run_evals
 from tests.fakes.scripted import Call, Move, Scenario, ScriptedEndpoint, entry
 from tests.fakes.scripted.mediator import MIDDLE_WAY

@@ -11,6 +11,7 @@ from parley.system.processes import kill_session
 from scenarios.studies import StudyResults, read_study, run_study
 from tests.e2e.ray_nodes import TOKEN, running_nodes
 from tests.e2e.server import REPOSITORY, wait_for
+from tests.fakes.scripted import ScriptedEndpoint
 
 STUDY = """
 title: Two nodes
@@ -19,6 +20,14 @@ rooms: 2
 sweep: {seed: [0, 1]}
 baseline: {rule: "node_rules.fair:maximin"}
 metrics: {best: "node_metric:best"}
+"""
+DEBATES = """
+title: Debates
+question: What do we do?
+options: [Sailing, Chess]
+answer: Chess
+people: {Ana: I love sailing. I like chess., Ben: I love chess. I hate sailing.}
+what_if: {liar: {instructions: {Ana: Bluff.}}}
 """
 METRIC = '''
 import os, pathlib, time
@@ -32,6 +41,24 @@ def best(trial):
             time.sleep(0.05)
     return max(trial.utilities)
 '''
+
+
+def check_debates(folder: Path, address: str, environment: dict[str, str], monkeypatch: pytest.MonkeyPatch) -> None:
+    """Require that debates on Ray make the same calls, and give the same tables, as in one process."""
+    folder.mkdir()
+    (file := folder / "study.yaml").write_text(DEBATES)
+    with ScriptedEndpoint() as llm:
+        command = [sys.executable, "-m", "serving", "simulate", file, "--out", folder, "--ray", address]
+        subprocess.run(command, cwd=REPOSITORY, env=environment | llm.environment, check=True, timeout=600)
+        calls = len(llm.calls)
+        for name, value in llm.environment.items():
+            monkeypatch.setenv(name, value)
+        local = run_study(read_study(file), folder / "local")
+        assert len(llm.calls) == 2 * calls
+
+    assert local.rooms["right"].to_pylist() == [True, True]
+    for table in ("rooms", "transcripts", "verdicts", "calls"):
+        assert getattr(StudyResults(folder, {}), table) == getattr(local, table)
 
 
 def test_study_survives_the_loss_of_a_node(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -52,6 +79,7 @@ def test_study_survives_the_loss_of_a_node(tmp_path: Path, monkeypatch: pytest.M
                 assert driver.wait(300) == 0
             finally:
                 driver.kill()
+        check_debates(tmp_path / "debates", nodes.address, environment, monkeypatch)  # Another cluster would be slow.
     found = StudyResults(tmp_path / "ray", {})
     local = run_study(read_study(file), tmp_path / "local")
     assert len(found.rooms) == 4

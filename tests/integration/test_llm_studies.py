@@ -1,81 +1,219 @@
-"""LLM twins in a study, against an endpoint with scripted answers."""
+"""Studies of negotiations, with the scripted LLM behind a real endpoint."""
 
 import json
+import subprocess
+import sys
+from collections.abc import Iterator
 from pathlib import Path
+from threading import Event
+from typing import Any
 
 import pytest
+import yaml
 
-from parley.cost import Cost, collect_costs
-from parley.errors import LlmUnusable
-from parley.llm import answers
-from parley.ports import ChatMessage
-from parley.settings import Settings
-from scenarios.studies import Study, run_study
-from scenarios.studies.responses import ReplayingModel, ResponseFolder, SavedResponse
-from tests.fakes.judgements import make_judgement
-from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Request
+from evals.negotiation.disputes import DISPUTES
+from parley.settings import REPOSITORY
+from scenarios.studies import NegotiationStudy, StudyResults, estimate_study, read_study, report, run_study
+from tests.fakes.scripted import Call, Move, Scenario, ScriptedEndpoint
 
-STUDY = Study(title="LLM", population={"kind": "tasks"}, rooms=1, baseline={"llm": "scripted"})
+PEOPLE = {"Ana": "I love sailing.", "Ben": "I love chess. I hate sailing.", "Cleo": "I love chess."}
+OUTING = {"title": "Outing", "question": "What do we do?", "options": ["Sailing", "Chess"], "answer": "Chess"}
+SAILING = Move("Sailing", picks=["Sailing"])
+YIELDS = Scenario(moves=[SAILING, Move("Chess", picks=["Chess"], when="I object")])
+GRADE = {"assessment": "Fine.", "grade": 7, "is_right": True}
+MEDIATOR = """
+from negotiation.debate.mediator import TwinQuestion
+from negotiation.debate.mediator_llm import LlmMediator
 
+class Curious(LlmMediator):
+    async def ask_openly(self, question):
+        return [TwinQuestion("Who plays chess?")]
 
-def answer(request: Request) -> ChatReply:
-    data = json.loads(request.body["messages"][-1]["content"])
-    options = data.get("options", {})
-    cited = list(data.get("evidence", {}))[:1]
-    judgements = [
-        make_judgement(int(number), supporting=cited, basis="stated", rating=4, keeps=option.get("check", []))
-        for number, option in options.items()
-    ]
-    return ChatReply({"judgements": judgements})
+class Broken(LlmMediator):
+    async def propose(self, briefing):
+        return 1 / 0
 
-
-def test_outage_stops_the_study_and_a_rerun_makes_no_call(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    with ModelEndpoint(lambda _: ErrorReply(401)) as endpoint:
-        monkeypatch.setenv("OPENAI_BASE_URL", endpoint.base_url)
-        with pytest.raises(ValueError, match="the LLM is unavailable"):
-            run_study(STUDY, tmp_path / "first")
-        endpoint.script = answer
-        endpoint.requests = []
-        first = run_study(STUDY, tmp_path / "first")
-        assert {request.body["model"] for request in endpoint.requests} == {"scripted"}
-        assert 4 in first.ballots["score"].to_pylist()
-    with ModelEndpoint([]) as endpoint:
-        monkeypatch.setenv("OPENAI_BASE_URL", endpoint.base_url)
-        again = run_study(STUDY, tmp_path / "again", cache=tmp_path / "first" / "responses")
-        assert not endpoint.requests
-    assert (again.rooms, again.ballots, again.transcripts) == (first.rooms, first.ballots, first.transcripts)
+def count_objections(outcome):
+    return sum(message.kind == "objection" for message in outcome.messages)
+"""
 
 
-def test_unusable_responses_are_counted_and_replayed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    with ModelEndpoint(lambda _: ChatReply("{unusable}")) as endpoint:
-        monkeypatch.setenv("OPENAI_BASE_URL", endpoint.base_url)
-        first = run_study(STUDY, tmp_path / "first", cache=tmp_path)
-    monkeypatch.delenv("OPENAI_BASE_URL")
-    assert first.summary["baseline"]["llm_failures"]
-    assert run_study(STUDY, tmp_path / "again", cache=tmp_path).rooms == first.rooms
+@pytest.fixture
+def llm(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[ScriptedEndpoint]:
+    """Work in a researcher's folder. Plots are slow, and test_simulate.py draws them."""
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(sys, "path", [*sys.path])
+    monkeypatch.setattr(report, "plot_intervals", lambda *_: "")
+    with ScriptedEndpoint() as endpoint:
+        for name, value in (endpoint.environment | {"PARLEY_PAUSE_SCALE": "0"}).items():
+            monkeypatch.setenv(name, value)
+        yield endpoint
 
 
-async def test_responses_are_kept_with_their_cost_by_model_and_seed(tmp_path: Path) -> None:
-    answers = list[str]()
-    costs = list[Cost]()
-    with ModelEndpoint(map(ChatReply, "ABC")) as endpoint, collect_costs(costs):
-        for name, seed in (("a", 0), ("a", 1), ("b", 0), ("a", 0)):
-            model = ReplayingModel(name, seed, Settings(openai_base_url=endpoint.base_url), ResponseFolder(tmp_path))
-            answers.append(await model.complete([ChatMessage(role="user", content="Hello")]))
-            await model.close()
-    assert answers == [*"ABCA"]
-    assert costs[3].tokens == costs[0].tokens > 0
+def run(out: str = "out", **fields: Any) -> StudyResults:
+    return run_study(NegotiationStudy(**OUTING | {"people": PEOPLE} | fields), out)
 
 
-async def test_workers_agree_on_the_first_saved_response(tmp_path: Path) -> None:
-    for text in ("first", "second"):
-        assert (await ResponseFolder(tmp_path).setdefault("key", SavedResponse(text=text))).text == "first"
+def select(table: Any, column: str, **equal: object) -> list[Any]:
+    return [row[column] for row in table.to_pylist() if equal.items() <= row.items()]
 
 
-async def test_an_unusable_answer_is_replayed_without_an_endpoint(tmp_path: Path) -> None:
-    with ModelEndpoint(lambda _: ChatReply("{unusable}")) as endpoint:
-        for settings in (Settings(openai_base_url=endpoint.base_url), Settings()):
-            model = ReplayingModel("a", 0, settings, ResponseFolder(tmp_path))
-            with pytest.raises(LlmUnusable):
-                await answers.ask(model, [ChatMessage(role="user", content="a")], Cost)
-            await model.close()
+def test_a_second_round_changes_the_decision_and_people_are_read_once(llm: ScriptedEndpoint) -> None:
+    llm.play(YIELDS)
+    found = run(baseline={"rounds": 1}, what_if={"two": {"rounds": 2}, "poll": {"protocol": "poll"}})
+
+    assert select(found.rooms, "winner") == ["Sailing", "Chess", "Chess"]
+    assert select(found.means, "mean", metric="right") == [0, 1, 1]
+    assert select(found.verdicts, "rating", variant="two", person="Ben") == [1, 5]
+    assert select(found.verdicts, "option", variant="poll", person="Ben") == ["Sailing", "Chess"]
+    assert select(found.transcripts, "kind", variant="two") == [*["position"] * 3, "proposal", "objection", "proposal"]
+    assert len(llm.list_prompts("ExtractionResponse")) == len(PEOPLE)
+    assert set(select(found.calls, "person", variant=None)) == set(PEOPLE)
+    assert not found.warnings
+    assert "transcripts/2.html" in Path("out/report.html").read_text()
+    assert "I object. I hate sailing." in Path("out/transcripts/2.html").read_text()
+
+
+def test_instructions_and_models_reach_only_their_role(llm: ScriptedEndpoint) -> None:
+    liar = {"instructions": {"first": "Bluff."}, "models": {"Ben": "other"}}
+    found = run(baseline={"instructions": {"mediator": "Be brief."}}, what_if={"liar": liar})
+
+    calls = found.calls.to_pylist()
+    bluffs = {(call["variant"], call["person"], call["step"]) for call in calls if "Bluff." in call["prompt"]}
+    assert bluffs == {("liar", "Ana", step) for step in ("position", "ballot", "check")}
+    brief = {(call["variant"], call["role"]) for call in calls if "Be brief." in call["prompt"]}
+    assert brief == {("baseline", "mediator"), ("liar", "mediator")}
+    assert set(select(found.calls, "person", model="other")) == {"Ben"}
+    tokens = sum(call["tokens_read"] + call["tokens_written"] for call in calls if call["variant"] == "liar")
+    assert found.summary["liar"]["tokens"] == tokens > 0
+
+
+def test_each_repetition_asks_anew(llm: ScriptedEndpoint) -> None:
+    run(rooms=2, sweep={"seed": [0, 1], "rounds": [1, 2]})
+    assert len(llm.list_prompts("MediatorText")) == 4
+
+
+def test_the_mediator_asks_only_whom_it_may(llm: ScriptedEndpoint) -> None:
+    moves = [Move(ask_twins=["Any chess?"], ask_people={"Ben": "Would you come?"}), Move("Picnic", when="Gladly")]
+    llm.play(Scenario(open_questions=["Who sails?"], moves=moves, answers={"PersonReply": {"answer": "Gladly."}}))
+    found = run(what_if={"nobody": {"ask_twins": False}, "people": {"ask_people": True}})
+
+    for step in ("open_questions", "private_answer"):
+        assert set(select(found.calls, "variant", step=step)) == {"baseline", "people"}
+    assert select(found.rooms, "winner") == ["Chess", "Chess", "Picnic"]
+    assert select(found.transcripts, "text", private_to="Ben") == ["Would you come?", "Gladly."]
+    [prompt] = llm.list_prompts("PersonReply")
+    assert PEOPLE["Ben"] in prompt
+    assert PEOPLE["Ana"] not in prompt
+
+
+def test_people_object_and_agree_from_their_own_files(llm: ScriptedEndpoint) -> None:
+    for name, text in (PEOPLE | {"Cleo": "I love chess. Boats make me sick."}).items():
+        Path("people", name.lower()).mkdir(parents=True)
+        Path("people", name.lower(), "notes.md").write_text(text)
+
+    def respond(call: Call) -> object:
+        is_against = "sick" in call.data["files"] and "Sailing" in call.data["proposal"]
+        return {"objection": "No boats.", "is_private": True} if is_against else {"objection": ""}
+
+    llm.play(Scenario(moves=[SAILING, Move("Chess", when="No boats")], answers={"PersonResponse": respond}))
+    found = run(people="people", baseline={"people_decide": True})
+    assert select(found.rooms, "winner") == ["Chess"]
+    assert select(found.verdicts, "rating", voice="person") == [5, 5, 0, 5, 5, 5]
+    assert select(found.transcripts, "private_to", text="No boats.") == ["Cleo"]
+
+
+def test_only_the_judge_gets_the_key_of_a_dispute(llm: ScriptedEndpoint) -> None:
+    revealed = {"revealed": [{"secret": 1, "quote": "this"}, {"secret": 1, "quote": "that"}]}
+    issues = [{"type": "choice", "name": "plan", "options": []}]
+    llm.play(Scenario(issues=issues, answers={"DecisionGrade": GRADE, "RevealedSecrets": revealed}))
+    study = NegotiationStudy(title="Disputes", tasks=DISPUTES / "03-family-meeting")
+    found = run_study(study, "out")
+
+    [room] = found.rooms.to_pylist()
+    assert (room["grade"], room["right"], room["leaked"], room["secrets_revealed"]) == (7, True, True, 1)
+    [task] = study.loaded_tasks
+    for key in (task.good[0], task.secrets[0]):
+        assert {call["role"] for call in found.calls.to_pylist() if key in call["prompt"]} == {"judge"}
+
+
+def test_each_member_of_a_hidden_task_knows_one_hidden_fact(llm: ScriptedEndpoint) -> None:
+    task = {"name": "club", "description": "A club.", "possible_answers": ["Golf", "Chess"], "correct_answer": "Chess"}
+    task |= {"shared_information": ["It rains."], "hidden_information": ["I hate golf.", "I love chess."]}
+    Path("tasks.json").write_text(json.dumps([task, task]))
+    found = run_study(NegotiationStudy(title="Hidden", tasks="tasks.json", limit=1), "out")
+    assert select(found.transcripts, "text", kind="position") == task["hidden_information"]
+    assert select(found.rooms, "right") == [True]
+
+
+def test_the_free_discussion_has_no_mediator(llm: ScriptedEndpoint) -> None:
+    llm.play(Scenario(answers={"ClosingVote": {"choice": "Chess"}}))
+    found = run(folder=REPOSITORY / "examples/studies", baseline={"protocol": "discussion:discuss"})
+    assert select(found.transcripts, "speaker") == ["Ana", "Ben", "Cleo", "Ben"]
+    assert set(select(found.calls, "role")) == {"reader", "twins"}
+    assert select(found.rooms, "right") == [True]
+
+
+def test_a_mediator_and_a_metric_plug_in(llm: ScriptedEndpoint) -> None:
+    Path("own_mediator.py").write_text(MEDIATOR)
+    llm.play(YIELDS)
+    found = run(baseline={"mediator": "own_mediator:Curious"}, metrics={"objections": "own_mediator:count_objections"})
+    assert select(found.transcripts, "text", kind="question") == ["Who plays chess?"]
+    assert found.summary["baseline"]["objections"] == 1
+    with pytest.raises(ValueError, match=r"division by zero \(own_mediator.py, line 11\)"):
+        run(baseline={"mediator": "own_mediator:Broken"})
+
+
+def test_mute_twins_are_reported_loudly(llm: ScriptedEndpoint, capsys: pytest.CaptureFixture[str]) -> None:
+    run(people={"Ana": "I secretly love chess.", "Ben": "Hello."})
+    for output in (capsys.readouterr().err, Path("out/report.html").read_text()):
+        assert "NO TWIN SPOKE in 1 of 1 rooms" in output
+        assert "nothing that the group may hear: Ana, Ben" in output
+
+
+@pytest.mark.parametrize("schema", ["QuestionOutput", "MediatorText", "CheckedProposal", "DecisionGrade"])
+def test_an_unusable_answer_is_counted_and_stops_no_study(llm: ScriptedEndpoint, schema: str) -> None:
+    llm.play(Scenario(answers={"DecisionGrade": GRADE, schema: "{unusable"}))
+    assert "unusable answer in 1 of 1 rooms" in str(run(answer=None, options=[]).warnings)
+
+
+@pytest.mark.parametrize("schema", ["ExtractionResponse", "CheckedProposal"])
+def test_an_outage_stops_the_study_and_leaves_no_trace(llm: ScriptedEndpoint, schema: str) -> None:
+    llm.unavailable_for = {schema}
+    with pytest.raises(ValueError, match="the LLM is unavailable"):
+        run()
+    llm.unavailable_for = set()
+    resumed, fresh = run(), run("fresh")
+    assert (resumed.rooms, resumed.calls) == (fresh.rooms, fresh.calls)
+
+
+def test_a_killed_study_resumes_without_repeating_a_call(llm: ScriptedEndpoint) -> None:
+    reached, killed = Event(), Event()
+
+    def hold_revision(call: Call) -> None:
+        if "I object" in call.prompt:
+            reached.set()
+            killed.wait()
+
+    llm.play(Scenario(moves=YIELDS.moves, answers={"MediatorText": hold_revision}))
+    file = Path("study.yaml").resolve()
+    file.write_text(yaml.safe_dump(OUTING | {"people": PEOPLE}))
+    assert estimate_study(read_study(file), "out").calls > len(llm.calls) == 0
+
+    command = [sys.executable, "-m", "serving", "simulate", file, "--out", file.with_name("out")]
+    with subprocess.Popen(command, cwd=REPOSITORY) as process:
+        try:
+            assert reached.wait(300)
+        finally:
+            process.kill()
+            killed.set()
+
+    llm.calls.clear()
+    assert select(run_study(read_study(file), "out").rooms, "winner") == ["Chess"]
+    assert [call.schema for call in llm.calls] == ["MediatorText", *["CheckedProposal"] * 3]
+    assert estimate_study(read_study(file), "out").calls == 0
+
+
+def test_prose_without_an_llm_is_refused(tmp_path: Path) -> None:
+    with pytest.raises(ValueError, match="needs an LLM"):
+        run(str(tmp_path))

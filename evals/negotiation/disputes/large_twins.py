@@ -16,7 +16,6 @@ from pydantic import TypeAdapter
 
 from evals.bench import Bench, write_json
 from evals.faithfulness.lifebench import Life, write_files
-from evals.negotiation.disputes.cases import Dispute, read_disputes
 from evals.negotiation.disputes.readers import grade_records, write_single_record
 from evals.negotiation.judging import load_patient_settings
 from evals.negotiation.roles import Cast
@@ -26,6 +25,7 @@ from scenarios.library import Decision, Twin, decide
 from scenarios.library.runtime import run_blocking
 from scenarios.reporting import Figures, Progress
 from scenarios.simulation.room import build_profile_event
+from scenarios.studies.negotiations.disputes import Dispute, read_disputes
 
 _ANSWER_S = 1800
 _STATEMENTS = TypeAdapter(list[Statement])

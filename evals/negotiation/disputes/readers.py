@@ -1,4 +1,4 @@
-"""The LLM's roles around a dispute's room: the baselines, the people who are asked, and the judge."""
+"""The LLM's roles around a dispute's room: the baselines and the judge."""
 
 import random
 from collections.abc import Mapping
@@ -7,18 +7,10 @@ from functools import partial
 from pydantic import Field
 
 from evals.negotiation.disputes import prompts
-from evals.negotiation.disputes.cases import Dispute
 from parley.llm.answers import ask, ask_and_read, compose_prompt
 from parley.ports import ChatModel
 from parley.records import Value
-from parley.rooms.outcomes import Question
-
-
-class PersonReply(Value):
-    """Your answer."""
-
-    answer: str = Field(min_length=1)
-    tell_group: bool = False
+from scenarios.studies.negotiations.disputes import Dispute
 
 
 class Review(Value):
@@ -56,25 +48,6 @@ async def write_chat_record(model: ChatModel, dispute: Dispute) -> str:
     """Return the record that one prompt with everybody's message to a group chat gives."""
     chat = [f"{person.title()}: {text}" for person, text in dispute.typed.items()]
     return await model.complete(compose_prompt(prompts.GROUP_CHAT_PROMPT, "\n\n".join([dispute.present(), *chat])))
-
-
-async def answer_as_person(model: ChatModel, dispute: Dispute, question: Question) -> PersonReply:
-    """Return a person's answer to a private question, from their own files alone."""
-    takes_words = question.kind == "private"
-    card = [f"You are {question.person.title()}, and are asked: {question.text}"]
-    if question.sentence:
-        card.append(f"“Tell them” posts this as your message to the group: {question.sentence}")
-    card += [f"It cites your words: {evidence.quote}" for evidence in question.evidence]
-    card.append(f"Buttons: {' | '.join(question.answers)}")
-    card.append("It also takes words." if takes_words else "It takes no other words.")
-
-    def read(reply: PersonReply) -> PersonReply:
-        if not takes_words and reply.answer not in question.answers:
-            raise ValueError("answer with one of the buttons")
-        return reply
-
-    content = "\n\n".join([dispute.present(question.person), "\n".join(card)])
-    return await ask_and_read(model, compose_prompt(prompts.PERSON_PROMPT, content), PersonReply, read)
 
 
 async def grade_records(judge: ChatModel, dispute: Dispute, records: Mapping[str, str], seed: int) -> dict[str, Review]:

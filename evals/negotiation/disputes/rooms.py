@@ -7,8 +7,6 @@ from pathlib import Path
 from statistics import mean
 
 from evals.bench import write_json
-from evals.negotiation.disputes.cases import Dispute
-from evals.negotiation.disputes.readers import PersonReply, answer_as_person
 from evals.negotiation.judging import PATIENCE_S
 from evals.negotiation.roles import Cast
 from negotiation.commands import AnswerQuestion
@@ -22,6 +20,8 @@ from parley.profile.entries import Profile
 from parley.profile.extraction import Author
 from parley.rooms.outcomes import Question
 from scenarios.reporting import Figures
+from scenarios.studies.negotiations.disputes import Dispute
+from scenarios.studies.negotiations.people import PersonReply, answer_as_person
 from scenarios.volatile_twin import PROJECT
 
 
@@ -149,7 +149,8 @@ async def decide(cast: Cast, dispute: Dispute, *, asks_people: bool) -> DecidedD
     questions: dict[str, tuple[Question, PersonReply | None]] = {}
 
     async def ask(question: Question) -> AnswerQuestion:
-        reply = await answer_as_person(cast.play("people"), dispute, question)
+        files = dispute.present(question.person)
+        reply = await answer_as_person(cast.play("people"), question.person.title(), files, question)
         questions[question.id] = (question, reply)
         return AnswerQuestion(question.person, question.id, reply.answer, tell_group=reply.tell_group)
 

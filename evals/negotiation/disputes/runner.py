@@ -6,13 +6,13 @@ from pathlib import Path
 from statistics import fmean
 
 from evals.bench import Bench, write_json
-from evals.negotiation.disputes.cases import Dispute, read_disputes
 from evals.negotiation.disputes.readers import audit_room, grade_records, write_chat_record, write_single_record
 from evals.negotiation.disputes.rooms import DecidedDispute, decide
 from evals.negotiation.roles import Cast
 from evals.negotiation.scoring import OURS, Families, Result
 from scenarios.library.runtime import run_blocking
 from scenarios.reporting import Figures, Progress
+from scenarios.studies.negotiations.disputes import Dispute, read_disputes
 
 
 def run(bench: Bench, progress: Progress) -> Result:

@@ -6,8 +6,9 @@ from pathlib import Path
 import pytest
 
 from evals.advice import TimedCall, count_round_trips
-from evals.negotiation.disputes.cases import DISPUTES, Dispute, read_disputes
+from evals.negotiation.disputes import DISPUTES
 from evals.negotiation.disputes.readers import grade_records
+from scenarios.studies.negotiations.disputes import Dispute, read_disputes
 from tests.fakes.scripted import Call, Scenario, ScriptedLlm
 
 (DISPUTE,) = read_disputes(DISPUTES / "03-family-meeting")

@@ -1,7 +1,6 @@
 """`parley simulate`: populations, variants and resuming."""
 
 import csv
-import re
 from pathlib import Path
 
 import pytest
@@ -38,11 +37,11 @@ def test_variants_share_people_and_only_missing_batches_rerun(
     assert read_column(tmp_path, "outcome") == ["decided", "no_quorum", "decided"]
     assert len(set(read_column(tmp_path, "members"))) == 1
     page = (tmp_path / "out" / "report.html").read_text()
-    assert page.count("<svg") == 4
+    assert page.count("<svg") == 8
     assert "&lt;A study&gt;" in page
     min((tmp_path / "out" / "batches").iterdir()).unlink()
     simulate(tmp_path, **study)
-    assert re.search(r"Simulated 1 rooms .* a second, [\d.]+ per CPU second", capsys.readouterr().err)
+    assert "Simulated 1 rooms" in capsys.readouterr().err
     assert (tmp_path / "out" / "report.html").read_text() == page
 
 
@@ -55,32 +54,17 @@ def test_results_do_not_depend_on_worker_count(tmp_path: Path) -> None:
     assert len(one) == 1 + 4
 
 
-@pytest.mark.parametrize("kind", ["files", "profiles"])
-def test_one_corrected_memory_changes_the_winner(tmp_path: Path, kind: str) -> None:
+def test_one_corrected_memory_changes_the_winner(tmp_path: Path) -> None:
+    (tmp_path / "people").mkdir()
     for person in ("ana", "ben"):
-        (tmp_path / "people" / person).mkdir(parents=True)
-        (tmp_path / "people" / person / "notes.md").write_text("I love satay.")
         (tmp_path / "people" / f"{person}.json").write_text(
             make_profile(
                 make_entry(Preference(subject="satay", score=0.9), stated_at=NOW, valid_from=NOW), person=person
             ).model_dump_json()
         )
     what_if = {"allergy": {"says": {"ana": "I am allergic to peanuts."}}}
-    assert simulate(tmp_path, population={"kind": kind, "path": "people"}, baseline=DINNER, what_if=what_if) == 0
+    assert simulate(tmp_path, population={"kind": "profiles", "path": "people"}, baseline=DINNER, what_if=what_if) == 0
     assert read_column(tmp_path, "winner") == ["Satay with peanuts", "Pizza"]
-
-
-def test_unparsable_file_is_skipped_with_a_warning(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    for person in ("ana", "ben"):
-        (tmp_path / "people" / person).mkdir(parents=True)
-        (tmp_path / "people" / person / "notes.md").write_text("I love satay.")
-    (tmp_path / "people/ana/empty.md").touch()
-    (tmp_path / "people/ben/a-photo.png").write_bytes(b"\x89PNG\r\n\x1a\n" + bytes(64))
-    assert simulate(tmp_path, population={"kind": "files", "path": "people"}, baseline=DINNER) == 0
-    assert read_column(tmp_path, "winner") == ["Satay with peanuts"]
-    warned = capsys.readouterr().err
-    assert "Skipped ana/empty.md" in warned
-    assert "Skipped ben/a-photo.png" in warned
 
 
 def test_polis_people_adopt_the_statement_both_agreed_with(tmp_path: Path) -> None:

@@ -10,8 +10,8 @@ import numpy as np
 import pyarrow.compute as pc
 import pytest
 
-from scenarios.studies import Study, plugins, read_study, results, run_study
-from scenarios.studies.differences import compare_pairs
+from scenarios.studies import Study, plugins, read_study, report, run_study
+from scenarios.studies.intervals import compare_pairs, compare_shares, estimate_share
 
 EXAMPLES = Path(__file__).parents[3] / "examples" / "studies"
 LAB = """
@@ -66,7 +66,7 @@ def lab(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     (tmp_path / "lab_helper.py").write_text("SEEN = []")
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(sys, "path", [folder for folder in sys.path if folder])
-    monkeypatch.setattr(results, "plot_differences", lambda *_: "")
+    monkeypatch.setattr(report, "plot_intervals", lambda *_: "")
     yield
     for name in ("lab", "lab_helper"):
         sys.modules.pop(name, None)
@@ -230,3 +230,35 @@ def test_rules_break_a_tie_in_the_same_way() -> None:
     for path, message in (("polis", "has 2 Polis exports"), ("missing", "is not a folder")):
         with pytest.raises(ValueError, match=message):
             run_study(make_study(population={"kind": "polis", "path": path}), "out")
+
+
+def test_intervals_of_shares_stay_wide_for_few_rooms() -> None:
+    published = (0.2553, 0.3662)  # for 81 of 263, in Newcombe 1998
+    assert estimate_share(np.repeat([1.0, 0.0], [81, 182]))[2:] == pytest.approx(published, abs=1e-4)
+    assert estimate_share(np.ones(3)).low < 0.5
+    assert compare_shares(np.ones(3), np.zeros(3)).low < 0 < compare_shares(np.ones(10), np.zeros(10)).low
+
+
+@pytest.mark.parametrize(
+    ("example", "right", "wrong", "message"),
+    [
+        ("retreat", "question:", "questoin:", "line 2: .*no such field"),
+        ("retreat", "answer: Lake", "answer: Sea", "line 8: .*one of the `options`"),
+        ("retreat", "rooms: 5", "rooms: many", "line 10: "),
+        ("retreat", "rounds: 1", "rounds: 0", "line 11: "),
+        ("retreat", "{rounds: 3}", "{round: 3}", "line 13: .*`round` is not a setting"),
+        ("retreat", "{rounds: 3}", "{protocol: chat}", "line 13: .*debate, poll, or your own"),
+        ("retreat", "{rounds: 3,", "{rounds: 9,", "line 14: "),
+        ("retreat", '{Ana: "Invent', '{Anna: "Invent', "line 15: .*`Anna` is no role or person"),
+        ("retreat", "Ben: I cannot", "Ben: I: cannot", "line 6"),
+        ("liar", "answer: FieldBook", "answer: Paper", "line 52: "),
+        ("plugins", "[3, 6]", "[3, 1]", "line 6: "),
+        ("rules", "rule: approval", "rule: aproval", "line 8: "),
+        ("rules", "kind: random", "kind: files", "line 2: .*Give `people`"),
+    ],
+)
+def test_a_mistake_in_a_file_names_its_line(example: str, right: str, wrong: str, message: str) -> None:
+    text = (EXAMPLES / f"{example}.yaml").read_text().replace(right, wrong)
+    Path("study.yaml").write_text(f"{text}folder: {EXAMPLES}")
+    with pytest.raises(ValueError, match=message):
+        read_study("study.yaml")

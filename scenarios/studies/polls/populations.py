@@ -1,9 +1,8 @@
 """The populations from which a study draws each room's participants."""
 
 import csv
-import sys
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from datetime import datetime, timedelta
+from datetime import datetime
 from functools import cache, lru_cache
 from pathlib import Path
 from random import Random
@@ -14,13 +13,11 @@ import numpy as np
 from pydantic import ConfigDict, Field
 from pydantic.dataclasses import dataclass
 
-from ingestion.parsers.base import RejectedInputError
 from parley.events.imports import CalendarCovered
 from parley.identity import twin_address
 from parley.issues.request import IssueRequest
 from parley.journal import NewEvent
 from parley.options import NO_OPINION, Option
-from parley.ports import ChatModel
 from parley.profile.conditions import TextLimit
 from parley.profile.entries import Profile
 from parley.profile.tastes import Preference
@@ -40,7 +37,7 @@ from scenarios.simulation.worlds import (
 )
 from scenarios.volatile_import import read_files
 
-type PopulationKind = Literal["random", "invented", "tasks", "polis", "files", "profiles"]
+type PopulationKind = Literal["random", "invented", "tasks", "polis", "profiles"]
 
 _GENERATED_KINDS = ("random", "invented", "tasks")
 _POLIS_STATEMENTS = 8
@@ -52,8 +49,8 @@ class PopulationSource:
 
     Attributes:
         kind: `random` generates utility tables, `invented` twins with preferences about `things`, and `tasks` a group
-            and a question of one `family` for each room. The others read `path`: `polis` one Polis export, `files` a
-            folder per person, and `profiles` a JSON profile per person.
+            and a question of one `family` for each room. The others read `path`: `polis` one Polis export, and
+            `profiles` a JSON profile per person.
         people: The size of a random or invented population.
         path: A folder, relative to the study file.
     """
@@ -131,12 +128,11 @@ def _score_result(ballot: Ballot, winner: Option) -> float:
 class Population(Protocol):
     """A source of simulated participants."""
 
-    def draw(self, size: int, rng: Random, says: Mapping[str, str], model: ChatModel | None) -> SampledGroup:
+    def draw(self, size: int, rng: Random, says: Mapping[str, str]) -> SampledGroup:
         """Sample `size` participants.
 
         Args:
             says: By person ID, a text that the twin learns first. Ignored by populations with utility tables.
-            model: The twins' LLM, which those populations ignore too.
 
         Raises:
             ValueError: The population is too small, or `says` names an unknown person.
@@ -165,9 +161,6 @@ def load_population(source: PopulationSource, seed: int, now: datetime) -> Popul
             return _TaskGroups(source.family)
         case "polis":
             return _PolisPeople(path)
-        case "files":
-            people = [folder.name for folder in path.iterdir() if folder.is_dir()]
-            return _Twins(people, lambda uid: _read_folder(path / uid, now - timedelta(hours=1)), now)
         case "profiles":
             profiles = [Profile.model_validate_json(file.read_bytes()) for file in path.glob("*.json")]
             journals = {profile.person: _build_journal(profile) for profile in profiles}
@@ -181,17 +174,6 @@ def _invent_journal(person: str, things: Sequence[str], rng: Random) -> list[New
         score = rng.choices((1, -1, 0), (13, 6, 1))[0] * rng.uniform(0.3, 1)
         value = Preference(subject=thing, score=score) if score else TextLimit(text=f"No {thing}", excludes=(thing,))
         journal.append(build_entry(person, value))
-    return journal
-
-
-def _read_folder(folder: Path, now: datetime) -> list[NewEvent]:
-    """Import a person's folder. Files that cannot be parsed are skipped with a warning."""
-    journal: list[NewEvent] = []
-    for file in filter(Path.is_file, sorted(folder.rglob("[!.]*"))):
-        try:
-            journal += read_files(folder.name, {str(file.relative_to(folder)): file.read_bytes()}, now)
-        except RejectedInputError as error:
-            print(f"Skipped {file.relative_to(folder.parent)}: {error}", file=sys.stderr)
     return journal
 
 
@@ -223,8 +205,8 @@ class _RandomPeople(NamedTuple):
 
     everybody: Game
 
-    def draw(self, size: int, rng: Random, says: Mapping[str, str], model: ChatModel | None) -> SampledGroup:
-        """Sample `size` people as honest delegates, with the issues of their tables. Ignore `says` and `model`."""
+    def draw(self, size: int, rng: Random, says: Mapping[str, str]) -> SampledGroup:
+        """Sample `size` people as honest delegates, with the issues of their tables. Ignore `says`."""
         members = _sample(range(len(self.everybody.points)), size, rng)
         people = self.everybody.select_people(members).build_delegates()
         return SampledGroup(members, people, build_issues(people[0]))
@@ -235,10 +217,10 @@ class _TaskGroups(NamedTuple):
 
     family: str
 
-    def draw(self, size: int, rng: Random, says: Mapping[str, str], model: ChatModel | None) -> SampledGroup:
+    def draw(self, size: int, rng: Random, says: Mapping[str, str]) -> SampledGroup:
         """Generate a new world, and build a twin for each of its people. Ignore `size` and `says`."""
         world = generate_world(self.family, rng)
-        twins = [build_twin(world, person, model=model) for person in world.people]
+        twins = [build_twin(world, person) for person in world.people]
         return SampledGroup(world.people, twins, world=world)
 
 
@@ -266,7 +248,7 @@ class _PolisPeople:
             self._votes[line] = [float(row[statement] or 0) for statement in self._names]
         self._voters: list[int] = np.flatnonzero(np.abs(self._votes).sum(axis=1) >= _POLIS_STATEMENTS).tolist()
 
-    def draw(self, size: int, rng: Random, says: Mapping[str, str], model: ChatModel | None) -> SampledGroup:
+    def draw(self, size: int, rng: Random, says: Mapping[str, str]) -> SampledGroup:
         """Sample `size` voters as delegates who choose among the eight statements that most of them voted on."""
         members = _sample(self._voters, size, rng)
         turnout = np.abs(self._votes[members]).sum(axis=0)
@@ -288,7 +270,7 @@ class _Twins:
         self._now = now
         self._twin = cache(self._build_twin)
 
-    def draw(self, size: int, rng: Random, says: Mapping[str, str], model: ChatModel | None) -> SampledGroup:
+    def draw(self, size: int, rng: Random, says: Mapping[str, str]) -> SampledGroup:
         """Sample `size` people and return their twins, each of which also learns its person's text in `says`.
 
         Raises `ValueError` if there are too few people, or `says` names an unknown one.
@@ -296,10 +278,9 @@ class _Twins:
         if unknown := [person for person in says if person not in self._names]:
             raise ValueError(f"{min(unknown)} is not in the population")
         members = _sample(self._names, size, rng)
-        build = self._build_twin if model else self._twin  # a model lasts for one batch
-        return SampledGroup(members, [build(person, says.get(person, ""), model) for person in members])
+        return SampledGroup(members, [self._twin(person, says.get(person, "")) for person in members])
 
-    def _build_twin(self, person: str, says: str, model: ChatModel | None) -> ProfileTwin:
+    def _build_twin(self, person: str, says: str) -> ProfileTwin:
         """Build a person's twin from their journal and, if it is not empty, the further text `says`."""
         additions = read_files(person, {"correction.md": says.encode()}, self._now) if says else []
-        return ProfileTwin(person, [*self._load_journal(person), *additions], self._now, model)
+        return ProfileTwin(person, [*self._load_journal(person), *additions], self._now)

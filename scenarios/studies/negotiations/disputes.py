@@ -12,7 +12,6 @@ from pydantic import Field
 
 from parley.records import Value
 
-DISPUTES = Path(__file__).with_name("open")
 _MONTH = re.compile(rf"(?:(\d\d?) )?({'|'.join(calendar.month_name[1:])}) (\d{{4}})")
 
 
@@ -94,5 +93,5 @@ def read_disputes(folder: Path) -> list[Dispute]:
     """Read the disputes in or below a folder. Raises ValueError if there is none, or one is invalid."""
     files = sorted(folder.rglob("dispute.yaml"))
     if not files:
-        raise ValueError(f"no dispute.yaml under {folder}: see {DISPUTES} for the format")
+        raise ValueError(f"no dispute.yaml under {folder}: see evals/negotiation/disputes/open for the format")
     return [Dispute(folder=file.parent, **yaml.safe_load(file.read_bytes())) for file in files]

@@ -1,8 +1,6 @@
 """Check what policies return. A room survives their failures, but a study must not hide them."""
 
-from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import date
 from types import UnionType
 from typing import Any, override
 
@@ -10,10 +8,8 @@ from parley.errors import VoteError
 from parley.options import Candidate
 from parley.records import Value
 from parley.rooms.ballots import Ballot
-from parley.rooms.debate import Message, Opening, Source
-from parley.rooms.proposals import Check, Draft, Proposal
+from parley.rooms.debate import Message, Opening
 from parley.rooms.question import RoomQuestion
-from parley.schedule import Interval
 from scenarios.simulation.policy import TwinPolicy
 from scenarios.studies.plugins import Plugin, PluginError
 
@@ -35,33 +31,6 @@ class GuardedPolicy(TwinPolicy):
     async def write_reply(self, proposal: RoomQuestion) -> Message | None:
         """Return the policy's validated reply, if it has one, or record its failure and raise `VoteError`."""
         return await self._call("write_reply", Message | None, proposal)
-
-    @override
-    async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
-        """Return the policy's open answers, or record its failure and raise `VoteError`."""
-        return await self._call("answer_openly", list, question, asked)
-
-    @override
-    async def answer_privately(self, question: RoomQuestion, asked: Sequence[str]) -> list[Source]:
-        """Return the policy's private answer, or record its failure and raise `VoteError`."""
-        return await self._call("answer_privately", list, question, asked)
-
-    @override
-    async def check_proposal(self, question: RoomQuestion, draft: Draft) -> Check:
-        """Return the policy's validated check, or record its failure and raise `VoteError`."""
-        return await self._call("check_proposal", Check, question, draft)
-
-    @override
-    async def write_objection(
-        self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
-    ) -> Message | None:
-        """Return the policy's validated objection, or record its failure and raise `VoteError`."""
-        return await self._call("write_objection", Message | None, question, proposal, entry_ids)
-
-    @override
-    async def list_busy_times(self, question: RoomQuestion, days: Sequence[date]) -> list[Interval]:
-        """Return the policy's busy times, or record its failure and raise `VoteError`."""
-        return await self._call("list_busy_times", list[Interval], question, days)
 
     @override
     async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:

@@ -1,0 +1,1 @@
+"""Studies of negotiations among the twins of the library, with an LLM."""

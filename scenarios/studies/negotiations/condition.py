@@ -1,0 +1,65 @@
+"""The protocol of a negotiation, which is what a researcher varies."""
+
+from collections.abc import Mapping
+from typing import Literal, get_args, override
+
+from pydantic import Field
+
+from scenarios.studies.mistakes import blame
+from scenarios.studies.plugins import Plugin
+from scenarios.studies.study import StudyCondition, check_rule
+
+Role = Literal["reader", "twins", "mediator", "people", "judge"]
+ROLES = get_args(Role)
+FIRST = "first"
+"""Stands for the name of each task's first person."""
+
+
+class NegotiationCondition(StudyCondition):
+    """How a room is held.
+
+    Attributes:
+        protocol: `debate`, `poll`, or a function from a `SimulatedRoom` to an `Outcome`.
+        rounds: The most proposals in one pass of a debate.
+        ask_twins: The mediator may question twins, openly and in private.
+        ask_people: Simulated people answer private questions.
+        people_decide: They agree or object to a debate's proposal. Otherwise their twins stand in.
+        mediator: Builds a `Mediator` from the `ChatModel` of that role.
+        rule: A poll's voting rule.
+        models: The LLM's name by role, or by the name of one twin's person. By default the configured one.
+        instructions: Likewise, what is added to the prompts. A twin gets those of `twins`, and its own.
+    """
+
+    protocol: Plugin = Plugin(use="debate")
+    rounds: int = Field(default=2, ge=1, le=5)
+    ask_twins: bool = True
+    ask_people: bool = False
+    people_decide: bool = False
+    mediator: Plugin | None = None
+    rule: str = "star"
+    models: Mapping[str, str | None] = Field(default_factory=dict)
+    instructions: Mapping[str, str | None] = Field(default_factory=dict)
+
+    @property
+    def has_own_protocol(self) -> bool:
+        """Whether a plugin holds the room."""
+        return self.protocol.use not in ("debate", "poll")
+
+    @property
+    @override
+    def import_paths(self) -> list[str]:
+        names = [self.protocol.use, self.rule, self.mediator.use if self.mediator else ""]
+        return [*super().import_paths, *(name for name in names if ":" in name)]
+
+    @override
+    def check_plugins(self) -> None:
+        super().check_plugins()
+        check_rule(self.rule)
+        if self.has_own_protocol:
+            with blame("protocol"):
+                if ":" not in self.protocol.use:
+                    raise ValueError("the protocol is debate, poll, or your own as module:function")
+                self.protocol.check("A protocol takes a SimulatedRoom and returns an Outcome.", 1)
+        if self.mediator:
+            with blame("mediator"):
+                self.mediator.check("A mediator is built from a ChatModel.", 1, ("ask_openly", "propose"))

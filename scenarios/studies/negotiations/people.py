@@ -1,0 +1,107 @@
+"""Simulated people: how they are read into twins, and how they answer from their own files."""
+
+from pathlib import Path
+
+from pydantic import Field
+
+from actors.profile.memories import build_memories
+from memory.retrieval.windows import locate_message
+from parley.llm.answers import ask, ask_and_read, compose_prompt
+from parley.llm.masking import mask_text
+from parley.ports import ChatModel
+from parley.records import Value
+from parley.rooms.outcomes import Question
+from parley.settings import Settings
+from scenarios.library import Twin
+from scenarios.library.problems import warn
+from scenarios.library.saved import SavedTwin
+from scenarios.studies.negotiations.prompts import PERSON_PROMPT, RESPONSE_PROMPT
+from scenarios.studies.negotiations.roles import LlmCall, RoleModels
+
+_MAX_FILES_CHARS = 60_000
+
+
+class SimulatedPerson(Value):
+    """A person who has been read.
+
+    Attributes:
+        twin: Each room gets a copy of its own.
+        files: Their text, for the LLM that plays them and for the judge.
+        can_speak: The twin has an entry that the group may hear.
+        calls: Those that read them.
+    """
+
+    name: str
+    twin: SavedTwin
+    files: str
+    can_speak: bool
+    calls: tuple[LlmCall, ...]
+
+
+def read_person(name: str, source: str | Path, timezone: str, settings: Settings, roles: RoleModels) -> SimulatedPerson:
+    """Have the role `reader` read a person's prose or folder, as the library does. Raises ValueError or OSError."""
+    with roles.stop_at_outage():
+        twin = Twin(name, source, timezone=timezone, settings=settings, model=roles.build("reader", name))
+
+    saved = twin.snapshot()
+    files = source if isinstance(source, str) else _present_files(twin, saved)
+    if len(files) > _MAX_FILES_CHARS:
+        warn(f"{name}'s twin has all their files, but the judge and the simulated {name} read only the latest text.")
+    can_speak = any(entry.audience == "group" for entry in twin.profile.current)
+    text = mask_text(files)[-_MAX_FILES_CHARS:]
+    return SimulatedPerson(name=name, twin=saved, files=text, can_speak=can_speak, calls=roles.calls)
+
+
+def _present_files(twin: Twin, saved: SavedTwin) -> str:
+    """Return a person's appointments, and then their texts from the oldest, without what the LLM made of them."""
+    lines = [
+        f"Appointment from {known.busy.start} to {known.busy.end}: {known.busy.title}" for known in twin.profile.busy
+    ]
+    for memory in sorted(build_memories(saved.person.uid, saved.events), key=locate_message):
+        data = memory.metadata
+        if data["source"] != "preference":
+            origin = [data["created_at"][:10], data.get("source_file"), data.get("speaker")]
+            lines.append(f"[{', '.join(filter(None, origin))}] {memory.text}")
+    return "\n".join(lines)
+
+
+class PersonReply(Value):
+    """Your answer."""
+
+    answer: str = Field(min_length=1)
+    tell_group: bool = False
+
+
+async def answer_as_person(model: ChatModel, name: str, files: str, question: Question) -> PersonReply:
+    """Return a person's answer to a private question, from their own files alone. Raises LlmError."""
+    takes_words = question.kind == "private"
+    card = [f"You are {name}, and are asked: {question.text}"]
+    if question.sentence:
+        card.append(f"“Tell them” posts this as your message to the group: {question.sentence}")
+    card += [f"It cites your words: {evidence.quote}" for evidence in question.evidence]
+    card.append(f"Buttons: {' | '.join(question.answers)}")
+    card.append("It also takes words." if takes_words else "It takes no other words.")
+
+    def read(reply: PersonReply) -> PersonReply:
+        if not takes_words and reply.answer not in question.answers:
+            raise ValueError("answer with one of the buttons")
+        return reply
+
+    content = "\n\n".join([files, "\n".join(card)])
+    return await ask_and_read(model, compose_prompt(PERSON_PROMPT, content), PersonReply, read)
+
+
+class PersonResponse(Value):
+    """Your objection, if you have one."""
+
+    objection: str = Field(default="", max_length=1000)
+    is_private: bool = False
+    is_veto: bool = False
+
+
+async def respond_as_person(
+    model: ChatModel, name: str, files: str, debate: list[str], proposal: str
+) -> PersonResponse:
+    """Return whether a person agrees or objects, from their own files and what all can read. Raises LlmError."""
+    data = {"you": name, "files": files, "debate": debate, "proposal": proposal}
+    return await ask(model, compose_prompt(RESPONSE_PROMPT, data), PersonResponse)

@@ -1,0 +1,211 @@
+"""The product's debate and poll as a study's protocol, with simulated people where a member would answer."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from negotiation.commands import AnswerQuestion, Command
+from negotiation.debate.commands import Agree, Object
+from negotiation.debate.mediator import Briefing, Mediator, Move, TwinQuestion
+from negotiation.debate.mediator_llm import LlmMediator
+from negotiation.debate.passes import announce
+from negotiation.debate.schedule import MAX_PASSES
+from negotiation.debate.state import Debate
+from negotiation.shared.state import RoomHistory
+from negotiation.shared.turns import run_together
+from parley.events.room import BallotCast, PassEnded, ProposalMade, VerdictGiven
+from parley.journal import select_events
+from parley.rooms.config import WEEK_S
+from parley.rooms.debate import MEDIATOR
+from parley.rooms.facts import Facts
+from parley.rooms.outcomes import Question
+from parley.rooms.public_debate import ShownProposal
+from parley.rooms.question import RoomQuestion
+from parley.rooms.submissions import CloseRequested
+from scenarios.library.host import VolatileRoomHost
+from scenarios.library.room import Decision, build_decision, build_request
+from scenarios.library.runtime import run_blocking
+from scenarios.studies.negotiations.condition import NegotiationCondition
+from scenarios.studies.negotiations.people import answer_as_person, respond_as_person
+from scenarios.studies.negotiations.protocol import Outcome, SimulatedRoom, Utterance, Vote
+
+_MEDIATOR = "The mediator"
+
+
+def hold_room(room: SimulatedRoom) -> Outcome:
+    """Hold a debate or a poll to its end. Raises LlmError or RequestError."""
+    condition = room.condition
+    mode = "poll" if condition.protocol.use == "poll" else "debate"
+    request = build_request(
+        room.question, room.twins, room.options, mode=mode, rounds=condition.rounds, rule=condition.rule, seed=room.seed
+    )
+    # A slow model must give the same results as its saved responses.
+    request = request.replace(wait_for_people=condition.ask_people or condition.people_decide, deadline_s=WEEK_S)
+
+    settings = room.twins[0].settings
+    mediator = condition.mediator.call(room.mediator) if condition.mediator else LlmMediator(room.mediator)
+    twins = [twin.core for twin in room.twins]
+    host = VolatileRoomHost(twins, settings, room.mediator, _LimitedMediator(mediator, condition))
+    run_blocking(host.open(request, room.context))
+
+    members = _Members(room, host)
+    if request.wait_for_people:
+        run_blocking(members.take_part())
+    return _build_outcome(build_decision(host, run_blocking(host.view())), members)
+
+
+@dataclass(frozen=True)
+class _LimitedMediator:
+    """A `Mediator` that asks only whom the condition allows."""
+
+    mediator: Mediator
+    condition: NegotiationCondition
+
+    async def ask_openly(self, question: RoomQuestion) -> Sequence[TwinQuestion]:
+        return await self.mediator.ask_openly(question) if self.condition.ask_twins else ()
+
+    async def propose(self, briefing: Briefing) -> Move:
+        if not self.condition.ask_twins:
+            briefing = replace(briefing, may_ask_twins=False)
+        if not self.condition.ask_people:
+            briefing = replace(briefing, may_ask=(), must_propose=True)
+        return await self.mediator.propose(briefing)
+
+    async def read_facts(self, question: RoomQuestion, plan: str, now: datetime) -> Facts:
+        return await self.mediator.read_facts(question, plan, now)
+
+
+class _Members:
+    """The simulated people of a room, with what they have said in `private`, and their `votes`."""
+
+    def __init__(self, room: SimulatedRoom, host: VolatileRoomHost) -> None:
+        self._room = room
+        self._host = host
+        self._names = {twin.core.person.uid: twin.name for twin in room.twins}
+        self.private: list[Utterance] = []
+        self.votes: list[Vote] = []
+
+    async def take_part(self) -> None:
+        """Answer questions and each new proposal, as far as the condition says, and then close the room."""
+        condition = self._room.condition
+        answered = None
+        for _ in range(MAX_PASSES + 1):
+            if condition.ask_people:
+                await self._host.consult(self._answer)
+
+            state = (await self._host.view()).build_state()
+            proposal = state.debate.proposal if state.debate else None
+            if not condition.people_decide or proposal is None or proposal.id == answered:
+                break
+            answered = proposal.id
+            debate = [message.describe() for message in state.conversation]
+            responses = await run_together(self._respond(uid, debate, proposal) for uid in self._names)
+            if (await self._host.submit(*responses)).status != "open":
+                return
+        await self._host.submit(CloseRequested())
+
+    def _present(self, name: str) -> str:
+        """Return all that a person knows beforehand."""
+        room = self._room
+        today = room.twins[0].core.clock.now()
+        return f"{room.context}\nToday: {today:%A %Y-%m-%d}\nQuestion: {room.question}\n\n{room.files[name]}".strip()
+
+    async def _answer(self, question: Question) -> AnswerQuestion:
+        name = self._names[question.person]
+        reply = await answer_as_person(self._room.people[name], name, self._present(name), question)
+        asked = f"{question.text} {question.sentence}".strip()
+        self.private += [
+            Utterance(speaker=_MEDIATOR, voice="mediator", kind="question", text=asked, private_to=name),
+            Utterance(speaker=name, voice="person", kind="reply", text=reply.answer, private_to=name),
+        ]
+        return AnswerQuestion(question.person, question.id, reply.answer, tell_group=reply.tell_group)
+
+    async def _respond(self, uid: str, debate: list[str], proposal: ShownProposal) -> Command:
+        name = self._names[uid]
+        wording = "\n\n".join([proposal.headline, proposal.decision, proposal.explanation])
+        response = await respond_as_person(self._room.people[name], name, self._present(name), debate, wording)
+
+        vote = Vote(person=name, voice="person", option=proposal.headline, version=proposal.version, rating=5)
+        text = response.objection.strip()
+        if not text:
+            self.votes.append(vote)
+            return Agree(uid, proposal.id)
+
+        self.votes.append(vote.replace(rating=0, veto=response.is_veto))
+        if response.is_private:
+            self.private.append(Utterance(speaker=name, voice="person", kind="objection", text=text, private_to=name))
+        return Object(uid, text, proposal.id, is_private=response.is_private, is_veto=response.is_veto)
+
+
+def _build_outcome(decision: Decision, members: _Members) -> Outcome:
+    """Collect a closed room. What happened in parallel is sorted, so that a replay gives the same tables."""
+    history = decision.history
+    votes = [*_list_ballots(decision), *_list_checks(history), *members.votes]
+    outcome = Outcome(
+        winner=decision.winner or "",
+        messages=[*_list_messages(history), *sorted(members.private, key=lambda message: message.private_to or "")],
+        verdicts=sorted(votes, key=lambda vote: (vote.version or 0, vote.voice == "person", vote.person)),
+        llm_failures=_count_failures(history),
+    )
+    if decision.winner and decision.proposal:
+        wording = f"{decision.proposal.headline}\n\n{decision.proposal.decision}"
+        return outcome.replace(winner=" · ".join(sorted(decision.picks)) or decision.winner, decision=wording)
+    return outcome
+
+
+def _list_messages(history: RoomHistory) -> Iterator[Utterance]:
+    """Yield the public messages, with the whole text of each proposal."""
+    question = history.get_config().proposal
+    texts = {}
+    for made in select_events(history.events, ProposalMade):
+        if made.proposal and not made.is_blocked:
+            texts[announce(made.proposal).id] = "\n".join(made.proposal.list_lines(question))
+
+    for message in history.conversation.list_messages():
+        if message.person == MEDIATOR:
+            text = texts.get(message.id, message.text)
+            yield Utterance(speaker=_MEDIATOR, voice="mediator", kind=message.kind, text=text)
+        else:
+            voice = "twin" if message.by_twin else "person"
+            yield Utterance(
+                speaker=question.get_name(message.person), voice=voice, kind=message.kind, text=message.text
+            )
+
+
+def _list_ballots(decision: Decision) -> Iterator[Vote]:
+    """Yield each twin's rating of each option of a poll."""
+    history = decision.history
+    for person, ballot in history.current.counted.items():
+        name = history.get_config().proposal.get_name(person)
+        for (option, score), rating in zip(decision.ratings[name].items(), ballot.ratings, strict=True):
+            yield Vote(person=name, option=option, rating=score, veto=bool(rating.veto))
+
+
+def _list_checks(history: RoomHistory) -> list[Vote]:
+    """Return each twin's last verdict on each proposal of a debate. One that was never posted has no version."""
+    question = history.get_config().proposal
+    posted: list[str] = []
+    headline, version = "", None
+    votes = {}
+    for event in select_events(history.events, ProposalMade, VerdictGiven):
+        if isinstance(event, VerdictGiven):
+            verdict = event.verdict
+            name = question.get_name(verdict.person)
+            vote = Vote(person=name, option=headline, version=version, rating=verdict.rating, veto=bool(verdict.vetoes))
+            votes[name, headline, version] = vote
+        elif event.is_blocked or event.proposal is None:
+            headline, version = event.proposal.resolution.headline if event.proposal else "", None
+        else:
+            resolution = event.proposal.resolution
+            if resolution.id not in posted[-1:]:
+                posted.append(resolution.id)
+            headline, version = resolution.headline, len(posted)
+    return list(votes.values())
+
+
+def _count_failures(history: RoomHistory) -> int:
+    """Count the positions, ballots, checks and passes for which the LLM gave no usable answer."""
+    ballots = [cast.ballot for cast in select_events(history.events, BallotCast)]
+    answers = [*history.conversation.openings.values(), *ballots, *Debate(history).list_verdicts()]
+    passes = [ended for ended in select_events(history.events, PassEnded) if ended.outcome == "failed"]
+    return len(passes) + sum(answer.llm_failure is not None for answer in answers)

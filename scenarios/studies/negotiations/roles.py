@@ -1,0 +1,119 @@
+"""The LLM of each role in a room. A researcher's instructions enter the prompts here, so the product knows none."""
+
+from collections.abc import AsyncGenerator, Generator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+
+from actors.prompts import OBJECTION_PROMPT, PRIVATE_ANSWER_PROMPT
+from parley.cost import report_cost
+from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
+from parley.ports import ChatMessage, ChatModel
+from parley.records import Value
+from scenarios.library.prompts import TURN_PROMPT
+from scenarios.studies.negotiations.condition import FIRST, NegotiationCondition, Role
+from scenarios.studies.negotiations.prompts import OWN_INSTRUCTIONS
+from scenarios.studies.negotiations.responses import Responder, SavedResponse, StudyRequest
+
+_ERRORS = {error.__name__: error for error in (LlmUnavailable, LlmRefusal, LlmTooLarge)}
+_STEPS_BY_PROMPT = {OBJECTION_PROMPT: "objection", PRIVATE_ANSWER_PROMPT: "private_answer", TURN_PROMPT: "turn"}
+_STEPS_BY_SCHEMA = {
+    "QuestionOutput": "reading_question",
+    "WrittenSearches": "search",
+    "OccasionFits": "search",
+    "EntryShortlist": "note",
+    "Speech": "position",
+    "OpenQuestions": "open_questions",
+    "OpenAnswers": "open_answer",
+    "Judgements": "ballot",
+    "MediatorText": "proposal",
+    "CheckedProposal": "check",
+    "ExtractionResponse": "learning",
+    "Consolidation": "learning",
+    "WrittenValues": "learning",
+    "PersonReply": "answer",
+    "PersonResponse": "agree_or_object",
+    "DecisionGrade": "grade",
+    "RevealedSecrets": "secrets",
+}
+_UNINSTRUCTED = ("reading_question", "search", "learning")  # A liar still knows the truth.
+
+
+def name_step(messages: Sequence[ChatMessage], schema: type[Value] | None) -> str:
+    """Return what a request is for, such as "ballot". A plugin's own is named after its schema."""
+    name = schema.__name__ if schema else "text"
+    return _STEPS_BY_PROMPT.get(messages[0].content) or _STEPS_BY_SCHEMA.get(name, name)
+
+
+class LlmCall(Value):
+    """One request and its response. `person` is empty for the mediator and the judge."""
+
+    role: Role
+    person: str
+    step: str
+    model: str
+    prompt: str
+    response: SavedResponse
+
+
+@dataclass
+class RoleModels:
+    """The models of one room, and their `calls`.
+
+    Attributes:
+        sample: Rooms with the same one get equal answers to equal prompts, which pairs them across conditions.
+    """
+
+    condition: NegotiationCondition
+    default_model: str
+    sample: str
+    responder: Responder
+    calls: list[LlmCall] = field(default_factory=list)
+
+    def build(self, role: Role, person: str = "", *, is_first: bool = False) -> ChatModel:
+        """Return the LLM that plays a role, for one `person` if it is theirs."""
+        keys: list[str] = [role]
+        if role == "twins":
+            keys += [FIRST, person] if is_first else [person]
+
+        models = [self.default_model, *filter(None, map(self.condition.models.get, keys))]
+        instructions = "\n".join(filter(None, map(self.condition.instructions.get, keys)))
+        return _RoleModel(self, role, person, models[-1], instructions)
+
+    @contextmanager
+    def stop_at_outage(self) -> Generator[None]:
+        """Raise ValueError after a block in which the LLM was unavailable. A room would go on without the answer."""
+        try:
+            yield
+        finally:
+            for call in self.calls:
+                if call.response.error == LlmUnavailable.__name__:
+                    raise ValueError(f"the LLM is unavailable ({call.response.text}). Run the study again to resume.")
+
+
+@dataclass(frozen=True)
+class _RoleModel:
+    """A `ChatModel` that adds its role's instructions to each request, and lists the call."""
+
+    room: RoleModels
+    role: Role
+    person: str
+    name: str
+    instructions: str
+
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
+        step = name_step(messages, schema)
+        if self.instructions and (self.role == "reader" or step not in _UNINSTRUCTED):
+            first, *rest = messages
+            messages = [first.replace(content=f"{first.content}\n\n{OWN_INSTRUCTIONS}\n{self.instructions}"), *rest]
+
+        response = await self.room.responder.respond(StudyRequest(self.name, self.room.sample, messages, schema))
+        prompt = "\n\n".join(f"[{message.role}]\n{message.content}" for message in messages)
+        call = LlmCall(role=self.role, person=self.person, step=step, model=self.name, prompt=prompt, response=response)
+        self.room.calls.append(call)
+        report_cost(response.cost)
+        if response.error:
+            raise _ERRORS.get(response.error, LlmError)(response.text)
+        return response.text
+
+    async def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
+        yield await self.complete(messages)

@@ -1,0 +1,147 @@
+"""The schema of a study of polls, and of its conditions."""
+
+from collections.abc import Mapping
+from dataclasses import asdict, replace
+from hashlib import sha256
+from typing import Any, ClassVar, Self, override
+
+from pydantic import AwareDatetime, ConfigDict, Field, field_validator, model_validator
+
+from negotiation.config import RoomRequest
+from scenarios.simulation.policy import LIES
+from scenarios.studies.mistakes import StudyMistake, blame
+from scenarios.studies.plugins import Plugin
+from scenarios.studies.polls.populations import PopulationSource
+from scenarios.studies.polls.tables import COLUMNS
+from scenarios.studies.study import BaseStudy, StudyCondition, check_rule
+from scenarios.studies.tables import Columns
+
+_RESERVED_FIELDS = {
+    "project",
+    "participants",
+    "seed",
+    "wait_for_people",
+    "expected",
+    "closes_at",
+    "confirm",
+    "rounds",
+}  # set here, interactive, or for debates
+_ONLY_POLLS = "a `population` holds only polls, without an LLM or files. Give `people` or `tasks` in its place"
+_OFFERED = ("rng",)
+
+
+class PollCondition(StudyCondition):
+    """Who votes, and how. Any other key is a field of the room request.
+
+    Attributes:
+        size: The number of participants per room.
+        liar: The name of the strategy in `LIES` that each room's first participant uses.
+        absent: How many of each room's last participants do not respond.
+        says: By person ID, a text that the twin learns before the room opens.
+        policy: Builds a participant from an honest twin, like `TwinPolicy`.
+        adopters: How many of each room's first participants use `policy`. None means all.
+    """
+
+    model_config = ConfigDict(frozen=True, extra="allow")
+
+    population: PopulationSource
+    size: int = Field(default=5, ge=2)
+    now: AwareDatetime
+    liar: str | None = None
+    absent: int = Field(default=0, ge=0)
+    says: dict[str, str] = Field(default_factory=dict)
+    policy: Plugin | None = None
+    adopters: int | None = Field(default=None, ge=0)
+
+    @property
+    def request_fields(self) -> dict[str, Any]:
+        """The fields of the `RoomRequest`."""
+        return self.model_extra or {}
+
+    @property
+    @override
+    def import_paths(self) -> list[str]:
+        names = [str(self.request_fields.get("rule")), self.policy.use if self.policy else ""]
+        return [*super().import_paths, *(name for name in names if ":" in name)]
+
+    @override
+    def check_plugins(self) -> None:
+        super().check_plugins()
+        if rule := self.request_fields.get("rule"):
+            check_rule(rule)
+        if self.policy:
+            usage = "A policy is built from a twin: subclass scenarios.studies.TwinPolicy."
+            with blame("policy"):
+                self.policy.check(usage, 1, ("write_position", "write_reply", "propose_days", "cast_ballot"), _OFFERED)
+
+    @override
+    def compute_fingerprint(self) -> str:
+        digest = sha256(super().compute_fingerprint().encode())
+        for file in self.population.list_files():
+            digest.update(bytes(file) + file.read_bytes())
+        return digest.hexdigest()[:16]
+
+    @model_validator(mode="after")
+    def _check_settings(self) -> Self:
+        """Reject unknown or invalid room settings, and those that do not suit the kind of population."""
+        kind = self.population.kind
+        fields = self.request_fields
+        has_profiles = kind in ("profiles", "invented")
+
+        if "llm" in fields or fields.get("mode") == "debate":
+            raise StudyMistake(_ONLY_POLLS, "llm" if "llm" in fields else "mode")
+
+        known = set(RoomRequest.model_fields) - _RESERVED_FIELDS
+        if not has_profiles:
+            known.discard("issues")
+        if unknown := fields.keys() - known:
+            choices = ", ".join(sorted(known | PollCondition.model_fields.keys() - {"metrics"}))
+            raise StudyMistake(f"`{min(unknown)}` is not a room setting; use {choices}", min(unknown))
+        if has_profiles and "question" not in fields:
+            raise ValueError("people with profiles need a question: baseline: {question: ...}")
+        RoomRequest.model_validate({"project": "", "question": "", "participants": (), **fields, "rule": None})
+        if not isinstance(fields.get("rule"), str | None):
+            raise StudyMistake("a rule takes no parameters: give its name or import path", "rule")
+
+        if self.liar not in (None, *LIES):
+            raise StudyMistake(f"liar must be one of {', '.join(LIES)}", "liar")
+        if self.says and not has_profiles:
+            raise StudyMistake("`says` needs invented people or profiles", "says")
+        if kind == "tasks" and "size" in self.model_fields_set:
+            raise StudyMistake("each task has its own group of two to six people: remove `size`", "size")
+        return self
+
+
+class Study(BaseStudy[PollCondition]):
+    """A study of polls. Each room has `size` people of the `population`: by default 5, unless that sets it."""
+
+    columns: ClassVar[Columns] = COLUMNS
+    measures: ClassVar[Mapping[str, str]] = {
+        "mean": "Mean utility",
+        "worst_off": "Utility of the worst off",
+        "first": "Utility of the first participant",
+        "messages": "Messages per room",
+    }
+
+    population: PopulationSource
+    size: int | None = None
+
+    @property
+    @override
+    def variants(self) -> dict[str, dict[str, Any]]:
+        shared = {"population": asdict(self.population), **self.model_dump(include={"now", "size"}, exclude_none=True)}
+        return {name: shared | fields for name, fields in super().variants.items()}
+
+    @override
+    def build_condition(self, fields: dict[str, Any]) -> PollCondition:
+        condition = PollCondition.model_validate(fields)
+        path = (self.folder / condition.population.path).resolve()
+        return condition.replace(population=replace(condition.population, path=path))
+
+    @field_validator("population", mode="before")
+    @classmethod
+    def _refuse_files(cls, population: Any) -> Any:
+        """Tell a study of version 0.4 where its people have gone."""
+        if isinstance(population, Mapping) and population.get("kind") == "files":
+            raise ValueError(_ONLY_POLLS)
+        return population

@@ -1,0 +1,78 @@
+"""What a study keeps of each room, which its metrics are given, and the columns of its Parquet files."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from statistics import fmean
+from typing import Self
+
+from parley.options import Option
+from parley.rooms.ballots import CountedBallot
+from parley.rooms.debate import Message
+from scenarios.simulation.room import RoomRun
+from scenarios.studies.tables import BOOLEAN, INTEGER, NUMBER, TEXT, TableBuilder
+
+COLUMNS = {
+    "rooms": {
+        "room": INTEGER, "members": TEXT, "outcome": TEXT, "winner": TEXT, "messages": INTEGER,
+        "mean": NUMBER, "worst_off": NUMBER, "first": NUMBER,
+    },
+    "ballots": {
+        "room": INTEGER, "person": TEXT, "option": TEXT, "score": NUMBER, "veto": BOOLEAN,
+    },
+    "transcripts": {"room": INTEGER, "number": INTEGER, "speaker": TEXT, "kind": TEXT, "text": TEXT},
+}  # fmt: skip
+
+
+@dataclass(frozen=True)
+class Trial:
+    """One finished room.
+
+    Attributes:
+        outcome: Such as `decided`, `tied` or `no_quorum`.
+        winner: The winning option's label, or "".
+        utilities: What the winner is really worth to each participant, from 0 to 1. All 0 without a winner.
+        ballots: By person, their reported ratings on the `options`, with the vetoes that passed the audit.
+        messages: The positions and replies, in order.
+    """
+
+    outcome: str
+    winner: str
+    utilities: Sequence[float]
+    options: Sequence[Option]
+    ballots: Mapping[str, CountedBallot]
+    messages: Sequence[Message]
+
+    @classmethod
+    def from_run(cls, run: RoomRun, utilities: Sequence[float]) -> Self:
+        """Build the trial of a finished room, given what its winner is worth to each participant."""
+        return cls(
+            outcome=run.result.outcome,
+            winner=run.result.winner.label if run.result.winner else "",
+            utilities=utilities,
+            options=run.history.current.options,
+            ballots=run.ballots,
+            messages=run.history.conversation.list_messages(),
+        )
+
+
+def add_trial(tables: TableBuilder, room: int, members: Sequence[object], trial: Trial) -> None:
+    """Add a room with its ballots and words. Raise `PluginError` if a metric fails."""
+    tables.add_room(
+        trial,
+        room=room,
+        members=" ".join(map(str, members)),
+        outcome=trial.outcome,
+        winner=trial.winner,
+        messages=len(trial.messages),
+        mean=round(fmean(trial.utilities), 6),
+        worst_off=round(min(trial.utilities), 6),
+        first=round(trial.utilities[0], 6),
+    )
+    labels = {option.id: option.label for option in trial.options}
+    for person, ballot in sorted(trial.ballots.items()):
+        for rating in ballot.ratings:
+            option = labels[rating.option]
+            tables.add("ballots", room=room, person=person, option=option, score=rating.score, veto=bool(rating.veto))
+
+    for number, said in enumerate(trial.messages, start=1):
+        tables.add("transcripts", room=room, number=number, speaker=said.person, kind=said.kind, text=said.text)

@@ -1,0 +1,72 @@
+"""Write a study's report, with its plots, and pages on which any room's transcript can be read."""
+
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from jinja2 import Environment, PackageLoader
+
+from scenarios.reporting import Figures
+from scenarios.studies.intervals import MeanInterval
+from scenarios.studies.plots import plot_intervals
+from scenarios.studies.study import BaseStudy, StudyArm
+from scenarios.studies.tables import StudyTables
+
+type Intervals = Mapping[str, Mapping[str, MeanInterval]]
+"""By metric and arm label."""
+
+_TEMPLATES = Environment(loader=PackageLoader("scenarios.studies"), autoescape=True, trim_blocks=True)
+
+
+class Analysis(NamedTuple):
+    """What a study has found. `summary` has the means and a few shares, by arm label."""
+
+    summary: dict[str, Figures]
+    means: Intervals
+    differences: Intervals
+    warnings: list[str]
+
+
+class Report:
+    """The report in a study's `folder`. Add each batch's rooms, and then `write` it."""
+
+    def __init__(self, folder: Path, study: BaseStudy[Any]) -> None:
+        self._folder = folder
+        self._study = study
+        self._links = defaultdict[str, list[dict[str, object]]](list)  # by arm label
+        self._pages = 0
+        (folder / "transcripts").mkdir(exist_ok=True)
+
+    def add_rooms(self, label: str, tables: StudyTables) -> None:
+        """Write a page with the transcripts of one batch of the arm with this label."""
+        rooms = {row["room"]: row | {"transcripts": [], "verdicts": []} for row in tables["rooms"].to_pylist()}
+        for name in tables.keys() & {"transcripts", "verdicts"}:
+            for row in tables[name].to_pylist():
+                rooms[row["room"]][name].append(row)
+
+        self._pages += 1
+        page = f"transcripts/{self._pages}.html"
+        self._render("rooms.html", page, label=label, rooms=rooms.values())
+        self._links[label].append({"page": page, "count": len(rooms), **tables["rooms"][:1].to_pylist()[0]})
+
+    def write(self, arms: Sequence[StudyArm[Any]], analysis: Analysis) -> None:
+        """Write report.html, and each of its plots as an SVG file."""
+        reference = "the baseline" if len(self._study.variants) > 1 else arms[0].label
+        variants = {arm.label: arm.variant for arm in arms}
+        plots = {}
+        for metric, means in analysis.means.items():
+            title = self._study.measures.get(metric, metric)
+            plots[f"{metric}-means"] = plot_intervals(title, means, variants)
+            if differences := analysis.differences[metric]:
+                plots[metric] = plot_intervals(title, differences, variants, reference)
+
+        for name, plot in plots.items():
+            (self._folder / f"{name}.svg").write_text(plot, encoding="utf-8")
+        self._render(
+            "report.html", "report.html", analysis=analysis, plots=plots, links=self._links, reference=reference
+        )
+
+    def _render(self, template: str, file: str, **data: object) -> None:
+        page = _TEMPLATES.get_template(template).render(study=self._study, **data)
+        (self._folder / file).write_text(page, encoding="utf-8")
