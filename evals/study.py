@@ -34,7 +34,7 @@ _ANSWERS: dict[str | None, object] = {
     "OpenAnswers": {"answers": [{"question": 1, "text": _VIEW, "used": [1]}]},
     "Judgements": {"judgements": [{"options": [number], **_RATING} for number in (1, 2)]},
     "MediatorText": {"headline": "Chess", "decision": "We play chess.", "picks": ["Chess"]},
-    "CheckedProposal": {"rating": 5},
+    "CheckedProposal": {"rating": 5, "struck": []},
 }
 
 

@@ -21,7 +21,7 @@ def plot_intervals(
         variants: Each label's variant, which sets its colour.
         reference: For differences, what the rows were compared with. A dot is hollow unless its interval excludes 0.
     """
-    colours = {name: f"C{index}" for index, name in enumerate(dict.fromkeys(variants[label] for label in rows))}
+    colours = {name: f"C{index}" for index, name in enumerate(dict.fromkeys(variants.values()))}
     with open_figure(6.5 + 0.075 * max(30, *map(len, rows)), 1.1 + 0.3 * len(rows)) as figure:
         quantity = f"Paired difference from {reference}" if reference else "Mean"
         axes = figure.add_subplot(title=title, xlabel=f"{quantity} (95% CI)")

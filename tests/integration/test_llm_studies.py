@@ -1,6 +1,7 @@
 """Studies of negotiations, with the scripted LLM behind a real endpoint."""
 
 import json
+import shutil
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -8,8 +9,10 @@ from pathlib import Path
 from threading import Event
 from typing import Any
 
+import nbformat
 import pytest
 import yaml
+from nbclient import NotebookClient
 
 from evals.negotiation.disputes import DISPUTES
 from parley.settings import REPOSITORY
@@ -171,6 +174,7 @@ def test_mute_twins_are_reported_loudly(llm: ScriptedEndpoint, capsys: pytest.Ca
         assert "nothing that the group may hear: Ana, Ben" in output
 
 
+@pytest.mark.filterwarnings("ignore:The LLM gave an unusable answer")
 @pytest.mark.parametrize("schema", ["QuestionOutput", "MediatorText", "CheckedProposal", "DecisionGrade"])
 def test_an_unusable_answer_is_counted_and_stops_no_study(llm: ScriptedEndpoint, schema: str) -> None:
     llm.play(Scenario(answers={"DecisionGrade": GRADE, schema: "{unusable"}))
@@ -212,6 +216,14 @@ def test_a_killed_study_resumes_without_repeating_a_call(llm: ScriptedEndpoint) 
     assert select(run_study(read_study(file), "out").rooms, "winner") == ["Chess"]
     assert [call.schema for call in llm.calls] == ["MediatorText", *["CheckedProposal"] * 3]
     assert estimate_study(read_study(file), "out").calls == 0
+
+
+def test_the_example_notebook_runs(llm: ScriptedEndpoint) -> None:
+    vote = {"ClosingVote": lambda call: {"choice": call.data["options"][0]}}
+    llm.play(Scenario(answers={**vote, "RevealedSecrets": {"revealed": []}}))
+    folder = shutil.copytree(REPOSITORY / "examples/studies", "studies", ignore=shutil.ignore_patterns("out"))
+    NotebookClient(nbformat.read("studies/liar.ipynb", as_version=4), timeout=None).execute(cwd=folder)
+    assert select(StudyResults(Path("studies/out/liar"), {}).rooms, "llm_failures") == [0] * 18
 
 
 def test_prose_without_an_llm_is_refused(tmp_path: Path) -> None:

@@ -201,11 +201,11 @@ def _estimate_calls(room: _PlannedRoom) -> dict[str, int]:
     size = len(room.people)
     judge = (room.task.answer is None) + bool(room.task.secrets)
     if condition.protocol.use == "poll":
-        return {"twins": 2 * size, "mediator": 1, "judge": judge}
+        return {"twins": size, "mediator": 1, "judge": judge}
 
     proposals = condition.rounds + condition.ask_people + condition.people_decide
     people = condition.ask_people + 2 * size * condition.people_decide
-    return {"twins": (3 + proposals) * size, "mediator": 2 + proposals, "people": people, "judge": judge}
+    return {"twins": (2 + proposals) * size, "mediator": 2 + proposals, "people": people, "judge": judge}
 
 
 def _read_source(source: str | Path) -> dict[str, bytes]:
