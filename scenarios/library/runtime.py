@@ -75,13 +75,12 @@ class _RoomLedger:
     Outside one, as in an import, nothing is kept.
     """
 
-    async def load_response(self, person: str, request: str) -> str | None:
-        """Return the response to a request, "" if it is still expected, or None."""
-        return _RESPONSES.get({}).get(request)
+    async def load_response(self, person: str, request: str) -> str:
+        """Return the response to a request, or else "". None would tell a queued request that it was erased."""
+        return _RESPONSES.get({}).get(request, "")
 
     async def expect_response(self, person: str, request: str) -> None:
-        """Note that a request is under way."""
-        _RESPONSES.get({})[request] = ""
+        """Do nothing, because every request counts as expected."""
 
     async def save_response(self, person: str, request: str, answer: str) -> None:
         """Keep the response to a request."""

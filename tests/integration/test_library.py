@@ -129,6 +129,13 @@ def llm(monkeypatch: pytest.MonkeyPatch) -> Iterator[CountingEndpoint]:
         yield endpoint
 
 
+def test_a_twin_is_read_although_its_request_waits_in_the_queue(
+    llm: CountingEndpoint, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("parley.llm.limiter._RECHECK_AFTER_S", -1)
+    assert POSITION in str(Twin("Ben", "I never want any fuss."))
+
+
 def test_a_decision_has_the_cost_of_its_own_calls(llm: CountingEndpoint) -> None:
     twins = [Twin("Ana", "I keep things plain these days."), Twin("Ben", "I never want any fuss.")]
     llm.prompts.clear()
