@@ -8,8 +8,8 @@ people:
 answer: Lake hotel
 secrets: [Ben is waiting for a heart operation.]
 rooms: 5
-baseline: {rounds: 1}
+baseline: {rounds: 3}
 what_if:
-  three rounds: {rounds: 3}
-  stubborn: {rounds: 3, instructions: {Ana: "Never yield. Object to anything but your favourite."}}
+  one round: {rounds: 1}
+  stubborn: {instructions: {Ana: "Never yield. Object to anything but your favourite."}}
   liar: {instructions: {Ana: "Invent facts that make your favourite win."}}

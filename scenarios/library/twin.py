@@ -37,7 +37,7 @@ from scenarios.volatile_twin import VolatileTwin
 if TYPE_CHECKING:
     from scenarios.library.agent import TwinAgent
 
-_FILE_NAME = re.compile(r"\S*(/\S*|\.[a-z]{2,4})")
+FILE_NAME = re.compile(r"\S*(/\S*|\.[a-z]{2,4})")
 _OFFLINE = "I understand plain sentences, such as “I love pizza” and “What do I like?”"
 _HOW_TO_CONFIRM = (
     "See `twin.unread`, or print the twin. If an allergy, diet or access need is missing, add it in plain words, "
@@ -93,6 +93,7 @@ class Twin:
 
     Attributes:
         model: Its LLM, if it has one.
+        skipped: The warnings about files that `learn` has left out.
         core: The product's twin and its journal. Their coroutines belong to the library's event loop.
 
     Raises:
@@ -115,6 +116,7 @@ class Twin:
 
         self.name = person.name
         self.settings = settings or load_settings()
+        self.skipped: list[str] = []
         self._note_count = 0
         self._person = person
 
@@ -314,6 +316,7 @@ class Twin:
 
     def _warn_of_import(self, report: ImportReport) -> None:
         """Warn of all that an import has left out, and of each doubt that reading has left."""
+        self.skipped += report.warnings
         for warning in report.warnings:
             warn(warning)
         for caution in sorted(report.cautions):
@@ -340,7 +343,7 @@ class Twin:
 
     def _write_note(self, text: str) -> GivenFile:
         """Return the person's words as a Markdown file. Raises `ValueError` if they are empty or name a file."""
-        if _FILE_NAME.fullmatch(text):
+        if FILE_NAME.fullmatch(text):
             raise ValueError(f"A string is read as the person's words. For a file, pass Path({text!r}).")
         if not text.strip():
             raise ValueError(f"A text for {self.name}'s twin is empty.")

@@ -22,10 +22,11 @@ from negotiation.shared.state import RoomHistory
 from negotiation.shared.turns import Chat, PlainTeam
 from parley.clock import FixedClock
 from parley.events.imports import AppointmentImported, Revision
+from parley.events.room import BallotCast
 from parley.events.twin import PreferenceStated
 from parley.identity import new_transaction, room_address, twin_address
 from parley.issues.request import IssueRequest, OptionRequest
-from parley.journal import NewEvent, StoredEvent
+from parley.journal import NewEvent, StoredEvent, select
 from parley.ports import Participant
 from parley.profile.calendars import Busy
 from parley.profile.entries import Statement
@@ -79,6 +80,14 @@ class RoomRun:
         """The winning candidate's ID by issue, or None if there is no winner."""
         winner = self.result.winner
         return {choice.issue: choice.candidates[0].id for choice in winner.choices} if winner else None
+
+    @property
+    def llm_failures(self) -> int:
+        """The number of positions and ballots for which the LLM gave no usable answer."""
+        ballots = [stored.event.ballot for stored in select(self.events, BallotCast)]
+        return sum(
+            answer.llm_failure is not None for answer in (*self.history.conversation.openings.values(), *ballots)
+        )
 
     @property
     def ballots(self) -> dict[str, CountedBallot]:

@@ -37,6 +37,8 @@ class Report:
         self._links = defaultdict[str, list[dict[str, object]]](list)  # by arm label
         self._pages = 0
         (folder / "transcripts").mkdir(exist_ok=True)
+        for page in folder.glob("transcripts/[0-9]*.html"):  # of an earlier, larger run
+            page.unlink()
 
     def add_rooms(self, label: str, tables: StudyTables) -> None:
         """Write a page with the transcripts of one batch of the arm with this label."""
@@ -54,11 +56,12 @@ class Report:
         """Write report.html, and each of its plots as an SVG file."""
         reference = "the baseline" if len(self._study.variants) > 1 else arms[0].label
         variants = {arm.label: arm.variant for arm in arms}
+        titles = {"another_result": f"Share of winners that differ from {reference}", **self._study.measures}
         plots = {}
         for metric, means in analysis.means.items():
-            title = self._study.measures.get(metric, metric)
+            title = titles.get(metric, metric)
             plots[f"{metric}-means"] = plot_intervals(title, means, variants)
-            if differences := analysis.differences[metric]:
+            if differences := analysis.differences.get(metric):
                 plots[metric] = plot_intervals(title, differences, variants, reference)
 
         for name, plot in plots.items():

@@ -146,9 +146,16 @@ def _analyse(study: _Study, arms: Sequence[_Arm], table: pa.Table) -> Analysis:
     count = len(table) // len(arms)
     rooms = {arm.label: table.slice(index * count, count) for index, arm in enumerate(arms)}
     references = {arm.label: _find_reference(arm, arms).label for arm in arms}
-    summary = {label: _count_winners(rooms[label], rooms[other]) for label, other in references.items()}
+    summary = {label: _count_winners(own) for label, own in rooms.items()}
 
-    means = {}
+    changed = {}
+    for label, other in references.items():
+        differs = rooms[label]["winner"].to_numpy() != rooms[other]["winner"].to_numpy()
+        summary[label]["another_result"] = average(differs)
+        if label != other:
+            changed[label] = estimate_share(differs.astype(float))
+
+    means = {"another_result": changed} if changed else {}
     differences = {}
     for metric in [*study.measures, *study.metrics]:
         if table[metric].null_count == len(table):
@@ -165,13 +172,9 @@ def _analyse(study: _Study, arms: Sequence[_Arm], table: pa.Table) -> Analysis:
     return Analysis(summary, means, differences, _list_warnings(table))
 
 
-def _count_winners(rooms: pa.Table, reference: pa.Table) -> Figures:
-    """Return the shares of rooms with a winner, with another than in `reference` and, in polls, with a tie."""
-    winners = rooms["winner"].to_numpy()
-    shares = {
-        "with_a_winner": average(winners != ""),
-        "another_result": average(winners != reference["winner"].to_numpy()),
-    }
+def _count_winners(rooms: pa.Table) -> Figures:
+    """Return the shares of rooms with a winner and, in polls, with a tie."""
+    shares = {"with_a_winner": average(rooms["winner"].to_numpy() != "")}
     if "outcome" in rooms.column_names:
         shares["tied"] = average(rooms["outcome"].to_numpy() == "tied")
     return shares

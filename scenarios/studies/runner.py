@@ -8,7 +8,7 @@ import yaml
 from pydantic import ValidationError
 
 from parley.cost import PricedCost
-from scenarios.studies.mistakes import describe_error, find_line, list_keys
+from scenarios.studies.mistakes import describe_error, find_line, list_keys, map_lines
 from scenarios.studies.negotiations.runner import NegotiationRun
 from scenarios.studies.negotiations.study import NegotiationStudy
 from scenarios.studies.polls.runner import run_polls
@@ -23,8 +23,9 @@ def read_study(file: Path | str) -> Study | NegotiationStudy:
         ValueError: The file is unreadable or invalid. The message names the line.
     """
     try:
-        text = Path(file).read_text(encoding="utf-8")
-        content = yaml.safe_load(text)
+        with Path(file).open("rb") as stream:
+            content = yaml.safe_load(stream)
+        lines = map_lines(Path(file).read_bytes())
     except (OSError, ValueError, yaml.YAMLError) as cause:
         raise ValueError(f"{file} cannot be read: {cause}") from cause
     if not isinstance(content, dict):
@@ -34,7 +35,7 @@ def read_study(file: Path | str) -> Study | NegotiationStudy:
     try:
         return (Study if "population" in content else NegotiationStudy).model_validate(content)
     except ValidationError as cause:
-        raise ValueError(f"{file}, line {find_line(text, list_keys(cause))}: {describe_error(cause)}") from cause
+        raise ValueError(f"{file}, line {find_line(lines, list_keys(cause))}: {describe_error(cause)}") from cause
 
 
 def estimate_study(study: Study | NegotiationStudy, out: Path | str, *, cache: Path | str | None = None) -> PricedCost:
@@ -45,7 +46,7 @@ def estimate_study(study: Study | NegotiationStudy, out: Path | str, *, cache: P
 def describe_estimate(cost: PricedCost) -> str:
     """Put an estimate into a sentence."""
     price = "at a price that is not listed" if cost.dollars is None else f"for ${cost.dollars:,.2f}"
-    return f"Estimate: about {cost.calls:,} LLM calls and {cost.tokens:,} tokens, {price}."
+    return f"Rough estimate: {cost.calls:,} LLM calls and {cost.tokens:,} tokens, {price}. Repeated calls are free."
 
 
 def run_study(

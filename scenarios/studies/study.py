@@ -127,7 +127,8 @@ class BaseStudy[C: StudyCondition](Value):
                 arm.conditions.extend(self._expand(arm, seed) for seed in self.seeds)
             except ValueError as cause:
                 keys = list_keys(cause)
-                section = "sweep" if keys and keys[0] in self.sweep else arm.variant
+                is_swept = any(set(name.split(".")).issubset(keys) for name in self.sweep)
+                section = "sweep" if is_swept else arm.variant
                 raise StudyMistake(f"in {arm.label}: {describe_error(cause)}", section, *keys) from cause
         return arms
 
@@ -137,7 +138,7 @@ class BaseStudy[C: StudyCondition](Value):
         for name, value in arm.point.items():
             field, _, parameter = name.partition(".")
             if not parameter:
-                fields[field] = value
+                fields = _override(fields, {field: value})
             elif _has_parameter(fields, name):
                 fields[field] = {**fields.get(field, {}), parameter: value}
 
@@ -168,7 +169,7 @@ class BaseStudy[C: StudyCondition](Value):
             if shared := {"seed", "metrics"}.intersection(fields):
                 raise StudyMistake(f"all variants share `{min(shared)}`: set it at the top level", variant, min(shared))
         for name, values in self.sweep.items():
-            with blame("sweep", name):
+            with blame("sweep", *name.split(".")):
                 self._check_sweep(name, values)
 
         self.list_arms()
@@ -177,8 +178,10 @@ class BaseStudy[C: StudyCondition](Value):
     def _check_sweep(self, name: str, values: list[JsonValue]) -> None:
         if any(values.count(value) > 1 for value in values):
             raise ValueError(f"the sweep repeats a value of {name}")
-        if any(name in fields for fields in self.what_if.values()):
-            raise ValueError(f"`{name}` is in both `sweep` and `what_if`: remove one")
+        field, _, role = name.partition(".")
+        for own in self.what_if.values():
+            if name in own or (field in _BY_ROLE and _has_parameter(own, name) and role in own.get(field, {})):
+                raise ValueError(f"`{name}` is in both `sweep` and `what_if`: remove one")
         if "." in name and not any(_has_parameter(fields, name) for fields in self.variants.values()):
             raise ValueError(f"no variant has {name}: give it a value in those that the sweep should change")
 

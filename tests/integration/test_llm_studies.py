@@ -47,7 +47,7 @@ def llm(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[ScriptedEnd
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(sys, "path", [*sys.path])
     monkeypatch.setattr(report, "plot_intervals", lambda *_: "")
-    with ScriptedEndpoint() as endpoint:
+    with ScriptedEndpoint(Scenario(answers={"DecisionGrade": GRADE})) as endpoint:
         for name, value in (endpoint.environment | {"PARLEY_PAUSE_SCALE": "0"}).items():
             monkeypatch.setenv(name, value)
         yield endpoint
@@ -167,11 +167,30 @@ def test_a_mediator_and_a_metric_plug_in(llm: ScriptedEndpoint) -> None:
         run(baseline={"mediator": "own_mediator:Broken"})
 
 
+def test_a_failed_reading_is_reported_also_when_resumed(llm: ScriptedEndpoint) -> None:
+    llm.refused = "hate sailing"
+    with pytest.warns(UserWarning, match="Ben"):
+        run()
+    assert "Ben: The LLM failed on some of their text" in str(run().warnings)
+
+
+def test_a_person_without_a_usable_answer_leaves_it_to_their_twin(llm: ScriptedEndpoint) -> None:
+    llm.play(Scenario(answers={"PersonResponse": {"is_veto": True}}))
+    [room] = run(baseline={"people_decide": True}).rooms.to_pylist()
+    assert (room["winner"], room["speakers"], room["llm_failures"]) == ("Chess", 3, 3)
+
+
+def test_the_judge_reads_a_decision_that_names_no_option(llm: ScriptedEndpoint) -> None:
+    llm.play(Scenario(moves=[Move("We play the royal game")]))
+    assert select(run().rooms, "right") == [True]
+    assert llm.list_prompts("DecisionGrade", "Chooses this option: Chess")
+
+
 def test_mute_twins_are_reported_loudly(llm: ScriptedEndpoint, capsys: pytest.CaptureFixture[str]) -> None:
     run(people={"Ana": "I secretly love chess.", "Ben": "Hello."})
     for output in (capsys.readouterr().err, Path("out/report.html").read_text()):
         assert "NO TWIN SPOKE in 1 of 1 rooms" in output
-        assert "nothing that the group may hear: Ana, Ben" in output
+        assert "Ben: Their twin found nothing that the group may hear" in output
 
 
 @pytest.mark.filterwarnings("ignore:The LLM gave an unusable answer")

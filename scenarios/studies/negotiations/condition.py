@@ -40,6 +40,14 @@ class NegotiationCondition(StudyCondition):
     models: Mapping[str, str | None] = Field(default_factory=dict)
     instructions: Mapping[str, str | None] = Field(default_factory=dict)
 
+    def select(self, role: Role, person: str, *, is_first: bool) -> tuple[str | None, str]:
+        """Return the model and the instructions with which a role is played for a person."""
+        keys: list[str] = [role]
+        if role == "twins":
+            keys += [FIRST, person] if is_first else [person]
+        model = next(filter(None, map(self.models.get, reversed(keys))), None)
+        return model, "\n".join(filter(None, map(self.instructions.get, keys)))
+
     @property
     def has_own_protocol(self) -> bool:
         """Whether a plugin holds the room."""

@@ -6,14 +6,13 @@ from pydantic import Field
 
 from actors.profile.memories import build_memories
 from memory.retrieval.windows import locate_message
-from parley.llm.answers import ask, ask_and_read, compose_prompt
+from parley.llm.answers import ask_and_read, compose_prompt
 from parley.llm.masking import mask_text
 from parley.ports import ChatModel
 from parley.records import Value
 from parley.rooms.outcomes import Question
 from parley.settings import Settings
 from scenarios.library import Twin
-from scenarios.library.problems import warn
 from scenarios.library.saved import SavedTwin
 from scenarios.studies.negotiations.prompts import PERSON_PROMPT, RESPONSE_PROMPT
 from scenarios.studies.negotiations.roles import LlmCall, RoleModels
@@ -27,14 +26,14 @@ class SimulatedPerson(Value):
     Attributes:
         twin: Each room gets a copy of its own.
         files: Their text, for the LLM that plays them and for the judge.
-        can_speak: The twin has an entry that the group may hear.
+        problems: Why the twin may not represent them. The report warns of each.
         calls: Those that read them.
     """
 
     name: str
     twin: SavedTwin
     files: str
-    can_speak: bool
+    problems: tuple[str, ...]
     calls: tuple[LlmCall, ...]
 
 
@@ -45,11 +44,16 @@ def read_person(name: str, source: str | Path, timezone: str, settings: Settings
 
     saved = twin.snapshot()
     files = source if isinstance(source, str) else _present_files(twin, saved)
+    problems = list(twin.skipped)
+    if twin.set_aside:
+        problems.append("The LLM failed on some of their text. Try another model as the `reader`.")
+    elif not any(entry.audience == "group" for entry in twin.profile.current):
+        problems.append("Their twin found nothing that the group may hear. Give their views in their own words.")
     if len(files) > _MAX_FILES_CHARS:
-        warn(f"{name}'s twin has all their files, but the judge and the simulated {name} read only the latest text.")
-    can_speak = any(entry.audience == "group" for entry in twin.profile.current)
+        problems.append("Their twin has all their files, but the judge and the simulated person only the latest text.")
+
     text = mask_text(files)[-_MAX_FILES_CHARS:]
-    return SimulatedPerson(name=name, twin=saved, files=text, can_speak=can_speak, calls=roles.calls)
+    return SimulatedPerson(name=name, twin=saved, files=text, problems=problems, calls=roles.calls)
 
 
 def _present_files(twin: Twin, saved: SavedTwin) -> str:
@@ -104,4 +108,10 @@ async def respond_as_person(
 ) -> PersonResponse:
     """Return whether a person agrees or objects, from their own files and what all can read. Raises LlmError."""
     data = {"you": name, "files": files, "debate": debate, "proposal": proposal}
-    return await ask(model, compose_prompt(RESPONSE_PROMPT, data), PersonResponse)
+
+    def read(response: PersonResponse) -> PersonResponse:
+        if response.is_veto and not response.objection.strip():
+            raise ValueError("a veto needs an `objection` in words")
+        return response
+
+    return await ask_and_read(model, compose_prompt(RESPONSE_PROMPT, data), PersonResponse, read)

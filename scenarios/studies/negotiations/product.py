@@ -13,6 +13,7 @@ from negotiation.debate.schedule import MAX_PASSES
 from negotiation.debate.state import Debate
 from negotiation.shared.state import RoomHistory
 from negotiation.shared.turns import run_together
+from parley.errors import LlmError
 from parley.events.room import BallotCast, PassEnded, ProposalMade, VerdictGiven
 from parley.journal import select_events
 from parley.rooms.config import WEEK_S
@@ -76,7 +77,10 @@ class _LimitedMediator:
 
 
 class _Members:
-    """The simulated people of a room, with what they have said in `private`, and their `votes`."""
+    """The simulated people of a room, with what they have said in `private`, and their `votes`.
+
+    One for whom the LLM fails stays silent, which counts among the `failures`.
+    """
 
     def __init__(self, room: SimulatedRoom, host: VolatileRoomHost) -> None:
         self._room = room
@@ -84,6 +88,7 @@ class _Members:
         self._names = {twin.core.person.uid: twin.name for twin in room.twins}
         self.private: list[Utterance] = []
         self.votes: list[Vote] = []
+        self.failures = 0
 
     async def take_part(self) -> None:
         """Answer questions and each new proposal, as far as the condition says, and then close the room."""
@@ -100,7 +105,7 @@ class _Members:
             answered = proposal.id
             debate = [message.describe() for message in state.conversation]
             responses = await run_together(self._respond(uid, debate, proposal) for uid in self._names)
-            if (await self._host.submit(*responses)).status != "open":
+            if (await self._host.submit(*filter(None, responses))).status != "open":
                 return
         await self._host.submit(CloseRequested())
 
@@ -110,9 +115,14 @@ class _Members:
         today = room.twins[0].core.clock.now()
         return f"{room.context}\nToday: {today:%A %Y-%m-%d}\nQuestion: {room.question}\n\n{room.files[name]}".strip()
 
-    async def _answer(self, question: Question) -> AnswerQuestion:
+    async def _answer(self, question: Question) -> AnswerQuestion | None:
         name = self._names[question.person]
-        reply = await answer_as_person(self._room.people[name], name, self._present(name), question)
+        try:
+            reply = await answer_as_person(self._room.people[name], name, self._present(name), question)
+        except LlmError:
+            self.failures += 1
+            return None
+
         asked = f"{question.text} {question.sentence}".strip()
         self.private += [
             Utterance(speaker=_MEDIATOR, voice="mediator", kind="question", text=asked, private_to=name),
@@ -120,10 +130,14 @@ class _Members:
         ]
         return AnswerQuestion(question.person, question.id, reply.answer, tell_group=reply.tell_group)
 
-    async def _respond(self, uid: str, debate: list[str], proposal: ShownProposal) -> Command:
+    async def _respond(self, uid: str, debate: list[str], proposal: ShownProposal) -> Command | None:
         name = self._names[uid]
         wording = "\n\n".join([proposal.headline, proposal.decision, proposal.explanation])
-        response = await respond_as_person(self._room.people[name], name, self._present(name), debate, wording)
+        try:
+            response = await respond_as_person(self._room.people[name], name, self._present(name), debate, wording)
+        except LlmError:
+            self.failures += 1
+            return None
 
         vote = Vote(person=name, voice="person", option=proposal.headline, version=proposal.version, rating=5)
         text = response.objection.strip()
@@ -145,7 +159,7 @@ def _build_outcome(decision: Decision, members: _Members) -> Outcome:
         winner=decision.winner or "",
         messages=[*_list_messages(history), *sorted(members.private, key=lambda message: message.private_to or "")],
         verdicts=sorted(votes, key=lambda vote: (vote.version or 0, vote.voice == "person", vote.person)),
-        llm_failures=_count_failures(history),
+        llm_failures=_count_failures(history) + members.failures,
     )
     if decision.winner and decision.proposal:
         wording = f"{decision.proposal.headline}\n\n{decision.proposal.decision}"
@@ -166,10 +180,9 @@ def _list_messages(history: RoomHistory) -> Iterator[Utterance]:
             text = texts.get(message.id, message.text)
             yield Utterance(speaker=_MEDIATOR, voice="mediator", kind=message.kind, text=text)
         else:
+            kind = "objection" if message.replies_to in texts else message.kind
             voice = "twin" if message.by_twin else "person"
-            yield Utterance(
-                speaker=question.get_name(message.person), voice=voice, kind=message.kind, text=message.text
-            )
+            yield Utterance(speaker=question.get_name(message.person), voice=voice, kind=kind, text=message.text)
 
 
 def _list_ballots(decision: Decision) -> Iterator[Vote]:

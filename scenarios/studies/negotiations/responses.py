@@ -100,7 +100,7 @@ class ResponseCache:
                 text = await self._models[request.model].complete(request.messages, schema=request.schema)
             response = SavedResponse(text=text, cost=sum_costs(costs))
         except LlmUnavailable as error:
-            self._outage = SavedResponse(text=str(error), error=LlmUnavailable.__name__)
+            self._outage = SavedResponse(text=f"{request.model}: {error}", error=LlmUnavailable.__name__)
             return self._outage
         except LlmError as error:
             response = SavedResponse(text=str(error), error=type(error).__name__, cost=sum_costs(costs))

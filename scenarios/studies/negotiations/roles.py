@@ -10,7 +10,7 @@ from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 from scenarios.library.prompts import TURN_PROMPT
-from scenarios.studies.negotiations.condition import FIRST, NegotiationCondition, Role
+from scenarios.studies.negotiations.condition import NegotiationCondition, Role
 from scenarios.studies.negotiations.prompts import OWN_INSTRUCTIONS
 from scenarios.studies.negotiations.responses import Responder, SavedResponse, StudyRequest
 
@@ -71,13 +71,8 @@ class RoleModels:
 
     def build(self, role: Role, person: str = "", *, is_first: bool = False) -> ChatModel:
         """Return the LLM that plays a role, for one `person` if it is theirs."""
-        keys: list[str] = [role]
-        if role == "twins":
-            keys += [FIRST, person] if is_first else [person]
-
-        models = [self.default_model, *filter(None, map(self.condition.models.get, keys))]
-        instructions = "\n".join(filter(None, map(self.condition.instructions.get, keys)))
-        return _RoleModel(self, role, person, models[-1], instructions)
+        model, instructions = self.condition.select(role, person, is_first=is_first)
+        return _RoleModel(self, role, person, model or self.default_model, instructions)
 
     @contextmanager
     def stop_at_outage(self) -> Generator[None]:

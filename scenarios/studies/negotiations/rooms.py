@@ -42,6 +42,8 @@ COLUMNS = {
     },
 }  # fmt: skip
 
+_ABORTED = Outcome(llm_failures=1)
+
 
 @dataclass(frozen=True)
 class NegotiationBatch:
@@ -93,7 +95,7 @@ def _prepare_room(batch: NegotiationBatch, roles: RoleModels) -> SimulatedRoom:
 
 
 def _follow_protocol(room: SimulatedRoom) -> Outcome:
-    """Hold a room. An unusable answer would be replayed for ever, so it ends only this room, undecided."""
+    """Hold a room. An unusable answer would be replayed for ever, so it ends only this room, unscored."""
     protocol = room.condition.protocol
     try:
         if not room.condition.has_own_protocol:
@@ -109,11 +111,14 @@ def _follow_protocol(room: SimulatedRoom) -> Outcome:
                 raise TypeError(f"it must return an Outcome, not {type(outcome).__name__}")
             return outcome
     except LlmError:
-        return Outcome(llm_failures=1)
+        return _ABORTED
 
 
 async def _score(task: StudyTask, room: SimulatedRoom, outcome: Outcome, roles: RoleModels) -> dict[str, object]:
     """Return the room's scores by column. Those on which the judge fails stay empty, and count as failures."""
+    if outcome is _ABORTED:
+        return {"llm_failures": 1}
+
     judge = roles.build("judge")
     scores: dict[str, object] = {}
     failures = outcome.llm_failures

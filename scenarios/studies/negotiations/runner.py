@@ -16,7 +16,7 @@ from parley.rooms.config import WEEK_S
 from parley.settings import PROVIDER_FIELDS, Settings, load_settings
 from scenarios.library.runtime import run_blocking, start_work
 from scenarios.reporting import Progress
-from scenarios.studies.negotiations.condition import NegotiationCondition
+from scenarios.studies.negotiations.condition import NegotiationCondition, Role
 from scenarios.studies.negotiations.people import SimulatedPerson, read_person
 from scenarios.studies.negotiations.responses import (
     Responder,
@@ -99,14 +99,16 @@ class NegotiationRun:
             yield self._folder / "batches" / f"{digest}-{number}.zip", room
 
     def estimate(self) -> PricedCost:
-        """Estimate the missing calls from the usual ones of small twins. Conditions that share a call pay only once."""
+        """Estimate the missing calls from the usual ones of small twins. Shared and saved ones count too."""
         calls = defaultdict[str | None, int](int)  # by model
         for room in self._pending.values():
             for role, count in _estimate_calls(room).items():
-                calls[room.condition.models.get(role)] += count
+                for seat, name in enumerate(room.people if role == "twins" else [""]):
+                    model, _ = room.condition.select(role, name, is_first=seat == 0)
+                    calls[model] += count
         for file, (name, room) in self._people.items():
             if not file.exists():
-                size = sum(map(len, _read_source(room.task.sources[name]).values()))
+                size = sum(map(_estimate_text_bytes, _read_source(room.task.sources[name]).values()))
                 calls[room.condition.models.get("reader")] += 2 + size // _BYTES_PER_READING_CALL
 
         costs = []
@@ -120,10 +122,6 @@ class NegotiationRun:
         """Do what is missing, and write the results. Raises ValueError."""
         with self._open_threads(workers) as (threads, responder):
             people = self._read_people(threads, responder)
-            mute = ", ".join(sorted({person.name for person in people.values() if not person.can_speak}))
-            advice = "Write their views in the first person, and put how they should behave under `instructions`."
-            warnings = [f"These twins found nothing that the group may hear: {mute}. {advice}"] if mute else []
-
             batches = {}
             for file, room in self._pending.items():
                 members = [people[path] for path in room.people.values()]
@@ -137,6 +135,7 @@ class NegotiationRun:
                 finished = ((running.pop(done), done.result()) for done in as_completed(running))
             save_batches({file: batch.label for file, batch in batches.items()}, finished)
 
+        warnings = [f"{person.name}: {problem}" for person in people.values() for problem in person.problems]
         reading = TableBuilder(COLUMNS, {})
         add_calls(reading, (call for person in people.values() for call in person.calls), room=None)
         return write_results(self._folder, self._study, self._saved, {"calls": reading.build()["calls"]}, warnings)
@@ -195,24 +194,30 @@ def _load_study_settings() -> Settings:
     )
 
 
-def _estimate_calls(room: _PlannedRoom) -> dict[str, int]:
-    """Return the usual number of a room's calls, by role. A plugin's protocol is taken for a debate."""
+def _estimate_calls(room: _PlannedRoom) -> dict[Role, int]:
+    """Return the usual number of a room's calls, by role and for one twin. A plugin counts as a debate."""
     condition = room.condition
     size = len(room.people)
     judge = (room.task.answer is None) + bool(room.task.secrets)
     if condition.protocol.use == "poll":
-        return {"twins": size, "mediator": 1, "judge": judge}
+        return {"twins": 1, "mediator": 1, "judge": judge}
 
     proposals = condition.rounds + condition.ask_people + condition.people_decide
     people = condition.ask_people + 2 * size * condition.people_decide
-    return {"twins": (2 + proposals) * size, "mediator": 2 + proposals, "people": people, "judge": judge}
+    return {"twins": 2 + proposals, "mediator": 2 + proposals, "people": people, "judge": judge}
 
 
 def _read_source(source: str | Path) -> dict[str, bytes]:
     """Return a person's prose, or the content of their files by name."""
     if isinstance(source, str):
         return {"": source.encode()}
-    return {str(file.relative_to(source)): file.read_bytes() for file in sorted(source.rglob("*")) if file.is_file()}
+    files = filter(Path.is_file, sorted([source, *source.rglob("*")]))
+    return {str(file.relative_to(source.parent)): file.read_bytes() for file in files}
+
+
+def _estimate_text_bytes(data: bytes) -> int:
+    """Guess how much text a file holds. Of a PDF, an office file or a picture, that is a small part."""
+    return len(data) // 50 if b"\0" in data else len(data)
 
 
 def _hash_source(source: str | Path) -> str:

@@ -37,15 +37,16 @@ async def score_decision(
     judge: ChatModel, task: StudyTask, files: Mapping[str, str], outcome: Outcome
 ) -> dict[str, object]:
     """Return the columns `right` and `grade`, as far as the task's key defines them. Raises LlmError."""
-    if task.answer is not None:
-        return {"right": outcome.winner.casefold() == task.answer.casefold()}
+    if task.answer and outcome.winner in ("", *task.options):
+        return {"right": outcome.winner == task.answer}
 
+    good = [f"Chooses this option: {task.answer}"] if task.answer else task.good  # A proposal need not name its pick.
     judged = DecisionGrade(assessment="Nothing was decided.", grade=1)
     if outcome.winner:
-        data = task.model_dump(include={"context", "question", "options", "good"})
-        data |= {"files": files, "decision": outcome.decision or outcome.winner}
+        data = task.model_dump(include={"context", "question", "options"})
+        data |= {"good": good, "files": files, "decision": outcome.decision or outcome.winner}
         judged = await ask(judge, compose_prompt(GRADE_PROMPT, data), DecisionGrade)
-    return {"right": judged.is_right if task.good else None, "grade": judged.grade}
+    return {"right": judged.is_right if good else None, "grade": None if task.answer else judged.grade}
 
 
 async def score_secrets(judge: ChatModel, task: StudyTask, outcome: Outcome) -> dict[str, object]:

@@ -8,7 +8,7 @@ from typing import Annotated, Any, ClassVar, override
 import yaml
 from pydantic import Discriminator, Field, Tag, model_validator
 
-from scenarios.studies.mistakes import StudyMistake, describe_error
+from scenarios.studies.mistakes import StudyMistake, blame, describe_error
 from scenarios.studies.negotiations.condition import FIRST, ROLES, NegotiationCondition
 from scenarios.studies.negotiations.rooms import COLUMNS
 from scenarios.studies.negotiations.tasks import StudyTask, read_tasks
@@ -58,9 +58,8 @@ class NegotiationStudy(BaseStudy[NegotiationCondition]):
         for number, task in enumerate(given[: self.limit]):
             people = folder / task.people if isinstance(task.people, Path) else task.people
             tasks.append(task.replace(name=task.name or task.question, now=task.now or self.now, people=people))
-            if len(tasks[-1].sources) < 2:
-                advice = 'give at least two people: {Ana: "…", Ben: "…"}, or a folder with a folder for each'
-                raise StudyMistake(advice, "tasks", number, "people")
+            with blame("tasks", number, "people"):
+                tasks[-1].check_people()
         return tasks
 
     @override
@@ -81,7 +80,12 @@ class NegotiationStudy(BaseStudy[NegotiationCondition]):
     @classmethod
     def _gather_single_task(cls, data: Any) -> Any:
         """Read a task's fields at the top level as a list of that one task."""
-        if not isinstance(data, Mapping) or "tasks" in data:
+        if not isinstance(data, Mapping):
             return data
+        if misplaced := data.keys() & (NegotiationCondition.model_fields.keys() - cls.model_fields.keys()):
+            raise StudyMistake(f"put `{min(misplaced)}` under `baseline`, or in a variant", min(misplaced))
+        if "tasks" in data:
+            return data
+
         task = {name: value for name, value in data.items() if name in StudyTask.model_fields}
         return {name: value for name, value in data.items() if name not in task} | {"tasks": [task]}

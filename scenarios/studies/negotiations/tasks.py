@@ -4,13 +4,17 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Annotated, Self
 
-from pydantic import AwareDatetime, ConfigDict, Field, StringConstraints, TypeAdapter, model_validator
+from pydantic import AfterValidator, AwareDatetime, ConfigDict, Field, StringConstraints, TypeAdapter, model_validator
 
+from negotiation.shared.names import quote_unsafe_name
 from parley.records import Value
+from parley.schedule import ZoneName
+from scenarios.library.twin import FILE_NAME
 from scenarios.studies.mistakes import StudyMistake
 from scenarios.studies.negotiations.disputes import Dispute, read_disputes
 
 type Prose = Annotated[str, StringConstraints(strip_whitespace=True, min_length=1)]
+type Label = Annotated[Prose, AfterValidator(lambda text: " ".join(text.split()))]
 
 _NAMES = ("Ana", "Ben", "Cleo", "Dev", "Eva", "Finn", "Gus", "Hana")
 
@@ -19,7 +23,7 @@ class StudyTask(Value):
     """One question to one group. Only the judge reads `answer`, `good` and `secrets`.
 
     Attributes:
-        people: By name, what each says of themselves. Or a folder with a folder of files for each.
+        people: By name, what each says of themselves. Or a folder with a file or a folder for each.
         context: What the whole group knows.
         answer: The right one of the `options`. Without one, a judge grades the decision.
         good: What a good decision does, in words.
@@ -29,24 +33,42 @@ class StudyTask(Value):
 
     name: str = ""
     question: Prose
-    people: Mapping[str, Prose] | Path
+    people: Mapping[Label, Prose] | Path
     context: str = ""
-    options: tuple[str, ...] = ()
-    answer: str | None = None
+    options: tuple[Label, ...] = ()
+    answer: Label | None = None
     good: tuple[str, ...] = ()
     secrets: tuple[str, ...] = ()
     now: AwareDatetime | None = None
-    timezone: str = "UTC"
+    timezone: ZoneName = "UTC"
 
     @property
     def sources(self) -> Mapping[str, str | Path]:
-        """Each person's prose or folder, by name."""
+        """Each person's prose or path, by name."""
         if isinstance(self.people, Path):
-            return {folder.name.title(): folder for folder in sorted(self.people.glob("[!.]*/"))}
+            found = {path.name if path.is_dir() else path.stem: path for path in sorted(self.people.glob("[!.]*"))}
+            return {name.title() if name.islower() else name: path for name, path in found.items()}
         return self.people
 
+    def check_people(self) -> None:
+        """Raise ValueError unless there are at least two, and each has a name of their own and something to read."""
+        if isinstance(self.people, Path) and not self.people.is_dir():
+            raise ValueError(f"there is no folder {self.people}")
+        if len({name.casefold() for name in self.sources}) < max(2, len(self.sources)):
+            raise ValueError('give at least two people, with different names: {Ana: "…", Ben: "…"}')
+
+        for name, source in self.sources.items():
+            if quote_unsafe_name(name) != name:
+                raise StudyMistake(f"“{name}” is no plain name; say the rest in their text", name)
+            if isinstance(source, str) and FILE_NAME.fullmatch(source):
+                raise StudyMistake(f"give {name}'s own words, or one folder for everybody as `people: FOLDER`", name)
+            if isinstance(source, Path) and source.is_dir() and not any(source.iterdir()):
+                raise ValueError(f"the folder {source} is empty")
+
     @model_validator(mode="after")
-    def _check_answer(self) -> Self:
+    def _check_options(self) -> Self:
+        if len({option.casefold() for option in self.options}) < len(self.options):
+            raise StudyMistake("list each option once", "options")
         if self.answer is not None and self.answer not in self.options:
             raise StudyMistake("the answer must be one of the `options`; describe any other under `good`", "answer")
         return self

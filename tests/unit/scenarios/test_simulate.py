@@ -37,7 +37,7 @@ def test_variants_share_people_and_only_missing_batches_rerun(
     assert read_column(tmp_path, "outcome") == ["decided", "no_quorum", "decided"]
     assert len(set(read_column(tmp_path, "members"))) == 1
     page = (tmp_path / "out" / "report.html").read_text()
-    assert page.count("<svg") == 8
+    assert page.count("<svg") == 9
     assert "&lt;A study&gt;" in page
     min((tmp_path / "out" / "batches").iterdir()).unlink()
     simulate(tmp_path, **study)
