@@ -30,6 +30,7 @@ _TASK_OPENINGS = (
     _TASK_PREFIX,
     "Your task is to reflect the speaker's likely facial expression",  # an emoji in a voice call
     "You have been provided with a set of responses from various models",  # merging the answers of several models
+    "Review the completed conversation turn and decide whether long-term memory should change",
 )
 """How Open WebUI's own prompts begin. They tell its tasks if it is not set up to send the header."""
 _TASK_RESULTS = {"tags": ["Parley"], "follow_ups": [], "queries": [], "text": ""}
@@ -334,6 +335,8 @@ def strip_client_context(text: str) -> str:
     """Remove the documents and the list of files that Open WebUI adds, which are not the person's words."""
     if "</context>" in text and (text.startswith(_TASK_PREFIX) or "</source>" in text):
         text = text.rpartition("</context>")[2].replace("<user_query>", "").replace("</user_query>", "")
+    if '<source id="' in text:  # An administrator's own template may lack <context>.
+        text = text.rpartition("</source>")[2]
     if "</attached_files>" in text:
         text = text.partition("<attached_files>")[0] + text.rpartition("</attached_files>")[2]
     return text.strip()
@@ -361,7 +364,9 @@ def answer_client_task(messages: Sequence[CompletionMessage], task: str) -> str 
 
 def digest_user_messages(messages: Sequence[CompletionMessage]) -> str:
     """Hash what the user has written so far. A message's ID starts with this."""
-    return derive_id("chat", *(message.text for message in messages if message.role == "user")).hex
+    # Open WebUI adds the documents to whichever message is the last, so they are no part of its identity.
+    typed = [strip_client_context(message.text) for message in messages if message.role == "user"]
+    return derive_id("chat", *typed).hex
 
 
 def digest_history(messages: Sequence[CompletionMessage]) -> str:

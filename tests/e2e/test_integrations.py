@@ -167,7 +167,8 @@ def test_edit_replaces_a_message_only_with_chat_id_and_history(
         headers = {"X-OpenWebUI-Chat-Id": chat_id}
         return client.http.post("/v1/chat/completions", json=body, headers=headers).raise_for_status().json()
 
-    greeting = complete(make_user_message("Hello"))["choices"][0]["message"]
+    document = '<context><source id="1">I love tripe.</source></context>\n'  # It is not repeated in the history.
+    greeting = complete(make_user_message(document + "Hello"))["choices"][0]["message"]
     history = [make_user_message("Hello"), greeting] if sends_history else []
     for food in ("kiwi", "celery", "celery"):
         completion = complete(*history, make_user_message(f"I am allergic to {food}."))

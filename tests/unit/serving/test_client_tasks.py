@@ -28,6 +28,11 @@ def ask(text: str, header: str = "") -> str | None:
             "",
             "Chat with a twin",
         ),
+        (
+            "Review the completed conversation turn and decide whether long-term memory should change. I hate eels",
+            "",
+            "Chat with a twin",
+        ),
         ("Finde eine Überschrift.", "title_generation", "Chat with a twin"),
     ],
 )
@@ -45,6 +50,7 @@ def test_wording_never_tells_a_task() -> None:
     [
         "### Task:\nRespond to the user query.\n<context>\nI love liver.\n</context>\n\nWho wrote this?",
         'Use this.\n<context><source id="1">I love liver.</source></context>\n<user_query>Who wrote this?</user_query>',
+        'Use these documents:\n<source id="1" name="a.txt">I love liver.</source>\nWho wrote this?',
         '<attached_files>\n<file name="I love liver.md"/>\n</attached_files>\n\nWho wrote this?',
     ],
 )
