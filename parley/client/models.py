@@ -411,6 +411,8 @@ class CompletionMessage(Model):
 
     role: str
     content: str | list[ContentPart] | None = None
+    name: str | None = None
+    """Its author. Anybody but the twin's person asks as a guest."""
 
 
 class CompletionUsage(Model):

@@ -1115,7 +1115,10 @@ class Operations:
         """
 
     @operation(
-        "POST", "/v1/chat/completions", headers=["x_openwebui_chat_id", "x_openwebui_task"], fixed={"stream": False}
+        "POST",
+        "/v1/chat/completions",
+        headers=["x_openwebui_chat_id", "x_openwebui_task", "x_openwebui_user_name"],
+        fixed={"stream": False},
     )
     def complete_chat(
         self,
@@ -1124,6 +1127,7 @@ class Operations:
         messages: Sequence[models.CompletionMessage],
         x_openwebui_chat_id: str = NOT_GIVEN,
         x_openwebui_task: str = NOT_GIVEN,
+        x_openwebui_user_name: str = NOT_GIVEN,
         stream_options: models.StreamOptions | None = NOT_GIVEN,
         n: Literal[1] | None = NOT_GIVEN,
         user: str | None = NOT_GIVEN,
@@ -1131,11 +1135,17 @@ class Operations:
         """Send the last message to a twin. It never learns from earlier messages or system messages.
 
         `UID:self` speaks as the person. `UID:guest` and `UID` ask as a guest, who sees only shared data and
-        changes nothing. But in a chat that is saved in Open WebUI, the caller's own `UID` means `UID:self`.
-        Open WebUI's requests for titles, tags and follow-ups are answered but not stored.
+        changes nothing. But in a chat that is saved in Open WebUI, the caller's own `UID` means `UID:self`. A
+        message that names another author, or comes from a channel of Open WebUI, is always a guest's. Open
+        WebUI's requests for titles, tags and follow-ups are answered but not stored.
         """
 
-    @stream("POST", "/v1/chat/completions", headers=["x_openwebui_chat_id", "x_openwebui_task"], fixed={"stream": True})
+    @stream(
+        "POST",
+        "/v1/chat/completions",
+        headers=["x_openwebui_chat_id", "x_openwebui_task", "x_openwebui_user_name"],
+        fixed={"stream": True},
+    )
     def complete_chat_events(
         self,
         *,
@@ -1143,6 +1153,7 @@ class Operations:
         messages: Sequence[models.CompletionMessage],
         x_openwebui_chat_id: str = NOT_GIVEN,
         x_openwebui_task: str = NOT_GIVEN,
+        x_openwebui_user_name: str = NOT_GIVEN,
         stream_options: models.StreamOptions | None = NOT_GIVEN,
         n: Literal[1] | None = NOT_GIVEN,
         user: str | None = NOT_GIVEN,
@@ -1150,8 +1161,9 @@ class Operations:
         """Send the last message to a twin. It never learns from earlier messages or system messages.
 
         `UID:self` speaks as the person. `UID:guest` and `UID` ask as a guest, who sees only shared data and
-        changes nothing. But in a chat that is saved in Open WebUI, the caller's own `UID` means `UID:self`.
-        Open WebUI's requests for titles, tags and follow-ups are answered but not stored.
+        changes nothing. But in a chat that is saved in Open WebUI, the caller's own `UID` means `UID:self`. A
+        message that names another author, or comes from a channel of Open WebUI, is always a guest's. Open
+        WebUI's requests for titles, tags and follow-ups are answered but not stored.
         """
 
     @operation("GET", "/v1/models")

@@ -16,6 +16,9 @@ from parley.errors import RequestError
 from parley.events.imports import EntitiesFound
 from parley.events.twin import PreferenceStated
 from parley.identity import GUEST_SUFFIX, SELF_SUFFIX, derive_id, twin_address
+from parley.people import Person
+from parley.profile.extraction import Author
+from parley.text.words import fold_text
 from serving.api.chat import AnswerDetails, ChatIn, ChatOut, fetch_answer, resolve_thread, store_message, stream_answer
 from serving.api.operation import operation, route
 from serving.api.schema import FreeText, Problem, StreamEvent, convert_validation_error
@@ -35,6 +38,10 @@ _TASK_OPENINGS = (
 """How Open WebUI's own prompts begin. They tell its tasks if it is not set up to send the header."""
 _TASK_RESULTS = {"tags": ["Parley"], "follow_ups": [], "queries": [], "text": ""}
 """What Open WebUI's tasks ask for besides a title. Suggestions stay empty: a click would record them as one's words."""
+_CHANNEL_MARKER = ", participating in a threaded conversation."
+"""In Open WebUI's system prompt for a channel, where several people write and read."""
+_UNNAMED_AUTHOR = "user"
+"""What AutoGen, and Open WebUI without sign-in, call whoever writes."""
 _SEARCHED_TURNS = 200
 
 
@@ -67,6 +74,11 @@ class CompletionMessage(BaseModel):
 
     role: str
     content: FreeText | list[ContentPart] | None = None
+    name: FreeText | None = Field(
+        default=None,
+        description="Its author. Anybody but the twin's person asks as a guest.",
+        exclude_if=lambda name: name is None,  # Clients send replies back, also to APIs that allow no null here.
+    )
 
     @property
     def text(self) -> str:
@@ -254,12 +266,13 @@ async def get_model(services: Services, access: Access, model: str) -> TwinModel
 @route("POST /v1/chat/completions", errors=[404, 409, 502], streams=True)
 @operation(can_ask_model("body.model"))
 async def complete_chat(
-    services: Services, access: Access, body: CompletionIn, chat_id: str, task: str
+    services: Services, access: Access, body: CompletionIn, chat_id: str, task: str, account_name: str
 ) -> Completion | AsyncGenerator[StreamEvent]:
     """Send the last message to a twin. It never learns from earlier messages or system messages.
 
     `UID:self` speaks as the person. `UID:guest` and `UID` ask as a guest, who sees only shared data and changes
     nothing. But in a chat that is saved in Open WebUI, the caller's own `UID` means `UID:self`.
+    A message that names another author, or comes from a channel of Open WebUI, is always a guest's.
     Open WebUI's requests for titles, tags and follow-ups are answered but not stored.
     """
     model = (await get_model(services, access, body.model)).id
@@ -273,9 +286,13 @@ async def complete_chat(
         message = _build_message(body, chat_id)
         # A planner sends no chat ID, so it cannot write to a profile by accident.
         is_self = model.endswith(SELF_SUFFIX) or (model == uid and chat_id and access.may_speak_as(uid))
-        thread = await resolve_thread(uid, message, access, as_guest=not is_self)
-        if not is_self and access.may_speak_as(uid):
+        if is_self:
+            person = await services.adapters.registry.get_person(uid)
+            advice = explain_guest_role(body.messages, account_name, person)
+        else:
             advice = f'If you are this person, use the model "{uid}{SELF_SUFFIX}".'
+        thread = await resolve_thread(uid, message, access, as_guest=advice is not None)
+        if advice and access.may_speak_as(uid):
             builder = replace(builder, guest_note=f"Asked as a guest, so nothing was recorded. {advice}")
 
         message.message_id = await _derive_message_id(uid, thread.session_id, body, services)
@@ -290,6 +307,30 @@ async def complete_chat(
     if body.stream:
         return builder.stream(_stream_complete_answer(answer), usage=usage)
     return builder.build(answer)
+
+
+def explain_guest_role(messages: Sequence[CompletionMessage], account_name: str, person: Person) -> str | None:
+    """Return why a message that was sent with the person's rights is a guest's, or None if it is their own.
+
+    Args:
+        messages: A conversation with at least one user's message.
+        account_name: Who is signed in to the chat client, or an empty string.
+    """
+    if any(message.role == "system" and _CHANNEL_MARKER in message.text for message in messages):
+        return "In a channel, everybody is a guest."
+
+    own_names = Author(uid=person.uid, name=person.name, aliases=person.aliases).names
+    accepted = {_reduce_name(name) for name in (*own_names, _UNNAMED_AUTHOR)}
+    last = next(message for message in reversed(messages) if message.role == "user" and message.content)
+    for author in (last.name, account_name):
+        if author and _reduce_name(author) not in accepted:
+            return f'This message is from "{author}". If {person.name} uses that name, add it as an alias in Parley.'
+    return None
+
+
+def _reduce_name(name: str) -> str:
+    """Keep a name's letters and digits, without case or accents. OpenAI's `name` allows no spaces: "Zoe_Sousa"."""
+    return "".join(filter(str.isalnum, fold_text(name)))
 
 
 async def _stream_complete_answer(answer: ChatOut) -> AsyncGenerator[StreamEvent]:

@@ -4,6 +4,7 @@ from collections.abc import Awaitable, Callable, Iterator
 from datetime import date
 from functools import partial
 from typing import IO, Annotated, Any, Literal
+from urllib.parse import unquote
 
 from fastapi import BackgroundTasks, File, Form, Header, Query, Request, Response, UploadFile
 from fastapi.responses import PlainTextResponse, StreamingResponse
@@ -101,12 +102,16 @@ async def complete_chat(
         str, Header(description="The session. By default derived from the first message.")
     ] = "",
     x_openwebui_task: Annotated[str, Header(description="Marks an automatic request, such as for a title.")] = "",
+    x_openwebui_user_name: Annotated[
+        str, Header(description="The author, percent-encoded. Anybody but the twin's person asks as a guest.")
+    ] = "",
 ) -> EventStream | Completion:
     """Read Open WebUI's headers, and answer with server-sent events or with JSON."""
     # Some versions send the placeholders unfilled.
     chat_id = x_openwebui_chat_id.replace("{{CHAT_ID}}", "")
     task = x_openwebui_task.replace("{{TASK}}", "")
-    answer = await completions.complete_chat(services, access, body, chat_id, task)
+    account_name = unquote(x_openwebui_user_name).replace("{{USER_NAME}}", "")
+    answer = await completions.complete_chat(services, access, body, chat_id, task, account_name)
     return answer if isinstance(answer, Completion) else EventStream(answer)
 
 

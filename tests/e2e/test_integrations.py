@@ -176,6 +176,24 @@ def test_edit_replaces_a_message_only_with_chat_id_and_history(
     assert client.list_preferences(uid) == [f"dealbreaker {food}" for food in left]
 
 
+def test_another_author_teaches_nothing_and_reads_nothing_private(client: ApiClient) -> None:
+    uid = client.create_person("zoe-apis", "Zoë Sousa")
+
+    def say(text: str, name: str | None = None, account: str = "", system: str = "") -> str:
+        messages = [{"role": "system", "content": system}, {"role": "user", "content": text, "name": name}]
+        body = {"model": f"{uid}:self", "messages": messages}
+        headers = {"X-OpenWebUI-Chat-Id": "c1", "X-OpenWebUI-User-Name": account}
+        return client.http.post("/v1/chat/completions", json=body, headers=headers).raise_for_status().text
+
+    say("I am allergic to walnuts.", name="Zoe_Sousa", account="Zo%C3%AB Sousa")
+    assert "walnuts" in say(ALLERGY)
+    channel = "You are Zoë, participating in a threaded conversation."
+    for origin in ({"name": "Ben"}, {"account": "Ben"}, {"system": channel}):
+        assert "walnuts" not in say(ALLERGY, **origin)
+        assert "nothing was recorded" in say("I love eels.", **origin)
+    assert client.list_preferences(uid) == ["dealbreaker walnuts"]
+
+
 def test_websocket_matches_sse_and_survives_bad_frames(
     server: RunningServer, client: ApiClient, tokens: dict[str, str]
 ) -> None:

@@ -1,10 +1,17 @@
-"""Chat clients' automatic requests, and streamed completions."""
+"""Chat clients' automatic requests and authors, and streamed completions."""
 
 import json
 
 import pytest
 
-from serving.api.completions import CompletionMessage, answer_client_task, find_unsent, strip_client_context
+from parley.people import Person
+from serving.api.completions import (
+    CompletionMessage,
+    answer_client_task,
+    explain_guest_role,
+    find_unsent,
+    strip_client_context,
+)
 
 HISTORY = "\n<chat_history>\nUSER: I love sailing.\nASSISTANT: Noted.\n</chat_history>"
 
@@ -56,6 +63,25 @@ def test_wording_never_tells_a_task() -> None:
 )
 def test_attachments_are_not_the_persons_words(text: str) -> None:
     assert (strip_client_context(text), ask(text)) == ("Who wrote this?", None)
+
+
+@pytest.mark.parametrize(
+    ("name", "account", "is_own"),
+    [
+        (None, "", True),
+        ("user", "User", True),
+        ("Zoe_Sousa", "Zoë", True),
+        ("zs", "Captain", True),
+        ("Zoe_Lima", "", False),
+        ("李明", "", False),
+        ("Ben", "Zoë Sousa", False),
+        ("Zoe", "Ben", False),
+    ],
+)
+def test_each_name_on_the_last_message_must_be_the_persons(name: str | None, account: str, is_own: bool) -> None:
+    person = Person(uid="zs", name="Zoë Sousa", aliases=("captain",))
+    messages = [CompletionMessage(role="user", content="Hello", name=author) for author in ("Cy", name)]
+    assert (explain_guest_role(messages, account, person) is None) == is_own
 
 
 @pytest.mark.parametrize(
