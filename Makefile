@@ -15,10 +15,10 @@ NOT_IN_CI := $(ALONE) $(wildcard tests/e2e/test_*kills.py) tests/e2e/test_growth
 OUTPUT_SYNC := $(if $(filter output-sync,$(.FEATURES)),--output-sync)
 NODE_MODULES := node_modules tests/oidc_provider/node_modules tests/axe/node_modules
 
-.PHONY: help install extras dev demo test test-slow test-ci test-wheel test-image neo4j-for-tests serve stop lint lint-web check unit-tests neo4j npm-for-tests rebuild client schema lock check-locks doctor my-model pictures load clean reset
+.PHONY: help install extras dev demo test test-slow test-ci test-wheel test-image test-open-webui neo4j-for-tests serve stop lint lint-web check unit-tests neo4j npm-for-tests rebuild client schema lock check-locks doctor my-model pictures load clean reset
 
 help: ## List the targets
-	@grep -hE '^[a-z0-9-]+:.*## ' Makefile | sed -E 's/^([a-z0-9-]+):[^#]*## /  make \1\t/' | expand -t 20
+	@grep -hE '^[a-z0-9-]+:.*## ' Makefile | sed -E 's/^([a-z0-9-]+):[^#]*## /  make \1\t/' | expand -t 24
 
 .venv/.ready: requirements/base.lock pyproject.toml
 	@tools/install.sh $<
@@ -55,6 +55,9 @@ test-wheel: .venv/.dev ## Install the wheels into empty environments and run a r
 
 test-image: .venv/.dev ## Build the container image with Buildah, then decide, back up and restore in it (needs root)
 	@tests/image/run.sh
+
+test-open-webui: .venv/.dev ## Install Open WebUI into a temporary environment, and chat with twins through it
+	@tests/e2e/open_webui/run.sh
 
 neo4j-for-tests: .venv/.dev
 	@if command -v java >/dev/null && command -v mvn >/dev/null; then $(PARLEY) neo4j fetch; \
