@@ -512,6 +512,16 @@ def study() -> Benchmark:
 
     return Benchmark(run)
 
+    return Benchmark(run)
+
+
+@register
+def planner() -> Benchmark:
+    """Count the tokens that a scripted planner reads over MCP, until the third version of its plan is adopted."""
+    from evals.planner.runner import STORY, run
+
+    return Benchmark(run, STORY)
+
 
 @register
 def small_files(

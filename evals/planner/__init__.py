@@ -1,0 +1,1 @@
+"""`python -m evals planner`: what a planner agent reads until its plan is adopted."""
