@@ -25,11 +25,13 @@ from serving.api.rooms import wait_for_room
 from serving.api.schema import Problem
 from serving.api.submissions.changes import cancel_room
 from serving.auth.access import Access
+from serving.auth.tokens import Caller
 from serving.integrations.a2a_messages import handle_message
 from serving.integrations.a2a_tasks import OPEN_STATES, list_tasks, load_task
 from serving.integrations.agent_tool import AgentTool, ToolCall
-from serving.integrations.prompts import A2A_USAGE, INSTRUCTIONS
-from serving.integrations.toolset import TOOLS, describe_error
+from serving.integrations.prompts import A2A_USAGE
+from serving.integrations.roles import build_input_schema, select_tools, write_instructions
+from serving.integrations.toolset import describe_error
 from serving.services import Services
 
 log = logging.getLogger(__name__)
@@ -39,11 +41,11 @@ MAX_WAIT_S = 300
 _MEDIA_TYPES = ("application/json", "text/plain")
 
 
-def build_agent_card(url: str, *, needs_token: bool) -> dict[str, Any]:
-    """Return the agent card of the JSON-RPC endpoint at `url`, as JSON."""
+def build_agent_card(url: str, caller: Caller, *, needs_token: bool) -> dict[str, Any]:
+    """Return the agent card of the JSON-RPC endpoint at `url` as JSON, with the skills of the caller's roles."""
     agent = AgentCard(
         name="Parley",
-        description=f"{INSTRUCTIONS} {A2A_USAGE}",
+        description=f"{write_instructions(caller)} {A2A_USAGE}",
         version=version("parley"),
         supported_interfaces=[
             AgentInterface(url=url, protocol_binding="JSONRPC", protocol_version=protocol)
@@ -52,7 +54,7 @@ def build_agent_card(url: str, *, needs_token: bool) -> dict[str, Any]:
         capabilities=AgentCapabilities(streaming=True, push_notifications=False),
         default_input_modes=_MEDIA_TYPES,
         default_output_modes=_MEDIA_TYPES,
-        skills=[_describe_skill(name, tool) for name, tool in TOOLS.items()],
+        skills=[_describe_skill(name, tool, caller) for name, tool in select_tools(caller).items()],
     )
 
     agent.security_schemes["bearer"].http_auth_security_scheme.scheme = "Bearer"
@@ -61,9 +63,9 @@ def build_agent_card(url: str, *, needs_token: bool) -> dict[str, Any]:
     return agent_card_to_dict(agent)
 
 
-def _describe_skill(name: str, tool: AgentTool) -> AgentSkill:
+def _describe_skill(name: str, tool: AgentTool, caller: Caller) -> AgentSkill:
     """Describe a tool as a skill of the agent card, with its arguments and an example."""
-    schema = tool.input_schema
+    schema = build_input_schema(tool, caller)
     return AgentSkill(
         id=name,
         name=name.replace("_", " ").capitalize(),

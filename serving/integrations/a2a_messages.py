@@ -18,7 +18,7 @@ from parley.identity import derive_id
 from serving.api.projects import list_accessible_projects
 from serving.integrations.a2a_tasks import OPEN_STATES, load_task
 from serving.integrations.agent_tool import ToolCall
-from serving.integrations.toolset import get_tool
+from serving.integrations.roles import get_tool
 
 _STARTS_TASK = ("open_room", "submit_plan")
 
@@ -34,7 +34,7 @@ async def handle_message(message: Message, call: ToolCall) -> Task | Message:
     """
     key = derive_id("a2a", call.access.caller.subject, message.message_id).hex
     skill, values = await _read_request(message, call)
-    tool = get_tool(skill)
+    tool = get_tool(skill, call.access.caller)
     call = replace(call, key=key)
     arguments = tool.parse_arguments(values)
     if tool.effect == "reads" or skill == "tell_twin":  # a twin repeats its stored answer
@@ -81,7 +81,7 @@ async def _read_request(message: Message, call: ToolCall) -> tuple[str, dict[str
         raise UnsupportedOperationError("This starts a new task. Leave out `taskId`.")
 
     implied = dict.fromkeys(("text", "question", "topic", "message"), text) | {"room_id": message.task_id}
-    offered = get_tool(skill).input_schema["properties"]
+    offered = get_tool(skill, call.access.caller).input_schema["properties"]
     return skill, {name: value for name, value in implied.items() if value and name in offered} | values
 
 

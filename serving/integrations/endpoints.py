@@ -13,10 +13,11 @@ router = APIRouter(include_in_schema=False)
 
 
 @router.get("/.well-known/agent-card.json")
-async def get_agent_card(request: Request, services: ServicesDep) -> dict[str, Any]:
-    """Get the document from which A2A clients discover the endpoint and its skills."""
+async def get_agent_card(request: Request, services: ServicesDep, access: AccessDep) -> dict[str, Any]:
+    """Get the document from which A2A clients discover the endpoint and its skills: with a token, only their own."""
     module = await asyncio.to_thread(import_module, "serving.integrations.a2a")
-    return module.build_agent_card(f"{request.base_url}a2a", needs_token=services.settings.auth.issuer is not None)
+    needs_token = services.settings.auth.issuer is not None
+    return module.build_agent_card(f"{request.base_url}a2a", await access.identify(), needs_token=needs_token)
 
 
 @router.post("/a2a", dependencies=[Depends(hold_stream)])

@@ -13,29 +13,29 @@ from starlette.types import Receive, Scope, Send
 
 from parley.errors import RequestError, ServerError
 from serving.integrations.agent_tool import ToolCall
-from serving.integrations.prompts import INSTRUCTIONS
-from serving.integrations.toolset import TOOLS, describe_error, get_tool
+from serving.integrations.roles import build_input_schema, get_tool, select_tools, write_instructions
+from serving.integrations.toolset import describe_error
 
 log = logging.getLogger(__name__)
 
-_LISTED = [
-    Tool(
-        name=name,
-        description=tool.description,
-        input_schema=tool.input_schema,
-        annotations=ToolAnnotations(
+_VERSION = version("parley")
+_TRANSPORT_SECURITY = TransportSecuritySettings(enable_dns_rebinding_protection=False)  # The gate does this.
+
+
+async def _list_tools(context: ServerRequestContext[Any], _: object) -> ListToolsResult:
+    """List the tools of the caller's roles."""
+    caller = cast(Request, context.request).scope["access"].caller
+    listed = []
+    for name, tool in select_tools(caller).items():
+        hints = ToolAnnotations(
             read_only_hint=tool.effect == "reads",
             destructive_hint=tool.effect == "replaces",
             idempotent_hint=tool.effect != "adds",
             open_world_hint=False,
-        ),
-    )
-    for name, tool in TOOLS.items()
-]
-
-
-async def _list_tools(*_: object) -> ListToolsResult:
-    return ListToolsResult(tools=_LISTED)
+        )
+        schema = build_input_schema(tool, caller)
+        listed.append(Tool(name=name, description=tool.description, input_schema=schema, annotations=hints))
+    return ListToolsResult(tools=listed)
 
 
 async def _call_tool(context: ServerRequestContext[Any], params: CallToolRequestParams) -> CallToolResult:
@@ -46,7 +46,7 @@ async def _call_tool(context: ServerRequestContext[Any], params: CallToolRequest
     request = cast(Request, context.request)
     call = ToolCall(request.scope["services"], request.scope["access"])
     try:
-        tool = get_tool(params.name)
+        tool = get_tool(params.name, call.access.caller)
         result = await tool.run(tool.parse_arguments(params.arguments or {}), call)
     except (RequestError, ServerError) as error:
         return CallToolResult(content=[TextContent(text=describe_error(error))], is_error=True)
@@ -58,15 +58,13 @@ async def _call_tool(context: ServerRequestContext[Any], params: CallToolRequest
     return CallToolResult(content=[TextContent(text=text)])  # google-genai would send structured content as well.
 
 
-_server = Server(
-    "parley", version=version("parley"), instructions=INSTRUCTIONS, on_list_tools=_list_tools, on_call_tool=_call_tool
-)
-_TRANSPORT_SECURITY = TransportSecuritySettings(enable_dns_rebinding_protection=False)  # The gate does this.
-
-
 async def handle_request(scope: Scope, receive: Receive, send: Send) -> None:
     """Handle one MCP request as an ASGI application. No state or task outlives the request."""
-    _server.streamable_http_app(stateless_http=True, json_response=True, transport_security=_TRANSPORT_SECURITY)
-    manager = _server.session_manager
+    instructions = write_instructions(scope["access"].caller)
+    server = Server(
+        "parley", version=_VERSION, instructions=instructions, on_list_tools=_list_tools, on_call_tool=_call_tool
+    )
+    server.streamable_http_app(stateless_http=True, json_response=True, transport_security=_TRANSPORT_SECURITY)
+    manager = server.session_manager
     async with manager.run():
         await manager.handle_request(scope, receive, send)

@@ -147,7 +147,7 @@ async def _release_source(
     return {"done": True} | released.model_dump(exclude_none=True)
 
 
-TOOLS = {
+COMMON_TOOLS = {
     "list_projects": AgentTool(
         projects.list_accessible_projects,
         "reads",
@@ -195,6 +195,31 @@ TOOLS = {
             "secret": "Show nobody's vote, and no count until it closes.",
         },
     ),
+    "get_room": AgentTool(
+        _read_room,
+        "reads",
+        "Get a room's conversation, its proposal or result, and under `you` your person's part. While `status` is "
+        "`counting`, call it again. Do nothing that cannot be undone while it is `open` or the result is "
+        "`provisional`: somebody may yet rule the winner out. A `best_guess` may change when people answer.",
+        ["room_id", "person"],
+    ),
+    "close_room": AgentTool(
+        _close_room,
+        "replaces",
+        "Decide now, with twins standing in for people. This adopts a proposal that has a majority and no veto, "
+        "and books its times. Returns the room.",
+        ["room_id"],
+    ),
+    "cancel_room": AgentTool(
+        changes.cancel_room,
+        "replaces",
+        "Cancel a room permanently, even if it has closed. This also cancels its calendar events.",
+        ["room_id"],
+    ),
+}
+"""For every agent."""
+
+PLANNER_TOOLS = {
     "submit_plan": AgentTool(
         plans.submit_plan,
         "adds",
@@ -217,27 +242,10 @@ TOOLS = {
         "Ask the people to agree or object to your plan. It is adopted once all agree, or counted at the deadline.",
         ["room_id", "closes_at"],
     ),
-    "get_room": AgentTool(
-        _read_room,
-        "reads",
-        "Get a room's conversation, its proposal or result, and under `you` your person's part. While `status` is "
-        "`counting`, call it again. Do nothing that cannot be undone while it is `open` or the result is "
-        "`provisional`: somebody may yet rule the winner out. A `best_guess` may change when people answer.",
-        ["room_id", "person"],
-    ),
-    "close_room": AgentTool(
-        _close_room,
-        "replaces",
-        "Decide now, with twins standing in for people. This adopts a proposal that has a majority and no veto, "
-        "and books its times. Returns the room.",
-        ["room_id"],
-    ),
-    "cancel_room": AgentTool(
-        changes.cancel_room,
-        "replaces",
-        "Cancel a room permanently, even if it has closed. This also cancels its calendar events.",
-        ["room_id"],
-    ),
+}
+"""For an agent that plans for a project."""
+
+ASSISTANT_TOOLS = {
     "tell_twin": AgentTool(
         _tell_twin,
         "adds",
@@ -326,13 +334,9 @@ TOOLS = {
         reports.report_message,
     ),
 }
+"""For one person's own agent."""
 
-
-def get_tool(name: str) -> AgentTool:
-    """Return the tool with this name. Raises RequestError (404)."""
-    if name not in TOOLS:
-        raise RequestError(f"There is no tool or skill {name[:80]!r}.", 404, f"Use one of: {', '.join(TOOLS)}.")
-    return TOOLS[name]
+TOOLS = COMMON_TOOLS | PLANNER_TOOLS | ASSISTANT_TOOLS
 
 
 def describe_error(error: RequestError | ServerError) -> str:

@@ -9,7 +9,7 @@ from uuid import uuid4
 import pytest
 
 from serving.auth.tokens import issue_local_token
-from serving.integrations.toolset import TOOLS
+from serving.integrations.toolset import ASSISTANT_TOOLS, PLANNER_TOOLS, TOOLS
 from tests.e2e.mcp_client import call_expecting_error, call_tool, connect_mcp, load_mcp
 from tests.e2e.server import ApiClient, RunningServer, wait_for
 from tests.fakes.gemini_endpoint import CallReply, GeminiEndpoint, RawReply
@@ -65,6 +65,26 @@ def test_a_member_sees_which_planner_asked(client: ApiClient, team: Team) -> Non
     assert log == [("bot (a planner program)", ["I love grilled corn."])] * 2
 
 
+async def test_both_protocols_list_only_the_tools_of_a_role(server: RunningServer, team: Team) -> None:
+    expected = {
+        team.tokens["planner"]: {"submit_plan"},
+        team.tokens["ana"]: {"tell_twin"},
+        "": {"submit_plan", "tell_twin"},
+    }
+    for token, own in expected.items():
+        async with connect_mcp(server, token) as mcp:
+            tools = {tool.name: tool for tool in (await mcp.list_tools()).tools}
+            texts = [mcp.instructions, await call_expecting_error(mcp, "missing")]
+        with ApiClient.at(server.url, token).http as http:
+            card = http.get("/.well-known/agent-card.json")
+
+        assert [skill["id"] for skill in card.json()["skills"]] == list(tools)
+        assert card.headers["cache-control"] == "no-store"
+        assert ("person" in tools["get_room"].input_schema["properties"]) == (not token)
+        for told in (tools, card.text, *texts):
+            assert {name for name in ("submit_plan", "tell_twin") if name in told} == own
+
+
 async def test_gemini_plans_until_the_twins_accept(server: RunningServer, client: ApiClient, team: Team) -> None:
     from google import genai
 
@@ -99,7 +119,7 @@ async def test_gemini_plans_until_the_twins_accept(server: RunningServer, client
 
     assert response.text == "Done."
     declared = {x["name"]: x for tool in gemini.requests[0].body["tools"] for x in tool["functionDeclarations"]}
-    assert declared.keys() == TOOLS.keys()
+    assert declared.keys() == TOOLS.keys() - ASSISTANT_TOOLS.keys()
     assert declared["submit_plan"]["parameters"]["properties"]["items"]["items"]["required"] == ["label"]
     seen = json.dumps(gemini.requests[-1].body["contents"])
     assert "I love grilled corn" in seen
@@ -141,7 +161,7 @@ async def test_pydantic_ai_tells_a_twin_and_votes_from_the_inbox(
         tools = MCPToolset(load_mcp(server), auth=team.tokens["ana"], init_timeout=90)
         assert (await Agent(model, toolsets=[tools]).run("Vote for karaoke.")).output == "Done."
 
-    assert {tool["function"]["name"] for tool in llm.requests[0].body["tools"]} == TOOLS.keys()
+    assert {tool["function"]["name"] for tool in llm.requests[0].body["tools"]} == TOOLS.keys() - PLANNER_TOOLS.keys()
     assert "Use one of: Bowling; karaoke." in llm.requests[-1].prompt
     assert "like jazz" in client.list_preferences(team.ana)
     assert list_answers(client, room, team.ana) == {"Bowling": "no", "karaoke": "yes"}

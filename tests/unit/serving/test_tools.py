@@ -7,7 +7,8 @@ import pytest
 from autogen_core.utils import schema_to_pydantic_model
 
 from parley.errors import RequestError
-from serving.integrations.prompts import INSTRUCTIONS
+from serving.auth.tokens import ANONYMOUS, OWNER, Caller
+from serving.integrations.roles import select_tools, write_instructions
 from serving.integrations.toolset import TOOLS
 
 ROOM = {"project": "club", "question": '["Bowling", "karaoke"]', "participants": ["ana", "ben"]}
@@ -23,8 +24,13 @@ def assert_plain(schema: dict[str, Any]) -> None:
 
 
 def test_all_tools_fit_in_12000_characters() -> None:
-    texts = [INSTRUCTIONS, *(tool.description + json.dumps(tool.input_schema) for tool in TOOLS.values())]
+    texts = [write_instructions(OWNER), *(tool.description + json.dumps(tool.input_schema) for tool in TOOLS.values())]
     assert sum(map(len, texts)) <= 12_000
+
+
+@pytest.mark.parametrize("caller", [ANONYMOUS, Caller("ana", "ana", claimed_plans=frozenset({"club"}))])
+def test_a_caller_who_may_have_both_roles_gets_all_tools(caller: Caller) -> None:
+    assert select_tools(caller).keys() == TOOLS.keys()
 
 
 @pytest.mark.parametrize("name", TOOLS)
