@@ -19,6 +19,7 @@ from mcp_types import TextContent, Tool
 from evals.bench import Bench
 from evals.planner.script import PlanningEndpoint, PlanningStory
 from evals.temporary_server import TemporaryServer, temporary_server
+from scenarios.demo.consent import opt_in
 from scenarios.reporting import Figures, Progress
 from serving.auth.tokens import issue_local_token
 
@@ -85,7 +86,8 @@ def _create_project(server: TemporaryServer, story: PlanningStory) -> None:
     server.api.change_project(_PROJECT, planners={_PLANNER: True})
     for uid, views in story.people.items():
         notes = " ".join(view.quote for view in views)
-        server.wait_for_upload(server.upload(uid, {"notes.md": notes.encode()}, _PROJECT))
+        server.wait_for_upload(server.upload(uid, {"notes.md": notes.encode()}))
+        opt_in(server.api, uid, _PROJECT)
     server.wait_for_jobs(_TIMEOUT_S)
 
 
