@@ -27,11 +27,17 @@ _FORMATS = {"date": "YYYY-MM-DD", "date-time": "ISO 8601, with its UTC offset"}
 
 @dataclass(frozen=True)
 class ToolCall:
-    """Who calls a tool. `key` is its idempotency key, unless the arguments have one."""
+    """Who calls a tool.
+
+    Attributes:
+        key: The idempotency key, unless the arguments have one.
+        review_wait_s: How long to wait for the twins' review of a plan. It fills the parameter of this name.
+    """
 
     services: Services
     access: Access
     key: str | None = None
+    review_wait_s: int = 0
 
 
 @dataclass(frozen=True)
@@ -93,6 +99,8 @@ class AgentTool:
                 values[name] = parameter.annotation(**{key: getattr(arguments, key) for key in given})
             elif name == "idempotency_key":
                 values[name] = getattr(arguments, name) or call.key
+            elif name == "review_wait_s":
+                values[name] = call.review_wait_s
             elif parameter.name == "uid":
                 values["uid"] = getattr(arguments, name) or _get_own_person(call.access)
             else:

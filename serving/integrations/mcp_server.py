@@ -14,7 +14,7 @@ from starlette.types import Receive, Scope, Send
 from parley.errors import RequestError, ServerError
 from serving.integrations.agent_tool import ToolCall
 from serving.integrations.roles import build_input_schema, get_tool, select_tools, write_instructions
-from serving.integrations.toolset import describe_error
+from serving.integrations.toolset import WAIT_S, describe_error
 
 log = logging.getLogger(__name__)
 
@@ -44,7 +44,8 @@ async def _call_tool(context: ServerRequestContext[Any], params: CallToolRequest
     Errors become results, from which an LLM can recover.
     """
     request = cast(Request, context.request)
-    call = ToolCall(request.scope["services"], request.scope["access"])
+    # An A2A client follows a task. Here, waiting saves a request, in which an LLM would read everything again.
+    call = ToolCall(request.scope["services"], request.scope["access"], review_wait_s=WAIT_S)
     try:
         tool = get_tool(params.name, call.access.caller)
         result = await tool.run(tool.parse_arguments(params.arguments or {}), call)

@@ -48,6 +48,31 @@ def shorten_room(room: RoomReport) -> Json:
     return _drop_empty(room.model_dump(mode="json"))
 
 
+def report_review(room: RoomReport) -> Json:
+    """Report what the twins make of a plan, without its planner's own text or the earlier reviews.
+
+    Any other room, such as the poll that a plan is without an LLM, is reported in full.
+    """
+    if room.status == "counting":  # The rest may still be about the version before.
+        return {"room_id": room.room_id, "status": room.status}
+    if room.proposal is None or room.proposal.author != "planner":
+        return shorten_room(room)
+
+    fields = {
+        "room_id",
+        "status",
+        "result",
+        "outcome",
+        "provisional",
+        "best_guess",
+        "has_failed",
+        "objections",
+        "impossible",
+    }
+    proposal = room.proposal.model_dump(mode="json", include={"version", "fact_lines", "is_vetoed", "is_provisional"})
+    return _drop_empty(room.model_dump(mode="json", include=fields) | {"proposal": proposal})
+
+
 def report_reply(reply: ChatOut) -> Json:
     """Report a twin's answer, with the profile entries that the message added, or else the words that it rests on."""
     recorded = [entry.description for entry in reply.recorded if not entry.ended]

@@ -21,7 +21,7 @@ from serving.api import (
     rooms,
 )
 from serving.api.chat import ChatIn, ChatOut
-from serving.api.reports import get_room
+from serving.api.reports import RoomReport, get_room
 from serving.api.rooms import SubmissionOut
 from serving.api.schema import FreeText, Problem, Schema, Uid
 from serving.api.submissions import changes, votes
@@ -32,8 +32,9 @@ from serving.integrations import reports
 from serving.integrations.agent_tool import AgentTool, Json
 from serving.services import Services
 
-_WAIT_S = 30  # Below the 60 s after which many clients give up.
-_PLAN_TEXT = "One point on a line, with its times, prices, owners and hours."
+WAIT_S = 30
+"""How long a tool waits for twins. Many clients give up after 60 s."""
+
 _ROUTE = re.compile(r"(?:GET|POST|PUT|PATCH|DELETE) /[\w/{}-]*[\w}]")
 _TOOLS_BY_ROUTE = {
     "GET /me": "list_projects",
@@ -70,7 +71,7 @@ class _Vote(Schema):
 
 async def _read_room(services: Services, access: Access, id: Uid, person: PersonId | None = None) -> Json:
     """Wait briefly for a room's twins, and report it."""
-    room = await get_room(services, access, id, person=person, wait_s=_WAIT_S)
+    room = await get_room(services, access, id, person=person, wait_s=WAIT_S)
     if reader := person or access.caller.person:  # The report has the conversation.
         comments = notifications.MarkReadIn(room_id=id, kind="message")
         await notifications.mark_notifications_read(services, access, reader, comments)
@@ -80,7 +81,23 @@ async def _read_room(services: Services, access: Access, id: Uid, person: Person
 async def _close_room(services: Services, access: Access, id: Uid) -> Json:
     """Close a room, wait briefly for its count, and report it."""
     await changes.close_room(services, access, id)
-    return reports.shorten_room(await get_room(services, access, id, wait_s=_WAIT_S))
+    return reports.report_review(await get_room(services, access, id, wait_s=WAIT_S))
+
+
+async def _submit_plan(
+    services: Services, access: Access, body: plans.PlanIn, idempotency_key: str | None, review_wait_s: int = 0
+) -> RoomReport:
+    """Submit a plan, and wait briefly for the twins' review."""
+    opened = await plans.submit_plan(services, access, body, idempotency_key)
+    return await get_room(services, access, opened.room_id, wait_s=review_wait_s)
+
+
+async def _revise_plan(
+    services: Services, access: Access, id: Uid, body: plans.PlanTextIn, review_wait_s: int = 0
+) -> RoomReport:
+    """Replace a plan, and wait briefly for the twins' review."""
+    await plans.revise_plan(services, access, id, body)
+    return await get_room(services, access, id, wait_s=review_wait_s)
 
 
 async def _tell_twin(
@@ -207,7 +224,7 @@ COMMON_TOOLS = {
         _close_room,
         "replaces",
         "Decide now, with twins standing in for people. This adopts a proposal that has a majority and no veto, "
-        "and books its times. Returns the room.",
+        "and books its times.",
         ["room_id"],
     ),
     "cancel_room": AgentTool(
@@ -221,20 +238,23 @@ COMMON_TOOLS = {
 
 PLANNER_TOOLS = {
     "submit_plan": AgentTool(
-        plans.submit_plan,
+        _submit_plan,
         "adds",
-        "Have the twins check your plan. Nobody is told or bound yet. Read its `objections` and `impossible` lines "
-        "with get_room, then revise_plan, put_plan_to_people or close_room.",
+        "Have the twins check your plan. Nobody is told or bound yet. Returns any `objections` and `impossible` "
+        "lines; if still `counting`, call get_room. Then revise_plan, put_plan_to_people or close_room.",
         ["project", "title", "text", "items.label", "participants", "idempotency_key"],
-        reports.report_opened_room,
-        hints={"text": _PLAN_TEXT, "items": "Instead of `text`, if the server has no LLM. The room is then a poll."},
+        reports.report_review,
+        hints={
+            "text": "One point on a line, with its times, prices, owners and hours.",
+            "items": "Instead of `text`, if the server has no LLM. The room is then a poll.",
+        },
     ),
     "revise_plan": AgentTool(
-        plans.revise_plan,
+        _revise_plan,
         "replaces",
-        "Replace your plan by its next version, in full. The twins check it again.",
+        "Replace your plan by its next version, in full. Returns the same as submit_plan.",
         ["room_id", "title", "text"],
-        hints={"text": _PLAN_TEXT},
+        reports.report_review,
     ),
     "put_plan_to_people": AgentTool(
         plans.put_plan_to_people,

@@ -30,12 +30,14 @@ async def connect_mcp(server: RunningServer, token: str, mode: str = "auto") -> 
 
 
 async def call_tool(mcp_client: Any, tool: str, **arguments: object) -> Any:
-    """Return a tool's result. While a room is counting, ask again, as an agent is told to."""
+    """Return a tool's result. While a room is counting, read it again, as an agent is told to."""
     while True:
         result = await mcp_client.call_tool(tool, arguments)
         assert not result.is_error, result.content[0].text
         if (report := json.loads(result.content[0].text)).get("status") != "counting":
             return report
+        tool = "get_room"
+        arguments = {"room_id": report["room_id"], "person": arguments.get("person")}
 
 
 async def call_expecting_error(mcp_client: Any, tool: str, **arguments: object) -> str:

@@ -93,7 +93,6 @@ async def test_gemini_plans_until_the_twins_accept(server: RunningServer, client
         return json.loads(part["functionResponse"]["response"]["result"]["content"][0]["text"])
 
     def read(room: dict[str, str]) -> Iterator[CallReply]:
-        yield CallReply("get_room", room)
         while read_last_result()["status"] == "counting":
             yield CallReply("get_room", room)
 
@@ -128,6 +127,17 @@ async def test_gemini_plans_until_the_twins_accept(server: RunningServer, client
     assert len(seen) < 8_000
     [decision] = wait_for(lambda: client.api.list_decisions(team.id), "the plan is logged")
     assert decision.wording == "Picnic\n\n- Corn"
+
+
+async def test_a_plan_is_answered_without_its_own_text(server: RunningServer, client: ApiClient, team: Team) -> None:
+    plan = {"project": team.id, "title": "Picnic", "text": "- Lemonade\n- Peanut satay", "idempotency_key": "1"}
+    async with connect_mcp(server, team.tokens["planner"]) as planner:
+        await call_tool(planner, "submit_plan", **plan)
+        review = await call_tool(planner, "submit_plan", **plan)  # By now the twins have finished, however slow.
+    assert [line["text"] for line in review["impossible"]] == ["- Peanut satay"]
+    assert review["proposal"] == {"version": 1, "is_vetoed": True}
+    assert "Lemonade" not in str(review)
+    assert len(client.api.list_rooms(project=team.id)) == 1
 
 
 async def test_pydantic_ai_tells_a_twin_and_votes_from_the_inbox(

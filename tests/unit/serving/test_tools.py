@@ -7,6 +7,7 @@ import pytest
 from autogen_core.utils import schema_to_pydantic_model
 
 from parley.errors import RequestError
+from serving.api.reports import ReportedMessage, RoomReport
 from serving.auth.tokens import ANONYMOUS, OWNER, Caller
 from serving.integrations.roles import select_tools, write_instructions
 from serving.integrations.toolset import TOOLS
@@ -39,6 +40,21 @@ def test_a_schema_is_plain(name: str) -> None:
     assert_plain(tool.input_schema)
     schema_to_pydantic_model(tool.input_schema)  # as AutoGen's MCP tools do
     assert tool.hints.keys() <= {*tool.arguments, *tool.input_schema["properties"]}
+
+
+def test_an_unfinished_review_has_no_objection_to_the_version_before() -> None:
+    old = ReportedMessage(speaker="Ana's twin", kind="objection", text="No ads.")
+    room = RoomReport(
+        room_id="r",
+        project="club",
+        title="A",
+        question="A",
+        mode="debate",
+        status="counting",
+        result="",
+        objections=[old],
+    )
+    assert TOOLS["revise_plan"].report(room) == {"room_id": "r", "status": "counting"}
 
 
 def test_a_list_may_be_json_text_and_null_is_omitted() -> None:
