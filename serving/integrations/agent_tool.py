@@ -51,7 +51,7 @@ class AgentTool:
         description: What it does, for an LLM.
         arguments: The names that are offered. `items.label` offers a field of an object, or of a list's objects.
         report: Shortens the operation's result. By default, that is a report already, or else means only "done".
-        hints: Descriptions by argument name, in place of the operation's own.
+        hints: Descriptions by argument name, in place of the operation's own. An empty one leaves it out.
         id: The argument that fills the parameter `id`.
     """
 

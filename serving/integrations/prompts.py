@@ -11,7 +11,7 @@ PLANNER_STEPS = "To plan for a group: list_projects, get_brief, ask_twins and su
 
 ASSISTANT_STEPS = (
     "As one person's agent: tell_twin, get_inbox, get_room and the tools that pass on their answers, only with what "
-    "that person has told you."
+    "that person has told you. Their part in a room is under `you`."
 )
 """Follows the instructions for a person's own agent."""
 

@@ -175,8 +175,7 @@ COMMON_TOOLS = {
     "get_brief": AgentTool(
         planning.get_brief,
         "reads",
-        "Read this before you plan: the project's notes and standing decisions, which a plan must keep, where members "
-        "agree and differ, and their skills and hours. Private needs are not in it.",
+        "Get the decisions that a plan must keep, and members' views, skills and hours. It omits private needs.",
         ["project", "topic"],
         reports.report_brief,
         hints={"topic": "What you are planning."},
@@ -185,8 +184,7 @@ COMMON_TOOLS = {
     "ask_twins": AgentTool(
         planning.ask_twins,
         "reads",
-        "Ask the members' twins what the brief leaves open. They answer with what their people let them repeat. It "
-        "decides nothing, and silence is no consent. Members see who asked.",
+        "Ask what the brief leaves open. It decides nothing, and silence is no consent. Members see who asked.",
         ["project", "question", "people"],
         reports.report_answers,
         id="project",
@@ -194,8 +192,8 @@ COMMON_TOOLS = {
     "open_room": AgentTool(
         rooms.open_room,
         "adds",
-        "Have the twins debate and decide a question, or share out tasks. Read the result with get_room. If it was "
-        "not `understood` as you meant it, cancel the room and ask again with `issues`.",
+        "Have the twins decide a question or share out tasks, then call get_room. If `understood` is wrong, "
+        "cancel and retry with `issues`.",
         [
             *("project", "question", "title", "issues.name", "issues.kind", "issues.options.label", "issues.seats"),
             *("issues.hours", "issues.after", "issues.due", "period.start", "period.end"),
@@ -203,21 +201,28 @@ COMMON_TOOLS = {
         ],
         reports.report_opened_room,
         hints={
-            "question": "With its options, days, prices and limits, such as: Pizza or sushi on Friday?",
-            "issues": "What to decide. By default, read from the question.",
-            "issues.kind": "Each task is one `assignment`. By default, inferred.",
-            "mode": "A debate ends in one proposal, and a poll counts ballots. By default, whichever fits.",
-            "wait_for_people": "Stay open until everybody agrees or has voted. Otherwise the twins decide at once.",
-            "closes_at": "A deadline for people's answers.",
-            "secret": "Show nobody's vote, and no count until it closes.",
+            "question": "With its options, days, prices and limits.",
+            "title": "",
+            "issues": "By default, read from the question.",
+            "issues.kind": "Each task is one `assignment`.",
+            "issues.options": "By default, twins propose some.",
+            "issues.seats": "A subset's size.",
+            "issues.hours": "A task's effort.",
+            "issues.after": "Names of tasks to finish first.",
+            "issues.due": "",
+            "period": "When tasks may be done.",
+            "goal": "`give_up` drops the least-liked option.",
+            "mode": "A debate ends in one proposal. By default, whichever fits.",
+            "wait_for_people": "Otherwise the twins decide at once.",
+            "closes_at": "",
+            "secret": "Show nobody's vote.",
         },
     ),
     "get_room": AgentTool(
         _read_room,
         "reads",
-        "Get a room's conversation, its proposal or result, and under `you` your person's part. While `status` is "
-        "`counting`, call it again. Do nothing that cannot be undone while it is `open` or the result is "
-        "`provisional`: somebody may yet rule the winner out. A `best_guess` may change when people answer.",
+        "Get a room's conversation, proposal and result. While `counting`, call again. Do nothing irreversible "
+        "while it is `open` or `provisional`. A `best_guess` may change.",
         ["room_id", "person"],
     ),
     "close_room": AgentTool(
@@ -230,7 +235,7 @@ COMMON_TOOLS = {
     "cancel_room": AgentTool(
         changes.cancel_room,
         "replaces",
-        "Cancel a room permanently, even if it has closed. This also cancels its calendar events.",
+        "Cancel a room and its calendar events for good, even if closed.",
         ["room_id"],
     ),
 }
@@ -246,21 +251,23 @@ PLANNER_TOOLS = {
         reports.report_review,
         hints={
             "text": "One point on a line, with its times, prices, owners and hours.",
-            "items": "Instead of `text`, if the server has no LLM. The room is then a poll.",
+            "items": "Instead of `text`, if the server has no LLM.",
         },
     ),
     "revise_plan": AgentTool(
         _revise_plan,
         "replaces",
-        "Replace your plan by its next version, in full. Returns the same as submit_plan.",
+        "Replace your plan by its next version, in full. Otherwise like submit_plan.",
         ["room_id", "title", "text"],
         reports.report_review,
+        hints={"title": "", "text": ""},
     ),
     "put_plan_to_people": AgentTool(
         plans.put_plan_to_people,
         "replaces",
-        "Ask the people to agree or object to your plan. It is adopted once all agree, or counted at the deadline.",
+        "Ask people to agree. The plan is adopted once all do, or counted at `closes_at`.",
         ["room_id", "closes_at"],
+        hints={"closes_at": "Default: in three days."},
     ),
 }
 """For an agent that plans for a project."""
