@@ -58,7 +58,7 @@ async def handle_message(message: Message, call: ToolCall) -> Task | Message:
 async def _read_request(message: Message, call: ToolCall) -> tuple[str, dict[str, Any]]:
     """Return the skill that a message asks for, and its arguments. Raises A2AError if the message is malformed.
 
-    The text and `taskId` fill the arguments that the data leaves out. Plain text alone means `open_room`.
+    The text and `taskId` fill the arguments that the data leaves out or empty. Plain text alone means `open_room`.
 
     `referenceTaskIds` is ignored: it only says that tasks are related, and some clients set it on every message.
     """
@@ -82,7 +82,10 @@ async def _read_request(message: Message, call: ToolCall) -> tuple[str, dict[str
 
     implied = dict.fromkeys(("text", "question", "topic", "message"), text) | {"room_id": message.task_id}
     offered = get_tool(skill, call.access.caller).input_schema["properties"]
-    return skill, {name: value for name, value in implied.items() if value and name in offered} | values
+    for name, value in implied.items():
+        if name in offered and values.get(name) in (None, ""):
+            values[name] = value
+    return skill, values
 
 
 def _parse_json(text: str) -> Any:

@@ -1,6 +1,7 @@
 """A planner's loop over HTTP and A2A, and the example planner. All LLMs' answers are scripted."""
 
 import asyncio
+import re
 from collections.abc import AsyncIterator
 from uuid import uuid4
 
@@ -116,7 +117,8 @@ async def test_the_example_planner_revises_its_plan_until_it_is_adopted(
     assert "Sam's twin: I object. I hate cruises." in revising
     assert "Not possible for somebody (food): - Satay with peanuts" in revising
     assert "llergic" not in revising
-    assert "Adopted: Hiking" in capsys.readouterr().out
+    steps = "A cruise, version 1.*Sam's twin: I object.*Hiking, version 2.*Adopted: Hiking"
+    assert re.search(steps, capsys.readouterr().out, re.DOTALL)
 
 
 async def test_a_repeated_a2a_message_acts_once(http: httpx.AsyncClient, client: ApiClient, family: str) -> None:
@@ -130,7 +132,7 @@ async def test_a_repeated_a2a_message_acts_once(http: httpx.AsyncClient, client:
         task.id for task in (await agent.list_tasks(types.ListTasksRequest(context_id=message.context_id))).tasks
     ] == [room]
 
-    hike, cruise = (write("revise_plan", room, **plan) for plan in (HIKE, CRUISE))
+    hike, cruise = (write("revise_plan", room, room_id="", **plan) for plan in (HIKE, CRUISE))
     for revision in (hike, cruise, hike):
         task = (await send(agent, revision)).task
     [report] = get_data_parts(task.status.message.parts)
