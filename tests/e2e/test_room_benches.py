@@ -117,12 +117,6 @@ def test_a_written_room_with_another_result_is_wrong(tmp_path: Path) -> None:
     assert [figures[name] for name in ("rooms", "right", "leaks", "llm_failures")] == [1, 0, 0, 0]
 
 
-def test_a_planner_has_its_plan_adopted_with_small_schemas(tmp_path: Path) -> None:
-    assert run_evals(["planner", f"--out={tmp_path}/out.json"]) == 0
-    figures = json.loads((tmp_path / "out.json").read_text())["figures"]
-    assert figures["schemas"]["tokens"] <= 1_500
-
-
 def test_large_twins_get_the_entries_of_a_life(llm: ScriptedEndpoint, tmp_path: Path) -> None:
     llm.play(Scenario(issues=[{"type": "choice", "name": "answer"}]))
     note = {"at": "2025-03-01T10:00:00", "title": "Sunday", "text": "I like flying my kite."}

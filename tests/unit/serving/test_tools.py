@@ -29,6 +29,14 @@ def test_all_tools_fit_in_12000_characters() -> None:
     assert sum(map(len, texts)) <= 12_000
 
 
+def test_a_planners_tools_fit_in_1500_tokens() -> None:
+    declared = []
+    for name, tool in select_tools(Caller("bot")).items():
+        function = {"name": name, "description": tool.description, "parameters": tool.input_schema}
+        declared.append({"type": "function", "function": function})
+    assert len(json.dumps(declared)) // 4 <= 1_500
+
+
 @pytest.mark.parametrize("caller", [ANONYMOUS, Caller("ana", "ana", claimed_plans=frozenset({"club"}))])
 def test_a_caller_who_may_have_both_roles_gets_all_tools(caller: Caller) -> None:
     assert select_tools(caller).keys() == TOOLS.keys()
@@ -39,7 +47,8 @@ def test_a_schema_is_plain(name: str) -> None:
     tool = TOOLS[name]
     assert_plain(tool.input_schema)
     schema_to_pydantic_model(tool.input_schema)  # as AutoGen's MCP tools do
-    assert tool.hints.keys() <= {*tool.arguments, *tool.input_schema["properties"]}
+    parents = [argument.rpartition(".")[0] for argument in tool.arguments]
+    assert tool.hints.keys() <= {*tool.arguments, *parents}
 
 
 def test_an_unfinished_review_has_no_objection_to_the_version_before() -> None:
