@@ -512,8 +512,6 @@ def study() -> Benchmark:
 
     return Benchmark(run)
 
-    return Benchmark(run)
-
 
 @register
 def planner() -> Benchmark:
