@@ -3,6 +3,7 @@
 set -euo pipefail
 source tools/package_index.sh
 compile=(.venv/bin/uv pip compile pyproject.toml --quiet --python .venv --universal --generate-hashes --no-header)
+compile+=(--overrides requirements/overrides.txt)
 "${compile[@]}" --all-extras --group dev --output-file requirements.lock "$@"
 subset=("${compile[@]}" --no-annotate --constraints requirements.lock)
 "${subset[@]}" --extra embedded --output-file requirements/base.lock
