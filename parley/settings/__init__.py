@@ -21,6 +21,7 @@ from parley.clock import FixedClock, SystemClock
 from parley.invalid_input import describe_failure
 from parley.settings.groups import (
     AuthSettings,
+    BotSettings,
     CalendarSettings,
     EmbeddingSettings,
     ErasureSettings,
@@ -137,6 +138,7 @@ class Settings(BaseSettings):
     website: WebsiteSettings = WebsiteSettings.model_validate({})
     webhooks: WebhookSettings = WebhookSettings.model_validate({})
     smtp: SmtpSettings = SmtpSettings.model_validate({})
+    bot: BotSettings = BotSettings.model_validate({})
     mem0: Mem0Settings = Mem0Settings.model_validate({})
     room: RoomSettings = RoomSettings.model_validate({})
 

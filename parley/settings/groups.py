@@ -295,6 +295,15 @@ class SmtpSettings(SettingsGroup):
     sender: str = Field("parley@localhost", pattern=EMAIL_PATTERN, description="Address that e-mail is sent from")
 
 
+class BotSettings(SettingsGroup):
+    """The chat bot, which starts with the server if it has a token. It needs the `bot` extra."""
+
+    service: str = Field("telegram", pattern=r"^[a-z_]+$", description="Chat service: telegram or matrix")
+    token: SecretStr | None = Field(None, description="The token from @BotFather, or a Matrix account's access token")
+    url: str | None = Field(None, pattern=_URL_PATTERN, description="Matrix homeserver, or your own Bot API server")
+    admins: str = Field("", description="User IDs of those who may link a group, separated by commas")
+
+
 class Mem0Settings(SettingsGroup):
     """Mem0 Cloud, enabled by MEM0_API_KEY. Run `parley rebuild` after a change."""
 

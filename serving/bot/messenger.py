@@ -1,0 +1,142 @@
+"""What the bot needs of a chat service.
+
+To add a service, write a module in `messengers/` with an async context manager `connect(settings: BotSettings)` that
+checks the token, and yields a `Messenger`. All IDs are the service's own, as text.
+"""
+
+from collections.abc import Awaitable, Callable
+from contextlib import AbstractAsyncContextManager
+from dataclasses import dataclass
+from importlib import import_module
+from typing import Literal, NamedTuple, Protocol
+
+from parley.identity import derive_id
+from parley.settings.groups import BotSettings
+
+
+class ChatRefusal(Exception):
+    """The service will not do this, however often it is asked. The message is a sentence for a user."""
+
+
+class ChatOutage(Exception):
+    """The service cannot be reached now. Neither error's message holds the token, or anybody's words."""
+
+
+class ChatFile(NamedTuple):
+    """A file's name, with its extension, and its content."""
+
+    name: str
+    data: bytes
+
+
+@dataclass(frozen=True, kw_only=True)
+class Incoming:
+    """Something that a person did in a chat.
+
+    Attributes:
+        id: Unique, and the same if the service repeats it.
+        kind: With `left`, the `user` is whoever is no longer in the group. With `moved`, `text` is the group's new ID.
+        is_direct: The chat is a direct one, with nobody in it but the user and the bot.
+        message: The ID of the new message, or of the original that was edited, deleted or tapped.
+        text: A command begins with "/", whatever was typed. Forwarded lines begin with "> ", since they are not the
+            user's words. For a `tap`, it is `identify_button` of the label.
+        reply_to: The ID of the message that it answers, or "".
+        download: Fetches its file, picture or voice note, if it has one.
+    """
+
+    id: str
+    kind: Literal["message", "edit", "deletion", "tap", "left", "moved"]
+    chat: str
+    is_direct: bool
+    user: str
+    name: str = ""
+    message: str = ""
+    text: str = ""
+    reply_to: str = ""
+    download: Callable[[], Awaitable[ChatFile]] | None = None
+
+
+@dataclass(frozen=True)
+class Outgoing:
+    """One message that fits the service's limits.
+
+    Attributes:
+        html: The `text` with the tags b, i, s and code. Its line breaks are newlines.
+        buttons: Their labels.
+        file: If there is one, the text is its caption. An edit changes only that caption.
+        wants_reply: The user is expected to answer it with a reply.
+    """
+
+    text: str
+    html: str
+    buttons: tuple[str, ...] = ()
+    file: ChatFile | None = None
+    wants_reply: bool = False
+
+
+class Messenger(Protocol):
+    """A connection to a chat service. Its methods wait out rate limits, and raise `ChatRefusal` or `ChatOutage`.
+
+    Attributes:
+        address: The bot's name on the service, such as "@parley_bot".
+        prefix: What people type before a command.
+        max_length: The most UTF-16 code units in a message's text, and `max_caption` in that of a file.
+        reports_deletions: Whether the bot learns that somebody has deleted a message.
+        shows_taps: Whether everybody in a chat sees who taps a button.
+    """
+
+    address: str
+    prefix: str
+    max_length: int
+    max_caption: int
+    reports_deletions: bool
+    shows_taps: bool
+
+    async def receive(self, cursor: str) -> tuple[list[Incoming], str]:
+        """Wait a while for what people did after `cursor`, which is at first "". Return it in order, and a new cursor.
+
+        Opening a direct chat counts as the message "/start". Nothing from before the bot entered a chat is returned.
+        """
+        ...
+
+    async def send(self, chat: str, message: Outgoing, nonce: str) -> str:
+        """Send a message, and return its ID. Where the service can, a repeated `nonce` returns the first one's."""
+        ...
+
+    async def edit(self, chat: str, id: str, message: Outgoing) -> None:
+        """Replace the text and the buttons of a message of the bot's. Safe to repeat."""
+        ...
+
+    async def delete(self, chat: str, id: str) -> None:
+        """Delete a message of the bot's with its edits and buttons, or blank it if it is too old. Safe to repeat."""
+        ...
+
+    async def check_group(self, chat: str) -> str:
+        """Return a group's title. Raises `ChatRefusal`, with what to do, if it is public or the bot cannot read it."""
+        ...
+
+    async def is_member(self, chat: str, user: str) -> bool:
+        """Return whether a user is in a group now."""
+        ...
+
+    async def answer_tap(self, tap: Incoming, text: str) -> bool:
+        """Acknowledge a tap, with a short text for its user alone. Return False if the text could not be shown."""
+        ...
+
+    async def invite(self, tap: Incoming) -> None:
+        """Lead the user who tapped a button in a group to their direct chat with the bot."""
+        ...
+
+
+def identify_button(label: str) -> str:
+    """Return the ID of a button in its message. It is a hash, so that no label is stored."""
+    return derive_id("button", label).hex[:16]
+
+
+def open_messenger(settings: BotSettings) -> AbstractAsyncContextManager[Messenger]:
+    """Connect to the configured service. Raises `ChatRefusal` for a wrong name or token, or `ChatOutage`."""
+    try:
+        module = import_module(f"serving.bot.messengers.{settings.service}")
+    except ModuleNotFoundError as cause:
+        raise ChatRefusal(f"{cause}. Set PARLEY_BOT__SERVICE to telegram or matrix, and run `make extras`.") from cause
+    return module.connect(settings)
