@@ -56,7 +56,7 @@ def create_app(settings: Settings) -> FastAPI:
 
 @asynccontextmanager
 async def _run_services(settings: Settings, requests: RequestCounter, app: FastAPI) -> AsyncGenerator[None]:
-    """Provide `app.state.services`, and keep saving the request counts, for as long as the application runs."""
+    """Provide `app.state.services`, save the request counts and run any chat bot, while the application runs."""
     adapters = await open_adapters(settings)
     services = Services(adapters)
     app.state.services = services
@@ -64,11 +64,17 @@ async def _run_services(settings: Settings, requests: RequestCounter, app: FastA
     _buffer_uploads_on_disk(settings)
     services.hosts.start()
     metrics = MetricsStore(adapters.postgres)
-    flush_task = asyncio.create_task(requests.flush_periodically(metrics))
+    tasks = [asyncio.create_task(requests.flush_periodically(metrics))]
+    if settings.bot.token:
+        from serving.bot.runner import run_bot  # It needs an extra.
+
+        tasks.append(asyncio.create_task(run_bot(services)))
 
     yield
 
-    flush_task.cancel()
+    for task in tasks:
+        task.cancel()
+    await asyncio.wait(tasks)
     await services.close()
 
 

@@ -23,6 +23,7 @@ from parley.llm.limiter import TrafficStore
 from parley.llm.traffic import describe_trouble
 from parley.settings import Settings
 from parley.system.processes import ServerFailed, make_private
+from serving.bot.messenger import ChatOutage, ChatRefusal, open_messenger
 from serving.runtime.downloads import list_required_extras
 from serving.runtime.embedded_servers import list_embedded_servers, postgres_folder, postgres_source, redis_source
 from serving.runtime.packages import find_shadowed_packages
@@ -53,12 +54,26 @@ async def run_checks(settings: Settings, *, quiet: bool = False) -> list[DoctorF
 
     for finding in (*_check_packages(), *_check_extras(settings), *_check_stores(settings), *_check_server(settings)):
         record(finding)
+    if settings.bot.token:
+        record(await _check_bot(settings))
     try:
         async for finding in _check_active_llm(settings):
             record(finding)
     except (SyncError, ServerFailed) as error:
         record(DoctorFinding("failed", "language model", f"not checked, because Postgres is unavailable: {error}"))
     return findings
+
+
+async def _check_bot(settings: Settings) -> DoctorFinding:
+    """Check the chat bot's token, without taking any message from a running bot."""
+    try:
+        async with open_messenger(settings.bot) as messenger:
+            detail = f"{messenger.address} on {settings.bot.service}"
+    except (ChatRefusal, ChatOutage) as error:
+        return DoctorFinding("failed", "chat bot", str(error))
+    if not settings.bot.admins:
+        return DoctorFinding("weak", "chat bot", f"{detail}, but nobody may link a group: set PARLEY_BOT__ADMINS")
+    return DoctorFinding("ok", "chat bot", detail)
 
 
 async def check_llm(settings: Settings, traffic: TrafficStore | None = None) -> AsyncIterator[DoctorFinding]:

@@ -50,6 +50,7 @@ SELECT FROM person WHERE uid = %(person)s FOR NO KEY UPDATE;
 
 -- name: revoke_credentials
 WITH sessions AS (UPDATE browser_session SET ended = true WHERE person = %(person)s AND id <> %(session)s),
+     code AS (DELETE FROM bot_code WHERE person = %(person)s),
      feed AS (DELETE FROM calendar_feed WHERE person = %(person)s),
      webhooks AS (DELETE FROM webhook WHERE person = %(person)s OR planner = 'person:' || %(person)s),
      admissions AS (DELETE FROM project_planner WHERE admitted_by = %(person)s),

@@ -52,6 +52,10 @@ PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
     "browser_session": PersonalRows(secrets=("id", "addresses")),
     "server_operator": PersonalRows(),
     "project_planner": PersonalRows("admitted_by = %(person)s OR planner = 'person:' || %(person)s"),
+    "bot_account": PersonalRows(),
+    "bot_code": PersonalRows(exported=False),
+    "bot_member": PersonalRows(),
+    "bot_post": PersonalRows(),
     "project_member": PersonalRows(),
     # Calls about others would reveal the size of their profiles. They are deleted with the row in `person`.
     "model_usage": PersonalRows(f"{_BY_PERSON} AND NOT about_others"),
@@ -74,6 +78,8 @@ PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
 
 INDIRECTLY_ERASED_TABLES = {
     "memory": "Mem0's rows: erased through the MemoryStore port, which may be Mem0 Cloud",
+    "bot_group": "IDs: that of the user who linked it goes when they become a person",
+    "bot_message": "IDs and hashes: the bot deletes each together with its message in the chat",
     "calendar_file": "an index of imported calendars: a trigger removes each with its event",
     "decision": "derived from rooms and context entries, and again when an erasure changes those",
     "decision_link": "IDs: deleted with the later decision",
@@ -87,6 +93,6 @@ INDIRECTLY_ERASED_TABLES = {
 
 IMPERSONAL_TABLES = frozenset(
     {"migration", "queue_migration", "embedding_model", "tombstone", "request_count", "routine"}
-    | {"llm_connection", "used_session_id", "revocation", "account_policy"}
+    | {"llm_connection", "used_session_id", "revocation", "account_policy", "bot_cursor", "bot_update"}
     | {"message_receipt", "procrastinate_events", "procrastinate_periodic_defers", "procrastinate_workers"}
 )

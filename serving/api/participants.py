@@ -5,6 +5,7 @@ from pydantic import Field
 from negotiation.commands import AcceptBallot, LeaveToTwin
 from negotiation.poll.ballot_form import BallotRow, BallotSection
 from negotiation.shared.config_changes import check_can_remove
+from negotiation.view import RoomView
 from parley.errors import RequestError
 from parley.rooms.submissions import AttendanceChanged, Left, Removed
 from serving.api.operation import operation, route
@@ -106,14 +107,19 @@ async def get_ballot(services: Services, access: Access, id: Uid, uid: Uid, reas
     `reasons` adds your twin's scores and vetoes, explained and with evidence. Vote with PUT /rooms/{id}/votes/{uid}.
     """
     view = await load_own_room(uid, id, services)
-    config = view.config
-    sections = view.own.fill_ballot()
-    version = view.own.ballot_version
-    ballot = OwnBallot(sections=sections, version=version, secret=config.is_secret, notice=config.poll_notice)
+    ballot = present_ballot(view)
     if reasons:
         ballot.ratings = await list_own_ratings(services, access, uid, view)
         ballot.vetoes = await list_own_vetoes(view, uid, services)
     return ballot
+
+
+def present_ballot(view: RoomView) -> OwnBallot:
+    """Return the ballot of a room's reader. It is blank if that is no person."""
+    config = view.config
+    sections = view.own.fill_ballot()
+    version = view.own.ballot_version
+    return OwnBallot(sections=sections, version=version, secret=config.is_secret, notice=config.poll_notice)
 
 
 @route("POST /rooms/{id}/ballots/{uid}/accept", status=202, errors=[404, 409])

@@ -134,7 +134,7 @@ def _report_room(state: RoomState) -> RoomReport:
         winner=state.winner,
         closes_at=state.progress.closes_at,
         record=state.record.sections,
-        votes=tuple(_describe_votes(row, state) for row in state.grid.rows if row.votes) if state.grid else (),
+        votes=tuple(describe_votes(row, state) for row in state.grid.rows if row.votes) if state.grid else (),
         conversation=tuple(map(_report_message, state.conversation[-_MAX_MESSAGES:])),
         message_count=len(state.conversation),
     )
@@ -194,7 +194,7 @@ def _report_ballot(ballot: OwnBallot) -> ReportedBallot:
     return ReportedBallot(options=tuple(options), notice=ballot.notice, version=ballot.version)
 
 
-def _describe_votes(row: GridRow, state: RoomState) -> str:
+def describe_votes(row: GridRow, state: RoomState) -> str:
     """Write the votes on one option as a line, such as "Pizza: Ana yes, Ben no"."""
     votes = [f"{state.people.names.get(uid, uid)} {cell.answer or cell.score}" for uid, cell in row.votes.items()]
     return f"{row.label}: {', '.join(votes)}"

@@ -4,12 +4,14 @@ import logging
 import secrets
 import time
 from collections.abc import Awaitable, Callable
+from datetime import timedelta
 from functools import partial
 from typing import Annotated, Literal, NamedTuple
 
 from pydantic import ConfigDict, Field, ValidationError
 
 from memory.accounts.sessions import SignInToken
+from memory.bot.store import BotStore
 from memory.journal.membership import Invitation
 from memory.notifications.addresses import AddressStore
 from negotiation.poll.rules.registry import list_rules
@@ -59,6 +61,12 @@ class SignInEmailIn(Schema):
     address: str = Field(max_length=254, pattern=EMAIL_PATTERN)
 
 
+class BotCode(Schema):
+    """A code for the chat bot's command `account`."""
+
+    code: str = Field(description=f"It works once, for {LINK_MINUTES} minutes. Whoever sends it can act as you.")
+
+
 class CallerOut(Schema):
     """The caller's identity, roles and projects."""
 
@@ -87,6 +95,7 @@ class AuthSettingsOut(Schema):
     has_session: bool = Field(default=False, description="The request has a valid cookie of built-in sign-in.")
     needs_setup: bool = Field(default=False, description="The server is shared, but nobody has used a set-up link.")
     sends_email: bool = Field(default=False, description="Sign-in links can be sent by e-mail.")
+    has_bot: bool = Field(default=False, description="An account can be linked to a chat bot.")
 
 
 class ServerOut(Schema):
@@ -130,7 +139,7 @@ async def _describe_sign_in(services: Services, access: Access) -> AuthSettingsO
             "needs_setup": services.settings.share and not await services.sessions.list_operators(),
             "sends_email": services.settings.smtp.host is not None,
         }
-    return AuthSettingsOut(required=auth["issuer"] is not None, **auth)
+    return AuthSettingsOut(required=auth["issuer"] is not None, has_bot=bool(services.settings.bot.token), **auth)
 
 
 @route("GET /me", core=True)
@@ -181,7 +190,7 @@ async def sign_in(services: Services, access: Access, body: SignInIn) -> Started
 
     token = read_sign_in_token(services.settings, body.token)
     uid = token.person or body.person
-    person = await services.adapters.registry.get_person(uid) if uid else _make_person(body.name or "", body.timezone)
+    person = await services.adapters.registry.get_person(uid) if uid else make_person(body.name or "", body.timezone)
     await services.sessions.start(token, person, is_new=uid is None)
     return StartedSession(person, token.session)
 
@@ -192,7 +201,7 @@ async def _register(body: SignInIn, services: Services) -> StartedSession:
     await load_invited_rooms(link, None, services)
     await services.limiter.spend(f"link {link.id}", "registrations")
 
-    person = _make_person(body.name or "", body.timezone)
+    person = make_person(body.name or "", body.timezone)
     session = new_session_id()
     token = SignInToken(session=session, person=person.uid, issued_at=time.time(), invitation=link.id)
     await services.sessions.start(token, person, is_new=True)
@@ -223,6 +232,20 @@ async def create_sign_in_link(services: Services, access: Access, uid: Uid, base
         raise RequestError("Only a signed-in browser can add a device.", 403, f"Run `parley sign-in {uid}`.")
     url = issue_sign_in_link(services.settings, find_link_base(services.settings, base_url), uid, access.caller.session)
     return ScannableLink(url=url, notice=write_link_notice(services.settings, url), qr_code=draw_qr_code(url))
+
+
+@route("POST /people/{uid}/bot-codes", status=201, errors=[404, 409])
+@operation(is_self("uid"))
+async def create_bot_code(services: Services, access: Access, uid: Uid) -> BotCode:
+    """Create a code that links your twin to your direct chat with the bot, in place of any earlier chat."""
+    if not services.settings.bot.token:
+        raise RequestError("This server has no chat bot.", 409, "Its operator can set PARLEY_BOT__TOKEN.")
+    if services.settings.auth.issuer == LOCAL_ISSUER and not access.caller.session:  # as for a sign-in link
+        raise RequestError("Only a signed-in browser can link a chat.", 403, f"Run `parley sign-in {uid}`.")
+
+    code = secrets.token_hex(12)
+    await BotStore(services.adapters.postgres).put_code(uid, code, timedelta(minutes=LINK_MINUTES))
+    return BotCode(code=code)
 
 
 @route("POST /auth/email", status=204, errors=[404, 409, 429])
@@ -257,7 +280,7 @@ async def _send_sign_in_links(address: str, services: Services) -> None:
         log.warning("a sign-in link was not sent: %s", error)
 
 
-def _make_person(name: str, timezone: str) -> Person:
+def make_person(name: str, timezone: str) -> Person:
     """Build a new person, whose UID is made of their name and a random suffix.
 
     The random suffix keeps a newcomer from claiming a UID that somebody has, or that a project has invited.

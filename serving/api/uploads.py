@@ -15,7 +15,7 @@ from memory.journal.text_queue import TextQueue, TextState
 from memory.journal.uploads import READ_ALL, DailyText, NewUpload, ReadingChoice, StoredUpload
 from parley.cost import PricedCost
 from parley.errors import RequestError
-from parley.identity import PersonId, new_transaction
+from parley.identity import PersonId, derive_id, new_transaction
 from parley.people import Person
 from parley.profile.extraction import Author
 from parley.profile.sources import identify_source
@@ -131,6 +131,7 @@ async def upload(
     dry_run: bool,
     release_to: Sequence[str] = (),
     reading: ReadingChoice = READ_ALL,
+    key: str | None = None,
 ) -> UploadOut | UploadStatus:
     """Store files and queue them for ingestion. Each supported member of a zip becomes a file.
 
@@ -154,7 +155,8 @@ async def upload(
     documents = services.adapters.documents
     stored = [await store_part(documents, part) async for part in received.parts()]
     choice = services.adapters.choose_reading(reading)
-    new = NewUpload(person, project, stored, new_transaction(), received.skipped, reading=choice)
+    transaction = derive_id("upload", person, key).hex if key else new_transaction()  # A retry is the same upload.
+    new = NewUpload(person, project, stored, transaction, received.skipped, reading=choice)
     if not project:  # First, so that no accepted upload lacks its choice.
         await release_new_upload(services, person, identify_source(new.transaction_id), release_to)
     upload_id = await documents.create_upload(new)

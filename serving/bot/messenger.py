@@ -55,6 +55,16 @@ class Incoming:
     reply_to: str = ""
     download: Callable[[], Awaitable[ChatFile]] | None = None
 
+    @property
+    def command(self) -> str:
+        """The name of the command with which its text begins, in lower case, or ""."""
+        return self.text.split()[0][1:].lower() if self.text.startswith("/") else ""
+
+    @property
+    def words(self) -> str:
+        """Its text after any command."""
+        return "".join(self.text.split(maxsplit=1)[1:]).strip() if self.command else self.text
+
 
 @dataclass(frozen=True)
 class Outgoing:

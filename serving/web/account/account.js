@@ -31,6 +31,12 @@ export function accountView({ me }) {
     h("p.lead", "Your ID is ", h("code", me.uid), "."),
     h(".card", renderDetailsForm(me)),
     me.auth.has_session && renderDevices(me),
+    me.auth.has_bot &&
+      section(
+        "Your twin in the chat",
+        "Talk to your twin, and answer its questions, in a direct chat with this server’s bot.",
+        actions(button("Get a code for the bot", () => showBotCode(me))),
+      ),
     section(
       "Decisions in your calendar",
       "Subscribe once, and your calendar updates when a decision changes. Anybody with the link can read it. To revoke a link, create a new one.",
@@ -78,6 +84,15 @@ function renderDetailsForm(me) {
     ),
     submitButton("Save"),
   );
+}
+
+/** @param {Session} me */
+async function showBotCode(me) {
+  const { code } = await post("/people/{uid}/bot-codes", { uid: me.uid });
+  const hint = "On Matrix, type ! for the slash. It works once, for 15 minutes. Whoever sends it can act as you.";
+  const command = input("code", { readonly: true, value: `/account ${code}` });
+  openDialog("Link your chat", field("Send this to the bot in a direct chat", command, hint));
+  command.select();
 }
 
 /** @param {Session} me */

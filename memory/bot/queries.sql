@@ -1,0 +1,129 @@
+-- name: bot_account
+SELECT id, chat_user, person, chat, linked_at FROM bot_account WHERE chat_user = %(user)s OR person = %(person)s;
+
+-- Like somebody who came by an invitation link, the new person may create no projects by default.
+-- name: add_bot_account
+WITH added AS (
+    INSERT INTO person (uid, name, timezone, invitation, transaction_id)
+    VALUES (%(uid)s, %(name)s, %(timezone)s, 'chat bot', %(transaction_id)s) ON CONFLICT DO NOTHING RETURNING uid
+)
+INSERT INTO bot_account (id, chat_user, person, chat, transaction_id)
+SELECT gen_random_uuid(), %(user)s, uid, %(chat)s, %(transaction_id)s FROM added;
+
+-- name: move_bot_account
+UPDATE bot_account SET chat = %(chat)s WHERE chat_user = %(user)s AND chat <> %(chat)s;
+
+-- name: put_bot_code
+INSERT INTO bot_code VALUES (%(person)s, mark_of(%(code)s), clock_timestamp() + %(lifetime)s, %(transaction_id)s)
+ON CONFLICT (person) DO UPDATE SET mark = excluded.mark, expires_at = excluded.expires_at;
+
+-- name: drop_bot_code
+DELETE FROM bot_code WHERE mark = mark_of(%(code)s);
+
+-- name: use_bot_code
+WITH used AS (
+    DELETE FROM bot_code c WHERE mark = mark_of(%(code)s) AND expires_at > clock_timestamp()
+        AND NOT EXISTS (SELECT FROM bot_account a WHERE chat_user = %(user)s AND a.person <> c.person)
+    RETURNING person
+)
+INSERT INTO bot_account (id, chat_user, person, chat, transaction_id)
+SELECT gen_random_uuid(), %(user)s, person, %(chat)s, %(transaction_id)s FROM used
+ON CONFLICT (person) DO UPDATE
+SET id = excluded.id, chat_user = excluded.chat_user, chat = excluded.chat, linked_at = excluded.linked_at;
+
+-- name: bot_groups
+SELECT chat, project, title, founder, learns, ARRAY(SELECT person FROM bot_member m WHERE m.project = g.project)
+FROM bot_group g JOIN project ON id = project WHERE chat = coalesce(%(chat)s, chat) ORDER BY title, chat;
+
+-- name: add_bot_group
+WITH added AS (
+    INSERT INTO project VALUES (%(project)s, %(title)s, %(transaction_id)s) ON CONFLICT DO NOTHING RETURNING id
+)
+INSERT INTO bot_group (chat, project, founder, transaction_id) SELECT %(chat)s, id, %(founder)s, %(transaction_id)s FROM added;
+
+-- name: change_bot_group
+UPDATE bot_group SET chat = %(chat)s, founder = %(founder)s, learns = %(learns)s WHERE project = %(project)s;
+
+-- name: add_bot_member
+INSERT INTO bot_member VALUES (%(project)s, %(person)s, %(transaction_id)s) ON CONFLICT DO NOTHING;
+
+-- name: bot_post
+SELECT chat, message, person, room, post FROM bot_post WHERE chat = %(chat)s AND message = %(message)s;
+
+-- name: put_bot_post
+INSERT INTO bot_post VALUES (%(chat)s, %(message)s, %(person)s, %(room)s, %(post)s, %(transaction_id)s)
+ON CONFLICT (chat, message) DO UPDATE SET post = excluded.post;
+
+-- name: drop_bot_post
+DELETE FROM bot_post WHERE chat = %(chat)s AND message = %(message)s;
+
+-- name: bot_messages
+SELECT chat, topic, key, nonce, message, digest, actions, account FROM bot_message
+WHERE chat = %(chat)s AND topic = %(topic)s;
+
+-- name: bot_message
+SELECT chat, topic, key, nonce, message, digest, actions, account FROM bot_message
+WHERE chat = %(chat)s AND message = %(message)s AND message <> '';
+
+-- Those of an erased room, of a direct chat that is no longer its account's, and the notes from before a person's
+-- latest erasure.
+-- name: obsolete_bot_messages
+SELECT m.chat, topic, key, nonce, message, digest, actions, account
+FROM bot_message m LEFT JOIN bot_account a ON (a.id, a.chat) = (m.account, m.chat)
+WHERE (m.account IS NOT NULL AND a.id IS NULL)
+   OR (starts_with(topic, 'room/') AND NOT EXISTS (SELECT FROM room WHERE stream = topic))
+   OR (starts_with(topic, 'note/') AND EXISTS (SELECT FROM erasure e WHERE e.person = a.person AND begun_at > sent_at));
+
+-- name: put_bot_message
+INSERT INTO bot_message (chat, topic, key, nonce, message, digest, actions, account, transaction_id)
+VALUES (%(chat)s, %(topic)s, %(key)s, %(nonce)s, %(message)s, %(digest)s, %(actions)s, %(account)s, %(transaction_id)s)
+ON CONFLICT (chat, topic, key) DO UPDATE SET message = excluded.message, digest = excluded.digest, actions = excluded.actions;
+
+-- name: adopt_bot_messages
+UPDATE bot_message m SET account = a.id FROM bot_account a WHERE chat_user = %(user)s AND m.chat = a.chat AND account IS NULL;
+
+-- name: drop_bot_message
+DELETE FROM bot_message WHERE chat = %(chat)s AND topic = %(topic)s AND key = %(key)s;
+
+-- name: is_bot_update_handled
+SELECT EXISTS (SELECT FROM bot_update WHERE mark = mark_of(%(id)s));
+
+-- name: add_bot_update
+WITH old AS (DELETE FROM bot_update WHERE handled_at < clock_timestamp() - interval '7 days')
+INSERT INTO bot_update (mark, transaction_id) VALUES (mark_of(%(id)s), %(transaction_id)s) ON CONFLICT DO NOTHING;
+
+-- name: bot_cursor
+SELECT position FROM bot_cursor WHERE address = %(address)s;
+
+-- name: put_bot_cursor
+INSERT INTO bot_cursor VALUES (%(address)s, %(position)s, %(transaction_id)s)
+ON CONFLICT (address) DO UPDATE SET position = excluded.position;
+
+-- Each view that the bot keeps up to date, as its name and arguments, with a text that changes whenever it may have.
+-- name: bot_views
+WITH erased AS (SELECT max(number) AS erasure FROM erasure),
+accounts AS (
+    SELECT person, chat, concat_ws(' ', id, chat, erasure, (SELECT head FROM stream WHERE address = 'twin/' || person), (
+        SELECT sum((SELECT max(version) FROM event e WHERE e.stream = s.stream AND kind IN ('result', 'submission')))
+        FROM seats_of(person) s
+    )) AS version
+    FROM bot_account, erased
+)
+SELECT ARRAY['obsolete'], concat(erasure, date_trunc('minute', now())) FROM erased
+UNION ALL
+SELECT ARRAY['group', chat], concat(learns, date_trunc('hour', now())) FROM bot_group
+UNION ALL
+SELECT ARRAY['room', chat, split_part(address, '/', 2)],
+       concat_ws(' ', head, erasure, (SELECT count(*) FROM bot_member m WHERE m.project = g.project))
+FROM bot_group g JOIN room r USING (project) JOIN stream ON address = r.stream, erased
+UNION ALL
+SELECT ARRAY['answers', person], concat_ws(' ', version, (
+    SELECT sum(head) FROM project_member m JOIN stream ON address = 'project/' || project WHERE m.person = a.person
+)) FROM accounts a
+UNION ALL
+SELECT ARRAY['inbox', person], concat_ws(' ', version, (
+    SELECT max(created_at) FROM notification n WHERE n.person = a.person AND kind <> 'message'
+), (SELECT count(*) FROM bot_message m WHERE m.chat = a.chat AND starts_with(topic, 'upload/'))) FROM accounts a
+UNION ALL
+SELECT ARRAY['upload', person, split_part(topic, '/', 2)], now()::text
+FROM bot_account JOIN bot_message USING (chat) WHERE starts_with(topic, 'upload/') AND message <> '';

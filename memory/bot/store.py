@@ -1,0 +1,176 @@
+"""Ties the users, groups and messages of a chat service to Parley's people, projects and rooms. It holds no words."""
+
+from datetime import datetime, timedelta
+
+from psycopg.types.json import Jsonb
+
+from memory.postgres import PostgresStore
+from parley.people import Person, Project
+from parley.records import Value
+
+
+class BotAccount(Value):
+    """The `person` of a chat service's `user`, and their direct `chat`. The `id` changes if they link it again."""
+
+    id: str
+    user: str
+    person: str
+    chat: str
+    linked_at: datetime
+
+
+class LinkedGroup(Value):
+    """A group chat and its project.
+
+    Attributes:
+        founder: The user who linked it, until they have joined.
+        learns: The messages of those who have joined are the project's posts.
+        joined: The UIDs of the members who have joined in the chat.
+    """
+
+    chat: str
+    project: str
+    title: str
+    founder: str | None
+    learns: bool
+    joined: tuple[str, ...]
+
+
+class GroupPost(Value):
+    """A group's `message`, and the ID of the `post` that it became: in a `room` or, if that is "", in the project."""
+
+    chat: str
+    message: str
+    person: str
+    room: str
+    post: str
+
+
+class SentMessage(Value):
+    """A message of the bot's.
+
+    Attributes:
+        key: Tells it from the others of its `topic`.
+        nonce: Is stored before it is sent, so that the service can recognise a retry.
+        message: The service's ID for it, or "" until that is known.
+        digest: A hash of its content.
+        actions: The name and arguments of what each button does, by the button's ID.
+        account: The ID of the account whose direct chat it is in.
+    """
+
+    chat: str
+    topic: str
+    key: str
+    nonce: str
+    message: str = ""
+    digest: str
+    actions: dict[str, tuple[str, ...]]
+    account: str | None
+
+
+class BotStore(PostgresStore):
+    """The bot's tables. All methods raise `SyncError` if Postgres fails."""
+
+    async def find_account(self, *, user: str = "", person: str = "") -> BotAccount | None:
+        """Return the account of a service's user, or of a person."""
+        return await self._postgres.fetch_record(BotAccount, "bot_account", user=user, person=person)
+
+    async def add_account(self, user: str, chat: str, person: Person) -> None:
+        """Create a person together with their account."""
+        await self._postgres.execute("add_bot_account", user=user, chat=chat, **person.model_dump())
+
+    async def set_direct_chat(self, user: str, chat: str) -> None:
+        """Make a chat that of the user's account, if they have one, with what the bot wrote there before."""
+        await self._postgres.execute("move_bot_account", user=user, chat=chat)
+        await self._postgres.execute("adopt_bot_messages", user=user)
+
+    async def put_code(self, person: str, code: str, lifetime: timedelta) -> None:
+        """Store the code by which a person links their account, in place of any earlier one."""
+        await self._postgres.execute("put_bot_code", person=person, code=code, lifetime=lifetime)
+
+    async def drop_code(self, code: str) -> None:
+        """Make a code invalid."""
+        await self._postgres.execute("drop_bot_code", code=code)
+
+    async def use_code(self, code: str, user: str, chat: str) -> bool:
+        """Link a user to a code's person. Return False if the code is invalid, or the user is another person."""
+        return bool(await self._postgres.execute("use_bot_code", code=code, user=user, chat=chat))
+
+    async def list_groups(self) -> list[LinkedGroup]:
+        """List all linked groups, by title."""
+        return await self._postgres.fetch_records(LinkedGroup, "bot_groups", chat=None)
+
+    async def find_group(self, chat: str) -> LinkedGroup | None:
+        """Return a group, if it is linked."""
+        return await self._postgres.fetch_record(LinkedGroup, "bot_groups", chat=chat)
+
+    async def add_group(self, chat: str, project: Project, founder: str) -> None:
+        """Create a project without members, and link a group to it."""
+        await self._postgres.execute(
+            "add_bot_group", chat=chat, project=project.id, title=project.title, founder=founder
+        )
+
+    async def change_group(self, group: LinkedGroup) -> None:
+        """Store a group's chat, its founder, and whether it learns."""
+        await self._postgres.execute("change_bot_group", **group.model_dump())
+
+    async def add_member(self, project: str, person: str) -> None:
+        """Record that a member of a project has joined in the chat. That ends with their membership."""
+        await self._postgres.execute("add_bot_member", project=project, person=person)
+
+    async def find_post(self, chat: str, message: str) -> GroupPost | None:
+        """Return what a group's message became, if anything."""
+        return await self._postgres.fetch_record(GroupPost, "bot_post", chat=chat, message=message)
+
+    async def put_post(self, post: GroupPost) -> None:
+        """Store what a group's message, or its latest edit, became."""
+        await self._postgres.execute("put_bot_post", **post.model_dump())
+
+    async def drop_post(self, post: GroupPost) -> None:
+        """Forget a withdrawn post, so that no edit brings it back."""
+        await self._postgres.execute("drop_bot_post", **post.model_dump())
+
+    async def list_messages(self, chat: str, topic: str) -> list[SentMessage]:
+        """List the bot's messages on one topic."""
+        return await self._postgres.fetch_records(SentMessage, "bot_messages", chat=chat, topic=topic)
+
+    async def find_message(self, chat: str, message: str) -> SentMessage | None:
+        """Return the message with this ID of the service's, if it is the bot's."""
+        return await self._postgres.fetch_record(SentMessage, "bot_message", chat=chat, message=message)
+
+    async def list_obsolete(self) -> list[SentMessage]:
+        """List the messages that an erasure has left behind."""
+        return await self._postgres.fetch_records(SentMessage, "obsolete_bot_messages")
+
+    async def put_message(self, sent: SentMessage) -> None:
+        """Store a message that is about to be sent, or has been sent or edited."""
+        await self._postgres.execute("put_bot_message", **sent.model_dump() | {"actions": Jsonb(sent.actions)})
+
+    async def drop_message(self, sent: SentMessage) -> None:
+        """Forget a deleted message."""
+        await self._postgres.execute("drop_bot_message", chat=sent.chat, topic=sent.topic, key=sent.key)
+
+    async def is_handled(self, update: str) -> bool:
+        """Return whether the update with this ID has been handled."""
+        return await self._postgres.fetch_value("is_bot_update_handled", id=update)
+
+    async def mark_handled(self, update: str) -> None:
+        """Remember an update's ID for at least a week."""
+        await self._postgres.execute("add_bot_update", id=update)
+
+    async def load_cursor(self, address: str) -> str:
+        """Return how far the bot with this address has read, or "" if it is new."""
+        return await self._postgres.fetch_value("bot_cursor", address=address) or ""
+
+    async def save_cursor(self, address: str, position: str) -> None:
+        """Store how far the bot with this address has read."""
+        await self._postgres.execute("put_bot_cursor", address=address, position=position)
+
+    async def list_views(self) -> dict[tuple[str, ...], str]:
+        """Return a version of each view that the bot keeps up to date, by the view's name and arguments."""
+        return {tuple(view): version for view, version in await self._postgres.fetch_all("bot_views")}
+
+    async def find_last_withdrawal(self, room: str) -> int:
+        """Return the stream version at which words were last taken out of a room, or 0."""
+        rows = await self._postgres.fetch_all("last_withdrawals", rooms=[room], texts=[])
+        return dict(rows).get(room, 0)

@@ -1,0 +1,132 @@
+"""What members do in rooms. Each handler calls an operation, and returns what its person alone is told."""
+
+from collections.abc import Mapping
+
+from negotiation.poll.ballot_form import BallotAnswer
+from serving.api.messages import MessageIn, post_room_message, request_pass, withdraw_room_message
+from serving.api.participants import accept_ballot, get_ballot
+from serving.api.rooms import RoomIn, get_room_details, open_room
+from serving.api.submissions import votes
+from serving.api.submissions.ballots import VoteIn
+from serving.api.submissions.changes import cancel_room, close_room, reopen_room
+from serving.bot.context import OUTDATED, BotMember
+from serving.bot.messenger import Incoming, identify_button
+from serving.bot.room_cards import MARKS
+from serving.bot.screen import Card
+
+ROOM_COMMANDS = {"close": close_room, "cancel": cancel_room, "reopen": reopen_room, "retry": request_pass}
+
+_HOW_TO_OBJECT = (
+    "What should change? Reply to this message. Only the mediator, an AI, reads your words.\n"
+    "Begin with /tell to let the group read them, or with /veto if the proposal is not possible for you."
+)
+
+
+async def decide(member: BotMember, update: Incoming) -> str:
+    """Open a room for all members of a group: as Parley chooses, or as a `poll` or a `secret` one."""
+    group = await member.bot.get_group(update.chat)
+    if not update.words:
+        return member.bot.spell(f"Add your question: /{update.command} Where shall we eat on Friday?")
+
+    body = RoomIn(
+        project=group.project,
+        question=update.words,
+        wait_for_people=True,
+        mode=None if update.command == "decide" else "poll",
+        secret=update.command == "secret",
+    )
+    await member.call(open_room, body, update.id)
+    return ""
+
+
+async def manage(member: BotMember, update: Incoming, room: str) -> str:
+    """Carry out one of the `ROOM_COMMANDS`."""
+    await member.call(ROOM_COMMANDS[update.command], room)
+    return ""
+
+
+async def withdraw_all(member: BotMember, _: Incoming, room: str) -> str:
+    """Take back all that a person and their twin have said in a room."""
+    state = await member.call(get_room_details, room)
+    for message in reversed(state.conversation):  # A withdrawal hides what twins wrote after it.
+        if message.is_yours and not message.is_withdrawn:
+            await member.call(withdraw_room_message, room, message.id)
+    return "What you and your twin said there is withdrawn."
+
+
+async def agree(member: BotMember, _: Incoming, room: str, proposal: str) -> str:
+    """Agree to a proposal."""
+    await member.call(votes.agree, room, member.uid, votes.AgreementIn(proposal=proposal))
+    return "You have agreed."
+
+
+async def ask_objection(member: BotMember, update: Incoming, room: str, proposal: str) -> str:
+    """Ask for an objection's words in the direct chat."""
+    await member.screen.note(update.id, Card([member.bot.spell(_HOW_TO_OBJECT)], on_reply=("object", room, proposal)))
+    if not update.is_direct:
+        await member.bot.messenger.answer_tap(update, "Tell me why, in our direct chat.")
+    return ""
+
+
+async def object_to(member: BotMember, update: Incoming, room: str, proposal: str) -> str:
+    """Object to a proposal, in confidence unless the words begin with /tell."""
+    is_private = update.command != "tell"
+    body = votes.ObjectionIn(text=update.words, proposal=proposal, private=is_private, veto=update.command == "veto")
+    await member.call(votes.object_to_proposal, room, member.uid, body)
+    return f"You have objected. {'Only the mediator' if is_private else 'The group'} reads why."
+
+
+async def remark(member: BotMember, update: Incoming, room: str, proposal: str) -> str:
+    """Take a reply to the proposal in the direct chat. Without a command, it is unclear whom it is for."""
+    if update.command == "veto":
+        return await object_to(member, update, room, proposal)
+    if update.command == "tell":
+        await member.call(post_room_message, room, MessageIn(text=update.words), update.id)
+        return "Your comment is posted."
+    return member.bot.spell(
+        "I have passed nothing on. Tap Agree or Object, or begin a comment for everybody with /tell."
+    )
+
+
+async def accept(member: BotMember, _: Incoming, room: str, version: str) -> str:
+    """Let the twin's marks stand as its person's vote."""
+    await member.call(accept_ballot, room, member.uid, int(version))
+    return "Your twin's marks count as your vote."
+
+
+async def delegate(member: BotMember, _: Incoming, room: str) -> str:
+    """Leave a room's decision to the twin."""
+    await member.call(accept_ballot, room, member.uid, delegate=True)
+    return "You have left this to your twin."
+
+
+async def mark_option(member: BotMember, _: Incoming, room: str, version: str, row: str) -> str:
+    """Say yes to one option of a poll."""
+    return await _vote(member, room, version, {row: "yes"})
+
+
+async def mark_ballot(member: BotMember, update: Incoming, room: str, version: str, *rows: str) -> str:
+    """Mark a ballot, whose `rows` were shown in this order, from a reply such as "1 yes, 2 no"."""
+    numbered = {str(number): row for number, row in enumerate(rows, 1)}
+    answers = {word: answer for answer, word in MARKS.items()}
+    words = [word.strip(".:;") for word in update.words.lower().replace(",", " ").split()]
+    try:
+        marks = {numbered[number]: answers[word] for number, word in zip(words[::2], words[1::2], strict=True)}
+    except (KeyError, ValueError):
+        return f"Nothing is marked. Reply with numbers from 1 to {len(rows)}, like “1 yes, 2 maybe, 3 no”."
+    return await _vote(member, room, version, marks)
+
+
+async def _vote(member: BotMember, room: str, version: str, marks: Mapping[str, BallotAnswer]) -> str:
+    """Vote with these marks, by the hash of each row's label, and with the person's earlier ones."""
+    ballot = await member.call(get_ballot, room, member.uid)
+    rows = {identify_button(label): row for label, row in ballot.name_rows().items()}
+    if marks.keys() - rows.keys():
+        return OUTDATED
+
+    answers: dict[str, dict[str, BallotAnswer]] = {}
+    for id, (issue, row) in rows.items():
+        if answer := marks.get(id, row.answer):
+            answers.setdefault(issue, {})[row.option.id] = answer
+    await member.call(votes.cast_vote, room, member.uid, VoteIn(answers=answers, version=int(version)))
+    return "Your vote counts. Your twin answers for the options that you have not marked."

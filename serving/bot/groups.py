@@ -1,0 +1,159 @@
+"""Linking a group to a project, joining it and leaving it."""
+
+from contextlib import suppress
+from secrets import token_hex
+
+from memory.bot.store import LinkedGroup
+from parley.identity import derive_uid_stem, fit_title
+from parley.people import Project
+from serving.api.invitations import join_project
+from serving.api.participants import add_participant
+from serving.api.people import get_person, leave_project
+from serving.api.privacy import DisclosureIn, change_disclosure
+from serving.api.rooms import list_rooms
+from serving.api.sessions import make_person
+from serving.auth.rules import owns_project
+from serving.auth.tokens import OWNER
+from serving.bot.context import BotMember, ChatBot
+from serving.bot.messenger import ChatRefusal, Incoming
+from serving.bot.screen import Card
+from serving.bot.text import Titled
+
+_WELCOME = (
+    "Tap Join to get a twin: an AI that learns what you want in a direct chat, and negotiates for you. "
+    "Then ask here, like this: /decide Where shall we eat on Friday?"
+)
+_NOT_LEARNING = (
+    "I keep only the questions and replies that members send me. If the owner says /learn on, twins also learn from "
+    "all that members who have joined write here. Nobody else's messages are ever stored."
+)
+_LEARNING = (
+    "Twins now learn from all that members who have joined write here, until the owner says /learn off. "
+    "Nobody else's messages are stored."
+)
+_TERMS = (
+    "Your twin is an AI that learns from what you tell it here, and negotiates for you. Everybody in the group reads "
+    "what it says, also those who have not joined. It passes on ordinary wishes and plans. Matters of health, money "
+    "or faith go only to the mediator, another AI, and without their cause. It asks before it speaks from a file."
+)
+_HAS_ACCOUNT = "If you have a Parley account, first get a code on its page, and send it here: /account CODE"
+
+
+async def link(bot: ChatBot, update: Incoming) -> None:
+    """Make a private group a new project, if the operator allows this user to."""
+    if update.user not in bot.services.settings.bot.admins.replace(",", " ").split():
+        await bot.answer(update, f"You may not link groups. My operator can add {update.user} to PARLEY_BOT__ADMINS.")
+        return
+    try:
+        title = fit_title(await bot.messenger.check_group(update.chat), 200)
+    except ChatRefusal as refusal:
+        await bot.answer(update, str(refusal))
+        return
+    project = Project(id=f"{derive_uid_stem(title)}-{token_hex(4)}", title=title)
+    await bot.store.add_group(update.chat, project, update.user)
+
+
+async def show_group(bot: ChatBot, chat: str) -> None:
+    """Show a group its terms, anew whenever they change, and catch up with who has left it unreported."""
+    group = await bot.get_group(chat)
+    withdrawal = "delete it" if bot.messenger.reports_deletions else "reply to it with /withdraw: I see no deletions"
+    terms = [
+        _WELCOME,
+        _LEARNING if group.learns else _NOT_LEARNING,
+        f"To correct a message, edit it. To take it back, {withdrawal}.",
+    ]
+    card = Card([Titled("This group decides with Parley"), *map(bot.spell, terms)], {"Join": ("invite",)})
+    await bot.open_screen(chat).show("terms", {str(group.learns): card})
+
+    for person in group.joined:
+        member = await bot.find_member(person=person)
+        if member and not await bot.messenger.is_member(chat, member.account.user):
+            await leave(member, group)
+
+
+async def set_learning(member: BotMember, update: Incoming) -> str:
+    """Let the owner choose whether members' messages become the project's posts."""
+    group = await member.bot.get_group(update.chat)
+    await member.access.require(owns_project("id"), id=group.project)
+    if update.words not in ("on", "off"):
+        return member.bot.spell("Say /learn on, or /learn off.")
+    await member.bot.store.change_group(group.replace(learns=update.words == "on"))
+    return ""
+
+
+async def offer_groups(bot: ChatBot, update: Incoming) -> None:
+    """Offer a user, in their direct chat, each linked group that they are in, and tell them what joining means."""
+    member = await bot.find_member(user=update.user)
+    cards = {}
+    for group in await bot.store.list_groups():
+        if await _is_in_group(bot, group, update.user):
+            buttons = {
+                "Join": ("join", group.chat, "speak_for_me"),
+                "Join, but my twin only votes": ("join", group.chat, "only_vote"),
+            }
+            notes = ["It also learns from what you write in the group."] if group.learns else []
+            notes += [] if member else [bot.spell(_HAS_ACCOUNT)]
+            cards[f"{update.id} {group.chat}"] = Card([Titled(f"Join “{group.title}”?", _TERMS), *notes], buttons)
+
+    alone = Card([bot.spell("You are in no linked group. Add me to a private one, and say /link there.")])
+    screen = member.screen if member else bot.open_screen(update.chat)
+    await screen.show("offers", cards or {update.id: alone})
+
+
+async def _is_in_group(bot: ChatBot, group: LinkedGroup, user: str) -> bool:
+    """Return whether a user is in a group, which is still private and still has the bot."""
+    with suppress(ChatRefusal):
+        await bot.messenger.check_group(group.chat)
+        return await bot.messenger.is_member(group.chat, user)
+    return False
+
+
+async def join(bot: ChatBot, update: Incoming, chat: str, mode: str) -> str:
+    """Make somebody in a group a member of its project, with a twin and with seats in its open rooms."""
+    group = await bot.get_group(chat)
+    if not await _is_in_group(bot, group, update.user):
+        return "You are not in that group, or it is no longer private."
+    member = await bot.find_member(user=update.user) or await _register(bot, update, group)
+    person = await member.call(get_person, member.uid)
+
+    # Being in the group is their invitation.
+    await join_project(bot.services, bot.authorise(OWNER), group.project, member.uid)
+    await bot.store.add_member(group.project, member.uid)
+    await member.call(change_disclosure, member.uid, group.project, DisclosureIn.model_validate({"mode": mode}))
+    if update.user == group.founder:
+        await bot.services.memberships.transfer(group.project, member.uid)
+        await bot.store.change_group(group.replace(founder=None))
+
+    advice = bot.spell("Tell your twin what matters to you, or send it files and voice notes. /help has the rest.")
+    zone = f"Your time zone is {person.timezone}. To change it: {bot.spell('/timezone')} Europe/Lisbon"
+    await member.screen.note(update.id, Card([Titled(f"You have joined “{group.title}”", advice), zone]))
+    for room in await member.call(list_rooms, group.project):
+        if room.status == "open" and (await bot.services.rooms.view(room.room_id)).config.admits(member.uid):
+            await member.call(add_participant, room.room_id, member.uid)
+    return ""
+
+
+async def _register(bot: ChatBot, update: Incoming, group: LinkedGroup) -> BotMember:
+    """Create a person for a user. Chat services tell no time zone, so they get that of the project's owner."""
+    registry = bot.services.adapters.registry
+    owner = (await registry.get_project(group.project)).owner
+    timezone = (await registry.get_person(owner)).timezone if owner else "UTC"
+    await bot.store.add_account(update.user, update.chat, make_person(fit_title(update.name, 120), timezone))
+    await bot.store.set_direct_chat(update.user, update.chat)
+    member = await bot.find_member(user=update.user)
+    assert member is not None
+    return member
+
+
+async def link_account(bot: ChatBot, update: Incoming) -> str:
+    """Make a direct chat that of an existing account, by its one-time code."""
+    if not await bot.store.use_code(update.words, update.user, update.chat):
+        advice = "Get a new one on the page. If this chat has another twin, first /export and /erase that."
+        return bot.spell(f"That code does not work. {advice}")
+    await offer_groups(bot, update)
+    return "This chat now reaches the twin of your account."
+
+
+async def leave(member: BotMember, group: LinkedGroup) -> None:
+    """Take somebody who is no longer in a group out of its project, even if they are signed out or suspended."""
+    await leave_project(member.bot.services, member.bot.authorise(OWNER), group.project, member.uid)

@@ -1,0 +1,101 @@
+"""What waits for a person, in their direct chat: proposals, ballots, private questions and notices."""
+
+from parley.identity import derive_id
+from parley.rooms.outcomes import Question
+from serving.api.invitations import join_project
+from serving.api.notifications import list_notifications
+from serving.api.questions import answer_question, list_questions
+from serving.api.rooms import get_room_details, list_rooms
+from serving.api.submissions.votes import AnswerIn
+from serving.bot.context import OUTDATED, BotMember
+from serving.bot.messenger import Incoming, identify_button
+from serving.bot.room_cards import build_own_card, identify_edition
+from serving.bot.screen import BotAction, Card
+from serving.bot.text import Block, Titled
+
+_SHOWN_OTHERWISE = ("invited", "proposed", "question", "seat", "conflict", "message")  # notifications about a room
+_HOW_TO_ANSWER = (
+    "To answer in your own words, reply to this message. Only the mediator, an AI, reads them, "
+    "unless you begin with /tell. Nobody else learns that you were asked."
+)
+
+
+async def show_inbox(member: BotMember) -> None:
+    """Bring a person's open rooms, notices and questions up to date. What is settled is deleted."""
+    await _show_rooms(member)
+    await _show_notices(member)
+
+    cards = {}
+    for question in await member.call(list_questions, member.uid):
+        if question.kind != "ballot":  # The room's card has it.
+            card = _build_question(member, question)
+            cards[f"{question.id} {card.digest}"] = card
+    await member.screen.show("questions", cards)
+
+
+async def _show_rooms(member: BotMember) -> None:
+    """Show each room that waits for people. A changed proposal is a new message, so that their phone tells them."""
+    cards = {}
+    for room in await member.call(list_rooms, person=member.uid):
+        if room.status != "open" or room.turnout is None:
+            continue
+        withdrawal = await member.bot.store.find_last_withdrawal(room.room_id)
+        state = await member.call(get_room_details, room.room_id)
+        card = await build_own_card(member, state)
+        reasons = state.debate.you.reasons if state.debate and state.debate.you else ()  # An erasure may take them.
+        cards[derive_id("own card", card.on_reply, reasons, identify_edition(state, withdrawal)).hex] = card
+    await member.screen.show("rooms", cards)
+
+
+async def _show_notices(member: BotMember) -> None:
+    """Show the latest notifications, unless they have been read on the page."""
+    inbox = await member.call(list_notifications, member.uid, limit=50)
+    cards = {}
+    for notice in reversed(inbox.notifications):
+        is_invitation = notice.kind == "invited" and notice.room_id is None
+        if is_invitation or notice.kind not in _SHOWN_OTHERWISE:
+            card = Card(
+                [Titled(f"{notice.heading}: {notice.title}", notice.text)],
+                {"Join": ("accept_invitation", notice.project)} if is_invitation else {},
+                is_past=notice.read or notice.created_at < member.account.linked_at,
+            )
+            cards[f"{notice.id} {card.digest}"] = card
+    await member.screen.show("notices", cards)
+
+
+def _build_question(member: BotMember, question: Question) -> Card:
+    blocks: list[Block] = [Titled("A question for you alone", question.title), question.text]
+    if question.sentence:
+        blocks.append(f"The others would read: “{question.sentence}”")
+    if question.kind == "private":
+        blocks.append(member.bot.spell(_HOW_TO_ANSWER))
+    elif not question.answers:
+        blocks.append("Reply to this message with your answer.")
+
+    buttons: dict[str, BotAction] = {}
+    for answer in question.answers:
+        buttons[answer] = ("pick_answer", question.id, identify_button(answer))
+    return Card(blocks, buttons, ("write_answer", question.id))
+
+
+async def pick_answer(member: BotMember, _: Incoming, question: str, picked: str) -> str:
+    """Give the one of a question's answers that has the hash `picked`."""
+    waiting = {asked.id: asked.answers for asked in await member.call(list_questions, member.uid)}
+    for answer in waiting.get(question, ()):
+        if identify_button(answer) == picked:
+            await member.call(answer_question, member.uid, AnswerIn(question=question, answer=answer))
+            return f"You have answered: {answer}"
+    return OUTDATED
+
+
+async def write_answer(member: BotMember, update: Incoming, question: str) -> str:
+    """Answer a question in words."""
+    body = AnswerIn(question=question, answer=update.words, tell_group=update.command == "tell")
+    await member.call(answer_question, member.uid, body)
+    return "Thank you. I have your answer."
+
+
+async def accept_invitation(member: BotMember, _: Incoming, project: str) -> str:
+    """Join a project to which somebody has invited them on the page."""
+    await member.call(join_project, project, member.uid)
+    return "You have joined."

@@ -1,0 +1,156 @@
+"""A person's files and account, in their direct chat: upload, release, export and erase."""
+
+import asyncio
+from contextlib import suppress
+from io import BytesIO
+
+from actors.profile.releases import SourceRelease
+from memory.journal.uploads import ASK_IF_LARGE
+from parley.errors import RequestError
+from serving.api import personal_data, uploads
+from serving.api.people import PersonIn, get_person, put_person
+from serving.api.projects import list_projects
+from serving.api.releases import ReleaseIn, change_release, list_releases, release_in_room
+from serving.api.rooms import list_rooms
+from serving.bot.context import BotMember
+from serving.bot.messenger import ChatFile, Incoming
+from serving.bot.screen import BotAction, Card
+from serving.bot.text import Block, Titled, format_messages
+
+_READING = "Your twin is reading your file."
+_LISTED_SOURCES = 10
+
+
+async def add_file(member: BotMember, update: Incoming, file: ChatFile) -> None:
+    """Import a file or a voice note, and release it nowhere. `show_upload` reports on it."""
+    files = [(file.name, BytesIO(file.data))]
+    upload = await member.call(uploads.upload, member.uid, files, None, False, reading=ASK_IF_LARGE, key=update.id)
+    await member.screen.show(f"upload/{upload.upload_id}", {"progress": Card([_READING])})
+
+
+async def read_all(member: BotMember, _: Incoming, upload: str) -> str:
+    """Have the LLM read a large upload."""
+    await member.call(uploads.change_reading, upload, uploads.ReadingIn(state="running"))
+    await member.screen.show(f"upload/{upload}", {"progress": Card([_READING])})
+    return ""
+
+
+async def show_upload(member: BotMember, upload: str) -> None:
+    """Show an upload's progress, and at its end replace that by what the twin has learned."""
+    cards = {}
+    with suppress(RequestError):  # It has been erased.
+        status = await member.call(uploads.get_upload, upload)
+        if status.progress is None:
+            await _show_review(member, upload)
+        else:
+            minutes = status.progress.seconds_left // 60
+            cards["progress"] = Card([_READING, f"About {minutes} minutes are left." if minutes > 1 else ""])
+    await member.screen.show(f"upload/{upload}", cards)
+
+
+async def _show_review(member: BotMember, upload: str) -> None:
+    """Say what the twin has learned from an upload, and ask where it may speak from it."""
+    status = await member.call(uploads.get_upload, upload, review=True)
+    review = status.review
+    assert review is not None
+    blocks: list[Block] = [group.description for group in review.authorship if not group.needs_answer]
+    for title, entries in (("Your twin has learned", review.learned), ("No longer holds", review.ended)):
+        if entries:
+            blocks.append(Titled(title, "\n".join(f"• {entry.description}" for entry in entries)))
+    blocks += ["\n".join([*review.totals, *review.replaced, *review.failed, *review.skipped]), review.notice]
+
+    buttons: dict[str, BotAction] = {"Erase this file": ("erase_file", upload)}
+    if status.estimate:
+        tokens = status.estimate.periods[0].tokens
+        blocks.append(f"It can be searched now. Reading all of it takes about {tokens:,} tokens of the LLM.")
+        buttons["Read all of it"] = ("read_all", upload)
+    if review.release and review.release.entries:
+        offer = await _offer_release(member, review.release)
+        blocks += offer.blocks
+        buttons = {**offer.buttons, **buttons}
+    await member.screen.note(f"{upload} {status.reading}", Card([Titled(status.files[0].name), *blocks], buttons))
+
+
+async def _offer_release(member: BotMember, release: SourceRelease) -> Card:
+    """Build the choice of the projects in which the twin may speak from a source."""
+    buttons: dict[str, BotAction] = {}
+    for project in await member.call(list_projects, member.uid):
+        if project.id not in release.released_to:
+            buttons[f"Allow in “{project.title}”"] = ("release", release.source, project.id)
+        if project.id in (*release.released_to, *release.partly_released_to):
+            buttons[f"Take back from “{project.title}”"] = ("take_back", release.source, project.id)
+
+    examples = [f"“{example}”" for example in release.examples]
+    if further := release.entries - len(examples):
+        examples.append(f"and {further:,} more.")
+    offer = Titled("Where you allow it, your twin may tell the group", "\n".join(examples))
+    return Card([offer, "It counts in your twin's sealed votes either way."], buttons)
+
+
+async def list_files(member: BotMember, update: Incoming) -> str:
+    """Show a person's sources, or those with the given words in their name, to release, take back or erase."""
+    releases = await member.call(list_releases, member.uid, limit=1000)
+    releases = [release for release in releases if update.words.casefold() in release.name.casefold()]
+    for source in releases[:_LISTED_SOURCES]:
+        offer = await _offer_release(member, source)
+        buttons = dict(offer.buttons)
+        if await member.access.can_access("upload", [source.source]):
+            buttons["Erase this file"] = ("erase_file", source.source)
+        await member.screen.note(f"{update.id} {source.source}", Card([Titled(source.name), *offer.blocks], buttons))
+
+    if releases[_LISTED_SOURCES:]:
+        return member.bot.spell("There are more. Add a part of the name: /files diary")
+    return "" if releases else "I have found nothing that your twin could speak from. Send me a file."
+
+
+async def release(member: BotMember, _: Incoming, source: str, project: str) -> str:
+    """Let the twin speak from a source in a project, also in the rooms that are open."""
+    await member.call(change_release, member.uid, source, ReleaseIn(projects={project: True}))
+    for room in await member.call(list_rooms, person=member.uid):
+        if room.project == project and room.status == "open":
+            await member.call(release_in_room, room.room_id, member.uid, source)
+    return member.bot.spell("Your twin may now speak from it there. /files lets you take that back.")
+
+
+async def take_back(member: BotMember, _: Incoming, source: str, project: str) -> str:
+    """End a release."""
+    await member.call(change_release, member.uid, source, ReleaseIn(projects={project: False}))
+    return "Your twin no longer speaks from it there, and what it said is withdrawn."
+
+
+async def erase_file(member: BotMember, _: Incoming, upload: str) -> str:
+    """Erase an upload."""
+    await member.call(personal_data.erase_upload, upload)
+    return "The file is erased, with all that your twin learned from it. Delete your own message yourself."
+
+
+async def set_timezone(member: BotMember, update: Incoming) -> str:
+    """Change a person's time zone."""
+    person = await member.call(get_person, member.uid)
+    await member.call(put_person, member.uid, PersonIn(name=person.name, aliases=person.aliases, timezone=update.words))
+    return f"Your time zone is {update.words}."
+
+
+async def export(member: BotMember, update: Incoming) -> str:
+    """Send a person all their data."""
+    with await member.call(personal_data.export_person, member.uid) as archive:
+        archive.seek(0)
+        file = ChatFile("parley-export.zip", await asyncio.to_thread(archive.read))
+    text = "This is all your data. Save it: if you erase anything, I delete this message too."
+    await member.screen.note(f"export {update.id}", Card([text], file=file))
+    return ""
+
+
+async def erase_account(member: BotMember, update: Incoming) -> str:
+    """Erase a person, once they have confirmed it."""
+    if update.words != "everything":
+        warning = "To erase your account, your twin and my messages here for good, send: /erase everything"
+        return member.bot.spell(f"{warning}\nTo erase one file, see /files. To keep a copy, first save your /export.")
+
+    receipt = await member.call(personal_data.erase_person, member.uid)
+    remains = [*receipt.remains, "Your own messages in the chat, until you delete them."]
+    blocks = [Titled("Your account is erased. What remains:", "\n".join(f"• {line}" for line in remains))]
+    messenger = member.bot.messenger
+    for number, part in enumerate(format_messages(blocks, messenger.max_length)):
+        await messenger.send(update.chat, part, f"{receipt.id}-{number}")  # A screen would store the chat's ID again.
+    return ""

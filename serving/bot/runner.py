@@ -1,0 +1,94 @@
+"""Runs the bot: one loop carries out what people do, and another keeps its messages up to date."""
+
+import asyncio
+import logging
+
+from memory.bot.store import BotStore
+from memory.postgres import AdvisoryLock
+from parley.errors import RequestError, SyncError
+from serving.bot import conversation, groups, inbox, own_data, room_cards
+from serving.bot.context import ChatBot
+from serving.bot.messenger import ChatOutage, ChatRefusal, open_messenger
+from serving.bot.router import handle
+from serving.services import Services
+
+log = logging.getLogger(__name__)
+
+_LOCK = "chat bot"
+_TICK_S = 1.0
+_RETRY_S = 5.0
+
+
+async def run_bot(services: Services) -> None:
+    """Run the bot until cancelled. Every API replica calls this, and a lock in Postgres lets one of them work."""
+    postgres = services.adapters.postgres
+    while True:
+        try:
+            async with postgres.hold_lock(_LOCK) as lock, open_messenger(services.settings.bot) as messenger:
+                log.info("the chat bot is connected", extra={"address": messenger.address})
+                await _work(ChatBot(messenger, services, BotStore(postgres)), lock)
+        except Exception as error:
+            log.warning("the chat bot will reconnect", exc_info=error)
+        await asyncio.sleep(_RETRY_S)
+
+
+async def _work(bot: ChatBot, lock: AdvisoryLock) -> None:
+    """Receive updates and refresh the views that have changed, each in a task of its own, while the lock is held."""
+    shown: dict[tuple[str, ...], str] = {}
+    running: set[tuple[str, ...]] = set()
+
+    async def refresh(view: tuple[str, ...], version: str) -> None:
+        try:
+            await _show(bot, view)
+            shown[view] = version
+        except (ChatRefusal, RequestError) as error:  # Trying again would not help until something changes.
+            log.info("a chat cannot be updated", extra={"view": view[0], "error": type(error).__name__})
+            shown[view] = version
+        except Exception as error:
+            log.warning("a chat will be updated later", extra={"view": view[0]}, exc_info=error)
+            await asyncio.sleep(_RETRY_S)
+        running.remove(view)
+
+    async with asyncio.TaskGroup() as tasks:
+        tasks.create_task(_receive(bot))
+        while await lock.is_held():
+            for view, version in (await bot.store.list_views()).items():
+                if shown.get(view) != version and view not in running:
+                    running.add(view)
+                    tasks.create_task(refresh(view, version))
+            await asyncio.sleep(_TICK_S)
+        raise SyncError("The chat bot has lost its lock.", retryable=True)
+
+
+async def _receive(bot: ChatBot) -> None:
+    """Carry out updates in order. The cursor moves only after them, so the service keeps whatever is not done."""
+    address = bot.messenger.address
+    while True:
+        try:
+            updates, cursor = await bot.messenger.receive(await bot.store.load_cursor(address))
+            for update in updates:
+                if not await bot.store.is_handled(update.id):
+                    await handle(bot, update)
+                    await bot.store.mark_handled(update.id)
+            await bot.store.save_cursor(address, cursor)
+        except ChatOutage as error:  # Reconnecting would cancel the messages that are being sent.
+            log.warning("the chat service is unavailable", extra={"error": str(error)})
+            await asyncio.sleep(_RETRY_S)
+
+
+async def _show(bot: ChatBot, view: tuple[str, ...]) -> None:
+    """Bring one of the views of `BotStore.list_views` up to date."""
+    match view:
+        case ["obsolete"]:
+            for sent in await bot.store.list_obsolete():
+                await bot.open_screen(sent.chat).delete(sent)
+        case ["group", chat]:
+            await groups.show_group(bot, chat)
+        case ["room", chat, room]:
+            await room_cards.show_room(bot, chat, room)
+        case ["answers", person] if member := await bot.find_member(person=person):
+            await conversation.show_answers(member)
+        case ["inbox", person] if member := await bot.find_member(person=person):
+            await inbox.show_inbox(member)
+        case ["upload", person, upload] if member := await bot.find_member(person=person):
+            await own_data.show_upload(member, upload)
