@@ -132,7 +132,7 @@ load: .venv/.dev ## Load-test a temporary server with Locust: LOAD="--users 50 -
 	@tools/load_test.sh $(LOAD)
 
 clean: ## Delete the environment, caches and reports, but no user data
-	@rm -rf .venv .python build out *.egg-info .pytest_cache .ruff_cache .hypothesis .import_linter_cache .neo4j/lib $(NODE_MODULES)
+	@rm -rf .venv .python .synapse build out *.egg-info .pytest_cache .ruff_cache .hypothesis .import_linter_cache .neo4j/lib $(NODE_MODULES)
 	@find . -name __pycache__ -type d -not -path './.venv/*' -prune -exec rm -rf {} +
 
 reset: .venv/.ready ## Delete all user data, after confirmation
