@@ -9,7 +9,7 @@ import os
 import socket
 import subprocess
 import threading
-from collections.abc import Coroutine, Generator
+from collections.abc import Generator
 from contextlib import ExitStack, contextmanager
 from io import BytesIO
 from pathlib import Path
@@ -161,7 +161,7 @@ class MatrixNetwork:
         self.bot = self._bot.user_id
         self.settings = {"service": "matrix", "url": url, "token": self._bot.access_token}
 
-    def call(self, request: Coroutine[Any, Any, Any]) -> Any:
+    def call(self, request: Any) -> Any:
         response = asyncio.run_coroutine_threadsafe(request, self._loop).result(_PATIENCE_S)
         assert not isinstance(response, nio.ErrorResponse), str(response)
         return response

@@ -75,7 +75,7 @@ class MatrixMessenger:
 
     def __init__(self, client: nio.AsyncClient, address: str) -> None:
         self.address = address
-        self._client = client
+        self._client: Any = client  # nio's decorators make its coroutines look like async generators.
         self._directs_path = f"v3/user/{_escape(address)}/account_data/m.direct"
         self._directs_lock = asyncio.Lock()
 
