@@ -23,7 +23,7 @@ hypothesis.settings.register_profile(
 )
 hypothesis.settings.load_profile("repeatable")
 
-SLOW_FOLDERS = ("tests/architecture/", "tests/e2e/", "tests/integration/")
+SLOW_FOLDERS = ("tests/architecture/", "tests/bot/", "tests/e2e/", "tests/integration/")
 """Left to `make test-slow`."""
 
 FUZZED_FOLDERS = ("tests/unit/parsers/", "tests/unit/ingestion/", "tests/unit/extraction/")

@@ -62,7 +62,8 @@ async def agree(member: BotMember, _: Incoming, room: str, proposal: str) -> str
 
 async def ask_objection(member: BotMember, update: Incoming, room: str, proposal: str) -> str:
     """Ask for an objection's words in the direct chat."""
-    await member.screen.note(update.id, Card([member.bot.spell(_HOW_TO_OBJECT)], on_reply=("object", room, proposal)))
+    prompt = Card([member.bot.spell(_HOW_TO_OBJECT)], on_reply=("object", room, proposal), wants_reply=True)
+    await member.screen.note(update.id, prompt)
     if not update.is_direct:
         await member.bot.messenger.answer_tap(update, "Tell me why, in our direct chat.")
     return ""

@@ -65,6 +65,7 @@ async def show_group(bot: ChatBot, chat: str) -> None:
     card = Card([Titled("This group decides with Parley"), *map(bot.spell, terms)], {"Join": ("invite",)})
     await bot.open_screen(chat).show("terms", {str(group.learns): card})
 
+    await bot.messenger.check_group(chat)  # It raises if the bot has been removed, and so sees no members.
     for person in group.joined:
         member = await bot.find_member(person=person)
         if member and not await bot.messenger.is_member(chat, member.account.user):

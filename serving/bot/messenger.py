@@ -4,8 +4,9 @@ To add a service, write a module in `messengers/` with an async context manager 
 checks the token, and yields a `Messenger`. All IDs are the service's own, as text.
 """
 
-from collections.abc import Awaitable, Callable
-from contextlib import AbstractAsyncContextManager
+import asyncio
+from collections.abc import AsyncGenerator, Awaitable, Callable
+from contextlib import asynccontextmanager
 from dataclasses import dataclass
 from importlib import import_module
 from typing import Literal, NamedTuple, Protocol
@@ -143,10 +144,12 @@ def identify_button(label: str) -> str:
     return derive_id("button", label).hex[:16]
 
 
-def open_messenger(settings: BotSettings) -> AbstractAsyncContextManager[Messenger]:
+@asynccontextmanager
+async def open_messenger(settings: BotSettings) -> AsyncGenerator[Messenger]:
     """Connect to the configured service. Raises `ChatRefusal` for a wrong name or token, or `ChatOutage`."""
     try:
-        module = import_module(f"serving.bot.messengers.{settings.service}")
+        module = await asyncio.to_thread(import_module, f"serving.bot.messengers.{settings.service}")  # takes seconds
     except ModuleNotFoundError as cause:
         raise ChatRefusal(f"{cause}. Set PARLEY_BOT__SERVICE to telegram or matrix, and run `make extras`.") from cause
-    return module.connect(settings)
+    async with module.connect(settings) as messenger:
+        yield messenger

@@ -27,6 +27,7 @@ class Card:
         buttons: By label. A button that comes to mean something else needs another label.
         on_reply: What a reply to it does.
         is_past: It is kept up to date if it is in the chat, but is no longer worth sending.
+        wants_reply: It opens a reply in the user's app. It may then be impossible to edit, so it must quote nobody.
     """
 
     blocks: Sequence[Block]
@@ -34,6 +35,7 @@ class Card:
     on_reply: BotAction = ()
     file: ChatFile | None = None
     is_past: bool = False
+    wants_reply: bool = False
 
     @property
     def digest(self) -> str:
@@ -110,8 +112,7 @@ class Screen:
             parts += format_messages([card.file.name], self.messenger.max_caption)
 
         labels = tuple(map(_fit_label, card.buttons))
-        wants_reply = bool(self.account and card.on_reply and not labels)
-        last = [replace(part, buttons=labels, file=card.file, wants_reply=wants_reply) for part in parts[-1:]]
+        last = [replace(part, buttons=labels, file=card.file, wants_reply=card.wants_reply) for part in parts[-1:]]
         return parts[:-1] + last
 
 

@@ -238,7 +238,8 @@ class MatrixMessenger:
             case _ if sender == self.address:
                 return None
             case {"type": "m.reaction", "content": {"m.relates_to": {"event_id": str(target), "key": str(label)}}}:
-                if (await self._fetch_event(room.id, target))["sender"] == self.address:
+                is_label = any(map(str.isalnum, label))  # An emoji is just a reaction.
+                if is_label and (await self._fetch_event(room.id, target))["sender"] == self.address:
                     return build(sender, kind="tap", message=target, text=identify_button(label))
             case {"type": "m.room.redaction"}:
                 original = await self._fetch_event(room.id, str(event.get("redacts", event["content"].get("redacts"))))

@@ -1,0 +1,255 @@
+"""Three people use the bot on each service, with a real server and the scripted LLM."""
+
+import io
+import zipfile
+from collections.abc import Iterator
+from contextlib import ExitStack
+from pathlib import Path
+
+import psycopg
+import pytest
+
+from parley.settings import Settings
+from serving.runtime.embedded_servers import postgres_source
+from tests.bot.matrix import run_matrix
+from tests.bot.network import ChatNetwork, ChatUser, SeenMessage
+from tests.bot.telegram import run_telegram
+from tests.e2e.conftest import NO_COMPACTION, NO_ENTITIES, RUNTIME
+from tests.e2e.server import ApiClient, running_server, wait_for
+from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint, entry
+
+DIARY = "I love karaoke. My tinnitus has come back."
+SECRETS = ("tinnitus", "your van", "repossessed", "stage fright", "for you alone")
+PRICES = "| Lane | Price |\n|---|---|\n| Small | $$ (<€12) |"
+EVENING = {"meetings": [{"label": "Bowling", "start": "2026-06-12T19:00", "end": "2026-06-12T21:00"}]}
+STORY = Scenario(
+    sentences={"My tinnitus has come back.": entry("fact", "tinnitus", "self")},
+    moves=[
+        Move("Karaoke", ask_people={"Cleo": "Could we take your van?"}),
+        Move("Bowling", f"We go bowling.\n\n{PRICES}", when="stage fright", facts=EVENING),
+    ],
+)
+
+
+class Club:
+    """A chat service, a server that can be killed, and a linked group of Ana, Ben and Cleo."""
+
+    def __init__(self, network: ChatNetwork, state: Path, stack: ExitStack) -> None:
+        self.network = network
+        self.is_matrix = network.settings["service"] == "matrix"
+        self.llm = stack.enter_context(ScriptedEndpoint(STORY))
+        self.admins = [network.add_user("Ana") for _ in range(4)]  # one for each test
+        self._state = state
+        self._stack = stack
+        self._settings = {f"PARLEY_BOT__{name.upper()}": value for name, value in network.settings.items()}
+        self._settings["PARLEY_BOT__ADMINS"] = ",".join(admin.id for admin in self.admins)
+        self.start()
+
+    def start(self) -> None:
+        settings = self._settings | self.llm.environment | RUNTIME | NO_ENTITIES | NO_COMPACTION
+        self.server = self._stack.enter_context(running_server(self._state, **settings))
+        self.api = self._stack.enter_context(ApiClient.at(self.server.url).api)
+
+    def link_group(self) -> tuple[str, list[ChatUser]]:
+        ana = self.admins.pop()
+        others = [self.network.add_user(name) for name in ("Ben", "Cleo")]
+        group = ana.create_group(f"Club {len(self.admins)}", others)
+        ana.say(group, "/link")
+        see(ana, group, "Nobody else's messages")
+        return group, [ana, *others]
+
+    def find_project(self) -> str:
+        [project] = [id for id in self.api.get_me().projects if id.startswith(f"club-{len(self.admins)}")]
+        return project
+
+    def list_posts(self) -> list[str]:
+        return [post.text for post in self.api.list_messages(self.find_project()).messages if post.text]
+
+    def kill(self) -> None:
+        """Kill the server, but not between sending a message and storing its ID, which Telegram would double."""
+        with psycopg.connect(postgres_source(Settings(state=self._state))()) as connection:
+
+            def lock_if_idle() -> bool:
+                connection.rollback()
+                connection.execute("LOCK bot_message")
+                return not connection.execute("SELECT FROM bot_message WHERE message = ''").fetchall()
+
+            wait_for(lock_if_idle, "no message is being sent")
+            self.server.kill_all()
+            connection.close()
+
+
+@pytest.fixture(scope="module", params=["telegram", "matrix"])
+def club(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Club]:
+    with ExitStack() as stack:
+        running = run_matrix(tmp_path_factory.mktemp("synapse")) if request.param == "matrix" else run_telegram()
+        yield Club(stack.enter_context(running), tmp_path_factory.mktemp("bot"), stack)
+
+
+def see(user: ChatUser, chat: str, words: str, button: str = "") -> SeenMessage:
+    """Wait for the bot's latest message with these words, and with this button."""
+
+    def find() -> list[SeenMessage]:
+        return [seen for seen in user.read(chat) if words in seen.text and button in ("", *seen.buttons)]
+
+    try:
+        return wait_for(find, f"the bot says {words!r}")[-1]
+    except AssertionError as error:
+        error.add_note("\n".join(map(str, user.read(chat))))
+        raise
+
+
+def tap(user: ChatUser, chat: str, button: str) -> None:
+    user.tap(see(user, chat, "", button), button)
+
+
+def join(user: ChatUser, group: str) -> str:
+    """Join by three taps, and return the direct chat."""
+    tap(user, group, "Join")
+    direct = user.follow_invitation()
+    user.tap(see(user, direct, "Everybody in the group reads", "Join"), "Join")
+    see(user, direct, "You have joined")
+    return direct
+
+
+def be_told(user: ChatUser, direct: str, words: str) -> None:
+    wait_for(lambda: words in str([user.list_popups(), user.read(direct)]), f"the user is told {words!r}")
+
+
+def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None:
+    group, (ana, ben, cleo) = club.link_group()
+    direct = {user.id: join(user, group) for user in (ana, ben, cleo)}
+    ana.send_file(direct[ana.id], "diary.md", DIARY.encode())
+    review = see(ana, direct[ana.id], "tinnitus", "Erase this file")
+    ana.tap(review, next(label for label in review.buttons if label.startswith("Allow")))
+    be_told(ana, direct[ana.id], "may now speak")
+
+    sent_before = club.network.count_sent(group)
+    ana.say(group, "/decide Bowling or karaoke?")
+    see(ben, group, "Ana's twin\nI love karaoke.")
+    first = see(ben, group, "Proposal: Karaoke", "Object")
+    question = see(cleo, direct[cleo.id], "Could we take your van?")
+    ben.tap(first, "Object")
+    prompt = see(ben, direct[ben.id], "What should change?")
+
+    club.kill()
+    cleo.say(direct[cleo.id], "It was repossessed.", question.id)
+    ben.say(direct[ben.id], "/veto I have stage fright.", prompt.id)
+    ben.say(group, "Is there a *bus* back?", first.id)
+    ana.say(direct[ana.id], "What about my tinnitus?")
+    for number in range(15):  # more than Matrix returns after an absence
+        cleo.say(group, f"Small talk {number}")
+    if not club.is_matrix:
+        club.network.repeat_updates()
+        club.network.limit_next(2)
+    club.start()
+
+    see(ana, direct[ana.id], "Based on")
+    see(cleo, direct[cleo.id], "I have your answer")
+    see(ben, direct[ben.id], "You have objected. Only the mediator")
+    assert see(ana, group, "Is there a *bus* back?").text.count("bus") == 1
+    ana.say(group, "/retry", first.id)  # The fixed clock ends no pause.
+    see(cleo, group, "Lane: Small · Price: $$ (<€12)", "Agree to proposal 2")
+    cleo.tap(first, "Agree")
+    be_told(cleo, direct[cleo.id], "out of date")
+    tap(ana, group, "Agree to proposal 2")
+    tap(ben, direct[ben.id], "Agree to proposal 2")
+    see(ana, group, "2 of 3 have agreed")
+    tap(cleo, group, "Agree to proposal 2")
+
+    assert b"DTSTART:20260612T190000Z" in see(ben, group, "Decided: Bowling").file[1]
+    assert club.network.count_sent(group) - sent_before == 3
+    assert len(club.api.list_rooms(project=club.find_project())) == 1
+    assert club.llm.list_prompts("MediatorText", "repossessed")
+    assert not club.llm.has_seen("Small talk")
+    history = ben.dump(group)
+    assert "I love karaoke" in history
+    assert [secret for secret in SECRETS if secret in history] == []
+
+    ana.tap(review, "Erase this file")
+    wait_for(lambda: "I love karaoke" not in ben.dump(group), "her twin's words are deleted")
+    wait_for(lambda: "tinnitus" not in ana.dump(direct[ana.id]), "the review and the answer are deleted")
+    see(ben, group, "Decided: Bowling")
+
+
+def test_the_talk_teaches_only_with_consent_and_until_it_is_taken_back(club: Club) -> None:
+    group, (ana, ben, cleo) = club.link_group()
+    of_ben = join(ben, group)
+    join(ana, group)  # She has linked it, so she owns it.
+    ben.say(group, "/learn on")
+    see(ben, of_ben, "the project's owner")
+    ben.say(group, "I love opera.")
+    ana.say(group, "/learn on")
+    see(cleo, group, "Twins now learn")
+    cleo.say(group, "I love polka.")
+    post = ben.say(group, "I love jazz.")
+    assert wait_for(club.list_posts, "a post") == ["I love jazz."]
+
+    ben.edit(group, post, "I love blues.")
+    ana.say(group, "/withdraw", post)
+    ana.say(group, "I love soul.")
+    wait_for(lambda: sorted(club.list_posts()) == ["I love blues.", "I love soul."], "the correction")
+    if club.is_matrix:
+        ben.delete(group, post)
+    else:
+        ben.say(group, "/withdraw", post)
+    wait_for(lambda: club.list_posts() == ["I love soul."], "the withdrawal")
+
+    ben.leave(group)
+    wait_for(lambda: len(club.api.get_project(club.find_project()).members) == 1, "he has left the project")
+    ben.say(of_ben, "/export")
+    assert zipfile.ZipFile(io.BytesIO(see(ben, of_ben, "all your data").file[1])).namelist()
+    ben.say(of_ben, "/erase everything")
+    receipt = see(ben, of_ben, "Your account is erased")
+    wait_for(lambda: ben.read(of_ben) == [receipt], "all other messages are deleted")
+
+
+def test_polls_are_public_or_secret_and_a_latecomer_gets_a_seat(club: Club) -> None:
+    group, (ana, ben, cleo) = club.link_group()
+    direct = {user.id: join(user, group) for user in (ana, ben)}
+    ana.say(group, "/poll Pizza or sushi?")
+    tap(ben, group, "Yes: sushi")
+    poll = see(ana, group, "sushi: Ben yes")
+    direct[cleo.id] = join(cleo, group)
+    ballot = see(cleo, direct[cleo.id], "Your ballot")
+    cleo.say(direct[cleo.id], "1 perhaps", ballot.id)
+    see(cleo, direct[cleo.id], "Nothing is marked")
+    cleo.say(direct[cleo.id], "1 no, 2 yes", ballot.id)
+    see(ana, group, "Pizza: Cleo no")
+    ana.say(group, "/close", poll.id)
+    wait_for(lambda: not see(ana, group, "Pizza: Cleo no").buttons, "the poll closes")
+
+    ana.say(group, "/secret Tea or coffee?")
+    assert see(ben, group, "Votes are secret").buttons == ()
+    for user in (ana, ben, cleo):
+        user.say(direct[user.id], "1 no 2 yes", see(user, direct[user.id], "1. Tea").id)
+    see(ana, group, "Decided: coffee")
+    assert "Tea: " not in ana.dump(group)
+
+
+def test_who_may_link_a_group_or_an_account_and_whose_rooms_the_group_reads(club: Club) -> None:
+    group, (ana, ben, cleo) = club.link_group()
+    public = ana.create_group("Square", [ben], is_public=True)
+    ben.say(public, "/link")
+    see(ben, public, "You may not link")
+    ana.say(public, "/link")
+    see(ana, public, "open to others" if club.is_matrix else "public")
+    assert not [id for id in club.api.get_me().projects if id.startswith("square")]
+
+    club.api.put_person("benedict", name="Benedict")
+    code = club.api.create_bot_code("benedict").code
+    of_ben = ben.open_direct()
+    ben.say(of_ben, f"/account {code}")
+    see(ben, of_ben, "now reaches")
+    of_cleo = cleo.open_direct()
+    cleo.say(of_cleo, f"/account {code}")
+    see(cleo, of_cleo, "does not work")
+
+    join(ana, group)
+    club.api.join_project(club.find_project(), "benedict")  # on the page, where nobody has told him of the group
+    ana.say(group, "/decide Darts or chess?")
+    see(ben, of_ben, "Proposal: Karaoke", "Agree")
+    see(cleo, group, "people from outside this chat")
+    assert "Karaoke" not in cleo.dump(group)
+    tap(ben, of_ben, "Join")
+    see(cleo, group, "Proposal: Karaoke")

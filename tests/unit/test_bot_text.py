@@ -1,0 +1,33 @@
+from xml.etree import ElementTree
+
+import pytest
+
+from serving.bot.text import Markdown, Titled, format_messages
+
+
+@pytest.mark.parametrize(
+    ("source", "text"),
+    [
+        ("It is $$, or $5 to $8, for 2 * 3 <people>", "It is $$, or $5 to $8, for 2 * 3 <people>"),
+        ("3. Shop\n   - milk\n4. Cook", "3. Shop\n  • milk\n4. Cook"),
+        ("| A | B |\n|-|-|\n| [Inn](https://inn.example) | ~~€9~~ €7 |", "• A: Inn (https://inn.example) · B: €9 €7"),
+        ("# One\n\n---\n\n>\n\n```\na_b_c\n```", "One\n\na_b_c"),
+    ],
+)
+def test_markdown_keeps_its_content(source: str, text: str) -> None:
+    [message] = format_messages([Markdown(source)], 4000)
+    assert message.text == text
+
+
+def test_only_markdown_is_interpreted() -> None:
+    [message] = format_messages([Titled("A & B", "**as** <i>typed"), "", Markdown("~~€9~~ **€7**")], 4000)
+    assert message.html == "<b>A &amp; B</b>\n**as** &lt;i&gt;typed\n\n<s>€9</s> <b>€7</b>"
+
+
+@pytest.mark.parametrize("text", ["🍕" * 75, "fish & chips " * 20 + "end"])
+def test_a_long_text_is_split_into_well_formed_parts(text: str) -> None:
+    parts = format_messages([Titled(text)], 51)
+    assert "".join(part.text for part in parts) == text
+    for part in parts:
+        assert len(part.text.encode("utf-16-le")) <= 2 * 51
+        assert ElementTree.fromstring(part.html).text == part.text
