@@ -29,9 +29,9 @@ nav:
       - reference/privacy.md
   - Organisers:
       - how-to/decide.md
+      - how-to/chat-bot.md
       - how-to/projects.md
       - reference/rooms.md
-      - reference/lifecycle.md
       - reference/roles.md
   - Operators:
       - how-to/install.md
