@@ -53,7 +53,8 @@ async def _show_review(member: BotMember, upload: str) -> None:
     status = await member.call(uploads.get_upload, upload, review=True)
     review = status.review
     assert review is not None
-    blocks: list[Block] = [group.description for group in review.authorship if not group.needs_answer]
+    blocks: list[Block] = ["Your file is stored."]
+    blocks += [group.description for group in review.authorship if not group.needs_answer]
     for title, entries in (("Your twin has learned", review.learned), ("No longer holds", review.ended)):
         if entries:
             blocks.append(Titled(title, "\n".join(f"• {entry.description}" for entry in entries)))
@@ -68,7 +69,7 @@ async def _show_review(member: BotMember, upload: str) -> None:
         offer = await _offer_release(member, review.release)
         blocks += offer.blocks
         buttons = {**offer.buttons, **buttons}
-    await member.screen.note(f"{upload} {status.reading}", Card([Titled(status.files[0].name), *blocks], buttons))
+    await member.screen.note(f"{upload} {status.reading}", Card(blocks, buttons))
 
 
 async def _offer_release(member: BotMember, release: SourceRelease) -> Card:

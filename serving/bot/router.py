@@ -82,8 +82,10 @@ async def handle(bot: ChatBot, update: Incoming) -> None:
         result = str(error) if error.status == 403 else error.describe()  # That advice is for programs.
     except (ChatRefusal, LlmError) as error:
         result = str(error)
+    except ChatOutage as error:  # One missing file must not hold up everybody. In a real outage, telling fails too.
+        result = f"{error} Please try again."
     except Exception as error:
-        if isinstance(error, ChatOutage) or (isinstance(error, SyncError) and error.retryable):
+        if isinstance(error, SyncError) and error.retryable:
             raise
         log.error("the bot failed on an update", exc_info=error)
         result = "That has not worked, through a fault on my side. Please try again."

@@ -120,7 +120,7 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None
     group, (ana, ben, cleo) = club.link_group()
     direct = {user.id: join(user, group) for user in (ana, ben, cleo)}
     ana.send_file(direct[ana.id], "diary.md", DIARY.encode())
-    review = see(ana, direct[ana.id], "tinnitus", "Erase this file")
+    review = see(ana, direct[ana.id], "Tinnitus", "Erase this file")
     ana.tap(review, next(label for label in review.buttons if label.startswith("Allow")))
     be_told(ana, direct[ana.id], "may now speak")
 
@@ -164,11 +164,11 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None
     assert not club.llm.has_seen("Small talk")
     history = ben.dump(group)
     assert "I love karaoke" in history
-    assert [secret for secret in SECRETS if secret in history] == []
+    assert [secret for secret in SECRETS if secret in history.lower()] == []
 
     ana.tap(review, "Erase this file")
     wait_for(lambda: "I love karaoke" not in ben.dump(group), "her twin's words are deleted")
-    wait_for(lambda: "tinnitus" not in ana.dump(direct[ana.id]), "the review and the answer are deleted")
+    wait_for(lambda: "tinnitus" not in ana.dump(direct[ana.id]).lower(), "the review and the answer are deleted")
     see(ben, group, "Decided: Bowling")
 
 

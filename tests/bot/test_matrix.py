@@ -7,6 +7,10 @@ from dataclasses import replace
 
 import pytest
 
+from memory.bot.store import BotStore, SentMessage
+from memory.postgres import Postgres
+from parley.errors import SyncError
+from parley.settings import Settings
 from parley.settings.groups import BotSettings
 from parley.system.processes import find_free_port
 from serving.bot.messenger import (
@@ -19,6 +23,8 @@ from serving.bot.messenger import (
     identify_button,
     open_messenger,
 )
+from serving.bot.screen import Card, Screen
+from serving.doctor import _check_bot
 from tests.bot.matrix import MatrixNetwork, MatrixUser, run_matrix
 
 ENCRYPTION = {"algorithm": "m.megolm.v1.aes-sha2"}
@@ -258,3 +264,26 @@ async def test_a_direct_chat_that_others_could_read_is_neither_direct_nor_a_grou
     assert await inbox.receive(chat) == []
     assert "nobody else" in ann.read(chat)[-1].text
     assert "peanuts" not in ann.dump(chat)
+
+
+class CrashingStore(BotStore):
+    async def put_message(self, sent: SentMessage) -> None:
+        if sent.message:
+            raise SyncError("The server stops before it has stored the ID.")
+        await super().put_message(sent)
+
+
+@pytest.mark.parametrize("texts", [["Soup"], ["Salad"], []])
+async def test_a_crash_while_sending_leaves_no_stray_message(
+    bot: Messenger, group: str, ann: MatrixUser, postgres: Postgres, texts: list[str]
+) -> None:
+    with pytest.raises(SyncError):
+        await Screen(bot, CrashingStore(postgres), group).show("menu", {"dish": Card(["Soup"])})
+    await Screen(bot, BotStore(postgres), group).show("menu", {"dish": Card(texts)})
+    assert [seen.text for seen in ann.read(group)] == texts
+
+
+async def test_the_doctor_checks_the_token(network: MatrixNetwork) -> None:
+    right = network.settings | {"admins": "@ann:localhost"}
+    cases = (right, network.settings, right | {"token": "wrong"}, right | {"service": "pigeon"})
+    assert [(await _check_bot(Settings(bot=bot))).status for bot in cases] == ["ok", "weak", "failed", "failed"]

@@ -214,7 +214,8 @@ class MatrixMessenger:
             is_due = event["type"] == "m.room.message" and event["sender"] == room.partner
         if is_due:
             if room.is_encrypted and room.partner:
-                await self._open_direct(room.partner)
+                with suppress(ChatOutage):  # Their server must not hold up all chats.
+                    await self._open_direct(room.partner)
             notice = {"msgtype": "m.notice", "body": room.find_refusal(self.address), "m.mentions": {}}
             await _call(self._client.room_send(room.id, "m.room.message", notice, f"refusal-{room.is_encrypted}"))
 
