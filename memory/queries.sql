@@ -1048,12 +1048,14 @@ FROM (SELECT * FROM event WHERE stream = %(stream)s AND kind = 'document_importe
       ORDER BY version DESC LIMIT %(limit)s) e
 WHERE NOT is_retracted(e.id);
 
+-- Stream and digest are one key, and the kind is checked afterwards, so that only one index fits, whatever the statistics.
 -- name: items_by_text
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM unnest(%(digests)s::text[]) AS digest, LATERAL (
     SELECT * FROM event
-    WHERE stream = %(stream)s AND kind = 'item_imported' AND payload #>> '{revision,digest}' = digest
-      AND occurred_at BETWEEN %(since)s AND %(until)s OFFSET 0) e;
+    WHERE stream || '/' || (payload #>> '{revision,digest}') = %(stream)s || '/' || digest
+      AND occurred_at BETWEEN %(since)s AND %(until)s OFFSET 0) e
+WHERE e.kind = 'item_imported';
 
 -- The passages that a person has shared under these keys. A text's further passages add a number to its key.
 -- name: shared_copies

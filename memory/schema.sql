@@ -117,10 +117,9 @@ CREATE INDEX event_imported_text ON event (stream, version) WHERE kind IN ('chun
 CREATE INDEX event_passage_key ON event (key COLLATE "C") WHERE kind = 'passage_shared';
 CREATE INDEX event_marks ON event USING gin (list_marks(stream, kind, payload)) WITH (fastupdate=off) WHERE kind IN
     ('preference_stated', 'corrected', 'forgotten', 'retracted', 'files_linked', 'document_imported');
-CREATE INDEX event_item_time ON event (stream, occurred_at) WHERE kind = 'item_imported';
 CREATE INDEX event_file_name ON event (stream, (payload ->> 'name'), version) WHERE kind = 'document_imported';
-CREATE INDEX event_item_text ON event (stream, (payload #>> '{revision,digest}'), occurred_at) WHERE kind =
-    'item_imported';
+CREATE INDEX event_item_text ON event (((stream || '/') || (payload #>> '{revision,digest}')), occurred_at) WHERE
+    ((stream || '/') || (payload #>> '{revision,digest}')) IS NOT NULL;
 CREATE TRIGGER count_erased AFTER UPDATE OF kind ON event FOR EACH ROW WHEN (old.kind IN ('document_imported',
     'message_sent', 'message_answered')) EXECUTE FUNCTION count_sources();
 CREATE TRIGGER count_new AFTER INSERT ON event FOR EACH ROW WHEN (new.kind IN ('document_imported', 'message_sent',

@@ -42,6 +42,24 @@ async def test_the_schema_file_shows_what_the_migrations_leave(conninfo: str) ->
         assert SCHEMA.read_text() == describe_schema(conninfo), "run `make schema`"
 
 
+async def test_messages_are_looked_up_by_their_text_before_their_import_has_statistics(conninfo: str) -> None:
+    insert = """
+        INSERT INTO event (id, stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload)
+        SELECT gen_random_uuid(), %s, n, %s, n, now(), now(), '',
+               jsonb_build_object('revision', jsonb_build_object('digest', md5(n::text)))
+        FROM generate_series(1, %s) AS n"""
+    wanted = {"stream": "twin/ana", "digests": ["a", "b"], "since": "2000-01-01", "until": "2001-01-01"}
+
+    async with Postgres(conninfo):
+        with psycopg.connect(conninfo) as connection:
+            connection.execute("INSERT INTO stream VALUES ('twin/ana', 0, ''), ('twin/ben', 0, '')")
+            connection.execute(insert, ["twin/ben", "extraction_finished", 50])
+            connection.execute("ANALYZE event")
+            connection.execute(insert, ["twin/ana", "item_imported", 2000])
+            plan = connection.execute(b"EXPLAIN " + postgres.SQL["items_by_text"], wanted).fetchall()
+    assert any("Index Cond" in line and "digest" in line for (line,) in plan), plan
+
+
 async def test_failed_migration_is_named_and_rolled_back(conninfo: str, migrations: Path) -> None:
     async with Postgres(conninfo):
         before = list_applied(conninfo)
