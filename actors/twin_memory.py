@@ -2,6 +2,7 @@
 
 import asyncio
 import logging
+from bisect import bisect_right
 from collections.abc import Collection, Sequence
 from datetime import datetime
 
@@ -512,7 +513,7 @@ class TwinMemory:
         reached = events[-1].version
         await self._dependencies.leases.advance(self.fence, self._projected_to, reached)
         self._projected_to = reached
-        self.unprojected = [stored for stored in self.unprojected if stored.version > reached]
+        del self.unprojected[: bisect_right(self.unprojected, reached, key=lambda stored: stored.version)]
 
     async def _project_links(self) -> None:
         """Tell the graph when entries ended, if any has changed. All events must have been projected.

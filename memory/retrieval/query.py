@@ -37,7 +37,7 @@ _AGREEMENT = {
 } | {f"{word} i": f"{word} me" for word in ("about", "at", "by", "for", "from", "of", "on", "to", "with", "without")}
 _FINAL_I = re.compile(r"(?<!n't )\bI(?=[?.!]|$)")
 _FIRST_PERSON = re.compile(r"\b(?:I|me|my|mine|myself)\b")
-_VOCATIVE = re.compile(r",\s+[A-Z][a-z]+(?=\s*[.!?])|(?:(?<=^Hey)|(?<=^Hi)|(?<=^Thanks)|(?<=^Wow)),? [A-Z][a-z]+")
+_VOCATIVE = re.compile(r",\s+[A-Z][a-z]+(?=\s*[.!?])|^(Hey|Hi|Thanks|Wow),? [A-Z][a-z]+")
 _SEVERAL_SUBJECTS = re.compile(r"[A-Z]\w+(?:'s)?,? (?:and|or) [A-Z]|\bboth\b")
 _AMBIGUOUS_NAMES = frozenset({"may", "mark"})
 
@@ -86,7 +86,7 @@ def find_subjects(question: str, owner_names: Sequence[str], speakers: Sequence[
 
 def strip_vocatives(message: str) -> str:
     """Remove names that only address someone: "Thanks, Mel!" becomes "Thanks!"."""
-    return _VOCATIVE.sub("", message)
+    return _VOCATIVE.sub(r"\1", message)
 
 
 def to_first_person(text: str, owner_names: Sequence[str]) -> str:

@@ -104,11 +104,15 @@ def score_in_context(
 
 def _measure_coverage(terms: Terms, numbers: list[int]) -> list[float]:
     """Return, for each message of a session, the weight of the query's words in it and its neighbours, up to 1."""
-    coverage = np.zeros(len(numbers))
+    coverage = [0.0] * len(numbers)
     for share, has_term in terms:
-        uses = np.convolve(has_term[numbers], np.ones(2 * _NEIGHBOURS + 1))[_NEIGHBOURS:-_NEIGHBOURS]
-        coverage += share * (uses > 0)
-    return coverage.tolist()
+        covered: set[int] = set()
+        for place, number in enumerate(numbers):  # Most sessions are too short for NumPy to pay off.
+            if has_term[number]:
+                covered.update(range(max(0, place - _NEIGHBOURS), min(len(numbers), place + _NEIGHBOURS + 1)))
+        for place in covered:
+            coverage[place] += share
+    return coverage
 
 
 def score_shared_words(pool: MemoryPool, hits: Sequence[Memory], postings: Sequence[Sequence[Posting]]) -> Scores:
