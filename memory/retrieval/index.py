@@ -74,6 +74,9 @@ class SearchIndex(Protocol):
     async def find_nearest(self, person: str, vector: list[float], limit: int) -> list[tuple[list[int], float]]:
         """Return the numbers and the cosine of the `limit` windows that are nearest to a unit vector, best first."""
 
+    async def compare(self, person: str, vector: list[float], numbers: Collection[int]) -> dict[int, float]:
+        """Return a unit vector's cosine with each of these memories that has a vector to itself, by number."""
+
     async def list_labels(self, person: str, prefix: str) -> list[str]:
         """Return the labels in use that begin with `prefix`, in order."""
 

@@ -12,6 +12,7 @@ from memory.retrieval.keyword_index import score_bm25
 from memory.retrieval.pool import MemoryPool
 from memory.retrieval.query import to_first_person
 from memory.retrieval.search import MemoryQuery, MemorySearch
+from memory.retrieval.windows import read_embedded_text
 from parley.identity import derive_id
 from parley.ports import NO_EVENT, Embedder, EntryHit, MemoryStore
 from parley.records import Memory
@@ -73,8 +74,8 @@ class Namespace:
     async def find_similar(self, text: str, limit: int) -> list[Memory]:
         """Return the memories that are closest to a text, best first, each with its own cosine as `score`.
 
-        People choose from these what to forget. A message may share its vector with its neighbours or have none yet,
-        so the candidates from the history are embedded here.
+        People choose from these what to forget. A vector that a message shares with its neighbours cannot tell them
+        apart, so a candidate without a stored vector of its own is embedded here.
         """
         if not text.strip():
             return []
@@ -89,10 +90,16 @@ class Namespace:
         members = np.array([number for numbers, _ in windows for number in numbers], dtype=np.intp)
         history += await pool.take(members, max(2 * limit, _MAX_SIMILAR))
 
+        candidates = {pool.numbers[memory.id]: memory for memory in history}
+        cosines = await self._index.compare(self._person, query, candidates)
+        missing = [number for number in candidates if number not in cosines]
+        vectors = await self._embedder.embed([read_embedded_text(candidates[number]) for number in missing])
+        for number, vector in zip(missing, vectors, strict=True):
+            cosines[number] = sumprod(query, vector)
+
         found = {memory.id: memory for memory in await self._memory_store.search(self._person, text, limit=limit)}
-        vectors = await self._embedder.embed([memory.text for memory in history])
-        for memory, vector in zip(history, vectors, strict=True):
-            found[memory.id] = memory.with_score(max(0.0, sumprod(query, vector)))
+        for number, memory in candidates.items():
+            found[memory.id] = memory.with_score(max(0.0, cosines[number]))
         return sorted(found.values(), key=lambda memory: (-memory.score, memory.id))[:limit]
 
     async def list_all(self) -> list[Memory]:

@@ -95,6 +95,10 @@ class PostgresIndex(PostgresStore, SearchIndex):
         return [(numbers, -distance) for numbers, distance in rows]
 
     @override
+    async def compare(self, person: str, vector: list[float], numbers: Collection[int]) -> dict[int, float]:
+        return dict(await self._read("compare_texts", person, vector=_encode(vector), numbers=list(numbers)))
+
+    @override
     async def list_labels(self, person: str, prefix: str) -> list[str]:
         return [label for (label,) in await self._read("list_labels", person, prefix=prefix)]
 

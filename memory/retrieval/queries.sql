@@ -84,6 +84,11 @@ WHERE ctid = place AND text_window.words = given.words;
 SELECT numbers, vector <#> (SELECT %(vector)s::halfvec) AS distance FROM text_window
 WHERE stream = %(stream)s AND vector IS NOT NULL ORDER BY distance, first LIMIT %(limit)s;
 
+-- name: compare_texts
+SELECT wanted, inner_product(vector, (SELECT %(vector)s::halfvec)) FROM unnest(%(numbers)s::int[]) AS wanted,
+     LATERAL (SELECT numbers, vector FROM text_window WHERE (stream, first) = (%(stream)s, wanted) OFFSET 0) found
+WHERE cardinality(numbers) = 1 AND vector IS NOT NULL;
+
 -- name: match_terms
 SELECT asked.places, asked.repeats, found.*
 FROM (SELECT lexeme, array_agg(place - 1) AS places, array_agg(cardinality(positions)) AS repeats

@@ -105,6 +105,11 @@ class VolatileIndex(SearchIndex):
         return sorted(found, key=lambda window: -window[1])[:limit]
 
     @override
+    async def compare(self, person: str, vector: list[float], numbers: Collection[int]) -> dict[int, float]:
+        vectors = self._people[person].vectors
+        return {number: float(vectors[(number,)] @ vector) for number in numbers if (number,) in vectors}
+
+    @override
     async def list_labels(self, person: str, prefix: str) -> list[str]:
         labelled = self._people[person].labelled
         return sorted(label for label in labelled if label.startswith(prefix) and labelled[label])

@@ -10,7 +10,7 @@ from string import punctuation
 from typing import NamedTuple
 
 from memory.retrieval.catalogue import is_history, is_message, read_day
-from memory.retrieval.keyword_index import extract_terms
+from memory.retrieval.keyword_index import keep_keywords
 from memory.retrieval.query import strip_vocatives
 from parley.records import Memory
 
@@ -46,10 +46,8 @@ def plan_windows(memories: Mapping[int, Memory]) -> list[Window]:
     groups: defaultdict[tuple[object, ...], dict[int, Memory]] = defaultdict(dict)
     for number, memory in sorted(history.items(), key=lambda pair: locate_message(pair[1])):
         data = memory.metadata
-        if not is_message(memory):
-            windows.append(Window([number], memory.text))
-        elif not is_bulk:
-            windows.append(Window([number], strip_vocatives(memory.text)))
+        if not (is_bulk and is_message(memory)):
+            windows.append(Window([number], read_embedded_text(memory)))
         else:
             week = read_day(memory).isocalendar()[:2]
             groups[data.get("thread"), week, data.get("project"), data.get("private")][number] = memory
@@ -57,6 +55,11 @@ def plan_windows(memories: Mapping[int, Memory]) -> list[Window]:
     for group in groups.values():
         windows += map(join_messages, _split_by_size(group))
     return windows
+
+
+def read_embedded_text(memory: Memory) -> str:
+    """Return what is embedded for a message or post that gets a vector to itself."""
+    return strip_vocatives(memory.text) if is_message(memory) else memory.text
 
 
 def join_messages(messages: Mapping[int, Memory]) -> Window:
@@ -87,4 +90,4 @@ def _split_by_size(messages: Mapping[int, Memory]) -> Iterator[dict[int, Memory]
 @lru_cache(maxsize=4 * _MAX_MESSAGES)  # A run is joined right after it was measured.
 def _list_content_words(text: str) -> Sequence[str]:
     """Drop English stop words and punctuation. Unlike index terms, the words keep their endings and accents."""
-    return [word.strip(punctuation) for word in strip_vocatives(text).lower().split() if extract_terms(word)]
+    return [word.strip(punctuation) for word in keep_keywords(strip_vocatives(text).lower()).split()]

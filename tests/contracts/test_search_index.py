@@ -128,6 +128,17 @@ async def test_a_vector_is_dropped_if_its_message_was_erased_while_it_was_comput
     assert await index.find_nearest("ana", [1.0, 0.0], 1) == []
 
 
+async def test_only_a_message_with_a_vector_to_itself_is_compared(index: SearchIndex) -> None:
+    messages = make_messages(202)
+    await index.write("ana", messages[:200])
+    await index.write("ana", [messages[200]])
+    await embed_all(index)
+    await index.write("ana", [messages[201]])
+
+    assert await index.compare("ana", [0.6, 0.8], [0, 10, 200, 201]) == {200: pytest.approx(0.8, abs=0.001)}
+    assert await index.compare("ben", [0.6, 0.8], [200]) == {}
+
+
 async def test_a_name_goes_with_its_last_message(index: SearchIndex) -> None:
     await index.write("ana", make_messages(3))
     assert await index.list_labels("ana", WITH) == ["with:Ben"]

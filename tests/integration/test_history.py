@@ -12,7 +12,9 @@ import pytest_asyncio
 from actors.chat.retrieval import RetrievalRequest
 from actors.indexing import Indexer
 from actors.reconciliation import ProjectionAuditor
+from memory.encoders.embedding import LocalEmbedder
 from memory.retrieval.catalogue import is_history
+from memory.retrieval.namespace import Namespace
 from parley.errors import RetrievalError, SyncError
 from parley.events.twin import Retracted
 from parley.identity import new_transaction, twin_address
@@ -80,6 +82,17 @@ async def test_a_message_to_forget_is_found_by_its_meaning(harness: TwinHarness,
     if is_embedded:
         await twin.memory.observe([])
     assert [memory.text for memory in await twin.memory.search_memories("canoe in a shed", 1)] == [KAYAK]
+
+
+async def test_a_search_embeds_no_message_again(harness: TwinHarness) -> None:
+    uid = await harness.person("otto")
+    await harness.upload(uid, CHAT, make_export("Otto", 20))
+    await (await harness.activate(uid)).memory.observe([])
+
+    embedder = AsyncMock(wraps=LocalEmbedder())
+    [found] = await Namespace(uid, harness.adapters.index, harness.memory_store, embedder).find_similar("canoe", 1)
+    assert found.text == KAYAK
+    assert [text for call in embedder.embed.call_args_list for text in call.args[0]] == ["canoe"]
 
 
 async def test_backlog_survives_a_restart_and_follows_retractions(
