@@ -73,6 +73,9 @@ def _measure(bench: Bench, name: str, checkout: Path | None, stages: Sequence[in
             if size > imported:
                 figures |= _measure_import(scripted, _write_history(chats, imported, size), imported, small_talk)
                 size_file.write_text(str(size))
+                # Their chats meanwhile have become a history of their own, which takes longer to search.
+                afterwards_ms = [_chat_and_pause(scripted, small_talk) for _ in usual_ms]
+                figures |= summarise_times("other_chat_afterwards", afterwards_ms)
                 print_progress(f"{name} {size}: {figures}")
 
             asked = [next(look_ups if number % _QUESTIONS_PER_CHOICE else choices) for number in range(count)]
