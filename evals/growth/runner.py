@@ -29,6 +29,7 @@ type Tour = Callable[[Team], None]
 
 _SETTINGS = WITHOUT_MAINTENANCE | {
     "ERASURE__REWRITE_AFTER_S": "3600",  # The purge rewrites the stores' files, so it is known to grow.
+    "INGESTION__VALUES_DELAY_S": "86400",  # or its job would count for whichever visit comes a minute later
     "SERVE__RATE_LIMIT_SCALE": "1000",
     "CALENDARS__NETWORKS": "127.0.0.0/8",
     "WEBHOOKS__NETWORKS": "127.0.0.0/8",

@@ -18,7 +18,7 @@ from contextlib import ExitStack, contextmanager
 from functools import cache, partial
 from pathlib import Path
 from typing import Any, override
-from unittest.mock import AsyncMock, patch  # noqa: TID251  only Parley's own timers
+from unittest.mock import AsyncMock, Mock, patch  # noqa: TID251  only Parley's own timers
 
 import numpy as np
 import uvicorn
@@ -198,6 +198,8 @@ def stepped_server(settings: Mapping[str, str]) -> Generator[tuple[str, Path, Me
             "negotiation.shared.journal.HEARTBEAT_INTERVAL_S": 3600,
             "actors.twin_memory._SNAPSHOT_INTERVAL": 1,  # or a reload would replay a varying number of events
             "actors.profile.voice._MAX_SAMPLE_TEXTS": 5,  # so that a young project fills it
+            # The style of so few texts changes by chance, and each change would rewrite its memory.
+            "actors.twin_memory.describe_style": Mock(return_value="They write short sentences."),
             "memory.encoders.embedding.LocalEmbedder._forward": staticmethod(_encode_tokens),
             "parley.system.concurrency.BATCH_SIZE": 1,
         }

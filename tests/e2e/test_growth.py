@@ -12,8 +12,8 @@ from parley.settings import REPOSITORY
 ALLOWANCE = {"statements": 10, "rows": 20, "graph_queries": 10}
 """History may change an operation's course a little. One more of anything for each room or message is over this."""
 
-ACTIVATING = {"erase_upload", "erase_memory", "erase_memory: of the first day", "disconnect", "chat: after an erasure"}
-"""An erasure unloads a twin. Only these visits may load more because its profile and its memories have grown."""
+ACTIVATING = {"erase_upload", "erase_memory", "erase_memory: of the first day", "disconnect"}
+"""An erasure reloads a twin. Only these visits may load more because its profile has grown."""
 
 
 def test_every_operation_is_visited_and_its_counts_are_bounded(tmp_path: Path) -> None:
@@ -26,7 +26,7 @@ def test_every_operation_is_visited_and_its_counts_are_bounded(tmp_path: Path) -
     assert list_operations().keys() - visited == EXEMPT.keys(), "add a visit to evals/growth/tours.py"
     assert visits.keys() >= SEARCHES | WHOLE_HISTORY.keys()
     assert all(visits["open_room"][f"fresh_{count}"] for count in ALLOWANCE), "the meter is blind"
-    assert visits["chat: after an erasure"]["fresh_loaded"], "the meter no longer knows what a twin loads"
+    assert visits["erase_memory"]["fresh_loaded"], "the meter no longer knows what a twin loads"
     trimming = visits["run_task: trim"]  # It runs for all people, and its index depends on how Mem0 words a filter.
     assert trimming["aged_scanned"] <= trimming["fresh_scanned"] + ALLOWANCE["rows"]
     grown = []
@@ -34,7 +34,7 @@ def test_every_operation_is_visited_and_its_counts_are_bounded(tmp_path: Path) -
         for count, allowance in ALLOWANCE.items():
             fresh = visits[name][f"fresh_{count}"]
             aged = visits[name][f"aged_{count}"]
-            # A search loads at most 200 memories. The fresh twin's fall short of that by some earlier questions.
+            # A chat loads at most 200 turns of its session, and the fresh twin's session falls short of that.
             unfilled = 20 if count == "rows" and name.startswith("chat:") else 0
             if aged > fresh + allowance + unfilled:
                 grown.append(f"{name}: {fresh:.0f} {count} have become {aged:.0f}")
