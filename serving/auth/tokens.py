@@ -47,7 +47,7 @@ class Caller:
         operator: The token has the role `operate`.
         owner: There is no sign-in, and the request came from this machine.
         expires: Seconds since 1970.
-        issued_at: Seconds since 1970, if the token says. A later revocation ends it.
+        issued_at: Seconds since 1970, for a token. A later revocation ends it.
         session: The ID of their browser session, if they sent a cookie instead of a token.
     """
 
@@ -258,6 +258,7 @@ def _check_claims(claims: dict[str, Any], issuer: str, audience: str) -> None:
         aud={"essential": True, "value": audience},
         sub={"essential": True, "allow_blank": False},
         exp={"essential": True},
+        iat={"essential": True},  # Without it, no revocation could end the token.
     )
     try:
         rules.validate(claims)
@@ -287,7 +288,7 @@ def _read_caller(claims: Mapping[str, Any], person_claim: str, *, trust_person_s
         claimed_plans=frozenset(role.removeprefix(_PLAN) for role in roles if role.startswith(_PLAN)),
         operator=_OPERATE in roles,
         expires=float(claims["exp"]) + _LEEWAY_S,
-        issued_at=float(claims["iat"]) if "iat" in claims else None,
+        issued_at=float(claims["iat"]),
     )
 
 

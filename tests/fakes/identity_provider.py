@@ -25,7 +25,8 @@ class IdentityProvider(HttpServer):
         self._codes: dict[str, dict[str, str]] = {}
 
     def token(self, subject: str, audience: str = "parley") -> str:
-        claims = {"iss": self.base_url, "aud": audience, "sub": subject, "exp": int(time.time()) + 3600}
+        now = time.time()
+        claims = {"iss": self.base_url, "aud": audience, "sub": subject, "iat": now, "exp": int(now) + 3600}
         return jwt.encode(claims, self._key, "ES256", {"kid": "one"})
 
     def _answer(self, request: Request) -> Answer | None:

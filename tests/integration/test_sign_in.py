@@ -53,7 +53,8 @@ class Issuer:
         return Answer(200 if keys else 503, json.dumps(documents.get(request.path)).encode())
 
     def claims(self, **others: Any) -> dict[str, Any]:
-        usual = {"iss": self.url, "aud": ["parley", f"{self.url}userinfo"], "sub": "ana", "exp": time.time() + 3600}
+        now = time.time()
+        usual = {"iss": self.url, "aud": ["parley", f"{self.url}userinfo"], "sub": "ana", "iat": now, "exp": now + 3600}
         return {name: value for name, value in (usual | others).items() if value is not None}
 
     def token(self, key: str = "old", **claims: Any) -> str:
@@ -164,7 +165,7 @@ async def test_invented_key_ids_share_one_fetch(issuer: Issuer, tmp_path: Path) 
 
 
 @pytest.mark.parametrize(
-    "claims", [{"iss": None}, {"aud": None}, {"aud": []}, {"sub": 1}, {"nbf": 1e12}, {"iat": 1e12}]
+    "claims", [{"iss": None}, {"aud": None}, {"aud": []}, {"sub": 1}, {"nbf": 1e12}, {"iat": 1e12}, {"iat": None}]
 )
 async def test_a_missing_or_wrong_claim_is_rejected(
     issuer: Issuer, verifier: TokenVerifier, claims: dict[str, Any]
