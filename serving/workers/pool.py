@@ -1,6 +1,7 @@
 """Runs the steps of jobs that need a CPU: as Ray tasks, or in threads on a server without Ray."""
 
 import asyncio
+import atexit
 import os
 import sys
 import threading
@@ -117,4 +118,12 @@ def run_task[T](settings: Settings, cause: Cause, step: WorkerStep[T], args: tup
 def _connect(settings: Settings, thread: int) -> tuple[asyncio.AbstractEventLoop, Adapters]:
     """Return a thread's own event loop and adapters. They are kept, because connecting outlasts a small job."""
     loop = asyncio.new_event_loop()
-    return loop, loop.run_until_complete(open_adapters(settings, connections=2))
+    adapters = loop.run_until_complete(open_adapters(settings, connections=2))
+    atexit.register(_disconnect, loop, adapters)  # Ray ends idle workers while the server runs.
+    return loop, adapters
+
+
+def _disconnect(loop: asyncio.AbstractEventLoop, adapters: Adapters) -> None:
+    """Close the adapters and the event loop of a thread that has ended."""
+    loop.run_until_complete(adapters.close())
+    loop.close()
