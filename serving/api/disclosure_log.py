@@ -20,6 +20,7 @@ from parley.identity import PersonId, ProjectId, RoomId, room_address
 from parley.journal import StoredEvent
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import BRIEF_PREFIX
+from parley.rooms.submissions import Joined
 from parley.text.quotation import name_or_default
 from serving.api.operation import operation, route
 from serving.api.privacy import describe_entries
@@ -113,20 +114,28 @@ async def _load_item(
     elif config := await read_config(services.adapters.journal, room_address(latest.room)):
         item.title = config.short_title
         item.question = config.proposal.question
-        item.words = collect_words(await read_speech(services.adapters.journal, config), person)
+        conversation, newcomers = await read_speech(services.adapters.journal, config)
+        item.words = collect_words(conversation, person)
+        if unlisted := newcomers - {person, *audience}:  # They can read what was said before they came.
+            existing = await services.adapters.registry.list_people(sorted(unlisted))
+            item.audience = sorted([*audience, *(newcomer.uid for newcomer in existing)])
+            item.audience_names = await _list_names(item.audience, services)
         item.asked_by = await _name_opener(config, services)
     return item
 
 
-async def read_speech(journal: PostgresJournal, config: RoomConfig) -> Conversation:
-    """Read what was said in a room, without its counts."""
+async def read_speech(journal: PostgresJournal, config: RoomConfig) -> tuple[Conversation, set[str]]:
+    """Read what was said in a room, without its counts, and the UIDs of all who have joined since it opened."""
     conversation = Conversation()
+    newcomers: set[str] = set()
     try:
         for stored in await journal.read_kinds(room_address(config.proposal.room), _SPEECH):
             conversation.record(stored)
+            if isinstance(stored.event, Submitted) and isinstance(stored.event.submission, Joined):
+                newcomers.add(stored.event.submission.person)
     except InvalidEventError:  # One room must not break the log.
         log.error("The disclosure log omits a room with an invalid event", extra={"room": config.proposal.room})
-    return conversation
+    return conversation, newcomers
 
 
 def collect_words(conversation: Conversation, person: str) -> DisclosedWords:

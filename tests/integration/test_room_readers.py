@@ -18,14 +18,15 @@ from negotiation.shared.state import RoomHistory
 from negotiation.shared.turns import PlainTeam
 from parley.errors import VoteError
 from parley.events.base import Event
-from parley.events.twin import ChoiceMade, Forgotten, Retracted
+from parley.events.twin import ChoiceMade, Disclosed, Forgotten, Retracted
 from parley.journal import NewEvent
 from parley.llm.cause import Priority, current_cause
 from parley.options import Candidate
 from parley.profile.answers import record_answer
 from parley.rooms.debate import Withdrawal
-from parley.rooms.submissions import Reopened, Submission
+from parley.rooms.submissions import Joined, Reopened, Submission
 from serving.api.conflicts import report_conflicts
+from serving.api.disclosure_log import list_disclosures
 from serving.api.notifications import list_notifications
 from serving.api.people import ProjectIn, put_project
 from serving.api.privacy import list_notices
@@ -55,6 +56,7 @@ class Ana:
     """She is in a closed room and an open one. Each has her doubt, and both positions."""
 
     def __init__(self, harness: TwinHarness) -> None:
+        self.harness = harness
         self.adapters = adapters = harness.adapters
         services = Services(adapters, listens=False)
         self.calls = services, Access(Caller("ana", "ana"), adapters.postgres, services.limiter)
@@ -115,6 +117,17 @@ async def test_lists_inbox_chat_and_conflict_checks_replay_no_events(ana: Ana, m
     assert [question.kind for question in await list_questions(*ana.calls, "ana")] == ["unknown", "unknown"]
     assert await report_conflicts(*ana.calls, "ana", ["new"]) == await list_notices(*ana.calls, "ana") == []
     assert (len(await ana.chat.list_targets("ana")), len(await ana.chat.list_waiting("ana"))) == (3, 2)
+
+
+async def test_the_disclosure_log_names_a_guest_who_joined_after_the_twin_spoke(ana: Ana) -> None:
+    said = Disclosed(record={"project": "p", "room": "closed", "audience": ["ben"]})
+    new = NewEvent(stream="twin/ana", key="said", occurred_at=ana.adapters.clock.now(), event=said)
+    await ana.adapters.journal.append([new], "t")
+    await ana.harness.person("gus")
+    await ana.submit(Joined(person="gus", name="Gus"))
+
+    [logged] = await list_disclosures(*ana.calls, "ana")
+    assert (logged.audience, logged.audience_names) == (["ben", "gus"], ["Ben", "Gus"])
 
 
 async def test_questions_are_paged_by_room(ana: Ana) -> None:

@@ -250,7 +250,8 @@ async def test_the_log_finds_a_twins_words_without_ballots_or_results(ana: Ana, 
     journal = AsyncMock()
     journal.read_kinds.side_effect = lambda _, kinds: select(events, *kinds)
 
-    words = collect_words(await read_speech(journal, history.get_config()), "ana")
+    conversation, _ = await read_speech(journal, history.get_config())
+    words = collect_words(conversation, "ana")
     assert words == collect_words(history.conversation, "ana")
     assert (SUSHI in words.said) == is_released
     assert {BallotCast, ResultReached}.isdisjoint(journal.read_kinds.call_args.args[1])
