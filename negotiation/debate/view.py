@@ -63,7 +63,7 @@ class DebateView:
             proposal=self._publish(self._proposal) if self._proposal else None,
             notice=self._write_notice(),
             has_failed=has_failed(debate),
-            is_under_review=debate.config.is_under_review,
+            is_under_review=debate.history.is_under_review,
             impossible=tuple(self._list_impossible_lines()) if is_planner else (),
             agreed=agreed if self._reader.insider else 0,
             you=self._build_own_answer(self._reader.person) if self._reader.person in seated else None,

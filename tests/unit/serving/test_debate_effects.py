@@ -182,6 +182,13 @@ async def test_a_plan_notifies_nobody_until_it_is_put_to_the_people() -> None:
     assert (await list_told(room, "proposed")).keys() == {"ana", "ben"}
 
 
+async def test_a_plan_that_its_planner_adopts_is_no_longer_under_review() -> None:
+    room = make_room(PIZZA)
+    assert (await room.open_plan("Dinner", "We have pizza.")).is_under_review
+    await room.submit(CloseRequested())
+    assert not (await room.run()).is_under_review
+
+
 async def test_a_calendar_gets_the_meetings_and_the_readers_own_due_dates() -> None:
     room = make_room(PIZZA)
     await room.run()
