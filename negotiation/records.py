@@ -11,6 +11,7 @@ from negotiation.shared.reader import Reader
 from negotiation.shared.state import RoomHistory
 from parley.rooms.public import DecisionRecord
 from parley.rooms.results import Result
+from parley.text.quotation import join_sentences
 
 _ESCAPES = str.maketrans({mark: f"\\{mark}" for mark in "\\`*_[]<>#|~&"})
 
@@ -38,7 +39,7 @@ def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
 def state_result(history: RoomHistory, result: Result) -> str:
     """Return the headline of a closing. It may be kept for good, as it has no words that anybody can withdraw."""
     if result.resolution:
-        return f"{result.resolution.headline} {describe_firmness(result)}".strip()
+        return join_sentences(result.resolution.headline, describe_firmness(result))
     if history.get_config().has_debate and not result.rests_on_ballots:
         return describe_firmness(result)
     return state_poll_result(history, result)

@@ -11,6 +11,7 @@ from parley.errors import RequestError
 from parley.identity import derive_event_id, room_address, twin_address
 from parley.records import Evidence
 from parley.rooms.outcomes import Question
+from parley.text.quotation import join_sentences
 from serving.api.conflicts import report_conflicts
 from serving.api.notifications import NotificationOut, list_notifications
 from serving.api.privacy import OwnRating, list_own_ratings
@@ -276,7 +277,7 @@ def _write_record(state: RoomState, warning: str) -> str:
     record = state.record
     lines = [
         f"The record of “{state.question}” ({state.status}):",
-        f"{warning}{record.headline} {record.count}".strip(),
+        warning + join_sentences(record.headline, record.count),
     ]
     if record.text:
         lines.append(record.text)

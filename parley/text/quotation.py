@@ -28,6 +28,16 @@ def quote_text(text: str) -> str:
     return f'"{QUOTE_MARKS.sub("'", " ".join(text.split()))}"'
 
 
+def join_sentences(*sentences: str) -> str:
+    """Join the texts that are not empty. One that another follows gets a full stop, unless it ends a sentence."""
+    text = ""
+    for sentence in filter(None, sentences):
+        if text and not text.rstrip('"”»)」').endswith((*".!?…", *NON_LATIN_STOPS)):
+            text += "."
+        text = f"{text} {sentence}".strip()
+    return text
+
+
 def split_quotable(text: str) -> Iterator[str]:
     """Yield the sentences and lines of a text, without splitting inside a quotation.
 

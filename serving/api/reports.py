@@ -12,6 +12,7 @@ from parley.rooms.config import Mode, RoomStatus
 from parley.rooms.outcomes import Outcome, PersonResponse
 from parley.rooms.public import DatedTask, GridRow, Public, PublicMessage, RecordSection
 from parley.rooms.public_debate import ImpossibleLine, ShownProposal, TwinView
+from parley.text.quotation import join_sentences
 from serving.api.operation import operation, route
 from serving.api.participants import OwnBallot, get_ballot
 from serving.api.rooms import ReadAs, Seen, WaitSeconds, get_room_details
@@ -130,7 +131,7 @@ def _report_room(state: RoomState) -> RoomReport:
         question=state.question,
         mode="debate" if state.debate else "poll",
         status="counting" if state.progress.text else state.status,
-        result=" ".join(filter(None, (state.record.headline, state.record.count, state.follow_up.superseded))),
+        result=join_sentences(state.record.headline, state.record.count, state.follow_up.superseded),
         winner=state.winner,
         closes_at=state.progress.closes_at,
         record=state.record.sections,
