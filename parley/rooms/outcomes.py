@@ -122,6 +122,10 @@ class Question(Value):
         """Whether it asks if something is possible for the person. Only such a question outlasts a room's closing."""
         return self.kind == "unknown"
 
+    def describe(self) -> str:
+        """Return its text and, if it asks for permission, what the others would be told."""
+        return f"{self.text} The others would be told: “{self.sentence}”" if self.sentence else self.text
+
     def place_in(self, room: str, title: str) -> "Question":
         """Return a copy for the person's inbox, with the room's ID and title, and its own ID as `<room>:<id>`."""
         return self.replace(id=f"{room}:{self.id}", room=room, title=title)

@@ -123,6 +123,9 @@ async def list_notifications(
         content = await describe_notification(notification, room, adapters.registry, adapters.journal, person.timezone)
         if content and room and notification.kind == "conflict":
             content = await _name_conflict(content, uid, room, services)
+        if content and room and notification.kind == "question":  # E-mail leaves out what is asked.
+            asked = [question.describe() for question in room.list_questions(uid)]
+            content = content.replace(text="\n".join([*asked, content.text]))
         if content:
             fields = notification.model_dump(include={"id", "kind", "project", "created_at", "read"})
             fields |= content.model_dump()

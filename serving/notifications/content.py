@@ -1,11 +1,12 @@
 """The words of a notification, for the inbox and for e-mail.
 
-They hold the room's question, its headline, and what that means for the reader. Questions and conflicts are never
-quoted, because they can name limits, and third parties store e-mail.
+They hold the room's question, its headline, and what that means for the reader. Private questions and conflicts are
+not quoted here, because they can name limits, and third parties store e-mail. `list_notifications` adds them.
 """
 
 from collections.abc import Sequence
 from datetime import datetime
+from textwrap import shorten
 from zoneinfo import ZoneInfo
 
 from memory.journal.registry import Registry
@@ -19,6 +20,8 @@ from negotiation.shared.state import RoomHistory
 from parley.identity import sanitize_title
 from parley.ports import Journal
 from parley.records import Value
+from parley.rooms.question import format_option
+from parley.rooms.summary import Closing
 from serving.notifications.calendar_events import RoomCalendar
 from serving.room_index import ListedRoom, read_listed_room
 
@@ -33,6 +36,7 @@ _PROJECT_WORDS = {
 }
 _ACCEPT = "No time suits everybody. You can accept the best attended one, or offer others."
 _MAX_CHANGED_LINES = 5
+_MAX_QUESTION_CHARS = 300
 _FIXED_WORDS = {
     "message": ("New comments", "Somebody has commented on this decision."),
     "seat": ("Seat requested", "Somebody wants to take part. They wait for your approval."),
@@ -108,7 +112,7 @@ def describe_debate(kind: str, person: str, history: RoomHistory, timezone: str)
         lines += _list_changes("New", [line for line in debate.proposal.added if line != debate.proposal.headline])
         lines += _list_changes("Dropped", debate.proposal.removed)
     lines += [f"For you: {line}" for line in view.describe_for_reader()]
-    lines.append(_describe_wait(find_deadline(history), timezone))
+    lines.append(describe_wait(find_deadline(history), timezone))
     return "Changed since you answered" if debate.you.is_asked_again else "Proposal", "\n".join(lines)
 
 
@@ -140,12 +144,12 @@ def _describe_room(notification: Notification, room: ListedRoom, timezone: str) 
         case "question" if person == organiser and summary.best_attended:
             return "Question for you", _ACCEPT
         case "question":
-            return "Question for you", _describe_wait(summary.closes_at, timezone)
+            return "Question for you", describe_wait(summary.closes_at, timezone)
         case "proposed":
             lead = f"In the lead: {summary.winner}." if summary.winner else "The options have changed."
             return "Changed since you answered", "\n".join([lead, *summary.work.get(person, ())])
         case "deadline":
-            return "Deadline near", _describe_wait(summary.closes_at, timezone)
+            return "Deadline near", describe_wait(summary.closes_at, timezone)
         case "reopened":
             return "Reopened", "You can change your answer. Anything that was booked stays until the room closes again."
         case "decided" | "changed" if room.closings:
@@ -153,11 +157,20 @@ def _describe_room(notification: Notification, room: ListedRoom, timezone: str) 
         case "invited" if person in summary.voters:
             return "You are in", "You are part of this decision, and the room has your answer."
         case _:
-            wait = f" {_describe_wait(summary.closes_at, timezone)}" if summary.turnout else ""
-            return "Invited", f"You are part of this decision. It has no answer from you yet.{wait}"
+            wait = f" {describe_wait(summary.closes_at, timezone)}" if summary.turnout else ""
+            return (
+                "Invited",
+                f"{_quote_question(room)}You are part of this decision. It has no answer from you yet.{wait}",
+            )
 
 
-def _describe_wait(deadline: datetime | None, timezone: str) -> str:
+def _quote_question(room: ListedRoom) -> str:
+    """Return a line with a room's question, or "" if its title says the same."""
+    question = shorten(room.asked.question, _MAX_QUESTION_CHARS, placeholder="…")
+    return "" if question == room.title else f"The question: “{question}”\n"
+
+
+def describe_wait(deadline: datetime | None, timezone: str) -> str:
     """Return a sentence that asks for the reader's answer, with any deadline in their time zone."""
     if deadline is None:
         return "Your answer could change the result."
@@ -188,6 +201,8 @@ def _describe_result(notification: Notification, room: ListedRoom, timezone: str
         text += " If it is not possible, tell your twin why."
     elif any(event.status == "TENTATIVE" for event in events):
         text += " It is confirmed in your calendar once it is firm."
+    if notification.kind == "changed" and earlier:
+        text = "\n".join([text, *_compare_closings(earlier[-1], closing, ZoneInfo(timezone))])
 
     if closing.provisional:
         return "Provisional", text
@@ -195,3 +210,28 @@ def _describe_result(notification: Notification, room: ListedRoom, timezone: str
         return "Best guess", text
     is_change = any(past.winner and (not past.provisional or past.winner != closing.winner) for past in earlier)
     return "Changed" if notification.kind == "changed" and is_change else "Decided", text
+
+
+def _compare_closings(before: Closing, after: Closing, zone: ZoneInfo) -> list[str]:
+    """Return lines on how a room's decision differs from its previous one. There are none if either has no winner."""
+    if before.winner is None or after.winner is None:
+        return []
+
+    if before.resolution:
+        old = _list_adopted_lines(before, zone)
+        new = _list_adopted_lines(after, zone)
+        added = [line for line in new[1:] if line not in old]  # The notification opens with the headline.
+        return [*_list_changes("New", added), *_list_changes("Dropped", [line for line in old if line not in new])]
+
+    kept = {(choice.issue, choice.label) for choice in after.winner.choices}
+    replaced = [choice for choice in before.winner.choices if (choice.issue, choice.label) not in kept]
+    if not replaced:
+        return []
+    return [f"Before: {format_option(before.winner.replace(choices=replaced), before.proposal.issues)}"]
+
+
+def _list_adopted_lines(closing: Closing, zone: ZoneInfo) -> list[str]:
+    """Return the headline, the decision and the facts that a debate has adopted. A poll has none."""
+    if closing.resolution is None:
+        return []
+    return closing.resolution.list_lines(closing.proposal.replace(timezone=zone.key))

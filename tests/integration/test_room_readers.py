@@ -12,6 +12,7 @@ from memory import embedded_postgres
 from memory.notifications.conflicts import ConflictStore
 from memory.notifications.outbox import NewNotification, NotificationOutbox
 from negotiation.conflicts import RoomConflict, build_decision_query
+from negotiation.debate.mediator import Move
 from negotiation.room import Room
 from negotiation.shared.journal import RoomJournal, build_submission_events
 from negotiation.shared.state import RoomHistory
@@ -24,6 +25,7 @@ from parley.llm.cause import Priority, current_cause
 from parley.options import Candidate
 from parley.profile.answers import record_answer
 from parley.rooms.debate import Withdrawal
+from parley.rooms.proposals import PrivateQuestion
 from parley.rooms.submissions import Joined, Reopened, Submission
 from serving.api.conflicts import report_conflicts
 from serving.api.disclosure_log import list_disclosures
@@ -45,6 +47,7 @@ from serving.services import Services
 from serving.workers.recounts import RoomChecks
 from serving.workers.tasks import Dispatcher
 from tests.contracts.journal_events import event
+from tests.fakes.debaters import Debater, ScriptedMediator, make_proposal
 from tests.fakes.events import make_appointment
 from tests.fakes.room_people import ScriptedTwin, issue, make_config
 from tests.fakes.twin_handle import make_handle
@@ -73,6 +76,15 @@ class Ana:
         await Room(
             config, twins, RoomJournal(id, adapters.journal, adapters.leases, adapters.clock, "test"), PlainTeam
         ).run()
+
+    async def run_debate(self, id: str, move: Move, *, wait_for_people: bool) -> None:
+        adapters = self.adapters
+        terms = {"issues": [issue("dinner", "pizza", "sushi")], "mode": "debate", "wait_for_people": wait_for_people}
+        config = make_config(("ana", "ben"), terms, room=id, model="scripted")
+        twins = {person: Debater(person, says="I am hungry.") for person in ("ana", "ben")}
+        journal = RoomJournal(id, adapters.journal, adapters.leases, adapters.clock, "test")
+        await Room(config, twins, journal, PlainTeam, mediator=ScriptedMediator([move])).run()
+        await NotificationWorker(adapters.settings, adapters.postgres, adapters.journal).notify_due()
 
     async def submit(self, submission: Submission) -> None:
         history = RoomHistory(await self.adapters.journal.read("room/closed"))
@@ -128,6 +140,16 @@ async def test_the_disclosure_log_names_a_guest_who_joined_after_the_twin_spoke(
 
     [logged] = await list_disclosures(*ana.calls, "ana")
     assert (logged.audience, logged.audience_names) == (["ben", "gus"], ["Ben", "Gus"])
+
+
+async def test_the_inbox_quotes_a_private_question_only_to_its_person(ana: Ana) -> None:
+    own = PrivateQuestion(id="q1", person="ana", text="May I tell them?", sentence="I keep bees.")
+    other = PrivateQuestion(id="q2", person="ben", text="Is your knee better?")
+    await ana.run_debate("dinner", Move(make_proposal("Pizza."), to_people=(own, other)), wait_for_people=True)
+
+    notices = (await list_notifications(*ana.calls, "ana")).notifications
+    assert "May I tell them? The others would be told: “I keep bees.”" in str([notice.text for notice in notices])
+    assert "knee" not in str(notices)
 
 
 async def test_questions_are_paged_by_room(ana: Ana) -> None:

@@ -21,12 +21,12 @@ from parley.profile.tastes import Preference
 from parley.rooms.debate import Withdrawal
 from parley.rooms.facts import AssignedTask, Facts, Meeting
 from parley.rooms.proposals import PrivateQuestion
-from parley.rooms.submissions import CloseRequested, DeadlineChanged
+from parley.rooms.submissions import CloseRequested, DeadlineChanged, Reopened
 from parley.schedule import Period
 from scenarios.simulation.room import build_stored_event
 from serving.erasure.redaction import HiddenWords, Pseudonym, remove_evidence
 from serving.notifications.calendar_events import RoomCalendar, render_icalendar
-from serving.notifications.content import describe_debate
+from serving.notifications.content import describe_debate, describe_notification
 from serving.notifications.rules import derive_notifications
 from serving.projection.recounts import RecountScheduler
 from serving.room_index import ListedRoom
@@ -142,6 +142,35 @@ async def test_people_hear_of_a_proposal_once_and_then_of_what_has_changed() -> 
     heading, text = describe_debate("proposed", "ben", await room.history(), "UTC")
     assert heading == "Changed since you answered"
     assert {"We have sushi.", "New: It is fresh.", "Dropped: It costs little."} <= set(text.splitlines())
+
+
+async def read_notice(room: DebateHarness, kind: str) -> list[str]:
+    listed = ListedRoom.from_events(await room.events())
+    content = await describe_notification(Mock(kind=kind, person="ana"), listed, Mock(), room.journal, "UTC")
+    return content.text.splitlines()
+
+
+async def test_an_invitation_quotes_the_question_behind_a_title() -> None:
+    room = make_room(PIZZA)
+    room.config = room.config.replace(title="Dinner")
+    await room.run()
+    assert "The question: “Which one?”" in await read_notice(room, "invited")
+
+
+async def test_a_changed_decision_says_what_is_new_and_what_was_dropped() -> None:
+    room = make_room(PIZZA, SUSHI)
+    await room.run()
+    await room.submit(CloseRequested())
+    await room.run()
+    await room.submit(Reopened())
+    await room.send(Object("ben", "Too greasy."))
+    await room.pause()
+    await room.send(Agree("ben", SUSHI.resolution.id))
+    await room.submit(CloseRequested())
+    await room.run()
+
+    lines = await read_notice(room, "changed")
+    assert lines[:4] == ["We have sushi.", "New: It is fresh.", "Dropped: We have pizza.", "Dropped: It costs little."]
 
 
 async def test_only_its_person_hears_of_a_private_question() -> None:

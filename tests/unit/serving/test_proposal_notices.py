@@ -1,12 +1,15 @@
 """Who is told what leads, and what a result means for its reader."""
 
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 
 from parley.issues.request import IssueRequest
-from parley.rooms.submissions import CloseRequested, IssuesReviewed
+from parley.rooms.submissions import CloseRequested, IssuesReviewed, Reopened
+from serving.notifications.content import describe_notification
 from serving.notifications.rules import derive_notifications
+from serving.room_index import ListedRoom
 from tests.fakes.room_people import make_config
 from tests.unit.privacy.group import Group
 from tests.unit.privacy.polls import Poll, ask
@@ -34,6 +37,18 @@ async def test_a_poll_does_not_announce_what_leads(terms: dict[str, Any]) -> Non
     poll = await Poll.open(DINNER, **terms)
     await poll.vote(ben="yn")
     assert await list_told(poll) == {}
+
+
+async def test_a_changed_result_names_the_one_before() -> None:
+    poll = await Poll.open(DINNER, ana=TASTES)
+    await poll.submit(CloseRequested())
+    await poll.submit(Reopened())
+    await poll.vote(ana="ny", ben="ny")
+    await poll.submit(CloseRequested())
+
+    room = ListedRoom.from_events((await poll.group.view(poll.room, "ana"))._events)
+    content = await describe_notification(Mock(kind="changed", person="cem"), room, Mock(), Mock(), "UTC")
+    assert content.text == "Decided: sushi.\nBefore: pizza"
 
 
 async def test_everybody_reads_only_their_own_tasks() -> None:
