@@ -3,8 +3,10 @@
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from textwrap import shorten
+from zoneinfo import ZoneInfo
 
 from actors.chat.workspace import OfferComment, OfferGroupQuestion, ParticipantReport, Recommend, ToolResult, ToolTarget
+from negotiation.poll.personal import describe_work
 from negotiation.view import RoomState, RoomView
 from parley.chat import Answer, GroupQuestion, OptionCard, PageLink, PickList
 from parley.errors import RequestError
@@ -22,10 +24,13 @@ from serving.api.rooms import view_room
 from serving.auth.access import Access
 from serving.auth.tokens import Caller
 from serving.composition import Adapters
+from serving.notifications.content import describe_wait
 from serving.room_index import ListedRoom, load_listed_room, load_listed_rooms, query_rooms
 from serving.services import Services
 
 _MAX_ROOMS = 20
+_MAX_CURRENT_ROOMS = 100
+_MAX_ADOPTED_TEXTS = 5
 _MAX_PARTICIPANTS = 24
 _MAX_REASONS = 24
 _MAX_NOTIFICATIONS = 50
@@ -94,20 +99,47 @@ class ChatWorkspace:
         )
 
     async def list_waiting(self, person: str) -> Sequence[ToolResult]:
-        """List the person's open questions, then the notifications that are unread or call for action.
+        """List the person's questions, open rooms and tasks, then the notifications that are unread or call for action.
 
         There is at most one notification for each room or project, and none for a room that has a question.
         """
         questions = await list_questions(self._services, self._act_as(person), person)
-        inbox = await list_notifications(self._services, self._act_as(person), person, _MAX_NOTIFICATIONS)
         results = await self._cite_questions(questions)
 
+        timezone = (await self._services.adapters.registry.get_person(person)).timezone
+        rooms = await self._list_current(person)
+        for room in rooms:
+            if room.summary.status == "open":
+                results.append(_cite_room(_describe_open_room(room, person, timezone), room))
+        for room in rooms:
+            if (tasks := _describe_tasks(room, person, timezone)) and await self._still_holds(room):
+                results.append(_quote_room(tasks, room))
+
+        inbox = await list_notifications(self._services, self._act_as(person), person, _MAX_NOTIFICATIONS)
+        still_open = {room.asked.room for room in rooms if room.summary.status == "open"}
         seen = {question.room for question in questions}
         for notification in sorted(inbox.notifications, key=_needs_reply, reverse=True):
+            if notification.room_id in still_open and notification.kind in ("invited", "deadline"):
+                continue  # The room's own line says that.
             subject = notification.room_id or notification.project
             if subject not in seen and (_needs_reply(notification) or not notification.read):
                 seen.add(subject)
                 results.append(await self._cite_notification(notification))
+        return results
+
+    async def list_adopted_texts(self, person: str) -> Sequence[ToolResult]:
+        """Quote the person's latest five adopted proposals that still hold, as they may read them now.
+
+        Next steps are prose in any language, so only the chat's LLM can tell which are the person's.
+        """
+        results = []
+        for room in await self._list_current(person):
+            if len(results) == _MAX_ADOPTED_TEXTS:
+                break
+            if room.summary.status == "closed" and room.closings[-1].resolution and await self._still_holds(room):
+                record = (await self._load_room(person, room.asked.room)).build_record()
+                heading = f"Adopted for “{room.title}” on {room.closings[-1].at:%Y-%m-%d}, perhaps with steps for you:"
+                results.append(_quote_room(f"{heading}\n{room.summary.decision}\n{record.text}", room))
         return results
 
     async def report_conflicts(self, person: str, entries: Collection[str]) -> Sequence[ToolResult]:
@@ -199,6 +231,16 @@ class ChatWorkspace:
         """List the person's latest rooms, newest first."""
         return await query_rooms(self._journal, "rooms_of_person", person=person, limit=_MAX_ROOMS, offset=0)
 
+    async def _list_current(self, person: str) -> list[ListedRoom]:
+        """List the person's rooms that are open or whose decision is not over, newest first, but no plan under review."""
+        now = self._services.adapters.clock.now()
+        rooms = await query_rooms(self._journal, "current_rooms", person=person, now=now, limit=_MAX_CURRENT_ROOMS)
+        return [room for room in rooms if not room.summary.is_under_review]
+
+    async def _still_holds(self, room: ListedRoom) -> bool:
+        """Return whether no later decision has replaced that of a room which has closed at least once."""
+        return not await self._decisions.describe_sequel(room.closings[-1].proposal)
+
     async def _load_room(self, person: str, room: str | None) -> RoomView:
         """Load the person's view of a room: by default their newest with a result, or else their newest.
 
@@ -265,11 +307,37 @@ def _cite_question(question: Question, room: ListedRoom | None) -> ToolResult:
         text = "Your twin has a question about one of your files or messages."
         return ToolResult(text, link=PageLink(label="Inbox", fragment="#/inbox"))
 
-    asked = "Somebody wants to take part." if question.kind == "seat" else question.text.partition("\n")[0]
+    asked = "Somebody wants to take part." if question.kind == "seat" else question.describe().partition("\n")[0]
     text = f"Question for you: “{question.title}” {asked}"
     if question.kind == "conflict":
         text = question.text + "".join(f" On the room's page, you can {answer}." for answer in question.answers)
     return _quote_room(text, room, *question.evidence)
+
+
+def _describe_open_room(room: ListedRoom, person: str, timezone: str) -> str:
+    """Say whether an open room waits for the person, with any deadline in their time zone."""
+    summary = room.summary
+    if room.lacks_vote(person):
+        return f"Waiting for you: “{room.title}” {describe_wait(summary.closes_at, timezone)}"
+    if summary.lacks_proposal:
+        return f"Open, with no proposal yet: “{room.title}”"
+    if person in summary.voters:
+        return f"Open, and you have answered: “{room.title}”"
+    return f"Open: “{room.title}”"
+
+
+def _describe_tasks(room: ListedRoom, person: str, timezone: str) -> str:
+    """Describe the tasks that a room's latest decision gives the person, or return "" if it gives them none."""
+    if not room.closings:
+        return ""
+    closing = room.closings[-1]
+    winner = closing.winner
+    if winner is None or not any((task.name, person) in winner.parts for task in closing.proposal.tasks):
+        return ""
+
+    caveat = ", which is not firm yet" if closing.provisional or closing.is_best_guess else ""
+    work = describe_work(closing.proposal, winner, person, ZoneInfo(timezone))
+    return f"From the decision on “{room.title}”{caveat}: {' '.join(work)}"
 
 
 def _write_record(state: RoomState, warning: str) -> str:
@@ -302,7 +370,7 @@ def _list_words(state: RoomState) -> Iterator[str]:
     """
     if state.debate and state.debate.you:
         for question in state.debate.you.questions:
-            yield f"You are asked in private, and can answer in the room: {question.text} {question.sentence}".strip()
+            yield f"You are asked in private, and can answer in the room: {question.describe()}"
     elif state.you.ballot:
         yield _RESPONSES[state.you.response]
     if state.you.debate and state.you.debate.note:

@@ -87,6 +87,12 @@ class ListedRoom:
             return lies_ahead(self.closings[-1], now)
         return self.summary.status == "open"
 
+    def lacks_vote(self, person: str) -> bool:
+        """Return whether the room waits for people, and has no answer of this participant that holds for what leads."""
+        summary = self.summary
+        waits_for_people = summary.status == "open" and summary.turnout is not None and not summary.lacks_proposal
+        return waits_for_people and person in summary.participants and person not in summary.voters
+
     def list_questions(self, person: str) -> list[Question]:
         """Return the result's unanswered questions for a person."""
         asked = _QUESTIONS.validate_json(self.questions_json)

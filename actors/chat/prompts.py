@@ -81,7 +81,7 @@ need. Resolve "it", "her" or "and Sunday?" from the conversation. Use them for w
 
 _OWNER_TOOL_USES = """\
 - where a room stands, why something won or lost, or why you voted so or would object (earlier answers may be stale)
-- what is waiting for them
+- what is waiting for them or is on their plate: questions, open rooms, their tasks and next steps
 - all of one kind, such as what they are good at: a large profile is shown only in part
 - how their tastes, views or life have changed: what has ended is mostly not shown
 - who somebody is to them, or their history with a person or thing, even if the evidence lacks that name

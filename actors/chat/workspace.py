@@ -118,7 +118,7 @@ class ExplainDecision(Tool):
 
 
 class ListWaiting(Tool):
-    """List the questions, votes, invitations and unread results that wait for the person."""
+    """List what waits for the person: questions, open rooms, news, and their tasks and next steps from decisions."""
 
 
 class ListEntries(Tool):
@@ -204,7 +204,10 @@ class Workspace(Protocol):
         """Report on a room, by default the newest with a result."""
 
     async def list_waiting(self, person: str) -> Sequence[ToolResult]:
-        """List what waits in the person's inbox, without marking it as read."""
+        """List the person's questions, open rooms, tasks and news, without marking anything as read."""
+
+    async def list_adopted_texts(self, person: str) -> Sequence[ToolResult]:
+        """Quote what the person's latest debates have adopted, in which an LLM can find their next steps."""
 
     async def report_conflicts(self, person: str, entries: Collection[str]) -> Sequence[ToolResult]:
         """List the conflicts that the entries with these IDs cause, newest room first. They then count as told."""

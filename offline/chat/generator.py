@@ -7,7 +7,7 @@ from dataclasses import replace
 from actors.chat.confirmation import NOTHING_RECORDED, PROFILE_LINK, USE_THE_FORM, USE_THE_PAGE
 from actors.chat.interface import AnswerRequest, CommandTarget, Reply, Selection, TextSink
 from actors.chat.toolbox import DONT_KNOW
-from actors.chat.workspace import ListWaiting, join_results
+from actors.chat.workspace import ListWaiting
 from actors.matching.similarity import SimilarityService
 from actors.profile.citations import contains_words
 from memory.retrieval.query import to_first_person
@@ -180,15 +180,13 @@ async def _list_waiting(request: AnswerRequest) -> Reply | None:
     if not (request.is_owner and request.tools):
         return None
 
-    looked_up = await request.tools.look_up(ListWaiting(), request)
-    found = join_results("profile", looked_up.results)
+    found = await request.tools.answer(ListWaiting(), request)
     return Reply(
         kind="profile",
         text=found.text,
         evidence=found.evidence,
         links=found.links,
-        pick_list=found.pick_list,
-        group_question=found.group_question,
+        quoted_rooms=found.quoted_rooms,
     )
 
 

@@ -56,16 +56,9 @@ async def get_news(services: Services, access: Access, uid: Uid) -> dict[str, Pr
     rooms = {room.stream: room for room in (*asking, *still_open) if room.asked.project in news}
     with_question = await inbox.select_asking_rooms(uid, list(rooms))
     for room in rooms.values():
-        if _lacks_vote(room, uid) or room.stream in with_question:
+        if room.lacks_vote(uid) or room.stream in with_question:
             news[room.asked.project].waiting.append(_present_waiting(room, uid))
     return news
-
-
-def _lacks_vote(room: ListedRoom, person: str) -> bool:
-    """Return whether a room waits for people, and has no answer of this participant that holds for what leads."""
-    summary = room.summary
-    waits_for_people = summary.status == "open" and summary.turnout is not None and not summary.lacks_proposal
-    return waits_for_people and person in summary.participants and person not in summary.voters
 
 
 def _present_waiting(room: ListedRoom, person: str) -> WaitingRoom:
@@ -73,7 +66,7 @@ def _present_waiting(room: ListedRoom, person: str) -> WaitingRoom:
     return WaitingRoom(
         room_id=room.asked.room,
         title=room.title,
-        needs="vote" if _lacks_vote(room, person) else "answer",
+        needs="vote" if room.lacks_vote(person) else "answer",
         turnout=room.summary.turnout,
         closes_at=room.summary.closes_at,
     )

@@ -10,6 +10,7 @@ import pytest
 
 from memory import embedded_postgres
 from memory.notifications.conflicts import ConflictStore
+from memory.notifications.inbox import InboxStore
 from memory.notifications.outbox import NewNotification, NotificationOutbox
 from negotiation.conflicts import RoomConflict, build_decision_query
 from negotiation.debate.mediator import Move
@@ -25,6 +26,7 @@ from parley.llm.cause import Priority, current_cause
 from parley.options import Candidate
 from parley.profile.answers import record_answer
 from parley.rooms.debate import Withdrawal
+from parley.rooms.facts import AssignedTask, Facts
 from parley.rooms.proposals import PrivateQuestion
 from parley.rooms.submissions import Joined, Reopened, Submission
 from serving.api.conflicts import report_conflicts
@@ -128,7 +130,7 @@ async def test_lists_inbox_chat_and_conflict_checks_replay_no_events(ana: Ana, m
     ]
     assert [question.kind for question in await list_questions(*ana.calls, "ana")] == ["unknown", "unknown"]
     assert await report_conflicts(*ana.calls, "ana", ["new"]) == await list_notices(*ana.calls, "ana") == []
-    assert (len(await ana.chat.list_targets("ana")), len(await ana.chat.list_waiting("ana"))) == (3, 2)
+    assert (len(await ana.chat.list_targets("ana")), len(await ana.chat.list_waiting("ana"))) == (3, 3)
 
 
 async def test_the_disclosure_log_names_a_guest_who_joined_after_the_twin_spoke(ana: Ana) -> None:
@@ -150,6 +152,26 @@ async def test_the_inbox_quotes_a_private_question_only_to_its_person(ana: Ana) 
     notices = (await list_notifications(*ana.calls, "ana")).notifications
     assert "May I tell them? The others would be told: “I keep bees.”" in str([notice.text for notice in notices])
     assert "knee" not in str(notices)
+
+
+async def test_open_rooms_tasks_and_next_steps_wait_after_the_inbox_is_read(ana: Ana) -> None:
+    tasks = [AssignedTask(label="Book a table", owner="ana", hours=1), AssignedTask(label="Drive", owner="ben")]
+    pizza = make_proposal("Pizza.", explanation="### Next steps\nAna rings Luigi.", facts=Facts(tasks=tasks))
+    await ana.run_debate("dinner", Move(pizza), wait_for_people=False)
+    await InboxStore(ana.adapters.postgres).mark_read("ana")
+
+    *_, vote, work = await ana.chat.list_waiting("ana")
+    assert vote.text.startswith("Waiting for you: “Which one?”")
+    assert work.text == "From the decision on “Which one?”: You have “Book a table”, 1 hour."
+    [adopted] = await ana.chat.list_adopted_texts("ana")
+    assert "Ana rings Luigi." in adopted.text
+    assert list(adopted.quoted_rooms) == ["dinner"]
+
+    await ana.run_debate(
+        "again", Move(make_proposal("Sushi.").replace(replaces=[work.evidence[0].id])), wait_for_people=False
+    )
+    assert "Book a table" not in str(await ana.chat.list_waiting("ana"))
+    assert "Luigi" not in str(await ana.chat.list_adopted_texts("ana"))
 
 
 async def test_questions_are_paged_by_room(ana: Ana) -> None:
