@@ -156,7 +156,16 @@ def _pop_arguments(arguments: dict[str, Any], names: Sequence[str]) -> dict[str,
 
 
 def _to_json(value: Any) -> Any:
-    """Convert to JSON-compatible values, omitting model fields that were not set."""
+    """Convert to JSON-compatible values, omitting model fields that were not set.
+
+    A model dumps itself, which builds its deferred serialiser. Pydantic 2.13 does not do that for a value of type Any.
+    """
+    if isinstance(value, BaseModel):
+        return value.model_dump(mode="json", exclude_unset=True)
+    if isinstance(value, dict):
+        return {name: _to_json(item) for name, item in value.items()}
+    if isinstance(value, list | tuple):
+        return [_to_json(item) for item in value]
     return _ANY.dump_python(value, mode="json", exclude_unset=True)
 
 

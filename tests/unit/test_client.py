@@ -11,6 +11,7 @@ import httpx
 import pytest
 
 from parley.client import AsyncClient, Client, ClientError, Problem, Timeouts
+from parley.client.calls import Model
 from parley.client.models import IssueRequest, OptionRequest
 
 UPLOAD = {"upload_id": "u1", "person": "ana", "files": [], "added_next_year": 1}
@@ -45,6 +46,20 @@ def make_event(kind: str, id: str = "", **data: object) -> httpx.Response:
 @pytest.fixture(params=[Client, AsyncClient])
 def server(request: pytest.FixtureRequest) -> ScriptedServer:
     return ScriptedServer(request.param)
+
+
+async def test_a_model_that_was_only_read_as_part_of_another_can_be_sent(server: ScriptedServer) -> None:
+    class InnerPart(Model):
+        name: str
+
+    class OuterPart(Model):
+        issues: list[InnerPart]
+
+    issues: Any = OuterPart.model_validate({"issues": [{"name": "day"}]}).issues
+    server.answers = [httpx.Response(404)]
+    with pytest.raises(ClientError):
+        await resolve(server.api.open_room(project="bbq", question="When?", issues=issues))
+    assert json.loads(server.sent[0].content)["issues"] == [{"name": "day"}]
 
 
 async def test_unset_arguments_are_omitted_and_errors_give_advice(server: ScriptedServer) -> None:
