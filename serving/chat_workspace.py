@@ -232,7 +232,7 @@ class ChatWorkspace:
         return await query_rooms(self._journal, "rooms_of_person", person=person, limit=_MAX_ROOMS, offset=0)
 
     async def _list_current(self, person: str) -> list[ListedRoom]:
-        """List the person's rooms that are open or whose decision is not over, newest first, but no plan under review."""
+        """List the person's rooms that are open or not over, newest first, except plans under review."""
         now = self._services.adapters.clock.now()
         rooms = await query_rooms(self._journal, "current_rooms", person=person, now=now, limit=_MAX_CURRENT_ROOMS)
         return [room for room in rooms if not room.summary.is_under_review]

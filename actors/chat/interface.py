@@ -55,6 +55,9 @@ class ToolRunner(Protocol):
     async def look_up(self, tool: Tool, request: "AnswerRequest") -> "AnswerRequest":
         """Run a tool, and return the request with what it found."""
 
+    async def answer(self, tool: Tool, request: "AnswerRequest") -> Answer:
+        """Run a tool, and report its result in words that code writes."""
+
 
 @dataclass(frozen=True)
 class AnswerRequest:

@@ -42,7 +42,7 @@ async def test_a_poll_does_not_announce_what_leads(terms: dict[str, Any]) -> Non
 async def test_a_changed_result_names_the_one_before() -> None:
     poll = await Poll.open(DINNER, ana=TASTES)
     await poll.submit(CloseRequested())
-    await poll.submit(Reopened())
+    await poll.submit(Reopened(stays_open=True))
     await poll.vote(ana="ny", ben="ny")
     await poll.submit(CloseRequested())
 
