@@ -19,8 +19,11 @@ from parley.rooms.ballots import Rating
 from parley.rooms.outcomes import Member, PendingCheck, PendingReason, Question, QuestionPart
 from parley.rooms.question import NIGHT_EVIDENCE
 
+UNNAMED_CONFLICT = "It may conflict with one of your limits."
+"""All that a room knows of a doubt. Its person reads their own words instead."""
+
 _QUESTION_HINTS: dict[PendingReason, str] = {
-    "limit": "It may conflict with one of your limits.",
+    "limit": UNNAMED_CONFLICT,
     "unrated": "Your twin got no answer from the LLM.",
     "absent": "Your twin did not answer.",
 }

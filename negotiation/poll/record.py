@@ -272,7 +272,12 @@ class _Writer:
         dissent = [*self._report_votes(winner, in_favour=False), *self._report_stances(winner, in_favour=False)]
         return {
             "decision": list(self._state_decision(winner)),
-            "reasons": [*support, self._explain_winner(winner), *self._cite_context("met")],
+            "reasons": [
+                *support,
+                self._explain_winner(winner),
+                *self._explain_forced_parts(winner),
+                *self._cite_context("met"),
+            ],
             "alternatives": alternatives,
             "dissent": dissent,
             "positions": self._quote(written),
@@ -379,6 +384,16 @@ class _Writer:
             return ""
         return "It is the best liked of the options left." if result.ruled_out else "It is the best-liked option."
 
+    def _explain_forced_parts(self, winner: Option) -> Iterator[str]:
+        """Yield a sentence for each part of a combined result whose alternatives are all ruled out."""
+        if len(winner.choices) < 2 or self._result.accepted:
+            return
+        for issue in self._shown.list_issues():
+            left = [candidate for candidate in issue.candidates if candidate.label not in self._result.ruled_out]
+            is_forced = issue.judges_candidates and len(left) == 1 < len(issue.candidates)
+            if is_forced and (issue.name, left[0].id) in winner.parts:
+                yield f"Every alternative to {left[0].label} is ruled out."
+
     def _explain_no_winner(self) -> str:
         """Return one sentence on why nothing won, or "" if there is nothing to add to the headline."""
         result = self._result
@@ -458,7 +473,7 @@ class _Writer:
                 if is_new and (sides := self._collect_sides(issue, candidate)):
                     sentence = self._describe_sides(issue, candidate, sides)
                     needs_reason = has_clear_winner and "against" not in sides
-                    yield f"{sentence} It has less support." if needs_reason else sentence
+                    yield f"{sentence.removesuffix('.')}, but it has less support." if needs_reason else sentence
 
     def _list_rows(self, winner: Option) -> Iterator[tuple[str, bool, dict[str, float]]]:
         """Yield a row for each part of the winner.

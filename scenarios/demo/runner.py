@@ -88,8 +88,8 @@ class _StoryRun:
 
         for person in self.story.people:
             self.client.change_disclosure(person.id, self.story.project.id, mode=person.mode)
-        self._ask_twins()
         self._confirm_limits()
+        self._ask_twins()
 
         room = self._follow(self._open_room())
         room = self._finish_debate(room) if room.debate else self._finish_poll(room)
@@ -159,8 +159,8 @@ class _StoryRun:
                     names.append(person.name)
 
         if names:
-            asked = "A twin that did not understand everything asks whether it knows all of its person's limits."
-            self.narrator.print_line(f"\n{asked} Confirmed by {', '.join(names)}.", "dim")
+            asked = "A twin may have missed an allergy or another limit, so its person checks the list."
+            self.narrator.print_line(f"{asked} Confirmed by {', '.join(names)}.", "dim")
 
     def _open_room(self) -> str:
         """Open the story's room, and return its ID.
@@ -174,7 +174,7 @@ class _StoryRun:
                 self.client.change_room(earlier.room_id, cancelled=True)
         self._wait_for_stores()
 
-        self.narrator.print_heading("The debate")
+        self.narrator.print_heading("The twins negotiate")
         self.narrator.print_line(plan.question, "bold")
         request = plan.model_dump(exclude_none=True, exclude_defaults=True)
         request["wait_for_people"] = plan.wait_for_people

@@ -14,8 +14,10 @@ from actors.profile.unread_questions import CONFIRM, TRY_AGAIN
 from actors.profile_editor import ProfileEditor
 from memory.journal.file_queries import ALL_MINE, FileAuthors
 from memory.journal.text_queue import READ_TEXT_TASK
+from negotiation.poll.confirmations import UNNAMED_CONFLICT
 from parley.errors import RequestError, VoteError
 from parley.rooms.outcomes import PendingReason, Question, QuestionKind
+from parley.text.quotation import join_sentences
 from serving.api.conflicts import ASK_TO_REOPEN, ask_about_conflict, ask_to_reopen, check_room
 from serving.api.import_review import describe_authorship, group_speakers
 from serving.api.operation import operation, route
@@ -153,9 +155,9 @@ async def _add_quotes(question: Question, room: ListedRoom, services: Services) 
 
     text = question.text
     if quotes:
-        text += f" Please check it against {quotes}"
+        text = f"{text.removesuffix(UNNAMED_CONFLICT).rstrip()} It may conflict with {quotes}"
         if await find_stale_limits(question, services):
-            text += f" {STALE_NOTICE}"
+            text = join_sentences(text, STALE_NOTICE)
     return _place(question.replace(text=text, evidence=evidence), room)
 
 

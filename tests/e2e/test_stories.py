@@ -45,6 +45,14 @@ def test_a_twins_proposal_ends_the_deadlock(barbecue: tuple[RoomState, str]) -> 
     assert printed.index("Deadlock") < printed.index("The record") < printed.index("read back from Graphiti")
 
 
+def test_the_barbecue_asks_only_about_a_tentative_plan_and_explains_its_day(barbecue: tuple[RoomState, str]) -> None:
+    printed = barbecue[1]
+    assert printed.count("asks in private") == 1
+    assert "Is “20 June” possible for you? It may conflict with “Maybe a day trip to Sintra" in printed
+    assert "Every alternative to 20 June is ruled out." in printed
+    assert "a limit may be missing" not in printed
+
+
 def test_the_barbecue_prints_what_the_readme_shows(barbecue: tuple[RoomState, str]) -> None:
     excerpt = (REPOSITORY / "README.md").read_text().split("```text\n")[1].split("```")[0]
     for line in excerpt.splitlines():

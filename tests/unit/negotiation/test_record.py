@@ -74,7 +74,7 @@ async def test_no_name_points_to_the_owner_of_a_veto_or_a_doubt(dish: str, aller
 
 async def test_an_alternative_that_nobody_dislikes_says_why_it_lost() -> None:
     poll = await debate("sushi", "pizza", ana="I love sushi.", ben="I love sushi.", cem="I love sushi. I like pizza.")
-    assert list_lines(await read(poll), "alternatives") == ["Pizza: Cem likes it. It has less support."]
+    assert list_lines(await read(poll), "alternatives") == ["Pizza: Cem likes it, but it has less support."]
 
 
 async def test_a_vote_replaces_what_its_twin_said() -> None:

@@ -121,12 +121,14 @@ CASES = {
         diary=ALLERGY,
         leading="In the lead: 23 January 2031 · sushi. Waiting for 1 more person. | Day: 23 January 2031 | Food: "
         "sushi | Ana voted for 23 January 2031. | Ana and Ben voted for sushi. | Ben can accept 23 January "
-        "2031 if need be. | It is the best liked of the options left. | Ruled out: 22 January 2031 and satay.",
+        "2031 if need be. | It is the best liked of the options left. | "
+        "Every alternative to 23 January 2031 is ruled out. | Ruled out: 22 January 2031 and satay.",
         public="Decided: 23 January 2031 · sushi. | Day: 23 January 2031 | Food: sushi | Ana and Cem voted for 23 "
         "January 2031. | Ana, Ben and Cem voted for sushi. | Ben can accept 23 January 2031 if need be. | "
-        "Ruled out: 22 January 2031 and satay.",
+        "Every alternative to 23 January 2031 is ruled out. | Ruled out: 22 January 2031 and satay.",
         secret="Decided: 23 January 2031 · sushi. | Day: 23 January 2031 | Food: sushi | It is the best liked of the"
-        " options left. | Ruled out: 22 January 2031 and satay.",
+        " options left. | Every alternative to 23 January 2031 is ruled out."
+        " | Ruled out: 22 January 2031 and satay.",
     ),
 }
 
