@@ -164,7 +164,7 @@ def _to_json(value: Any) -> Any:
         return value.model_dump(mode="json", exclude_unset=True)
     if isinstance(value, dict):
         return {name: _to_json(item) for name, item in value.items()}
-    if isinstance(value, list | tuple):
+    if isinstance(value, (list, tuple)):
         return [_to_json(item) for item in value]
     return _ANY.dump_python(value, mode="json", exclude_unset=True)
 
