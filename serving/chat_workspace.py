@@ -16,6 +16,7 @@ from parley.rooms.outcomes import Question
 from parley.text.quotation import join_sentences
 from serving.api.conflicts import report_conflicts
 from serving.api.notifications import NotificationOut, list_notifications
+from serving.api.people import get_person
 from serving.api.privacy import OwnRating, list_own_ratings
 from serving.api.projects import ProjectSummary, list_projects
 from serving.api.questions import list_questions
@@ -57,6 +58,7 @@ class ChatWorkspace:
     def __init__(self, adapters: Adapters) -> None:
         self._postgres = adapters.postgres
         self._journal = adapters.journal
+        self._clock = adapters.clock
         self._decisions = adapters.decisions
         self._services = Services(adapters, listens=False)
 
@@ -106,7 +108,7 @@ class ChatWorkspace:
         questions = await list_questions(self._services, self._act_as(person), person)
         results = await self._cite_questions(questions)
 
-        timezone = (await self._services.adapters.registry.get_person(person)).timezone
+        timezone = (await get_person(self._services, self._act_as(person), person)).timezone
         rooms = await self._list_current(person)
         for room in rooms:
             if room.summary.status == "open":
@@ -233,7 +235,7 @@ class ChatWorkspace:
 
     async def _list_current(self, person: str) -> list[ListedRoom]:
         """List the person's rooms that are open or not over, newest first, except plans under review."""
-        now = self._services.adapters.clock.now()
+        now = self._clock.now()
         rooms = await query_rooms(self._journal, "current_rooms", person=person, now=now, limit=_MAX_CURRENT_ROOMS)
         return [room for room in rooms if not room.summary.is_under_review]
 
