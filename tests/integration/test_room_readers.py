@@ -10,22 +10,27 @@ import pytest
 
 from memory import embedded_postgres
 from memory.notifications.conflicts import ConflictStore
+from memory.notifications.inbox import InboxStore
 from memory.notifications.outbox import NewNotification, NotificationOutbox
 from negotiation.conflicts import RoomConflict, build_decision_query
+from negotiation.debate.mediator import Move
 from negotiation.room import Room
 from negotiation.shared.journal import RoomJournal, build_submission_events
 from negotiation.shared.state import RoomHistory
 from negotiation.shared.turns import PlainTeam
 from parley.errors import VoteError
 from parley.events.base import Event
-from parley.events.twin import ChoiceMade, Forgotten, Retracted
+from parley.events.twin import ChoiceMade, Disclosed, Forgotten, Retracted
 from parley.journal import NewEvent
 from parley.llm.cause import Priority, current_cause
 from parley.options import Candidate
 from parley.profile.answers import record_answer
 from parley.rooms.debate import Withdrawal
-from parley.rooms.submissions import Reopened, Submission
+from parley.rooms.facts import AssignedTask, Facts
+from parley.rooms.proposals import PrivateQuestion
+from parley.rooms.submissions import Joined, Reopened, Submission
 from serving.api.conflicts import report_conflicts
+from serving.api.disclosure_log import list_disclosures
 from serving.api.notifications import list_notifications
 from serving.api.people import ProjectIn, put_project
 from serving.api.privacy import list_notices
@@ -44,6 +49,7 @@ from serving.services import Services
 from serving.workers.recounts import RoomChecks
 from serving.workers.tasks import Dispatcher
 from tests.contracts.journal_events import event
+from tests.fakes.debaters import Debater, ScriptedMediator, make_proposal
 from tests.fakes.events import make_appointment
 from tests.fakes.room_people import ScriptedTwin, issue, make_config
 from tests.fakes.twin_handle import make_handle
@@ -55,6 +61,7 @@ class Ana:
     """She is in a closed room and an open one. Each has her doubt, and both positions."""
 
     def __init__(self, harness: TwinHarness) -> None:
+        self.harness = harness
         self.adapters = adapters = harness.adapters
         services = Services(adapters, listens=False)
         self.calls = services, Access(Caller("ana", "ana"), adapters.postgres, services.limiter)
@@ -71,6 +78,15 @@ class Ana:
         await Room(
             config, twins, RoomJournal(id, adapters.journal, adapters.leases, adapters.clock, "test"), PlainTeam
         ).run()
+
+    async def run_debate(self, id: str, move: Move, *, wait_for_people: bool) -> None:
+        adapters = self.adapters
+        terms = {"issues": [issue("dinner", "pizza", "sushi")], "mode": "debate", "wait_for_people": wait_for_people}
+        config = make_config(("ana", "ben"), terms, room=id, model="scripted")
+        twins = {person: Debater(person, says="I am hungry.") for person in ("ana", "ben")}
+        journal = RoomJournal(id, adapters.journal, adapters.leases, adapters.clock, "test")
+        await Room(config, twins, journal, PlainTeam, mediator=ScriptedMediator([move])).run()
+        await NotificationWorker(adapters.settings, adapters.postgres, adapters.journal).notify_due()
 
     async def submit(self, submission: Submission) -> None:
         history = RoomHistory(await self.adapters.journal.read("room/closed"))
@@ -114,7 +130,48 @@ async def test_lists_inbox_chat_and_conflict_checks_replay_no_events(ana: Ana, m
     ]
     assert [question.kind for question in await list_questions(*ana.calls, "ana")] == ["unknown", "unknown"]
     assert await report_conflicts(*ana.calls, "ana", ["new"]) == await list_notices(*ana.calls, "ana") == []
-    assert (len(await ana.chat.list_targets("ana")), len(await ana.chat.list_waiting("ana"))) == (3, 2)
+    assert (len(await ana.chat.list_targets("ana")), len(await ana.chat.list_waiting("ana"))) == (3, 3)
+
+
+async def test_the_disclosure_log_names_a_guest_who_joined_after_the_twin_spoke(ana: Ana) -> None:
+    said = Disclosed(record={"project": "p", "room": "closed", "audience": ["ben"]})
+    new = NewEvent(stream="twin/ana", key="said", occurred_at=ana.adapters.clock.now(), event=said)
+    await ana.adapters.journal.append([new], "t")
+    await ana.harness.person("gus")
+    await ana.submit(Joined(person="gus", name="Gus"))
+
+    [logged] = await list_disclosures(*ana.calls, "ana")
+    assert (logged.audience, logged.audience_names) == (["ben", "gus"], ["Ben", "Gus"])
+
+
+async def test_the_inbox_quotes_a_private_question_only_to_its_person(ana: Ana) -> None:
+    own = PrivateQuestion(id="q1", person="ana", text="May I tell them?", sentence="I keep bees.")
+    other = PrivateQuestion(id="q2", person="ben", text="Is your knee better?")
+    await ana.run_debate("dinner", Move(make_proposal("Pizza."), to_people=(own, other)), wait_for_people=True)
+
+    notices = (await list_notifications(*ana.calls, "ana")).notifications
+    assert "May I tell them? The others would be told: “I keep bees.”" in str([notice.text for notice in notices])
+    assert "knee" not in str(notices)
+
+
+async def test_open_rooms_tasks_and_next_steps_wait_after_the_inbox_is_read(ana: Ana) -> None:
+    tasks = [AssignedTask(label="Book a table", owner="ana", hours=1), AssignedTask(label="Drive", owner="ben")]
+    pizza = make_proposal("Pizza.", explanation="### Next steps\nAna rings Luigi.", facts=Facts(tasks=tasks))
+    await ana.run_debate("dinner", Move(pizza), wait_for_people=False)
+    await InboxStore(ana.adapters.postgres).mark_read("ana")
+
+    *_, vote, work = await ana.chat.list_waiting("ana")
+    assert vote.text.startswith("Waiting for you: “Which one?”")
+    assert work.text == "From the decision on “Which one?”: You have “Book a table”, 1 hour."
+    [adopted] = await ana.chat.list_adopted_texts("ana")
+    assert "Ana rings Luigi." in adopted.text
+    assert list(adopted.quoted_rooms) == ["dinner"]
+
+    await ana.run_debate(
+        "again", Move(make_proposal("Sushi.").replace(replaces=[work.evidence[0].id])), wait_for_people=False
+    )
+    assert "Book a table" not in str(await ana.chat.list_waiting("ana"))
+    assert "Luigi" not in str(await ana.chat.list_adopted_texts("ana"))
 
 
 async def test_questions_are_paged_by_room(ana: Ana) -> None:
