@@ -9,7 +9,7 @@ import { welcomeView } from "./account/welcome.js";
 import { askAgainView, askView } from "./question/ask.js";
 import { joinView } from "./invitations/join.js";
 import { Problem } from "./lib/api.js";
-import { fill, h, navigate } from "./lib/dom.js";
+import { fill, findAll, h, navigate } from "./lib/dom.js";
 import { setViewerZone } from "./lib/format.js";
 import { actions, button, personBadge, toast } from "./lib/widgets.js";
 import { confirmEmailView, unsubscribeView } from "./notifications/email.js";
@@ -120,6 +120,7 @@ async function route() {
   document.title = `${main.querySelector("h1").textContent} · Parley`;
   scrollTo(0, 0);
   main.focus({ preventScroll: true });
+  findAll(main, "[autofocus]")[0]?.focus({ preventScroll: true });
 }
 
 addEventListener("unhandledrejection", (event) => {

@@ -115,7 +115,7 @@ def test_a_newcomer_teaches_her_twin_and_gets_a_decision(
     expect(tab.page.get_by_role("group", name="It said")).to_contain_text("I love pizza.")
     expect(tab.page.get_by_role("group", name="It said")).not_to_contain_text("peanut")
     expect(tab.page.get_by_role("group", name="Told the mediator in confidence")).to_contain_text("peanut")
-    tab.unfold("Sources")
+    tab.unfold("Files and accounts")
     tab.press("Choose where your twin may speak")
     tab.page.get_by_role("dialog").locator(source).get_by_label("Lunch club").uncheck()
     tab.check_layout("releases")

@@ -131,8 +131,11 @@ function openImportDialog(me) {
       "Your twin is restored",
       h(
         ".stack",
-        h("p", "It speaks from your files only in the projects where you allow them. Check that under Sources."),
-        actions(h("a.button.primary", { href: "#/profile/sources" }, "Open my sources")),
+        h(
+          "p",
+          "It speaks from your files only in the projects where you allow them. Check that under “Files and accounts”.",
+        ),
+        actions(h("a.button.primary", { href: "#/profile/sources" }, "Open my files")),
       ),
     );
   };

@@ -23,11 +23,17 @@ import { getTimezone, signIn, signOut } from "./session.js";
 
 /** @import { Problem } from "../lib/api.js" */
 
-/** @param {Child} hint */
-export const nameField = (hint) =>
+/** @param {Child} hint @param {boolean} autofocus */
+export const nameField = (hint, autofocus) =>
   field(
     "What is your name?",
-    input("name", { required: true, maxlength: 120, autocomplete: "name", "data-missing": "Enter your name." }),
+    input("name", {
+      required: true,
+      maxlength: 120,
+      autocomplete: "name",
+      autofocus,
+      "data-missing": "Enter your name.",
+    }),
     hint,
   );
 
@@ -47,7 +53,7 @@ export function renderRegistration(create, offersSample, next = "#/profile") {
   };
   return form(
     start,
-    nameField("As your friends know it, and as your chats show it."),
+    nameField("As your friends know it, and as your chats show it.", true),
     questionField("", {
       required: false,
       hint: "You get a link to send around. Leave it empty to set up your twin first.",
@@ -155,7 +161,7 @@ function renderChoices(id, { is_setup, people }) {
   return h(
     ".narrow",
     h("h1", "Your Parley is ready to share"),
-    h("p.lead", "You become its operator. Everybody else needs an invitation link."),
+    h("p.lead", "You will manage this server. Everybody else needs an invitation link."),
     h(
       ".card.stack",
       known.length

@@ -15,7 +15,7 @@ const STEPS = [
   ],
   [
     "Let your twins answer next time",
-    "Each twin learns from its person’s votes, notes and calendar, and shows the source of everything it knows.",
+    "Each twin learns from its person’s votes, notes and calendar, and shows where it learned each thing.",
   ],
   [
     "Get a result you can check",

@@ -165,7 +165,7 @@ function renderJoinForm(me, token, invitation) {
           h("span", "You are ", h("b", me.name), "."),
           quietButton("Not you?", () => confirmSignOut(me, location.hash)),
         )
-      : nameField("No password needed. This browser remembers you."),
+      : nameField("No password needed. This browser remembers you.", !proposal && ballot.isEmpty()),
     invitation.needs_approval && h("p", "The organiser has to let you in first."),
     actions(send, object),
     terms,
@@ -176,5 +176,5 @@ function renderJoinForm(me, token, invitation) {
 /** @param {Api.InvitationOut} invitation */
 const describeRole = ({ room, title }) =>
   room
-    ? "You join as a guest. Your twin, a private assistant, learns from your votes and rules out what is not possible for you. It does so unnamed, but a very small group can guess. The organiser may ask you further questions, or make you a member. You can leave at any time."
+    ? "You join as a guest. Your twin, a private assistant, learns from your votes and rules out what is not possible for you. It does so unnamed, but a very small group can guess. The organiser may ask you further questions, or invite you to become a member. You can leave at any time."
     : `You join “${title}”, where your twin, a private assistant, votes for you from what you tell it. Members see your name and the results.`;

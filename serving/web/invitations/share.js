@@ -20,18 +20,21 @@ import { renderMarkdown } from "../lib/markdown.js";
 /** What to know about a link that works only on this computer. @param {Api.ShownLink} link */
 export const renderLinkNotice = ({ notice }) => notice !== "" && h(".inset", renderMarkdown(notice));
 
+/** @param {HTMLInputElement} address */
+async function copyLink(address) {
+  address.select();
+  // The Clipboard API needs HTTPS, which a home network does not have.
+  const copied = await (navigator.clipboard?.writeText(address.value).then(
+    () => true,
+    () => false,
+  ) ?? document.execCommand("copy"));
+  toast(copied ? "Link copied." : "Copy the selected link.");
+}
+
 /** @param {string} label @param {Api.ScannableLink} link @param {Child[]} buttons */
 export function renderCopyableLink(label, { url }, ...buttons) {
   const address = input("link", { readonly: true, value: url, onfocus: () => address.select() });
-  const copy = async () => {
-    address.select();
-    // The Clipboard API needs HTTPS, which a home network does not have.
-    const copied = await (navigator.clipboard?.writeText(url).then(
-      () => true,
-      () => false,
-    ) ?? document.execCommand("copy"));
-    toast(copied ? "Link copied." : "Copy the selected link.");
-  };
+  const copy = () => copyLink(address);
   return h(".stack", field(label, address), actions(button("Copy link", copy, { class: "primary" }), buttons));
 }
 
@@ -95,6 +98,11 @@ export function renderInvitationLink(me, project, subject, room = null, warning 
         "Somebody was removed or declined, so you approve whoever uses this link now. A new link needs no approval.",
       ),
   ];
+  const create = async () => {
+    await post("/projects/{id}/links", { id: project, body: { room } });
+    await load();
+    await copyLink(element.querySelector("input"));
+  };
   const load = async () => {
     const links = await get("/projects/{id}/links", { id: project });
     const link = links.find(({ role, rooms }) => (room ? rooms.includes(room) : role === "member"));
@@ -102,13 +110,7 @@ export function renderInvitationLink(me, project, subject, room = null, warning 
       element,
       renderLinkNotice(link ?? me.page),
       !link && warning && h("p", warning),
-      link
-        ? renderLink(link)
-        : actions(
-            button("Create a link", () => post("/projects/{id}/links", { id: project, body: { room } }).then(load), {
-              class: "primary",
-            }),
-          ),
+      link ? renderLink(link) : actions(button("Create and copy a link", create, { class: "primary" })),
       h(
         "small",
         room

@@ -13,9 +13,12 @@ const RECOMMENDED = "speak_for_me";
 const MODES = {
   speak_for_me: [
     "Speak for me",
-    "It argues your case and answers the group’s questions, labelled as your twin. You can withdraw its position.",
+    "It argues your case and answers the group’s questions, labelled as your twin. You can withdraw what it posts.",
   ],
-  only_vote: ["Only vote", "It says nothing, even to the mediator. Your limits and wishes still count."],
+  only_vote: [
+    "Only vote",
+    "It says nothing, even to the mediator, the AI that writes proposals. Your limits and wishes still count.",
+  ],
 };
 
 /**

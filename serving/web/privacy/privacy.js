@@ -22,7 +22,7 @@ export async function createSharing(me, reload) {
     title: `“${title}”`,
     room: room_id,
   }));
-  const nothing = h("small", "Nothing yet. Your entries still count in your twin’s sealed ballots.");
+  const nothing = h("small", "Nothing yet. What your twin knows still counts in its secret vote.");
   const review = quietButton("Review your imports", () => navigate("#/profile/sources"));
   const keptBack = h("small", "A secret in a chat also keeps back the messages around it. ", review);
   const group = createWordings(me, "group", reload);

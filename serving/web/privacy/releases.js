@@ -11,7 +11,7 @@ import { actions, checkbox, fold, form, openDialog, submitButton, tag, toast } f
  */
 
 export const WHERE = "Where may your twin speak from this?";
-export const LISTENERS = "members, planners and guests";
+export const LISTENERS = "members, guests and connected programs";
 const UNRELEASED =
   "Without a tick, it still counts in your twin’s secret vote. The mediator, the AI that drafts a result, may get your limits and wishes in confidence, without reasons.";
 const HELD_BACK =

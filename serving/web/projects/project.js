@@ -1,5 +1,6 @@
 // A project's home: what waits for the reader, one box to ask the group, and tabs for the rest.
 
+import { renderInvitationLink } from "../invitations/share.js";
 import { Problem, get, path, poll } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import { formatMoment, joinParts } from "../lib/format.js";
@@ -35,6 +36,7 @@ export async function projectView(context) {
     isSample(id) && renderSampleGuide(me, first.project, () => stopPolling()),
   ]);
   const heading = h("header.project-heading");
+  const invitation = h("div");
   const waiting = h("div");
   const asking = createAskBox(id);
   const decisions = createDecisions(me, id);
@@ -47,6 +49,8 @@ export async function projectView(context) {
   const show = async ({ project, rooms, news }) => {
     signal.throwIfAborted();
     redraw(heading, project, () => renderHeading(me, project));
+    const needsPeople = isAlone(project) && mayInvite(me, project);
+    redraw(invitation, needsPeople, () => needsPeople && renderFirstInvitation(me, project));
     const busy = rooms.filter(isBusy).map(({ room_id }) => room_id);
     redraw(waiting, [news.waiting, busy], () => news.waiting.length > 0 && renderWaiting(news.waiting, busy));
     redraw(members, project, () => renderMembers(me, project, reload));
@@ -85,7 +89,7 @@ export async function projectView(context) {
     await Promise.allSettled([polling]);
   };
   const offers = [!isSample(id) && renderTeachingOffer(me), renderChoiceOffer(me, id)];
-  return h(".project.stack", heading, waiting, guide, asking.element, offers, tabs.element);
+  return h(".project.stack", heading, waiting, guide, invitation, asking.element, offers, tabs.element);
 }
 
 /** @param {Session} me @param {string} id */
@@ -99,17 +103,26 @@ async function loadHome(me, id) {
   return { project, rooms, news: news[id] };
 }
 
+/** @param {Api.ProjectDetails} project */
+const isAlone = ({ names, guests }) => Object.keys({ ...names, ...guests }).length === 1;
+
+/** @param {Session} me @param {Api.ProjectDetails} project */
+const mayInvite = (me, project) => ownsProject(me, project) && !isSample(project.id);
+
+/** @param {Session} me @param {Api.ProjectDetails} project */
+const renderFirstInvitation = (me, { id, title }) =>
+  h(".card.stack", h("h2", "Invite people"), renderInvitationLink(me, id, title));
+
 /** @param {Session} me @param {Api.ProjectDetails} project */
 function renderHeading(me, project) {
-  const { title, description, names, guests } = project;
-  const isAlone = Object.keys({ ...names, ...guests }).length === 1;
+  const { title, description, names } = project;
   return [
     h("h1", { dir: "auto" }, title),
     description && h("p.about", { dir: "auto", tabindex: 0 }, description),
     actions(
       renderFaces(Object.values(names)),
-      isAlone && h("small", "Only you so far"),
-      ownsProject(me, project) && !isSample(project.id) && renderInviteButton(me, project),
+      isAlone(project) && h("small", "Only you so far"),
+      !isAlone(project) && mayInvite(me, project) && renderInviteButton(me, project),
     ),
   ];
 }

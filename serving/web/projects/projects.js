@@ -133,7 +133,7 @@ export function editProject(me, { id, title = "", description = "", members = []
     field(
       "What is it about? (optional)",
       h("textarea", { name: "description", rows: 3, maxlength: 2000 }, description),
-      "Twins and the mediator write proposals from this. A room’s guests see those too.",
+      "Proposals draw on this, and any guests see those too.",
     ),
     choices.length > 0 &&
       h(

@@ -254,6 +254,9 @@ function renderPreview(
     summary,
     fields,
     mode.element,
+    existing &&
+      sharesLink &&
+      h("p", "You are the only member so far. Those who join the project later can take part too."),
     size === 1 && expected,
     mayAddGuests && guestsCheckbox(expected.querySelector("input")),
     actions(

@@ -8,9 +8,10 @@ import { checkbox, field, input, quietButton, select } from "../lib/widgets.js";
 import { findInstant, readClock } from "../lib/zones.js";
 
 const MODES = {
-  debate: "The twins debate, and a mediator writes one proposal. Everybody agrees or objects.",
+  debate: "The twins debate, and the mediator, an AI, writes one proposal. Everybody agrees or objects.",
   poll: "Everybody marks each option, and the votes are counted.",
 };
+const SWITCHES = { debate: "Let the twins debate instead", poll: "Just vote instead" };
 
 /**
  * Say whether it will be a debate or a poll.
@@ -23,7 +24,7 @@ export function createModeSwitch(mode, mayDebate) {
     const other = chosen === "debate" ? "poll" : "debate";
     redraw(element, [chosen, maySwitch], () => [
       h("p", h("b", `A ${chosen}`), h("small", MODES[chosen])),
-      maySwitch && quietButton(`Switch to a ${other}`, () => show((mode = other), true)),
+      maySwitch && quietButton(SWITCHES[other], () => show((mode = other), true)),
     ]);
   };
   /** Secret votes always make a poll. @param {boolean} isSecret */

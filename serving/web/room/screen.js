@@ -118,7 +118,7 @@ export function createScreen(first, remove) {
     placeDebate(state);
     record.hidden = state.status === "draft" || isLive;
     record.classList.toggle("closed", state.status === "closed");
-    move(participation.invitation, isOpen ? (isAlone ? beforeResult : afterResult) : folded);
+    move(participation.invitation, isOpen ? (isAlone && !state.debate ? beforeResult : afterResult) : folded);
     move(aboutLimits, isOpen ? unfolded : inPrivate);
     if (!ballot.isInUse()) move(ballot.element, placeBallot(state));
     move(nextSteps.limits, needsLimitsFirst(state) ? top : nextSteps.element);

@@ -42,7 +42,10 @@ export function createEntries(me, reload) {
     button("Add an entry", () => editEntry(me, null, reload)),
     button("Waking and working hours", () => editHours(me, profile.entries, reload)),
   );
-  return { show, element: h("details.card", h("summary", h("h2", "Entries")), h(".stack", controls, list.element)) };
+  return {
+    show,
+    element: h("details.card", h("summary", h("h2", "Everything it knows")), h(".stack", controls, list.element)),
+  };
 }
 
 /** Give each entry its heading and the words that find it, newest first. @param {Api.ProfileOut} profile */

@@ -1,11 +1,12 @@
 // The twin's page: limits and an account to confirm, what it could say, and the rest folded below.
 
-import { get, poll } from "../lib/api.js";
+import { get, path, poll } from "../lib/api.js";
 import { h, navigate, redraw } from "../lib/dom.js";
 import { formatNumber, formatPercent } from "../lib/format.js";
-import { button } from "../lib/widgets.js";
+import { actions, button } from "../lib/widgets.js";
 import { renderNotices } from "../privacy/notices.js";
 import { createSharing } from "../privacy/privacy.js";
+import { editProject } from "../projects/projects.js";
 import { renderLlmStep } from "../settings/mode.js";
 import { createEntries } from "./entries.js";
 import { createSources } from "./sources.js";
@@ -23,14 +24,20 @@ export async function profileView({ me, id, signal }) {
   const summary = h(".card.stack");
   const accuracy = h(".stack");
   let awaitsLlm = false; // Code has worded the account, and the LLM will write it again.
+  let showsSources = Boolean(id);
+  const giveFile = () => {
+    showsSources = true;
+    sources.chooseFiles();
+    return load();
+  };
   const load = async () => {
     const profile = await get("/twin/{uid}/profile", { uid: me.uid });
     const isEmpty = knowsNothing(profile);
     awaitsLlm = Boolean(server.model) && profile.summary.account.some(({ origin }) => origin === "entries");
-    start.hidden = !isEmpty || Boolean(id);
+    start.hidden = !isEmpty || showsSources;
     sources.element.hidden = !start.hidden;
     for (const part of [known, reports]) part.hidden = isEmpty;
-    redraw(start, start.hidden, () => !start.hidden && renderStart(me, server));
+    redraw(start, start.hidden, () => !start.hidden && renderStart(me, server, giveFile));
     redraw(summary, [profile.summary, profile.entries, profile.questions], () =>
       renderSummary(me, profile, awaitsLlm, reload),
     );
@@ -40,8 +47,9 @@ export async function profileView({ me, id, signal }) {
   };
   /** @type {Action} */
   const reload = () => Promise.all([load(), sources.refresh()]);
-  const [server, sharing, sources] = await Promise.all([
+  const [server, projects, sharing, sources] = await Promise.all([
     get("/server"),
+    get("/people/{uid}/projects", { uid: me.uid }),
     createSharing(me, reload),
     createSources(me, id === "sources", load, signal),
   ]);
@@ -49,6 +57,8 @@ export async function profileView({ me, id, signal }) {
   const known = h(".stack", summary, sharing.element, entries.element);
   const reports = h(".stack", h("details.card", h("summary", h("h2", "How well it knows you")), accuracy), sharing.log);
   await load();
+  const startsEmpty = known.hidden;
+  if (startsEmpty || !projects.length) known.prepend(renderWayOn(me, projects) || "");
   poll(
     async () => awaitsLlm && load(),
     () => POLL_SECONDS,
@@ -70,7 +80,11 @@ export function renderTeachingOffer({ uid }) {
   const card = h(
     ".card.notice.spread",
     { hidden: true },
-    h("div", h("b", "Your twin knows nothing yet"), h("small", "Tell it your allergies, busy times and tastes.")),
+    h(
+      "div",
+      h("b", "Your twin knows nothing yet"),
+      h("small", "Tell it what you want, what you are good at and when you are busy."),
+    ),
     h("a.button", { href: "#/profile" }, "Teach it"),
   );
   get("/people/{uid}/ingestion", { uid, limit: 0 }).then(async ({ sources }) => {
@@ -80,11 +94,26 @@ export function renderTeachingOffer({ uid }) {
   return card;
 }
 
-/** @param {Session} me @param {Api.ServerOut} server */
-function renderStart(me, server) {
-  /** @param {string} title @param {string} hash @param {string} text */
-  const way = (title, hash, text) =>
-    h("li.stack", hash ? button(title, () => navigate(hash)) : h("b", title), h("small", text));
+/** Where a newcomer goes once their twin knows something. @param {Session} me @param {Api.ProjectSummary[]} projects */
+function renderWayOn(me, projects) {
+  const links = projects.map(({ id, title }) =>
+    h("a.button", { href: path`#/projects/${id}` }, `Continue to ${title}`),
+  );
+  if (links.length) return actions(links);
+  return (
+    me.may_create_projects &&
+    h(
+      ".card.notice.spread",
+      h("div", h("b", "Who do you decide with?"), h("small", "A project is your team, household or friends.")),
+      button("Start a project", () => editProject(me), { class: "primary" }),
+    )
+  );
+}
+
+/** @param {Session} me @param {Api.ServerOut} server @param {Action} giveFile */
+function renderStart(me, server, giveFile) {
+  /** @param {string} title @param {Action} begin @param {string} text */
+  const way = (title, begin, text) => h("li.stack", begin ? button(title, begin) : h("b", title), h("small", text));
   const interview = server.model
     ? "Answer a few questions in the chat."
     : "Not available: it needs an LLM, and none is connected to this server.";
@@ -95,9 +124,9 @@ function renderStart(me, server) {
     h(
       "ul.rows.ways",
       { "aria-label": "Ways to start" },
-      way("Fill in the form", "#/limits", "Tick your allergies, diet, busy times and budget."),
-      way("Give it a file", "#/profile/sources", "A calendar, a CV, a diary or an exported chat."),
-      way("Five-minute interview", server.model && "#/chat/interview", interview),
+      way("Fill in the form", () => navigate("#/limits"), "Tick your allergies, diet, busy times and budget."),
+      way("Give it a file", giveFile, "A calendar, a CV, a diary or an exported chat."),
+      way("Five-minute interview", server.model ? () => navigate("#/chat/interview") : null, interview),
     ),
     h("small", "Do you have a twin on another Parley? ", h("a", { href: "#/account" }, "Import its export"), "."),
   ];

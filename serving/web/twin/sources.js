@@ -45,7 +45,7 @@ const MAX_BATCH_FILES = 200;
 const MAX_BATCH_BYTES = 100 * 1024 * 1024;
 
 /**
- * Return the folded `element`, and `refresh()`. Reviews are loaded only while it is open.
+ * Return the folded `element`, `refresh()` and `chooseFiles()`. Reviews are loaded only while it is open.
  * @param {Session} me @param {boolean} open @param {Action} onChange Runs when the twin may know more or less.
  * @param {AbortSignal} signal
  */
@@ -54,7 +54,11 @@ export async function createSources(me, open, onChange, signal) {
   const status = h("span");
   const files = h(".stack");
   const connected = h("ul.rows");
-  const element = h("details.card", { open, ontoggle: () => refresh() }, h("summary", h("h2", "Sources"), " ", status));
+  const element = h(
+    "details.card",
+    { open, ontoggle: () => refresh() },
+    h("summary", h("h2", "Files and accounts"), " ", status),
+  );
   /** @type {Map<string, ReturnType<typeof createUploadRow>>} */
   const rows = new Map();
   let limit = PAGE_SIZE;
@@ -104,16 +108,18 @@ export async function createSources(me, open, onChange, signal) {
   };
   const [{ model }, rereading, connectors] = await Promise.all([get("/server"), renderRereading(me, signal), load()]);
   poll(load, () => pollSeconds, signal);
+  const [dropZone, sending] = renderDropZone(me, projects, load);
   element.append(
     h(
       ".stack",
       h(
         "small",
-        "Your twin learns only from what you wrote yourself. You choose in which projects it may speak from each source.",
+        "Your twin learns only from what you wrote yourself. You choose in which projects it may speak from each of these.",
       ),
       !model && h("small", WITHOUT_LLM),
       rereading,
-      renderDropZone(me, projects, load),
+      dropZone,
+      sending,
       h(
         "details",
         h("summary", "Connect a calendar, website or account"),
@@ -124,7 +130,11 @@ export async function createSources(me, open, onChange, signal) {
       files,
     ),
   );
-  return { element, refresh };
+  const chooseFiles = () => {
+    element.open = true;
+    dropZone.querySelector("input").click();
+  };
+  return { element, refresh, chooseFiles };
 }
 
 /**

@@ -50,7 +50,7 @@ def test_a_person_agrees_to_one_change_and_undoes_it(server: RunningServer, clie
     assert list_quotes(client, uid) == ["I am allergic to peanuts.", "I love satay."]
 
     tab.page.goto(f"{server.url}/#/profile")
-    tab.unfold("Entries")
+    tab.unfold("Everything it knows")
     tab.press("Change", tab.entry("vegan"))
     tab.check_layout("links")
     tab.press("Undo")

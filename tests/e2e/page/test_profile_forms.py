@@ -68,7 +68,7 @@ def test_every_type_can_be_created_and_edited(server: RunningServer, client: Api
     tab.press("Fill in the form")
     tab.page.get_by_label("Sesame").check()
     tab.press("Save")
-    tab.unfold("Entries")
+    tab.unfold("Everything it knows")
     types = [model.model_fields["type"].default for model in get_args(get_args(ProfileValue)[0])]
     for name in types:
         tab.press("Add an entry")

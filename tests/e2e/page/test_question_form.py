@@ -22,7 +22,7 @@ def test_a_preview_is_a_short_summary_with_each_date_once(server: RunningServer,
     assert tab.page.evaluate("document.documentElement.scrollHeight") <= MAX_PREVIEW_HEIGHT
     tab.check_layout("summary")
 
-    tab.press("Switch to a poll")
+    tab.press("Just vote instead")
     tab.press("Ask the group")
     expect(tab.page.get_by_role("radiogroup", name="20 June").get_by_text("Jun")).to_have_text(["Sat 20 Jun"])
 

@@ -72,7 +72,7 @@ def test_times_are_on_the_viewers_clock_and_follow_their_hours(
     tab.check_layout("local-time")
     keyless_client.ask(people[1], "I love chess.")
     tab.page.goto(f"{keyless_server.url}/#/profile")
-    tab.unfold("Entries")
+    tab.unfold("Everything it knows")
     tab.press("Waking and working hours")
     tab.type("Awake from", "12:00")
     tab.type("Awake until", "05:00")

@@ -60,7 +60,7 @@ def test_an_offer_to_reopen_follows_the_comment_that_caused_it(server: RunningSe
 def test_a_qr_code_has_the_screen_to_itself(server: RunningServer, tab: Tab) -> None:
     tab.open_as(ANA, f"{server.url}/#/projects/shown")
     tab.press("Invite people")
-    tab.press("Create a link")
+    tab.press("Create and copy a link")
     expect(tab.page.get_by_label("Invitation link")).to_be_visible()
     expect(tab.page.get_by_alt_text("QR code")).to_have_count(0)
 

@@ -87,7 +87,7 @@ def test_a_person_confirms_and_corrects(keyless_server: RunningServer, keyless_c
     tab.check_layout("twin-sentence")
     tab.press("Save")
     expect(tab.entry("rather pay more")).to_be_visible()
-    tab.unfold("Entries")
+    tab.unfold("Everything it knows")
     tab.unfold("How well it knows you")
     tab.check_layout("twin-changed")
     tab.press("Change", tab.entry("rather pay more"))
@@ -104,7 +104,7 @@ def test_many_entries_are_folded_and_searched_by_category(server: RunningServer,
     assert [entry.description for entry in client.api.get_profile(uid, category="leisure").entries] == ["Loves jazz"]
 
     tab.open_as(uid, server.url)
-    tab.unfold("Entries")
+    tab.unfold("Everything it knows")
     card = tab.page.locator("details.card[open]")
     rows = card.get_by_role("listitem")
     expect(card.locator(".group > summary")).to_have_text(["Food and drink 1", "Skills 70", "Leisure 1"])
