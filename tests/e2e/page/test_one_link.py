@@ -16,6 +16,7 @@ from serving.auth.sessions import issue_sign_in_link
 from serving.auth.tokens import issue_local_token
 from tests.axe import NEEDS_AXE, list_serious_findings
 from tests.e2e.conftest import NO_ENTITIES
+from tests.e2e.page.effort import Newcomer
 from tests.e2e.page.tab import PHONE, Tab
 from tests.e2e.server import (
     SINGLE_PROCESS,
@@ -25,7 +26,7 @@ from tests.e2e.server import (
     server_environment,
     wait_for,
 )
-from tests.fakes.scripted import ScriptedEndpoint
+from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
 from tests.mail import MailServer, find_link, read_calendar
 
 MAX_RESULT_HEIGHT = 1_200  # pixels
@@ -196,6 +197,84 @@ def test_a_second_dinner_takes_the_same_link_and_at_most_one_tap(
         tab.expect_text("Your answer is in.")
         assert count_clicks_and_fields(tab) == [1, 0]
     expect(tess.decision).to_have_text("Decided: curry.")
+
+
+def test_taps_and_terms_up_to_the_first_proposal(
+    shared: RunningServer, llm: ScriptedEndpoint, open_phone: Phones, tmp_path: Path
+) -> None:
+    """With `-s`, this prints each person's taps and terms."""
+    llm.play(Scenario(issues=[{"type": "choice", "name": "party"}], moves=[Move("Pizza, then bowling")]))
+    notes = tmp_path / "notes.md"
+    notes.write_text("I love pizza. I am allergic to peanuts.")
+    founder = Newcomer("Founder", open_phone(f"{shared.url}/#token={issue_local_token(shared.state, 'freya')}"))
+    founder.tab.press("Sign in")
+    link = found_team(founder, notes)
+
+    notes.write_text("I love bowling.")
+    member = Newcomer("Member", open_phone(link))
+    join_team(member, notes)
+
+    expect(founder.tab.page.get_by_text("Only you so far")).to_have_count(0)
+    founder.write("What shall we decide?", "How do we celebrate the launch?")
+    founder.tap("Continue")
+    founder.tap("Ask the group")
+    read_proposal(founder)
+    member.tap("celebrate")
+    read_proposal(member)
+    for wish in ("I love pizza.", "I love bowling."):
+        expect(member.tab.page.get_by_role("log")).to_contain_text(wish)
+
+    founder.tab.unfold("Invite people")
+    founder.tab.press("Create and copy a link")
+    link = founder.tab.page.get_by_label("Invitation link").input_value()
+    guest = Newcomer("Guest", open_phone(link))
+    guest.write("What is your name?", "Gita")
+    guest.tap("Join")
+    guest.tab.expect_text("Waiting for")
+    guest.read()
+    founder.tab.press("Approve")
+    read_proposal(guest)
+
+    for person, max_taps in ((founder, 10), (member, 7), (guest, 1)):
+        print(person.describe())
+        assert len(person.taps) <= max_taps
+        assert len(person.terms) <= 8
+
+
+def found_team(founder: Newcomer, notes: Path) -> str:
+    """Teach the twin, start a project, and return the link that is then on the clipboard."""
+    page = founder.tab.page
+    page.context.grant_permissions(["clipboard-read", "clipboard-write"])
+    founder.write("What is your name?", "Freya")
+    founder.tap("Get started")
+    founder.give_file("Give it a file", notes)
+    expect(page.get_by_role("group", name="Learned")).to_be_visible()
+    founder.tap("Start a project")
+    founder.write("Title", "Dating site")
+    founder.tap("Create")
+    founder.tap("Allow in this project", page.get_by_role("group", name=notes.name))
+    founder.tap("Continue")
+    founder.tap("Create and copy a link")
+    founder.tab.expect_text("Link copied.")
+    return page.evaluate("navigator.clipboard.readText()")
+
+
+def join_team(member: Newcomer, notes: Path) -> None:
+    member.write("What is your name?", "Milo")
+    member.tap("Join")
+    member.tap("Teach it")
+    member.give_file("Give it a file", notes)
+    member.tap("Dating site", member.tab.page.get_by_role("dialog"))
+    member.tap("Upload")
+    expect(member.tab.page.get_by_role("group", name="Learned")).to_be_visible()
+    member.tap("Continue to Dating site")
+    member.tab.expect_text("Start the conversation")
+
+
+def read_proposal(person: Newcomer) -> None:
+    expect(person.tab.page.get_by_role("heading", name="Pizza, then bowling")).to_be_visible()
+    expect(person.tab.page.get_by_role("button", name="Agree")).to_be_visible()
+    person.read()
 
 
 def tell_twin(tab: Tab, server: RunningServer, message: str) -> None:
