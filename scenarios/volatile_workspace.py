@@ -29,6 +29,7 @@ class VolatileWorkspace:
             options=tool.options or None,
             project=None,
             asked_at=self.clock.now(),
+            searches=tool.searches,
         )
         record = await self.twin.recommend(request)
         profile = await self.twin.memory.profile()
