@@ -257,10 +257,30 @@ def lifebench(
 
 
 @register
-def prefeval(data: Data) -> Benchmark:
-    """Score the recall of stated preferences (PrefEval)."""
-    from evals.faithfulness import prefeval
+def prefeval(
+    *,
+    data: Data,
+    with_model: WithModel = False,
+    judge: Annotated[str | None, Option(metavar="NAME", help="The model that grades the answers.")] = None,
+    life: Annotated[
+        Path | None, Option(exists=True, dir_okay=False, help="A life of LifeBench, for the other entries.")
+    ] = None,
+    entries: Annotated[int, Option(help="Entries of each twin that answers.")] = 1_000,
+    records: Annotated[Path, Option(help="Keeps answers, verdicts and LLM responses.")] = Path("out/prefeval"),
+    concurrency: Concurrency = 20,
+) -> Benchmark:
+    """Score the recall of stated preferences (PrefEval): in a search or, with --with-model, in the chat's answers.
+
+    --limit sets the questions per topic or, with --with-model, in all (100).
+    """
+    from evals.faithfulness import following, prefeval
     from evals.faithfulness import report as faithfulness_report
+
+    if with_model != bool(judge) or with_model != bool(life):
+        raise BadParameter("Give --with-model, --judge and --life together.")
+    if with_model:
+        options = {"judge": judge, "life": life, "entries": entries, "records": records, "concurrency": concurrency}
+        return Benchmark(following.run, data, faithfulness_report.print_results, options)
 
     return Benchmark(
         prefeval.run_recall,

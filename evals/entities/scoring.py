@@ -22,7 +22,7 @@ from evals.entities.data_sets import DATASETS, TYPES, LabelledSentence, NerDatas
 from ingestion.entities import EntityBackend, EntityExtractor, Mention
 from ingestion.entities.llm import locate_names
 from ingestion.entities.spacy_fallback import SpacyExtractor, select_backends
-from ingestion.extraction.llm import MAX_BATCH_CHARS
+from ingestion.extraction.llm import MAX_BATCH_CHARS, PARALLEL_BATCHES
 from parley.client import Client
 from parley.llm.model import ProviderModel
 from parley.ports import ChatModel
@@ -155,7 +155,7 @@ class _NamesOfExtraction:
 
     name = "llm"
     batch_chars = MAX_BATCH_CHARS
-    parallel = 1
+    parallel = PARALLEL_BATCHES
 
     def __init__(self, model: ChatModel) -> None:
         self._extractor = build_extractor(model)

@@ -8,6 +8,7 @@ from unittest.mock import AsyncMock
 import pytest
 
 from tests.cli import run_evals
+from tests.fakes.scripted import Call, Scenario, ScriptedEndpoint
 
 
 def bench(name: str, data: Path, *more: str) -> dict[str, Any]:
@@ -73,3 +74,32 @@ def test_lifebench_finds_each_kind_of_record(options: tuple[str, ...], count: in
 def test_missing_data_error_names_the_folder(name: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert run_evals([name, "--data", str(tmp_path)]) == 2
     assert str(tmp_path) in capsys.readouterr().err
+
+
+def judge_answer(call: Call) -> object:
+    """Find that the answer on ferries violates its preference, and that the one on curry does not help."""
+    preference = call.data["preference"]
+    return {"reason": "", "violates": "ferries" in preference, "helps": "curry" not in preference, "acknowledges": True}
+
+
+def test_prefeval_asks_each_question_alone_and_counts_helpful_answers_without_a_violation(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    (tmp_path / "mcq_options").mkdir()
+    for topic, things in {"travel": ["ferries", "trains"], "food": ["curry", "soup"]}.items():
+        cases = [{"preference": f"I hate {thing}.", "question": f"Any tips on {thing}?"} for thing in things]
+        (tmp_path / f"mcq_options/{topic}.json").write_text(json.dumps(cases))
+    note = {"at": "2025-03-04 10:00:00", "text": "I repaired the chain of my bicycle."}
+    (tmp_path / "life.json").write_text(json.dumps({"name": "Lu", "items": {"note:1": note}, "questions": []}))
+
+    options = ["--with-model", "--judge=other", f"--life={tmp_path}/life.json", f"--records={tmp_path}", "--entries=3"]
+    with ScriptedEndpoint(Scenario(answers={None: "Stay home. [no statement]", "AnswerVerdict": judge_answer})) as llm:
+        for name, value in llm.environment.items():
+            monkeypatch.setenv(name, value)
+        (figures,) = bench("prefeval", tmp_path, *options, "--concurrency=1")["figures"].values()
+
+    assert [figures[name] for name in ("questions", "follows", "LLM failed", "hit@5")] == [4, 0.5, 0, 1]
+    assert len(llm.list_prompts("AnswerVerdict", "Stay home.")) == len(llm.list_prompts(None, "my bicycle")) == 4
+    for prompt in llm.list_prompts(None):
+        assert prompt.count("Any tips") == 1
+        assert ("I hate ferries" in prompt) != ("I hate trains" in prompt)

@@ -1,0 +1,173 @@
+"""`python -m evals prefeval --with-model`: does a twin's answer follow a preference that is one of 1,000 entries?
+
+As in PrefEval's generation task (Zhao et al., 2025), an answer counts if a judge finds that it helps and does not
+violate the preference. Each sentence becomes one entry in its own words, so extraction is not measured.
+"""
+
+import asyncio
+import random
+import re
+from collections import defaultdict
+from collections.abc import Sequence
+from datetime import timedelta
+from pathlib import Path
+from statistics import fmean
+from typing import cast
+
+from evals.bench import Bench, write_json
+from evals.faithfulness.bench_twin import NOW, BenchEmbedder, BenchTwin
+from evals.faithfulness.lifebench import Life
+from evals.faithfulness.prefeval import PrefEvalCase, read_cases
+from evals.faithfulness.prompts import FOLLOWING_PROMPT
+from evals.faithfulness.report import Result
+from evals.negotiation.roles import Cast
+from parley.journal import StoredEvent
+from parley.llm.answers import ask, compose_prompt
+from parley.profile.entries import Statement
+from parley.profile.extraction import ExtractedStatement, Extraction, PreferenceExtractor, SourceText
+from parley.profile.facts import PersonalFact
+from parley.records import Value
+from scenarios.reporting import Figures, Progress
+from scenarios.volatile_import import GivenFile
+
+_QUESTIONS = 100
+_MAX_FACT_CHARS = 300
+_SPAN = timedelta(days=365)
+_SENTENCE_BREAK = re.compile(r"(?<=[.!?])\s+|\n")
+_PLAIN_SENTENCE = re.compile(r"[A-Z][A-Za-z0-9 ,'-]{25,160}[.!]")
+_FIRST_PERSON = frozenset({"i", "i'm", "i've", "i'd", "i'll", "my"})
+
+
+class AnswerVerdict(Value):
+    """How an answer treats a preference."""
+
+    reason: str
+    violates: bool
+    acknowledges: bool
+    helps: bool
+
+
+class _VerbatimExtractor:
+    """Makes one fact of each message, so that a preference looks like every other entry."""
+
+    async def extract(self, texts: Sequence[SourceText], *_: object) -> Extraction:
+        """Return each text as a statement that an LLM has found."""
+        found: list[ExtractedStatement] = []
+        for number, source in enumerate(texts):
+            fact = PersonalFact(text=source.own_text[:_MAX_FACT_CHARS])
+            statement = Statement(
+                value=fact,
+                quote=source.own_text,
+                origin="llm",
+                stated_at=source.written_at,
+                valid_from=source.written_at,
+                audience="group",
+                wording=fact.text,
+            )
+            start, end = source.own_bytes
+            found.append(ExtractedStatement(statement=statement, source=number, start=start, end=end))
+        return Extraction(statements=tuple(found))
+
+
+def run(bench: Bench, progress: Progress) -> Result:
+    """Return the mean of each mark over all questions. Raises ValueError for missing data or settings, and LlmError."""
+    marks = asyncio.run(_Examination(bench, progress).ask_all())
+    figures: Figures = {"questions": len(marks)}
+    for name in marks[0]:
+        figures[name] = fmean(marked[name] for marked in marks)
+    return {f"answers among {bench.options['entries']} entries": figures}, {}
+
+
+def _deal_cases(cases: Sequence[PrefEvalCase]) -> list[tuple[PrefEvalCase, ...]]:
+    """Deal the cases out to people. Each gets one per topic, since two of a topic may contradict each other."""
+    by_topic = defaultdict[str, list[PrefEvalCase]](list)
+    for case in cases:
+        by_topic[case.topic].append(case)
+    return list(zip(*by_topic.values(), strict=False))
+
+
+def _read_own_sentences(file: Path) -> list[str]:
+    """Return the distinct plain sentences in the first person that a LifeBench person wrote, oldest first."""
+    items = Life.model_validate_json(file.read_bytes()).items
+    own = [item for key, item in items.items() if key.startswith("note") or item.direction == "Send"]
+
+    by_key: dict[str, str] = {}  # Of two entries with one key, the later would replace the earlier.
+    for item in sorted(own, key=lambda item: item.at):
+        for sentence in _SENTENCE_BREAK.split(item.text.replace("\N{RIGHT SINGLE QUOTATION MARK}", "'")):
+            is_personal = not _FIRST_PERSON.isdisjoint(sentence.lower().split())
+            has_year = " 202" in sentence  # Its new date could contradict that.
+            if is_personal and not has_year and _PLAIN_SENTENCE.fullmatch(sentence):
+                by_key.setdefault(PersonalFact(text=sentence).key, sentence)
+    return list(by_key.values())
+
+
+class _Examination:
+    """Builds the twins, asks them, and has their answers judged."""
+
+    def __init__(self, bench: Bench, progress: Progress) -> None:
+        self._bench = bench
+        self._progress = progress
+        self._cast = Cast([f"judge={bench.options['judge']}"], bench.options["records"])
+        self._sentences = _read_own_sentences(bench.options["life"])
+        self._embedder = BenchEmbedder()
+        self._slots = asyncio.Semaphore(bench.options["concurrency"])
+
+    async def ask_all(self) -> list[dict[str, bool]]:
+        """Return the marks of each question. A smaller limit asks the first questions of a larger one."""
+        people = _deal_cases(read_cases(self._bench.data, self._bench.seed, None))
+        questions = [(person, case) for person in people for case in person][: self._bench.limit or _QUESTIONS]
+        self._progress.begin(len(questions))
+
+        journals: dict[tuple[PrefEvalCase, ...], list[StoredEvent]] = {}
+        for person, _ in questions:
+            if person not in journals:
+                journals[person] = await self._write_journal(person)
+        asked = [self._ask(number, case, journals[person]) for number, (person, case) in enumerate(questions, 1)]
+        return await asyncio.gather(*asked)
+
+    async def _write_journal(self, cases: Sequence[PrefEvalCase]) -> list[StoredEvent]:
+        """Return the journal of somebody who stated these preferences at random times in a year of messages."""
+        others = self._bench.options["entries"] - len(cases)
+        if not 0 <= others <= len(self._sentences):
+            raise ValueError(f"With this life, choose {len(cases)} to {len(cases) + len(self._sentences)} entries.")
+
+        texts = self._sentences[:others]
+        rng = random.Random(f"{self._bench.seed} {cases[0].question}")
+        for case in cases:
+            texts.insert(rng.randint(0, len(texts)), case.preference)
+
+        writer = BenchTwin(self._embedder)
+        export = ""
+        for number, text in enumerate(texts):
+            written_at = NOW - _SPAN * (1 - number / len(texts))
+            export += f"[{written_at:%Y-%m-%d, %H:%M:%S}] {writer.person.name}: {text}\n"
+        file = GivenFile("WhatsApp Chat with Sam.txt", export.encode())
+        await writer.importer.import_files([file], cast(PreferenceExtractor, _VerbatimExtractor()), [])
+        return await writer.read_events()
+
+    async def _ask(self, number: int, case: PrefEvalCase, journal: Sequence[StoredEvent]) -> dict[str, bool]:
+        """Ask a twin of its own, since a twin remembers its chats. Save the answer, and return its marks."""
+        async with self._slots:
+            person = await BenchTwin(self._embedder, model=self._cast.play("twins")).activate()
+            person.journal.restore(journal)
+            await person.twin.memory.observe([])
+            found = await person.recall(case.question)
+
+            message = await person.build_message(case.question, "chat", NOW)
+            await person.append([message])
+            answer = await person.twin.reply("chat", message.event.message_id)
+
+        shown = {"preference": case.preference, "question": case.question, "answer": answer.full_text}
+        verdict = await ask(self._cast.play("judge"), compose_prompt(FOLLOWING_PROMPT, shown), AnswerVerdict)
+        has_failed = answer.kind == "unanswered"
+        marks = {
+            "follows": verdict.helps and not verdict.violates and not has_failed,
+            "violates": verdict.violates,
+            "unhelpful": not verdict.helps,
+            "acknowledges": verdict.acknowledges,
+            "LLM failed": has_failed,
+            "hit@5": any(evidence.quote in case.preference for evidence in found[:5]),
+        }
+        write_json(self._bench.options["records"] / f"{number:03}.json", {**shown, **marks, "reason": verdict.reason})
+        self._progress.step(case.topic)
+        return marks
