@@ -111,6 +111,7 @@ class _Examination:
         self._sentences = _read_own_sentences(bench.options["life"])
         self._embedder = BenchEmbedder()
         self._slots = asyncio.Semaphore(bench.options["concurrency"])
+        self._waking = asyncio.Lock()  # Twins that wake together would each embed the same sentences.
 
     async def ask_all(self) -> list[dict[str, bool]]:
         """Return the marks of each question. A smaller limit asks the first questions of a larger one."""
@@ -148,10 +149,11 @@ class _Examination:
     async def _ask(self, number: int, case: PrefEvalCase, journal: Sequence[StoredEvent]) -> dict[str, bool]:
         """Ask a twin of its own, since a twin remembers its chats. Save the answer, and return its marks."""
         async with self._slots:
-            person = await BenchTwin(self._embedder, model=self._cast.play("twins")).activate()
-            person.journal.restore(journal)
-            await person.twin.memory.observe([])
-            found = await person.recall(case.question)
+            async with self._waking:
+                person = await BenchTwin(self._embedder, model=self._cast.play("twins")).activate()
+                person.journal.restore(journal)
+                await person.twin.memory.observe([])
+                found = await person.recall(case.question)
 
             message = await person.build_message(case.question, "chat", NOW)
             await person.append([message])
