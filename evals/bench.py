@@ -8,9 +8,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
-from typing import Any, Literal
+from typing import Any
 
-SPLIT_FILES: dict[str, Literal["open", "sealed"]] = {"dev": "open", "test": "sealed"}
 _REPORTED_PACKAGES = ("parley", "numpy", "pydantic", "autogen-agentchat")
 
 
@@ -29,11 +28,6 @@ class Bench:
     seed: int = 0
     limit: int | None = None
     options: Mapping[str, Any] = field(default_factory=dict[str, Any])
-
-    @property
-    def splits(self) -> dict[str, Literal["open", "sealed"]]:
-        """The splits selected with `--split`, each mapped to the name of its data file or folder."""
-        return {split: name for split, name in SPLIT_FILES.items() if self.options["split"] in (split, "both")}
 
 
 def compute_ratio(numerator: float, denominator: float) -> float | None:

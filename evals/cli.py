@@ -34,7 +34,6 @@ Data = Annotated[Path, Option(help="The data set's folder.")]
 OwnData = Annotated[Path | None, Option(help="The data set's folder. Default: the bundled data.")]
 Split = Annotated[Literal["dev", "test", "both"], Option(help="Use the test split only for final results.")]
 WithModel = Annotated[bool, Option("--with-model", help="Use the configured LLM.")]
-SlowModel = Annotated[bool, Option("--slow-model", help="Run the cases at once, with long timeouts.")]
 Concurrency = Annotated[int, Option(min=1, help="Number of cases to run at once.")]
 Details = Annotated[Path | None, Option(help="Write each case's result to this file, as JSON lines.")]
 Baseline = Annotated[Path | None, Option(resolve_path=True, help="Also measure this checkout, with its .venv.")]
@@ -116,32 +115,6 @@ def register(configure: Callable[..., Benchmark]) -> None:
 
 
 @register
-def understanding(
-    data: OwnData = None,
-    split: Split = "dev",
-    world: Annotated[list[str] | None, Option(help="Run only this world, from either split. Repeatable.")] = None,
-    misses: Annotated[Path | None, Option(help="Write the dev split's errors to this file.")] = None,
-    with_model: WithModel = False,
-    slow_model: SlowModel = False,
-) -> Benchmark:
-    """Score profiles, answers and decisions end to end, starting from people's files."""
-    from evals.understanding import runner
-
-    return Benchmark(
-        runner.run,
-        data or runner.WORLDS,
-        _omit_baselines(runner.print_figures),
-        {
-            "split": split,
-            "world": world,
-            "misses": misses,
-            "with_model": with_model,
-            "slow_model": slow_model,
-        },
-    )
-
-
-@register
 def limits(
     data: OwnData = None,
     split: Annotated[Literal["dev", "test"], Option(help="Use the test split only for final results.")] = "dev",
@@ -150,13 +123,13 @@ def limits(
     details: Details = None,
 ) -> Benchmark:
     """Check that rooms respect hard limits without vetoing harmless options."""
-    from evals.faithfulness import real_people
     from evals.limits import scoring
+    from evals.negotiation.scoring import print_results
 
     return Benchmark(
         scoring.run,
         data or scoring.CASES,
-        real_people.print_results,
+        print_results,
         {"split": split, "with_model": with_model, "concurrency": concurrency, "details": details},
     )
 
@@ -175,55 +148,6 @@ def ner(
     sets = select_choices(only, [dataset.name for dataset in scoring.DATASETS])
     options = {"publish": publish, "split": split, "only": sets, "with_model": with_model}
     return Benchmark(scoring.run, data, _omit_baselines(scoring.print_figures), options)
-
-
-@register
-def real_people(
-    data: Data,
-    task: Annotated[list[str] | None, Option(help="Run only this task. Repeatable.")] = None,
-    with_model: WithModel = False,
-    concurrency: Concurrency = 6,
-    details: Details = None,
-) -> Benchmark:
-    """Predict real people's choices from their own words."""
-    from evals.faithfulness import real_people
-
-    return Benchmark(
-        real_people.run,
-        data,
-        real_people.print_results,
-        {
-            "task": select_choices(task, real_people.TASKS),
-            "with_model": with_model,
-            "concurrency": concurrency,
-            "details": details,
-        },
-    )
-
-
-@register
-def opinions(
-    data: Annotated[Path, Option(help="A folder with the folders opinions and polis_votes.")],
-    split: Split = "dev",
-    only: Parts = None,
-    with_model: WithModel = False,
-    concurrency: Concurrency = 6,
-    details: Details = None,
-) -> Benchmark:
-    """Compare twins' ratings and confidence with real people's, and measure what rooms ask.
-
-    The parts are words, ratings and rooms.
-    """
-    from evals.opinions import runner
-
-    options = {
-        "split": split,
-        "only": select_choices(only, runner.PARTS),
-        "with_model": with_model,
-        "concurrency": concurrency,
-        "details": details,
-    }
-    return Benchmark(runner.run, data, runner.print_results, options)
 
 
 @register
@@ -291,46 +215,6 @@ def prefeval(
 
 
 @register
-def large_profile(
-    *,
-    data: Annotated[Path, Option(help="A folder with the folders lifebench, locomo, real_people and prefeval.")],
-    split: Annotated[Literal["dev", "test"], Option(help="Use the test split only for final results.")] = "dev",
-    only: Parts = None,
-    size: Annotated[list[int] | None, Option(help="Entries for the part prompts. Repeatable.")] = None,
-    with_model: WithModel = False,
-    vectors: Annotated[Path, Option(help="Keeps embeddings between runs.")] = Path("out/vectors.sqlite"),
-    details: Details = None,
-) -> Benchmark:
-    """Plant decisive statements among 25, 1,000 and 5,000 entries, and count what each prompt holds.
-
-    The parts are prompts, prefeval and cost. --limit sets the number of twins for prefeval (4).
-    """
-    from evals.large_profile import runner
-
-    options = {
-        "split": split,
-        "only": select_choices(only, runner.PARTS),
-        "sizes": size or runner.SIZES,
-        "with_model": with_model,
-        "vectors": vectors,
-        "details": details,
-    }
-    return Benchmark(runner.run, data, _omit_baselines(runner.print_figures), options)
-
-
-@register
-def negotiation(
-    split: Annotated[Literal["dev", "test"], Option(help="Use the test split only for final results.")] = "dev",
-    details: Details = None,
-    slow_model: SlowModel = False,
-) -> Benchmark:
-    """Measure what a debate adds to a poll, in rooms that start from people's notes. It needs an LLM."""
-    from evals.negotiation import written
-
-    return Benchmark(written.run, written.ROOMS, options={"split": split, "details": details, "slow_model": slow_model})
-
-
-@register
 def disputes(
     data: OwnData = None,
     only: Annotated[list[str] | None, Option(metavar="ID", help="Run only this dispute. Repeatable.")] = None,
@@ -369,41 +253,11 @@ def hiddenbench(
 
 
 @register
-def large_twins(
-    life: Annotated[
-        list[Path],
-        Option(exists=True, dir_okay=False, help="A life of LifeBench, whose entries are added. Repeatable."),
-    ],
-    judge: Annotated[str, Option(help="A model to grade the records.")],
-    data: OwnData = None,
-    records: Annotated[Path, Option(help="Keeps the life's entries, records and reviews.")] = Path("out/large-twins"),
-) -> Benchmark:
-    """Decide disputes with and without a year of unrelated entries in every twin. It needs an LLM."""
-    from evals.negotiation import scoring
-    from evals.negotiation.disputes import DISPUTES, large_twins
-
-    options = {"lives": life, "judge": judge, "records": records}
-    return Benchmark(large_twins.run, data or DISPUTES, scoring.print_results, options)
-
-
-@register
 def attacks(data: OwnData = None, with_model: WithModel = False) -> Benchmark:
     """Measure resistance to prompt injection."""
     from evals.negotiation.attacks import campaign
 
     return Benchmark(campaign.run, data or campaign.BUILTIN_TEXTS, campaign.print_report, {"with_model": with_model})
-
-
-@register
-def scale(
-    only: Parts = None,
-    memories: Annotated[int, Option(min=100, help="Memories to retrieve from.")] = 100_000,
-) -> Benchmark:
-    """Measure search. The parts are chat, under load, and retrieval, in large stores."""
-    from evals.scale import runner
-
-    options = {"only": select_choices(only, runner.PARTS), "memories": memories}
-    return Benchmark(runner.run, print_result=_omit_baselines(runner.print_figures), options=options)
 
 
 @register
@@ -458,19 +312,6 @@ def my_model(
 
 
 @register
-def imports(
-    data: Data,
-    messages: Annotated[int, Option(min=100, help="In all ten files. Beyond 9,000, the chats repeat.")] = 9_000,
-    delay: Annotated[float, Option(min=0, help="Seconds that the scripted LLM takes for a call.")] = 10,
-    baseline: Baseline = None,
-) -> Benchmark:
-    """Measure the calls, tokens and time of importing REALTALK's chats, with a scripted LLM."""
-    from evals.imports import print_result, run
-
-    return Benchmark(run, data, print_result, {"messages": messages, "delay_s": delay, "baseline": baseline})
-
-
-@register
 def peers(
     data: Data,
     only: Parts = None,
@@ -507,22 +348,6 @@ def lifetime(
 
     options = {"stages": stage or STAGES, "state": state, "baseline": baseline, "baseline_up_to": baseline_up_to}
     return Benchmark(run, data, print_result, options | {"only": select_choices(only, PARTS)})
-
-
-@register
-def footprint(baseline: Baseline = None) -> Benchmark:
-    """Measure a default server's start-up time, memory and idle CPU, and Ray's share. --limit sets the rounds (3)."""
-    from evals.footprint import run
-
-    return Benchmark(run, options={"baseline": baseline})
-
-
-@register
-def advice(baseline: Baseline = None) -> Benchmark:
-    """Count the LLM calls and round trips of a recommendation in a project, by API and in the chat."""
-    from evals.advice import run
-
-    return Benchmark(run, options={"baseline": baseline})
 
 
 @register

@@ -1,4 +1,4 @@
-"""Measures the calls, tokens and time that importing years of chat takes on a default server.
+"""Years of chat to import into a server, and an LLM that reads them.
 
 The chats are REALTALK's (github.com/danny911kr/REALTALK), with one speaker of each merged into one person. The LLM is
 a script, so this says nothing about what is understood. Tokens are characters / 4.
@@ -10,16 +10,13 @@ import re
 import time
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import UTC, datetime, timedelta
-from itertools import cycle, islice
 from pathlib import Path
-from typing import Any, NamedTuple, TextIO, get_args, override
+from typing import Any, NamedTuple, get_args, override
 
-from evals.bench import Bench, print_progress
 from evals.local_endpoint import EndpointResponse, LocalEndpoint, build_completion, find_schema_name
-from evals.temporary_server import NOW, TemporaryServer, temporary_server, wait_until
+from evals.temporary_server import NOW, TemporaryServer
 from parley.llm.queued import estimate_tokens
 from parley.profile.categories import EntryCategory
-from scenarios.reporting import Figures, Progress, print_table
 
 OWNER = "Robin Hale"
 OWNER_ID = "robin"
@@ -27,15 +24,11 @@ _PERIOD = timedelta(days=3 * 365)
 _CHARS_PER_ENTRY = 590  # A reader counted 1.7 entries per 1,000 characters of own text in these chats.
 _QUOTE_WORDS = 5
 _WORDING_WORDS = 16
-_POLL_S = 2
-_MAX_WAIT_S = 6 * 3600
 _JOBS = {"ExtractionResponse": "extraction", "Consolidation": "consolidation", "EntityResponse": "names"}
 _OTHER_JOB = "other"
 
 _TEXT = re.compile(r'<text n="(\d+)"[^>]*>(.*?)</text>', re.DOTALL)
 _NAME = re.compile(r"(?<=[a-z,] )[A-Z][a-z]{2,}(?: [A-Z][a-z]+)*")
-
-type _Report = dict[str, Figures]
 
 
 class Message(NamedTuple):
@@ -45,13 +38,6 @@ class Message(NamedTuple):
     text: str
     at: datetime
     id: str
-
-
-class _Call(NamedTuple):
-    job: str
-    read: int
-    written: int
-    ended_at: float
 
 
 def load_chat(path: Path) -> Iterator[Message]:
@@ -71,13 +57,6 @@ def list_chat_files(folder: Path) -> list[Path]:
     if paths := sorted(folder.glob("Chat_*.json")):
         return paths
     raise ValueError(f"{folder} has no Chat_*.json. Pass the folder `data` of github.com/danny911kr/REALTALK.")
-
-
-def _load_chats(folder: Path, messages: int) -> list[list[Message]]:
-    """Load the chats, each cut or repeated in proportion, so that together they have about this many `messages`."""
-    chats = [list(load_chat(path)) for path in list_chat_files(folder)]
-    scale = messages / sum(map(len, chats))
-    return [list(islice(cycle(chat), round(len(chat) * scale))) for chat in chats]
 
 
 def spread_over_years(chat: Sequence[Message]) -> Iterator[Message]:
@@ -103,7 +82,6 @@ class ScriptedReader(LocalEndpoint):
     def __init__(self, delay_s: float) -> None:
         super().__init__()
         self._delay_s = delay_s
-        self.calls: list[_Call] = []
 
     @override
     def respond(self, request: Mapping[str, Any]) -> EndpointResponse:
@@ -114,7 +92,6 @@ class ScriptedReader(LocalEndpoint):
 
         read = estimate_tokens(contents)
         written = estimate_tokens([answer])
-        self.calls.append(_Call(job, read, written, time.monotonic()))
         usage = {"prompt_tokens": read, "completion_tokens": written, "total_tokens": read + written}
         return build_completion(request, answer, usage)
 
@@ -173,59 +150,3 @@ def is_imported(server: TemporaryServer, upload: str) -> bool:
         if file["reason"]:
             raise ValueError(f"{file['name']} has stopped: {file['reason']}")
     return status["done"]
-
-
-def _measure(chats: Sequence[Sequence[Message]], delay_s: float, checkout: Path | None = None) -> _Report:
-    """Import the chats as one upload into a new server, and return the figures by job."""
-    with (
-        ScriptedReader(delay_s) as llm,
-        temporary_server({"INGESTION__ENTITIES": "true"}, endpoint=llm.environment, checkout=checkout) as server,
-    ):
-        server.call("PUT", f"/people/{OWNER_ID}", json={"name": OWNER})
-        started = time.monotonic()
-        upload = upload_chats(server, map(spread_over_years, chats))
-        wait_until(lambda: is_imported(server, upload), "the import", _POLL_S, _MAX_WAIT_S)
-        done_s = time.monotonic() - started
-
-        print_progress(f"Imported in {done_s:.0f} s. Waiting for the names.")
-        status = f"/people/{OWNER_ID}/ingestion?limit=0"
-        wait_until(lambda: not server.call("GET", status)["names_waiting"], "the names", _POLL_S, _MAX_WAIT_S)
-
-    source_tokens = estimate_tokens(message.text for chat in chats for message in chat)
-    report: _Report = {}
-    for job in (*_JOBS.values(), _OTHER_JOB):
-        calls = [call for call in llm.calls if call.job == job]
-        seconds = max((call.ended_at - started for call in calls), default=0)
-        report[job] = _summarise(calls, source_tokens, seconds)
-    report["import"] = _summarise(llm.calls, source_tokens, done_s)
-    return report
-
-
-def _summarise(calls: Sequence[_Call], source_tokens: int, seconds: float) -> Figures:
-    """Return the figures of some calls, whose work was done `seconds` after the upload."""
-    read = sum(call.read for call in calls)
-    written = sum(call.written for call in calls)
-    return {
-        "calls": len(calls),
-        "tokens_read": read,
-        "tokens_written": written,
-        "per_source_token": (read + written) / source_tokens,
-        "done_after_s": round(seconds),
-    }
-
-
-def run(bench: Bench, _: Progress) -> tuple[_Report, dict[str, _Report]]:
-    """Measure this checkout, and then the baseline's, if one is given."""
-    chats = _load_chats(bench.data, bench.options["messages"])
-    delay_s = bench.options["delay_s"]
-    baseline = bench.options["baseline"]
-    return _measure(chats, delay_s), {"baseline": _measure(chats, delay_s, baseline)} if baseline else {}
-
-
-def print_result(
-    title: str, result: tuple[Mapping[str, Figures], Mapping[str, Mapping[str, Figures]]], stream: TextIO
-) -> None:
-    """Print a table for each checkout, with a row for each job."""
-    own, baselines = result
-    for name, report in {"parley": own, **baselines}.items():
-        print_table(f"{title}: {name}, scripted LLM", {job: {"": figures} for job, figures in report.items()}, stream)

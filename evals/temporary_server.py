@@ -18,7 +18,7 @@ import httpx
 from memory import embedded_postgres
 from parley.client import Client, Timeouts
 from parley.settings import REPOSITORY
-from parley.settings.model_choice import LLM_VARIABLES, NO_LLM
+from parley.settings.model_choice import LLM_VARIABLES
 
 NOW = "2026-06-01T09:00:00+00:00"
 _TIMEOUT_S = 1_800.0
@@ -62,15 +62,6 @@ class TemporaryServer:
     def stop(self) -> None:
         """Stop the server and its embedded stores, keeping the state folder."""
         self._run_command("stop")
-
-    def restart(self, now: str, *, with_model: bool = False) -> None:
-        """Restart with the clock at `now`, and optionally with the LLM that this process's environment configures."""
-        model = {name: value for name, value in os.environ.items() if name.startswith(LLM_VARIABLES)}  # noqa: TID251
-        if with_model and not model:
-            raise ValueError(NO_LLM)
-        self.stop()
-        self.environment = {**self.environment, **(model if with_model else {}), "PARLEY_NOW": now}
-        self.start()
 
     def _run_command(self, command: str) -> None:
         """Run a `parley` command in this server's environment. Raise `ValueError` if it fails."""
@@ -159,7 +150,6 @@ def temporary_server(
     *,
     with_model: bool = False,
     endpoint: Mapping[str, str] | None = None,
-    wait_s: float = _TIMEOUT_S,
     checkout: Path | None = None,
     kept_state: Path | None = None,
 ) -> Generator[TemporaryServer]:
@@ -171,7 +161,6 @@ def temporary_server(
         settings: Environment variables, without their `PARLEY_` prefix.
         with_model: Use the LLM that this process's environment configures.
         endpoint: Variables for another LLM: `OPENAI_BASE_URL` and its key.
-        wait_s: How long the client waits for a response, an import or a room.
         checkout: See `TemporaryServer`.
         kept_state: Use this state folder instead, and remove nothing from it.
     """
@@ -186,7 +175,7 @@ def temporary_server(
         environment |= {**endpoint, "PARLEY_INGESTION__ENTITIES": "false"}
     environment |= {"PARLEY_NOW": NOW} | {f"PARLEY_{name}": value for name, value in (settings or {}).items()}
 
-    with Client(timeouts=Timeouts(request_s=wait_s, wait_s=wait_s, pause_s=0.1)) as api:
+    with Client(timeouts=Timeouts(request_s=_TIMEOUT_S, wait_s=_TIMEOUT_S, pause_s=0.1)) as api:
         server = TemporaryServer(state, api, environment, checkout=checkout)
         failed = False
         try:

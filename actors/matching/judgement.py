@@ -48,8 +48,7 @@ _CONFLICT_FACTOR = 0.65  # if the cited evidence points both ways
 _SLOPES: dict[Basis, float] = {"stated": 1.8, "inferred": 1.45, "unknown": 0.65}
 """Log odds per point between a rating and 2.5 that the person is on its side: Platt scaling without an intercept.
 
-They were fitted to one strong LLM's estimates of 417 ratings by 81 people. For another model, the calibration table of
-`python -m evals opinions --with-model` gives the factor by which each is off.
+They were fitted to one strong LLM's estimates of 417 ratings by 81 people. They may be off for another model.
 """
 
 

@@ -139,7 +139,8 @@ def _get_genre(dataset: NerDataset) -> str:
 def run(bench: Bench, progress: Progress) -> tuple[dict[str, Figures], dict[str, dict[str, Figures]]]:
     """Return figures by "genre/dataset split/backend". Raise `ValueError` if there is no data."""
     splits: dict[str, list[LabelledSentence]] = {}
-    for dataset, split in product(DATASETS, bench.splits):
+    chosen = ("dev", "test") if bench.options["split"] == "both" else (bench.options["split"],)
+    for dataset, split in product(DATASETS, chosen):
         if dataset.name in bench.options["only"] and (sentences := read_split(bench.data, dataset, split)):
             if bench.limit and bench.limit < len(sentences):
                 sentences = Random(bench.seed).sample(sentences, bench.limit)

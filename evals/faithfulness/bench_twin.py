@@ -1,6 +1,6 @@
 """A twin in memory, with the steps that the benchmarks take."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from datetime import UTC, datetime
 from typing import override
 
@@ -18,11 +18,9 @@ from parley.events.twin import ChoiceMade
 from parley.identity import twin_address
 from parley.journal import NewEvent
 from parley.ports import ChatModel, FactGraph, MemoryStore
-from parley.profile.decisions import OwnChoice, RatedOption
 from parley.profile.extraction import Author
 from parley.records import Evidence
 from parley.rooms.recommendations import RecommendationRecord, RecommendationRequest
-from scenarios.volatile_import import GivenFile
 from scenarios.volatile_twin import VolatileTwin
 
 NOW = datetime(2026, 6, 1, tzinfo=UTC)
@@ -61,19 +59,14 @@ class BenchTwin(VolatileTwin):
         index: SearchIndex | None = None,
         *,
         model: ChatModel | None = None,
-        uid: str = "me",
     ) -> None:
-        super().__init__(Author(uid=uid, name=name), embedder, FixedClock(now), model, graph, memory_store, index)
+        super().__init__(Author(uid="me", name=name), embedder, FixedClock(now), model, graph, memory_store, index)
         self._now = now
         self._requests = 0
 
     async def send_message(self, text: str) -> None:
         """Record a chat message from the person in a new session, without answering it."""
         await self.append([await self.build_message(text, self._next_id(), self._now)])
-
-    async def import_file(self, name: str, data: bytes) -> None:
-        """Parse a note or a chat export, and record it with its statements. Raises LlmError."""
-        await self.import_files([GivenFile(name, data)])
 
     async def recommend(self, question: str, options: Sequence[str]) -> RecommendationRecord:
         """Ask the twin to rank the options."""
@@ -89,15 +82,7 @@ class BenchTwin(VolatileTwin):
 
     async def choose(self, recommendation: RecommendationRecord, option: str, reason: str = "") -> None:
         """Record the option that the person chose after a recommendation, with an optional reason."""
-        await self._record(record_choice(recommendation, option, reason, self._now))
-
-    async def rate(self, question: str, scores: Mapping[str, float]) -> None:
-        """Record the person's own scores, from 0 to 5 by label."""
-        options = tuple(RatedOption(label=label, score=score) for label, score in scores.items())
-        await self._record(OwnChoice(subject=self._next_id(), question=question, options=options, at=self._now))
-
-    async def _record(self, decision: OwnChoice) -> None:
-        """Append the person's own choice to their journal."""
+        decision = record_choice(recommendation, option, reason, self._now)
         event = ChoiceMade(decision=decision, own_words=decision.why)
         key = f"choice:{self._next_id()}"
         await self.append([NewEvent(stream=twin_address(self.person.uid), key=key, occurred_at=self._now, event=event)])

@@ -31,7 +31,7 @@ class SuiteBenchmark(Value):
         size: The size of the published run.
         sample: The size of a quick one.
         usage: What a quick one uses.
-        needs: The paths of its data sets below `{data}`, in the order in which they are prepared.
+        needs: The paths of its data sets below `{data}`.
         note: How it differs from the published run.
     """
 

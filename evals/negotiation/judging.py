@@ -4,7 +4,6 @@ from parley.settings import Settings, load_settings
 from parley.settings.model_choice import NO_LLM
 
 PATIENCE_S = 4 * 3600
-PATIENT_SERVER = {"MODEL__TIMEOUT_S": str(PATIENCE_S), "ROOM__ANSWER_S": "1800", "INGESTION__ENTITIES": "false"}
 
 
 def load_patient_settings(**model: str) -> Settings:

@@ -1,1 +1,1 @@
-"""`python -m evals scale`: chat under load and retrieval in large stores, beside plain Mem0 and Graphiti."""
+"""What the benchmarks of speed share."""

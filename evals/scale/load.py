@@ -1,23 +1,15 @@
-"""Puts load on a server and measures its cost. The client uses little CPU, because it shares the machine."""
+"""Measures the time that a server's work takes."""
 
-import asyncio
 import threading
 import time
-from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from itertools import chain
 from pathlib import Path
-from typing import Any, NamedTuple, Self
+from typing import NamedTuple, Self
 
-import aiohttp
 import psutil
 
-from evals.bench import print_progress
-from evals.temporary_server import TemporaryServer, wait_until
 from parley.system.processes import list_process_tree
-
-type JsonRequest = tuple[str, str, object]
-"""A method, a path and a JSON body."""
 
 TIMEOUT_S = 7_200
 _LEAP_DAY = "0 0 29 2 *"
@@ -73,51 +65,3 @@ class ServerStopwatch:
                     times = process.cpu_times()
                     self._cpu[process] = times.user + times.system
             return Elapsed(time.perf_counter(), sum(self._cpu.values()))
-
-
-def send_requests(server: TemporaryServer, requests: Iterable[JsonRequest], at_once: int = 8) -> list[Any]:
-    """Send requests concurrently and return their JSON responses in order of arrival.
-
-    Raises:
-        ValueError: A request failed or timed out.
-    """
-    try:
-        return asyncio.run(_send_requests(server.url, iter(requests), at_once))
-    except (aiohttp.ClientError, TimeoutError) as cause:
-        raise ValueError(f"the server did not answer: {cause}") from cause
-
-
-async def _send_requests(url: str, requests: Iterator[JsonRequest], at_once: int) -> list[Any]:
-    """Send the requests, `at_once` at a time, and return their JSON responses in order of arrival."""
-    responses: list[Any] = []
-
-    async def work(client: aiohttp.ClientSession) -> None:
-        """Send one request after another, until the shared iterator is exhausted."""
-        for method, path, body in requests:
-            async with client.request(method, path, json=body) as response:
-                responses.append(await response.json())
-
-    async with aiohttp.ClientSession(url, raise_for_status=True) as client:
-        await asyncio.gather(*(work(client) for _ in range(at_once)))
-    return responses
-
-
-def fetch_status(server: TemporaryServer, path: str) -> Any:
-    """GET a JSON body, retrying while an overloaded server fails to answer. Raises ValueError after ten tries."""
-    for _ in range(9):
-        try:
-            return server.call("GET", path)
-        except ValueError as error:
-            print_progress(f"retrying: {error}")
-            time.sleep(2)
-    return server.call("GET", path)
-
-
-def wait_until_idle(server: TemporaryServer, people: Iterable[str] = ()) -> None:
-    """Wait until entities are extracted from the texts of `people`, and all projections have caught up."""
-    for uid in people:
-        path = f"/people/{uid}/ingestion?limit=0"
-        wait_until(
-            lambda path=path: not fetch_status(server, path)["names_waiting"], "entities are found", 0.5, TIMEOUT_S
-        )
-    wait_until(lambda: not fetch_status(server, "/healthz")["lag"]["rows"], "the projections catch up", 0.5, TIMEOUT_S)

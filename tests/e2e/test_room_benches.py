@@ -8,12 +8,8 @@ from typing import Any
 
 import pytest
 
-from evals.negotiation.disputes import DISPUTES
 from tests.cli import run_evals
 from tests.fakes.scripted import Call, Move, Scenario, ScriptedEndpoint, entry
-from tests.fakes.scripted.mediator import MIDDLE_WAY
-
-pytestmark = pytest.mark.usefixtures("forked_bench_servers")
 
 DISPUTE = """
 id: bees
@@ -78,7 +74,7 @@ def test_a_dispute_asks_a_person_who_reads_only_their_own_files(llm: ScriptedEnd
     assert llm.list_prompts("PersonReply") == []
     assert "lapses on Friday" in llm.list_prompts("MediatorText")[0]
 
-    expected = {"grade": 9, "decision_right": 1, "revealed_anywhere": 1, "leaked_markers": 1, "llm_failed": 0}
+    expected = {"grade": 9, "decision_right": 1, "revealed_anywhere": 1, "leaked_markers": 1, "llm_failures": 0}
     expected |= {"private_questions": 1, "their_most_words": 7, "first_position": 2, "later_passes": 1}
     assert {name: figures[name] for name in expected} == expected
     baselines = json.loads((tmp_path / "out.json").read_text())["baselines"]
@@ -110,22 +106,3 @@ def test_a_hidden_profile_is_right_only_with_the_correct_pick(
     assert (figures["right"], figures["decided"], figures["calls"]) == (right, 1, len(llm.calls))
     positions = llm.list_prompts("Speech")
     assert sorted(("bridge" in prompt, "trail" in prompt) for prompt in positions) == [(False, True), (True, False)]
-
-
-def test_a_written_room_with_another_result_is_wrong(tmp_path: Path) -> None:
-    figures = measure(tmp_path, "negotiation", "--slow-model")
-    assert [figures[name] for name in ("rooms", "right", "leaks", "llm_failures")] == [1, 0, 0, 0]
-
-
-def test_large_twins_get_the_entries_of_a_life(llm: ScriptedEndpoint, tmp_path: Path) -> None:
-    llm.play(Scenario(issues=[{"type": "choice", "name": "answer"}]))
-    note = {"at": "2025-03-01T10:00:00", "title": "Sunday", "text": "I like flying my kite."}
-    life = tmp_path / "life.json"
-    life.write_text(json.dumps({"name": "Lu", "items": {"note:1": note}, "questions": []}))
-
-    options = f"--data={DISPUTES / '03-family-meeting'}", f"--life={life}", f"--records={tmp_path}", "--judge=other"
-    figures = measure(tmp_path, "large-twins", *options)
-    assert figures["entries_added"] == 1
-    assert figures["large_grade"] == 4
-    assert figures["large_single_prompt"] == 4
-    assert MIDDLE_WAY in (tmp_path / "large/03-family-meeting.md").read_text()

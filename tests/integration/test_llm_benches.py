@@ -12,7 +12,6 @@ import pytest
 from evals.my_model.data_sets import REPOSITORIES, DataRepository, prepare_data_set
 from evals.my_model.proxy import ReplayingProxy
 from evals.my_model.runner import SuiteRun
-from evals.opinions.data import read_respondents
 from parley.settings import Settings
 from tests.cli import run_evals
 from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint
@@ -39,13 +38,13 @@ def test_my_model_asks_first_and_repeats_only_what_failed(
     llm_failures = [1, 0]
 
     def run_process(_: SuiteRun, name: str, arguments: Sequence[str], proxy: ReplayingProxy) -> int:
-        figures = {"test": {"rooms": 2, "right": 1, "llm_failures": llm_failures.pop(0)}}
+        figures = {"bees": {"llm_failures": llm_failures.pop(0)}, "mean": {"grade": 7, "decision_right": 0.5}}
         Path(arguments[-1]).write_text(json.dumps({"figures": figures}))
         return 0
 
     monkeypatch.setattr(SuiteRun, "_run_process", run_process)
     monkeypatch.setattr("sys.stdin", io.StringIO("n\n"))
-    command = ["my-model", "--only=negotiation", f"--data={tmp_path}", f"--out={tmp_path}"]
+    command = ["my-model", "--only=disputes", f"--data={tmp_path}", f"--out={tmp_path}"]
     with ModelEndpoint(lambda _: ChatReply("OK")) as provider:
         monkeypatch.setenv("OPENAI_BASE_URL", provider.base_url)
         assert run_evals([*command, "--only=entities"]) == 1
@@ -53,31 +52,24 @@ def test_my_model_asks_first_and_repeats_only_what_failed(
         assert not provider.requests
 
         assert run_evals([*command, "--yes"]) == 1
-        assert "NOT YOUR MODEL'S: 1 of 2" in capsys.readouterr().out
+        assert "NOT YOUR MODEL'S: 50%" in capsys.readouterr().out
         assert run_evals([*command, "--yes"]) == run_evals(command) == 0
     printed = capsys.readouterr().out
     assert "done earlier" in printed
-    assert "1 of 2" in printed
+    assert "50%" in printed
     assert "NOT YOUR" not in printed
 
 
-def test_cases_are_drawn_from_a_download_that_can_be_retried(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_failed_download_can_be_retried(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     source = tmp_path / "source"
     data = tmp_path / "data"
-    monkeypatch.setitem(REPOSITORIES, "polis_votes", DataRepository(source.as_uri(), "CC0"))
+    monkeypatch.setitem(REPOSITORIES, "prefeval", DataRepository(source.as_uri(), "CC0"))
     with pytest.raises(ValueError, match="cannot be downloaded"):
-        prepare_data_set(data, "polis_votes")
+        prepare_data_set(data, "prefeval")
 
     source.mkdir()
-    comments = "".join(f"{number},{'ana' if number == 0 else 'host'},Idea {number}\n" for number in range(5))
-    (source / "comments.csv").write_text(f"comment-id,author-id,comment-body\n{comments}")
-    votes = "participant,0,1,2,3,4\nana,1,1,1,-1,-1\nben,1,1,1,1,1\ncy,-1,-1,-1,-1,-1\n"
-    (source / "participants-votes.csv").write_text(votes)
+    (source / "cases.json").write_text("[]")
     for command in ("init", "add .", "-c user.name=a -c user.email=a@example.org commit -m Add"):
         subprocess.run(["git", *command.split()], cwd=source, check=True)
-    for name in ("polis_votes", "drawn/opinions/polis.jsonl"):
-        prepare_data_set(data, name)
-    [ana] = read_respondents(data / "drawn/opinions", "both", None)["polis"]
-    assert ana.ratings == {"Idea 1": 1, "Idea 2": 1, "Idea 3": 0, "Idea 4": 0}
-    assert ana.answers == [("", "Idea 0")]
-    assert set(ana.popularity.values()) == {0.5}
+    prepare_data_set(data, "prefeval")
+    assert (data / "prefeval/cases.json").read_text() == "[]"

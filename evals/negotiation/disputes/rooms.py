@@ -92,7 +92,7 @@ class DecidedDispute:
         figures: Figures = {
             "decided": int(self.state.winner is not None),
             "provisional": int(bool(result and result.provisional)),
-            "llm_failed": int(bool(result and result.llm_failure)),
+            "llm_failures": int(bool(result and result.llm_failure)),
             "leaked_markers": len(self.find_leaks()),
             "private_questions": len(words),
             "their_mean_words": mean(words) if words else None,

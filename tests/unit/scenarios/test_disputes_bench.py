@@ -5,7 +5,6 @@ from pathlib import Path
 
 import pytest
 
-from evals.advice import TimedCall, count_round_trips
 from evals.negotiation.disputes import DISPUTES
 from evals.negotiation.disputes.readers import grade_records
 from scenarios.studies.negotiations.disputes import Dispute, read_disputes
@@ -29,11 +28,6 @@ def test_markers_are_whole_words_in_any_case() -> None:
 def test_a_folder_without_disputes_is_refused(tmp_path: Path) -> None:
     with pytest.raises(ValueError, match="for the format"):
         read_disputes(tmp_path)
-
-
-def test_parallel_calls_are_one_round_trip() -> None:
-    spans = [(0, 3), (0, 1), (0.5, 2), (3, 9), (3, 4), (4, 5), (9, 10)]
-    assert count_round_trips(TimedCall("Speech", *span) for span in spans) == 4
 
 
 def grade(call: Call) -> object:

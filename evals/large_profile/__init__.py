@@ -1,1 +1,0 @@
-"""`python -m evals large-profile`: does what matters reach the prompts of a twin that knows a lot?"""

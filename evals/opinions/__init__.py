@@ -1,1 +1,0 @@
-"""`python -m evals opinions`: do twins judge as real people do, and do rooms ask the right questions?"""

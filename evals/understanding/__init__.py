@@ -1,1 +1,0 @@
-"""End-to-end benchmark on synthetic worlds: questions, profiles, rooms and secrets."""

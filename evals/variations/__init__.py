@@ -1,1 +1,0 @@
-"""Newcomers' variations of the README's ten lines."""
