@@ -22,7 +22,7 @@ from evals.entities.data_sets import DATASETS, TYPES, LabelledSentence, NerDatas
 from ingestion.entities import EntityBackend, EntityExtractor, Mention
 from ingestion.entities.llm import locate_names
 from ingestion.entities.spacy_fallback import SpacyExtractor, select_backends
-from ingestion.extraction.llm import MAX_BATCH_CHARS
+from ingestion.extraction.llm import MAX_BATCH_CHARS, PARALLEL_BATCHES
 from parley.client import Client
 from parley.llm.model import ProviderModel
 from parley.ports import ChatModel
@@ -139,7 +139,8 @@ def _get_genre(dataset: NerDataset) -> str:
 def run(bench: Bench, progress: Progress) -> tuple[dict[str, Figures], dict[str, dict[str, Figures]]]:
     """Return figures by "genre/dataset split/backend". Raise `ValueError` if there is no data."""
     splits: dict[str, list[LabelledSentence]] = {}
-    for dataset, split in product(DATASETS, bench.splits):
+    chosen = ("dev", "test") if bench.options["split"] == "both" else (bench.options["split"],)
+    for dataset, split in product(DATASETS, chosen):
         if dataset.name in bench.options["only"] and (sentences := read_split(bench.data, dataset, split)):
             if bench.limit and bench.limit < len(sentences):
                 sentences = Random(bench.seed).sample(sentences, bench.limit)
@@ -155,7 +156,7 @@ class _NamesOfExtraction:
 
     name = "llm"
     batch_chars = MAX_BATCH_CHARS
-    parallel = 1
+    parallel = PARALLEL_BATCHES
 
     def __init__(self, model: ChatModel) -> None:
         self._extractor = build_extractor(model)
