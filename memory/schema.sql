@@ -1077,6 +1077,95 @@ CREATE TABLE posting (
 );
 CREATE INDEX posting_batch ON posting (batch, stream);
 
+-- A person's account on the chat service, and their direct chat with the bot. `id` is random.
+CREATE TABLE bot_account (
+    id               text NOT NULL,
+    chat_user        text NOT NULL,
+    person           text NOT NULL,
+    chat             text NOT NULL,
+    linked_at        timestamptz NOT NULL DEFAULT clock_timestamp(),
+    transaction_id   text NOT NULL,
+    PRIMARY KEY (id),
+    UNIQUE (chat_user),
+    UNIQUE (person),
+    FOREIGN KEY (person) REFERENCES person(uid) ON DELETE CASCADE
+);
+
+-- The hash of the one-time code by which a person links their account.
+CREATE TABLE bot_code (
+    person           text NOT NULL,
+    mark             text NOT NULL,
+    expires_at       timestamptz NOT NULL,
+    transaction_id   text NOT NULL,
+    PRIMARY KEY (person),
+    FOREIGN KEY (person) REFERENCES person(uid) ON DELETE CASCADE
+);
+
+-- A group chat and its project. `founder` is the user who linked it, until they have joined as its owner.
+CREATE TABLE bot_group (
+    chat             text NOT NULL,
+    project          text NOT NULL,
+    founder          text,
+    learns           boolean NOT NULL DEFAULT false,
+    transaction_id   text NOT NULL,
+    PRIMARY KEY (chat),
+    UNIQUE (project),
+    FOREIGN KEY (project) REFERENCES project(id) ON DELETE CASCADE
+);
+
+-- The members who joined in the chat, and so were told that the whole group reads what their twin says.
+CREATE TABLE bot_member (
+    project          text NOT NULL,
+    person           text NOT NULL,
+    transaction_id   text NOT NULL,
+    PRIMARY KEY (project, person),
+    FOREIGN KEY (project, person) REFERENCES project_member(project, person) ON DELETE CASCADE
+);
+
+-- A member's message in a group, and the project's post or the room's comment that it became.
+CREATE TABLE bot_post (
+    chat             text NOT NULL,
+    message          text NOT NULL,
+    person           text NOT NULL,
+    room             text NOT NULL,
+    post             text NOT NULL,
+    transaction_id   text NOT NULL,
+    PRIMARY KEY (chat, message),
+    FOREIGN KEY (person) REFERENCES person(uid) ON DELETE CASCADE
+);
+
+-- A message of the bot's, without its words: see `SentMessage`. It outlasts its `account`, until it has been deleted.
+CREATE TABLE bot_message (
+    chat             text NOT NULL,
+    topic            text NOT NULL,
+    key              text NOT NULL,
+    nonce            text NOT NULL,
+    message          text NOT NULL,
+    digest           text NOT NULL,
+    actions          jsonb NOT NULL,
+    account          text,
+    sent_at          timestamptz NOT NULL DEFAULT clock_timestamp(),
+    transaction_id   text NOT NULL,
+    PRIMARY KEY (chat, topic, key)
+);
+CREATE INDEX bot_message_id ON bot_message (chat, message);
+
+-- Hashes of the IDs of the last week's updates.
+CREATE TABLE bot_update (
+    mark             text NOT NULL,
+    handled_at       timestamptz NOT NULL DEFAULT clock_timestamp(),
+    transaction_id   text NOT NULL,
+    PRIMARY KEY (mark)
+);
+
+-- How far the bot with this address has read.
+CREATE TABLE bot_cursor (
+    address          text NOT NULL,
+    position         text NOT NULL,
+    transaction_id   text NOT NULL,
+    PRIMARY KEY (address)
+);
+
 CREATE TABLE queue_migration (
     name             text NOT NULL,
     PRIMARY KEY (name)

@@ -143,6 +143,8 @@ class AuthSettingsOut(Model):
     """The server is shared, but nobody has used a set-up link."""
     sends_email: bool = False
     """Sign-in links can be sent by e-mail."""
+    has_bot: bool = False
+    """An account can be linked to a chat bot."""
 
 
 class Availability(Model):
@@ -186,6 +188,13 @@ class BallotSection(Model):
     kind: Literal["choice", "subset", "day", "assignment", "yes_no"]
     rows: list[BallotRow]
     accepts_ideas: bool
+
+
+class BotCode(Model):
+    """A code for the chat bot's command `account`."""
+
+    code: str
+    """It works once, for 15 minutes. Whoever sends it can act as you."""
 
 
 class Brief(Model):

@@ -151,6 +151,10 @@ class Operations:
         `ROOM:conflict` with "ask the organiser to reopen", even if their twin has found no conflict.
         """
 
+    @operation("POST", "/people/{uid}/bot-codes")
+    def create_bot_code(self, uid: str) -> models.BotCode:
+        """Create a code that links your twin to your direct chat with the bot, in place of any earlier chat."""
+
     @operation("POST", "/people/{uid}/calendar-feed")
     def create_calendar_feed(self, uid: str) -> models.CalendarFeed:
         """Create a secret feed URL for a person's decisions. Any earlier one stops working."""
