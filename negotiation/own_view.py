@@ -149,6 +149,11 @@ class OwnView:
         """List the IDs of the hidden messages, which their twin's explanations must not repeat."""
         return self._history.conversation.list_hidden_ids()
 
+    def list_confidences(self) -> list[str]:
+        """List the IDs of what they have written to the mediator alone."""
+        confidences = self._history.conversation.confidences
+        return [written.content.id for written in confidences if written.person == self._person]
+
     def list_noted_entries(self) -> list[str]:
         """List the IDs of the entries in their twin's confidential note."""
         opening = self._history.conversation.openings.get(self._person)

@@ -18,6 +18,7 @@ EXEMPT = {
     ),
     "correct_note": _NEEDS_DEBATE,
     "run_llm_checks": "It needs an LLM, and sends it fixed samples.",
+    "create_bot_code": "It needs a chat service, and writes one row.",
     "start_google_consent": "It needs a client of Google's, and builds a URL.",
     "request_sign_in_email": "It needs a mail server, and finds an address by its index.",
     "confirm_email_address": "It needs a mailed token, which it finds by its index.",

@@ -114,7 +114,8 @@ UNION ALL
 SELECT ARRAY['group', chat], concat(learns, date_trunc('hour', now())) FROM bot_group
 UNION ALL
 SELECT ARRAY['room', chat, split_part(address, '/', 2)],
-       concat_ws(' ', head, erasure, (SELECT count(*) FROM bot_member m WHERE m.project = g.project))
+       concat_ws(' ', head, erasure, (SELECT count(*) FROM bot_member m WHERE m.project = g.project),
+                 CASE status WHEN 'open' THEN date_trunc('minute', now()) END)  -- The group's settings may change.
 FROM bot_group g JOIN room r USING (project) JOIN stream ON address = r.stream, erased
 UNION ALL
 SELECT ARRAY['answers', person], concat_ws(' ', version, (

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from negotiation.poll.ballot_form import BallotAnswer
 from serving.api.messages import MessageIn, post_room_message, request_pass, withdraw_room_message
 from serving.api.participants import accept_ballot, get_ballot
-from serving.api.rooms import RoomIn, get_room_details, open_room
+from serving.api.rooms import RoomIn, open_room, view_room
 from serving.api.submissions import votes
 from serving.api.submissions.ballots import VoteIn
 from serving.api.submissions.changes import cancel_room, close_room, reopen_room
@@ -46,11 +46,11 @@ async def manage(member: BotMember, update: Incoming, room: str) -> str:
 
 
 async def withdraw_all(member: BotMember, _: Incoming, room: str) -> str:
-    """Take back all that a person and their twin have said in a room."""
-    state = await member.call(get_room_details, room)
-    for message in reversed(state.conversation):  # A withdrawal hides what twins wrote after it.
-        if message.is_yours and not message.is_withdrawn:
-            await member.call(withdraw_room_message, room, message.id)
+    """Take back all that a person and their twin have said in a room, also to the mediator alone."""
+    view = await member.call(view_room, room)
+    posted = [message.id for message in view.build_state().conversation if message.is_yours and message.text]
+    for id in (*posted, *view.own.list_confidences()):
+        await member.call(withdraw_room_message, room, id)
     return "What you and your twin said there is withdrawn."
 
 

@@ -9,6 +9,7 @@ from serving.api.messages import (
     withdraw_message,
     withdraw_room_message,
 )
+from serving.api.rooms import get_room_details
 from serving.bot.context import BotMember
 from serving.bot.messenger import Incoming
 
@@ -30,8 +31,12 @@ async def add_post(member: BotMember, update: Incoming, group: LinkedGroup) -> N
 async def correct_post(member: BotMember, update: Incoming, group: LinkedGroup, earlier: GroupPost) -> None:
     """Replace a post or a comment by its edit."""
     if earlier.room:
+        state = await member.call(get_room_details, earlier.room)
+        if any((said.id, said.text) == (earlier.post, update.words.strip()) for said in state.conversation):
+            return  # A withdrawal would take the proposal with it.
+        comment = await member.call(post_room_message, earlier.room, MessageIn(text=update.words), update.id)
         await member.call(withdraw_room_message, earlier.room, earlier.post)
-        await add_comment(member, update, earlier.room)
+        await _remember(member, update, earlier.room, comment.id)
     else:
         body = ProjectMessageIn(text=update.text, replaces=earlier.post)
         post = await member.call(post_message, group.project, body)

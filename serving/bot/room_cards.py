@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterator
 from contextlib import suppress
+from datetime import timedelta
 
 from negotiation.poll.ballot_form import BallotAnswer
 from negotiation.shared.reader import Reader
@@ -23,6 +24,7 @@ MARKS: dict[BallotAnswer, str] = {"yes": "yes", "if_need_be": "maybe", "no": "no
 
 _GROUP = Reader(insider=True)  # It is nobody, so the room shows it nobody's own part.
 _MAX_OPTION_BUTTONS = 12
+_NEWS_FOR = timedelta(days=7)
 _ELSEWHERE = "This is decided in the direct chats and on the page, because people from outside this chat take part."
 _TAPS_ARE_SEEN = "Everybody sees your reaction. To answer unseen, use your direct chat with me."
 _RESPONSES = {
@@ -52,7 +54,8 @@ async def show_room(bot: ChatBot, chat: str, room: str) -> None:
         edition = identify_edition(state, withdrawal)
         cards = {f"{key} {edition}": card for key, card in _build_group_cards(bot, view, state, group.joined)}
         if state.status == "closed":
-            cards[f"decision {len(state.progress.rounds)}"] = await _build_decision(bot, state)
+            decision = await _build_decision(bot, state)
+            cards[f"decision {decision.digest}"] = decision
     await bot.open_screen(chat).show(room_address(room), cards)
 
 
@@ -70,7 +73,10 @@ async def _find_obstacle(bot: ChatBot, chat: str, view: RoomView) -> str:
 
     group = await bot.get_group(chat)
     question = view.config.proposal
-    others = set(question.participants).difference(group.joined)
+    shown = await bot.store.list_messages(chat, room_address(view.id))
+    is_shown = any(not sent.key.startswith("elsewhere") for sent in shown)
+    people = question.participants if is_shown else view.config.names  # Nobody's leaving may publish a hidden room.
+    others = set(people).difference(group.joined)
     return _ELSEWHERE if question.admits_guests or not all(map(is_pseudonym, others)) else ""
 
 
@@ -156,7 +162,8 @@ async def _build_decision(bot: ChatBot, state: RoomState) -> Card:
     file = None
     with suppress(RequestError):  # It has no time.
         file = ChatFile("decision.ics", await get_room_calendar(bot.services, bot.authorise(OWNER), state.room_id))
-    return Card([*blocks, state.record.count], on_reply=("comment", state.room_id), file=file)
+    is_past = bot.services.adapters.clock.now() - state.progress.rounds[-1].at > _NEWS_FOR
+    return Card([*blocks, state.record.count], on_reply=("comment", state.room_id), file=file, is_past=is_past)
 
 
 async def build_own_card(member: BotMember, state: RoomState) -> Card:

@@ -7,7 +7,7 @@ from contextlib import suppress
 from pydantic import ValidationError
 
 from memory.bot.store import LinkedGroup
-from parley.errors import LlmError, RequestError, SyncError
+from parley.errors import LlmError, RequestError
 from serving.api.schema import convert_validation_error
 from serving.bot import conversation, deciding, groups, inbox, own_data, posts
 from serving.bot.context import OUTDATED, BotMember, ChatBot
@@ -73,7 +73,11 @@ Talk to your twin, ask it for advice, or send it files and voice notes.
 
 
 async def handle(bot: ChatBot, update: Incoming) -> None:
-    """Carry out an update, and tell its user the result. Raises `ChatOutage` or `SyncError` to have it repeated."""
+    """Carry out an update, and tell its user the result.
+
+    One failing update must not hold up everybody, so its user is asked to try again. If Postgres or the chat service
+    is down, telling them raises `SyncError` or `ChatOutage`, and the update is repeated.
+    """
     try:
         result = await _route(bot, update)
     except ValidationError as error:
@@ -82,11 +86,9 @@ async def handle(bot: ChatBot, update: Incoming) -> None:
         result = str(error) if error.status == 403 else error.describe()  # That advice is for programs.
     except (ChatRefusal, LlmError) as error:
         result = str(error)
-    except ChatOutage as error:  # One missing file must not hold up everybody. In a real outage, telling fails too.
+    except ChatOutage as error:
         result = f"{error} Please try again."
     except Exception as error:
-        if isinstance(error, SyncError) and error.retryable:
-            raise
         log.error("the bot failed on an update", exc_info=error)
         result = "That has not worked, through a fault on my side. Please try again."
 
@@ -117,6 +119,10 @@ async def _route(bot: ChatBot, update: Incoming) -> str:
     group = await bot.store.find_group(update.chat)
     if update.kind != "message":
         return await _route_change(bot, update, member, group) if group else ""
+    post = await bot.store.find_post(update.chat, update.reply_to)
+    if update.command == "withdraw" and group and member and post:  # also after their removal from the project
+        return await posts.withdraw_post(member, group, post)
+
     if update.command == "account":
         await bot.store.drop_code(update.words)
         await bot.answer(update, "Others have seen that code, so it has ended. Send a new one in our direct chat.")
@@ -158,12 +164,24 @@ async def _route_direct(bot: ChatBot, update: Incoming, member: BotMember | None
         return "" if update.command else "I have not kept that, since you have no twin yet."
     if update.command in _DIRECT_COMMANDS:
         return await _DIRECT_COMMANDS[update.command](member, update)
+    return await _route_words(member, update)
+
+
+async def _route_words(member: BotMember, update: Incoming) -> str:
+    """Pass a direct message on to what it answers, or else to the twin."""
+    bot = member.bot
+    answered = await bot.store.find_message(update.chat, update.reply_to)
+    if update.reply_to and answered is None:  # It may be meant for the mediator alone.
+        return "I have passed nothing on, because that message takes no reply now. Please read my latest ones."
+    action = answered.actions[ON_REPLY] if answered else ()
+    if update.download and action:
+        return "I have passed nothing on. Please type your answer."
     if update.download:
         await own_data.add_file(member, update, await update.download())
     if not update.text:
         return ""
 
-    match await _find_action(bot, update.chat, update.reply_to, ON_REPLY):
+    match action:
         case [name, room, *_] if name in _ROOM_REPLIES and update.command in _ROOM_COMMANDS:
             return await _ROOM_COMMANDS[update.command](member, update, room)
         case [name, *arguments] if update.command in ("", "tell", "veto"):
@@ -179,8 +197,6 @@ async def _route_group(member: BotMember, update: Incoming, group: LinkedGroup) 
     bot = member.bot
     if update.command in _GROUP_COMMANDS:
         return await _GROUP_COMMANDS[update.command](member, update)
-    if update.command == "withdraw" and (post := await bot.store.find_post(update.chat, update.reply_to)):
-        return await posts.withdraw_post(member, group, post)
 
     match await _find_action(bot, update.chat, update.reply_to, ON_REPLY):
         case [_, room] if update.command in _ROOM_COMMANDS:

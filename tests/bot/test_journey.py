@@ -146,6 +146,7 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None
 
     see(ana, direct[ana.id], "Based on")
     see(cleo, direct[cleo.id], "I have your answer")
+    wait_for(lambda: "your van" not in cleo.dump(direct[cleo.id]), "the answered question is deleted")
     see(ben, direct[ben.id], "You have objected. Only the mediator")
     assert see(ana, group, "Is there a *bus* back?").text.count("bus") == 1
     ana.say(group, "/retry", first.id)  # The fixed clock ends no pause.
@@ -252,4 +253,14 @@ def test_who_may_link_a_group_or_an_account_and_whose_rooms_the_group_reads(club
     see(cleo, group, "people from outside this chat")
     assert "Karaoke" not in cleo.dump(group)
     tap(ben, of_ben, "Join")
-    see(cleo, group, "Proposal: Karaoke")
+    proposal = see(cleo, group, "Proposal: Karaoke")
+
+    comment = ben.say(group, "Is there a tram?", proposal.id)
+    see(cleo, group, "Is there a tram?")
+    ben.edit(group, comment, "Is there a bus?")
+    wait_for(lambda: "tram?" not in cleo.dump(group), "the first wording is deleted")
+    ben.say(group, "/withdraw", see(ben, group, "Is there a bus?").id)
+    wait_for(lambda: "bus?" not in cleo.dump(group), "the comment is deleted")
+
+    ben.say(of_ben, "I owe her money.", reply_to=ben.say(of_ben, "/help"))
+    see(ben, of_ben, "takes no reply")

@@ -316,6 +316,8 @@ class MatrixMessenger:
             query["from"] = page["end"]
 
     async def _fetch_event(self, chat: str, id: str) -> _Json:
+        if not (id.startswith("$") and id.isascii() and len(id) <= 255):  # It comes from another user's event.
+            raise ChatRefusal("This is no event's ID.")
         return await self._request(f"v3/rooms/{_escape(chat)}/event/{_escape(id)}")
 
     async def _fetch_room(self, chat: str) -> _MatrixRoom:
