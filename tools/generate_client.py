@@ -39,6 +39,12 @@ from parley.client.calls import NOT_GIVEN, File, Model
 from parley.client.calls import ServerEvent
 from parley.client.transports import operation, stream
 '''
+_COMPLETION = """
+
+# A model that names a later one is incomplete, and pydantic 2.13's `to_json` would fail on it.
+for _model in Model.__subclasses__():
+    _model.model_rebuild()
+"""
 
 
 @dataclass(frozen=True)
@@ -77,7 +83,7 @@ class ClientGenerator:
         classes = sorted(self._render_model(name) for name in self._named)  # the list grows as models name others
         models = re.sub(r"\bmodels\.(?=[A-Z])", "", "\n".join(classes))
         return {
-            "models.py": _render_module("The API's request and response schemas.", models),
+            "models.py": _render_module("The API's request and response schemas.", models + _COMPLETION),
             "operations.py": _render_module("The API's routes, each declared once for both clients.", operations),
         }
 

@@ -22,7 +22,7 @@ type File = Path | tuple[str, bytes | IO[bytes]]
 class Model(BaseModel):
     """Base class of the API's schemas. Fields added by a newer server are ignored."""
 
-    model_config = ConfigDict(frozen=True, defer_build=True)
+    model_config = ConfigDict(frozen=True)
 
 
 class ClientError(Exception):
@@ -156,16 +156,7 @@ def _pop_arguments(arguments: dict[str, Any], names: Sequence[str]) -> dict[str,
 
 
 def _to_json(value: Any) -> Any:
-    """Convert to JSON-compatible values, omitting model fields that were not set.
-
-    A model dumps itself, which builds its deferred serialiser. Pydantic 2.13 does not do that for a value of type Any.
-    """
-    if isinstance(value, BaseModel):
-        return value.model_dump(mode="json", exclude_unset=True)
-    if isinstance(value, dict):
-        return {name: _to_json(item) for name, item in value.items()}
-    if isinstance(value, (list, tuple)):
-        return [_to_json(item) for item in value]
+    """Convert to JSON-compatible values, omitting model fields that were not set."""
     return _ANY.dump_python(value, mode="json", exclude_unset=True)
 
 

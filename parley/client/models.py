@@ -2973,3 +2973,8 @@ class YourPart(Model):
     """The room is closed, and your role lets you reopen it. So does a hard conflict."""
     cost: parley.cost.PricedCost | None = None
     """The room's LLM usage, if you manage it."""
+
+
+# A model that names a later one is incomplete, and pydantic 2.13's `to_json` would fail on it.
+for _model in Model.__subclasses__():
+    _model.model_rebuild()

@@ -4,6 +4,7 @@ import json
 import random
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
+from itertools import product
 from typing import Any
 
 import httpx
@@ -38,16 +39,23 @@ PLACES = ("Porto", "Graz", "Bergen", "Split", "Ghent", "Cork", "Turin", "Varna")
 
 
 class ChatGenerator:
-    """Seeded small talk with occasional preferences, some of which supersede earlier ones."""
+    """Seeded small talk with occasional preferences, some of which supersede earlier ones.
+
+    None is stated twice. A repetition takes the date of the file that was read first, and that order is not guaranteed.
+    """
 
     def __init__(self, seed: int) -> None:
         self._rng = random.Random(seed)
+        self._tastes = list(product(("love", "hate"), THINGS, PLACES[:3]))
+        self._rng.shuffle(self._tastes)
 
     def line(self, number: int) -> str:
+        if number % 6 == 0:
+            verb, thing, place = self._tastes.pop()
+            return f"I {verb} {thing} in {place}."
+
         thing = self._rng.choice(THINGS)
         place = self._rng.choice(PLACES)
-        if number % 6 == 0:
-            return f"I {self._rng.choice(('love', 'hate', 'like', 'dislike'))} {thing}."
         return f"Number {number}: the market of {place} had {thing} for {self._rng.randrange(2, 90)} euros."
 
     def chat(self) -> Iterator[tuple[str, str]]:

@@ -16,10 +16,12 @@ from parley.clock import FixedClock
 from parley.settings import REPOSITORY
 from tests.e2e.server import ApiClient, get_winner, running_server, wait_for
 from tests.fakes.events import AT
+from tests.fakes.scripted import ScriptedEndpoint
 from tests.releases.events import place_samples, store_old_events
 from tests.releases.state import (
     ANA,
     BEN,
+    COMMENT,
     PROJECT,
     RELEASES,
     SETTINGS,
@@ -80,10 +82,11 @@ async def test_histories_leave_mem0_and_their_twins_are_woken_to_index_them(post
 
 
 @each_release
-def test_a_project_continues_after_an_upgrade(file: Path, tmp_path: Path) -> None:
+def test_a_project_continues_after_an_upgrade(file: Path, tmp_path: Path, llm_endpoint: ScriptedEndpoint) -> None:
     release = read_release(file)
     load_state(file, tmp_path)
-    with running_server(tmp_path, **SETTINGS) as server, (client := ApiClient.at(server.url)).http:
+    settings = SETTINGS | (llm_endpoint.environment if release.debate else {})
+    with running_server(tmp_path, **settings) as server, (client := ApiClient.at(server.url)).http:
         assert observe(client, release.rooms) == release.observed
         assert release.observed["closed"] == ["closed", "pizza"]
         assert release.observed["open"] == ["open", "bowling"]
@@ -91,15 +94,31 @@ def test_a_project_continues_after_an_upgrade(file: Path, tmp_path: Path) -> Non
         assert "like opera" not in client.list_preferences(ANA)
         assert "like pizza" in client.list_preferences(BEN)
         assert "blue pot" in client.ask(ANA, "Where is the spare key?")["answer"]
-        assert get_winner(client.decide(PROJECT, "Snack: peanuts or apples?", [ANA, BEN])) == "apples"
+        assert get_winner(client.decide(PROJECT, "Snack: peanuts or apples?", [ANA, BEN], mode="poll")) == "apples"
 
         room = release.rooms["open"]
         client.api.cast_vote(room, BEN, option="bowling")
         wait_for(lambda: client.room(room)["status"] == "closed", "Ana's saved vote and Ben's close the room")
         assert get_winner(client.room(room)) == "bowling"
 
+        if release.debate:
+            assert_debate_is_decided(client, release.debate)
         if file == SAVED["0.3.0"]:  # Later versions take the releases with the upload.
             assert_asked_once_about_release(client)
+
+
+def assert_debate_is_decided(client: ApiClient, room: str) -> None:
+    """Check that a saved debate has a proposal without being asked for one, and closes once both people agree."""
+    client.wait_for_jobs()
+    state = client.wait_for_result(room)
+    assert state["status"] == "open"
+    assert COMMENT in [said["text"] for said in state["conversation"]]
+    assert {said["author"] for said in state["conversation"] if said["kind"] == "position"} == {ANA, BEN}
+
+    for person in (ANA, BEN):
+        client.api.agree(room, person, proposal=state["debate"]["proposal"]["id"])
+    wait_for(lambda: client.room(room)["status"] == "closed", "both agreements close the debate")
+    assert get_winner(client.room(room)) == "hiking"
 
 
 def assert_asked_once_about_release(client: ApiClient) -> None:

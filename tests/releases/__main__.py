@@ -7,7 +7,19 @@ from pathlib import Path
 
 from tests.contracts.sample_events import list_project_events, list_room_events, list_twin_events
 from tests.e2e.server import ApiClient, get_winner, running_server, wait_for
-from tests.releases.state import ANA, BEN, PROJECT, RELEASES, SETTINGS, Release, hash_migrations, observe, save_state
+from tests.fakes.scripted import ScriptedEndpoint
+from tests.releases.state import (
+    ANA,
+    BEN,
+    COMMENT,
+    PROJECT,
+    RELEASES,
+    SETTINGS,
+    Release,
+    hash_migrations,
+    observe,
+    save_state,
+)
 
 NOTES = """Date: 2026-05-01
 
@@ -29,15 +41,15 @@ END:VCALENDAR
 
 
 def fill_server(client: ApiClient) -> dict[str, str]:
-    """Create a project with files, a chat, a correction and two rooms. Return the rooms' IDs by name."""
+    """Create a project with files, a chat, a correction and two polls. Return the rooms' IDs by name."""
     client.create_group(PROJECT, {"ana": {"notes.md": NOTES}, "ben": {"work.ics": CALENDAR}})
     client.ask(BEN, "I like pizza.")
     [opera] = [entry for entry in client.profile(ANA)["entries"] if "opera" in entry["description"]]
     client.api.correct_entry(ANA, opera["id"], change="not_me")
 
-    dinner = client.open_room(PROJECT, "Dinner: satay or pizza?", [ANA, BEN])["room_id"]
+    dinner = client.open_room(PROJECT, "Dinner: satay or pizza?", [ANA, BEN], mode="poll")["room_id"]
     client.wait_for_result(dinner)
-    outing = client.open_room(PROJECT, "Outing: hiking or bowling?", [ANA, BEN], expected=2)["room_id"]
+    outing = client.open_room(PROJECT, "Outing: hiking or bowling?", [ANA, BEN], mode="poll", expected=2)["room_id"]
     client.wait_for_result(outing)
     client.api.cast_vote(outing, ANA, option="bowling")
     wait_for(lambda: get_winner(client.room(outing)) == "bowling", "the vote is counted")
@@ -45,14 +57,32 @@ def fill_server(client: ApiClient) -> dict[str, str]:
     return {"closed": dinner, "open": outing}
 
 
+def open_debate(client: ApiClient) -> str:
+    """Return a debate that waits for Ben. He has commented, and Ana has agreed."""
+    for person in (ANA, BEN):
+        client.opt_in(person, PROJECT)
+    client.wait_for_jobs()
+
+    room = client.open_room(PROJECT, "Birthday: hiking or pizza?", [ANA, BEN], wait_for_people=True)["room_id"]
+    proposal = client.wait_for_result(room)["debate"]["proposal"]
+    client.api.agree(room, ANA, proposal=proposal["id"])
+    client.api.post_room_message(room, person=BEN, text=COMMENT)
+    client.wait_for_jobs()
+    client.wait_for_result(room)
+    return room
+
+
 def save_release(file: Path) -> None:
     events = [*asyncio.run(list_room_events()), *list_twin_events(), *list_project_events()]
-    with tempfile.TemporaryDirectory() as folder:
-        with running_server(Path(folder), **SETTINGS) as server, (client := ApiClient.at(server.url)).http:
+    with tempfile.TemporaryDirectory() as folder, ScriptedEndpoint() as llm:
+        settings = SETTINGS | llm.environment
+        with running_server(Path(folder), **settings) as server, (client := ApiClient.at(server.url)).http:
             rooms = fill_server(client)
+            debate = open_debate(client)
             observed = observe(client, rooms)
         release = Release(
             rooms=rooms,
+            debate=debate,
             observed=observed,
             migrations=hash_migrations(),
             events=[event.model_dump(mode="json") for event in events],

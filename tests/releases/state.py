@@ -16,6 +16,7 @@ SETTINGS = SINGLE_PROCESS | {"PARLEY_INGESTION__ENTITIES": "false"}
 PROJECT = "club"
 ANA = "ana-club"
 BEN = "ben-club"
+COMMENT = "Is it far from the station?"
 
 _DUMP = "postgres.dump"
 _RELEASE = "release.json"
@@ -25,13 +26,15 @@ class Release(BaseModel):
     """What a version says about its saved state.
 
     Attributes:
-        rooms: The IDs of its "open" and its "closed" room.
+        rooms: The IDs of its "open" and its "closed" poll.
+        debate: The ID of its open debate, if it was saved with an LLM.
         observed: What `observe` returned.
         migrations: The checksum of each migration, by name.
         events: An event of every kind, as it is stored.
     """
 
     rooms: dict[str, str]
+    debate: str | None = None
     observed: dict[str, Any]
     migrations: dict[str, str]
     events: list[dict[str, Any]]

@@ -48,20 +48,6 @@ def server(request: pytest.FixtureRequest) -> ScriptedServer:
     return ScriptedServer(request.param)
 
 
-async def test_a_model_that_was_only_read_as_part_of_another_can_be_sent(server: ScriptedServer) -> None:
-    class InnerPart(Model):
-        name: str
-
-    class OuterPart(Model):
-        issues: list[InnerPart]
-
-    issues: Any = OuterPart.model_validate({"issues": [{"name": "day"}]}).issues
-    server.answers = [httpx.Response(404)]
-    with pytest.raises(ClientError):
-        await resolve(server.api.open_room(project="bbq", question="When?", issues=issues))
-    assert json.loads(server.sent[0].content)["issues"] == [{"name": "day"}]
-
-
 async def test_unset_arguments_are_omitted_and_errors_give_advice(server: ScriptedServer) -> None:
     server.answers = [httpx.Response(404, json={"code": "NOT_FOUND", "detail": "No bbq.", "what_to_do": "Make it."})]
     day = IssueRequest(name="day", options=[OptionRequest(label="Monday", start=datetime(2026, 6, 1, tzinfo=UTC))])
@@ -115,3 +101,8 @@ async def test_failed_chat_stream_is_not_retried(
     for message in ("502 : Bad Gateway", "LLM_ERROR", "ended before the response was complete"):
         with pytest.raises(ClientError, match=message):
             await resolve(server.api.chat_events("ana", message="Hello?", session_id="s"))
+
+
+def test_every_model_is_complete_before_its_first_use() -> None:
+    """Otherwise a command's `--json` cannot print it."""
+    assert [model for model in Model.__subclasses__() if not model.__pydantic_complete__] == []
