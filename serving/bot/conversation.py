@@ -36,10 +36,11 @@ async def show_answers(member: BotMember) -> None:
         buttons = await _list_buttons(member, answer) if is_latest else {}
         card = Card(_describe_answer(answer), buttons, is_past=not is_latest)
         cards[f"{answer.message_id} {card.digest}"] = card
-    await member.screen.show("answers", cards)
 
     answered = {answer.message_id for answer in answers}
     waiting = [turn for turn in turns if turn.message_id not in answered and turn.content.strip()]
+    cards["progress"] = Card(["Your twin is thinking…" if waiting else ""])
+    await member.screen.show("answers", cards)
     if waiting:  # Its answer changes the journal, which brings us here again.
         body = ChatIn(message=waiting[0].content, session_id=_SESSION, message_id=waiting[0].message_id)
         await member.call(send_message, member.uid, body)

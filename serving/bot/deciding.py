@@ -26,7 +26,7 @@ async def decide(member: BotMember, update: Incoming) -> str:
     """Open a room for all members of a group: as Parley chooses, or as a `poll` or a `secret` one."""
     group = await member.bot.get_group(update.chat)
     if not update.words:
-        return member.bot.spell(f"Add your question: /{update.command} Where shall we eat on Friday?")
+        return member.bot.spell(f"Add your question there: /{update.command} Where shall we eat on Friday?")
 
     body = RoomIn(
         project=group.project,

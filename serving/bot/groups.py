@@ -24,7 +24,8 @@ _WELCOME = (
     "Then ask here, like this: /decide Where shall we eat on Friday?"
 )
 _NOT_LEARNING = (
-    "I keep only the questions and replies that members send me. If the owner says /learn on, twins also learn from "
+    "I keep only the questions and replies that members send me. If the owner, who linked this group, says /learn on,"
+    " twins also learn from "
     "all that members who have joined write here. Nobody else's messages are ever stored."
 )
 _LEARNING = (
@@ -76,9 +77,9 @@ async def set_learning(member: BotMember, update: Incoming) -> str:
     """Let the owner choose whether members' messages become the project's posts."""
     group = await member.bot.get_group(update.chat)
     await member.access.require(owns_project("id"), id=group.project)
-    if update.words not in ("on", "off"):
+    if update.words.lower() not in ("on", "off"):
         return member.bot.spell("Say /learn on, or /learn off.")
-    await member.bot.store.change_group(group.replace(learns=update.words == "on"))
+    await member.bot.store.change_group(group.replace(learns=update.words.lower() == "on"))
     return ""
 
 

@@ -3,6 +3,7 @@
 import asyncio
 from contextlib import suppress
 from io import BytesIO
+from zoneinfo import available_timezones
 
 from actors.profile.releases import SourceRelease
 from memory.journal.uploads import ASK_IF_LARGE
@@ -84,8 +85,8 @@ async def _offer_release(member: BotMember, release: SourceRelease) -> Card:
     examples = [f"“{example}”" for example in release.examples]
     if further := release.entries - len(examples):
         examples.append(f"and {further:,} more.")
-    offer = Titled("Where you allow it, your twin may tell the group", "\n".join(examples))
-    return Card([offer, "It counts in your twin's sealed votes either way."], buttons)
+    offer = Titled("Where you allow it, your twin may tell the group", "\n".join(examples) or "Nothing yet.")
+    return Card([offer, "Either way, your twin uses it to judge proposals and to advise the mediator."], buttons)
 
 
 async def list_files(member: BotMember, update: Incoming) -> str:
@@ -126,10 +127,15 @@ async def erase_file(member: BotMember, _: Incoming, upload: str) -> str:
 
 
 async def set_timezone(member: BotMember, update: Incoming) -> str:
-    """Change a person's time zone."""
+    """Change a person's time zone, which may be given by its city alone."""
+    typed = update.words.lower().replace(" ", "_")
+    zones = sorted(zone for zone in available_timezones() if f"/{zone}".lower().endswith(f"/{typed}"))
+    if not zones:
+        return member.bot.spell("I do not know that time zone. Name its main city: /timezone Lisbon")
+
     person = await member.call(get_person, member.uid)
-    await member.call(put_person, member.uid, PersonIn(name=person.name, aliases=person.aliases, timezone=update.words))
-    return f"Your time zone is {update.words}."
+    await member.call(put_person, member.uid, PersonIn(name=person.name, aliases=person.aliases, timezone=zones[0]))
+    return f"Your time zone is {zones[0]}."
 
 
 async def export(member: BotMember, update: Incoming) -> str:

@@ -102,7 +102,9 @@ async def _tell(bot: ChatBot, update: Incoming, result: str) -> None:
     if is_shown or not result:
         return
     if member := await bot.find_member(user=update.user):
-        await member.screen.note(f"result {update.id}", Card([result]))
+        is_elsewhere = update.command and not update.is_direct
+        cause = bot.spell(f"About your /{update.command} in the group:") if is_elsewhere else ""
+        await member.screen.note(f"result {update.id}", Card([cause, result]))
     elif update.is_direct:
         await bot.answer(update, result)
 
@@ -159,6 +161,8 @@ async def _route_direct(bot: ChatBot, update: Incoming, member: BotMember | None
         return advice if member and update.kind == "edit" else ""
     if update.command == "account":
         return await groups.link_account(bot, update)
+    if update.command == "help":
+        return bot.spell(_HELP)
     if member is None or update.command in ("start", "join"):
         await groups.offer_groups(bot, update)
         return "" if update.command else "I have not kept that, since you have no twin yet."
@@ -188,8 +192,10 @@ async def _route_words(member: BotMember, update: Incoming) -> str:
             return await _ACTIONS[name](member, update, *arguments)
         case _ if update.command in ("tell", "veto"):
             return "I have passed nothing on. Send that as a reply to the proposal or the question."
+        case _ if update.command:
+            return bot.spell(f"That command does nothing here.\n\n{_HELP}")
         case _:
-            return bot.spell(_HELP) if update.command else await conversation.tell_twin(member, update)
+            return await conversation.tell_twin(member, update)
 
 
 async def _route_group(member: BotMember, update: Incoming, group: LinkedGroup) -> str:
@@ -202,7 +208,7 @@ async def _route_group(member: BotMember, update: Incoming, group: LinkedGroup) 
         case [_, room] if update.command in _ROOM_COMMANDS:
             return await _ROOM_COMMANDS[update.command](member, update, room)
         case _ if update.command in (*_ROOM_COMMANDS, *_DIRECT_COMMANDS, "veto"):
-            return bot.spell(f"/{update.command} has done nothing there.\n\n{_HELP}")
+            return bot.spell(f"That has done nothing.\n\n{_HELP}")
         case [_, room] if update.words and update.command in ("", "tell"):
             await posts.add_comment(member, update, room)
         case _ if group.learns and update.text and not update.command:
