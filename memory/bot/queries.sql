@@ -118,6 +118,8 @@ SELECT ARRAY['room', chat, split_part(address, '/', 2)],
                  CASE status WHEN 'open' THEN date_trunc('minute', now()) END)  -- The group's settings may change.
 FROM bot_group g JOIN room r USING (project) JOIN stream ON address = r.stream, erased
 UNION ALL
+SELECT ARRAY['messages', person], version FROM accounts
+UNION ALL
 SELECT ARRAY['answers', person], concat_ws(' ', version, (
     SELECT sum(head) FROM project_member m JOIN stream ON address = 'project/' || project WHERE m.person = a.person
 )) FROM accounts a

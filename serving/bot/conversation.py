@@ -2,8 +2,11 @@
 
 from textwrap import shorten
 
+from memory.erasure.references import ERASED_ANSWER
+from parley.events.chat import WITHDRAWN_ANSWER
 from parley.identity import derive_id
 from parley.issues.request import IssueRequest, OptionRequest
+from parley.profile.sources import POSTED
 from serving.api.chat import ChatIn, TurnOut, list_turns, send_message, stream_message
 from serving.api.messages import MessageIn, post_room_message
 from serving.api.projects import list_projects
@@ -15,11 +18,12 @@ from serving.bot.text import Block, Markdown, Titled
 
 _SESSION = "chat bot"
 _MAX_SOURCES = 5
+_NEW_TURNS = 20
 _ALL_TURNS = 1_000_000
 
 
 async def tell_twin(member: BotMember, update: Incoming, picked: str = "") -> str:
-    """Store a message for the twin, or the number of what a button has `picked`. `show_answers` does the rest."""
+    """Store a message for the twin, or the number of what a button has `picked`. `write_answers` goes on."""
     body = ChatIn(message=picked or update.text, session_id=_SESSION, message_id=derive_id("update", update.id).hex)
     answer = await member.call(stream_message, member.uid, body)
     await answer.aclose()
@@ -27,23 +31,29 @@ async def tell_twin(member: BotMember, update: Incoming, picked: str = "") -> st
 
 
 async def show_answers(member: BotMember) -> None:
-    """Show the twin's latest answer, delete those that were erased or withdrawn, and have it write the next one."""
+    """Show the twin's new answers, and delete those that were erased or withdrawn."""
     turns = await member.call(list_turns, member.uid, _SESSION, _ALL_TURNS)
-    answers = [turn for turn in turns if turn.role == "twin"]
     cards = {}
-    for answer in answers:
-        is_latest = answer is answers[-1]
-        buttons = await _list_buttons(member, answer) if is_latest else {}
-        card = Card(_describe_answer(answer), buttons, is_past=not is_latest)
-        cards[f"{answer.message_id} {card.digest}"] = card
-
-    answered = {answer.message_id for answer in answers}
-    waiting = [turn for turn in turns if turn.message_id not in answered and turn.content.strip()]
-    cards["progress"] = Card(["Your twin is thinking…" if waiting else ""])
+    for age, turn in zip(reversed(range(len(turns))), turns, strict=True):
+        if turn.role == "twin" and turn.content not in (ERASED_ANSWER, WITHDRAWN_ANSWER):
+            buttons = {} if age else await _list_buttons(member, turn)
+            card = Card(_describe_answer(turn), buttons, is_past=age >= _NEW_TURNS)
+            cards[f"{turn.message_id} {card.digest}"] = card
+    if _list_unanswered(turns):
+        cards["progress"] = Card(["Your twin is thinking…"])
     await member.screen.show("answers", cards)
-    if waiting:  # Its answer changes the journal, which brings us here again.
-        body = ChatIn(message=waiting[0].content, session_id=_SESSION, message_id=waiting[0].message_id)
+
+
+async def write_answers(member: BotMember) -> None:
+    """Have the twin answer the messages that wait, also after a restart."""
+    for turn in _list_unanswered(await member.call(list_turns, member.uid, _SESSION)):
+        body = ChatIn(message=turn.content, session_id=_SESSION, message_id=turn.message_id)
         await member.call(send_message, member.uid, body)
+
+
+def _list_unanswered(turns: list[TurnOut]) -> list[TurnOut]:
+    answered = {turn.message_id for turn in turns if turn.role == "twin"}
+    return [turn for turn in turns if turn.message_id not in answered and turn.content.strip()]
 
 
 def _describe_answer(answer: TurnOut) -> list[Block]:
@@ -54,12 +64,13 @@ def _describe_answer(answer: TurnOut) -> list[Block]:
     sources = []
     for cited in answer.evidence[:_MAX_SOURCES]:
         origin = ", ".join(filter(None, (cited.speaker, cited.source_file)))
-        sources.append(f"“{shorten(cited.quote, 160, placeholder='…')}” {origin}".strip())
+        quote = "" if cited.source_file in POSTED else f"“{shorten(cited.quote, 160, placeholder='…')}”"
+        sources.append(" · ".join(filter(None, (quote, origin))))  # A post is only named, since it can be withdrawn.
     if sources and answer.kind == "generated":  # Other answers quote them.
-        blocks.append(Titled("Based on", "\n".join(sources)))
+        blocks.append(Titled("Based on", "\n".join(dict.fromkeys(sources))))
 
     if offer := answer.group_question:
-        blocks.append(Titled("I can pass this on under your name", "\n".join([offer.question, *offer.options])))
+        blocks.append(Titled("If you tap below, the group reads", "\n".join([offer.question, *offer.options])))
     return blocks
 
 

@@ -17,7 +17,7 @@ from serving.bot.screen import Card
 ROOM_COMMANDS = {"close": close_room, "cancel": cancel_room, "reopen": reopen_room, "retry": request_pass}
 
 _HOW_TO_OBJECT = (
-    "What should change? Reply to this message. Only the mediator, an AI, reads your words.\n"
+    "What should change? You object by using Reply on this message. Only the mediator, an AI, reads your words.\n"
     "Begin with /tell to let the group read them, or with /veto if the proposal is not possible for you."
 )
 
@@ -74,7 +74,8 @@ async def object_to(member: BotMember, update: Incoming, room: str, proposal: st
     is_private = update.command != "tell"
     body = votes.ObjectionIn(text=update.words, proposal=proposal, private=is_private, veto=update.command == "veto")
     await member.call(votes.object_to_proposal, room, member.uid, body)
-    return f"You have objected. {'Only the mediator' if is_private else 'The group'} reads why."
+    reader = "Only the mediator" if is_private else "The group"
+    return f"You have objected. {reader} reads why. The proposal may be revised."
 
 
 async def remark(member: BotMember, update: Incoming, room: str, proposal: str) -> str:
@@ -114,7 +115,7 @@ async def mark_ballot(member: BotMember, update: Incoming, room: str, version: s
     try:
         marks = {numbered[number]: answers[word] for number, word in zip(words[::2], words[1::2], strict=True)}
     except (KeyError, ValueError):
-        return f"Nothing is marked. Reply with numbers from 1 to {len(rows)}, like “1 yes, 2 maybe, 3 no”."
+        return f"Nothing is marked. After each number from 1 to {len(rows)}, write yes, maybe or no: “1 yes, 2 no”."
     return await _vote(member, room, version, marks)
 
 
@@ -130,4 +131,4 @@ async def _vote(member: BotMember, room: str, version: str, marks: Mapping[str, 
         if answer := marks.get(id, row.answer):
             answers.setdefault(issue, {})[row.option.id] = answer
     await member.call(votes.cast_vote, room, member.uid, VoteIn(answers=answers, version=int(version)))
-    return "Your vote counts. Your twin answers for the options that you have not marked."
+    return "Your vote counts. Your twin answers for any option that you have not marked."

@@ -2,6 +2,9 @@
 
 from contextlib import suppress
 from secrets import token_hex
+from zoneinfo import available_timezones
+
+from babel.dates import LOCALTZ
 
 from memory.bot.store import LinkedGroup
 from parley.identity import derive_uid_stem, fit_title
@@ -139,12 +142,17 @@ async def _register(bot: ChatBot, update: Incoming, group: LinkedGroup) -> BotMe
     """Create a person for a user. Chat services tell no time zone, so they get that of the project's owner."""
     registry = bot.services.adapters.registry
     owner = (await registry.get_project(group.project)).owner
-    timezone = (await registry.get_person(owner)).timezone if owner else "UTC"
+    timezone = (await registry.get_person(owner)).timezone if owner else _find_local_zone()
     await bot.store.add_account(update.user, update.chat, make_person(fit_title(update.name, 120), timezone))
     await bot.store.set_direct_chat(update.user, update.chat)
     member = await bot.find_member(user=update.user)
     assert member is not None
     return member
+
+
+def _find_local_zone() -> str:
+    """Return this machine's IANA time zone, since the server is often a member's laptop."""
+    return str(LOCALTZ) if str(LOCALTZ) in available_timezones() else "UTC"
 
 
 async def link_account(bot: ChatBot, update: Incoming) -> str:

@@ -4,6 +4,7 @@ from parley.identity import derive_id
 from parley.rooms.outcomes import Question
 from serving.api.invitations import join_project
 from serving.api.notifications import list_notifications
+from serving.api.people import get_person
 from serving.api.questions import answer_question, list_questions
 from serving.api.rooms import get_room_details, list_rooms
 from serving.api.submissions.votes import AnswerIn
@@ -50,12 +51,16 @@ async def _show_rooms(member: BotMember) -> None:
 async def _show_notices(member: BotMember) -> None:
     """Show the latest notifications, unless they have been read on the page."""
     inbox = await member.call(list_notifications, member.uid, limit=50)
+    zone = f"Any times are in {(await member.call(get_person, member.uid)).timezone}."
     cards = {}
     for notice in reversed(inbox.notifications):
         is_invitation = notice.kind == "invited" and notice.room_id is None
         if is_invitation or notice.kind not in _SHOWN_OTHERWISE:
             card = Card(
-                [Titled(f"{notice.heading}: {notice.title}", notice.text)],
+                [
+                    Titled(f"{notice.heading}: {notice.title}", notice.text),
+                    zone if notice.kind in ("decided", "changed") else "",
+                ],
                 {"Join": ("accept_invitation", notice.project)} if is_invitation else {},
                 is_past=notice.read or notice.created_at < member.account.linked_at,
             )

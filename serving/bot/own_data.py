@@ -61,7 +61,7 @@ async def _show_review(member: BotMember, upload: str) -> None:
             blocks.append(Titled(title, "\n".join(f"• {entry.description}" for entry in entries)))
     blocks += ["\n".join([*review.totals, *review.replaced, *review.failed, *review.skipped]), review.notice]
 
-    buttons: dict[str, BotAction] = {"Erase this file": ("erase_file", upload)}
+    buttons: dict[str, BotAction] = {"Erase this file": ("confirm_erasure", upload)}
     if status.estimate:
         tokens = status.estimate.periods[0].tokens
         blocks.append(f"It can be searched now. Reading all of it takes about {tokens:,} tokens of the LLM.")
@@ -97,7 +97,7 @@ async def list_files(member: BotMember, update: Incoming) -> str:
         offer = await _offer_release(member, source)
         buttons = dict(offer.buttons)
         if await member.access.can_access("upload", [source.source]):
-            buttons["Erase this file"] = ("erase_file", source.source)
+            buttons["Erase this file"] = ("confirm_erasure", source.source)
         await member.screen.note(f"{update.id} {source.source}", Card([Titled(source.name), *offer.blocks], buttons))
 
     if releases[_LISTED_SOURCES:]:
@@ -118,6 +118,14 @@ async def take_back(member: BotMember, _: Incoming, source: str, project: str) -
     """End a release."""
     await member.call(change_release, member.uid, source, ReleaseIn(projects={project: False}))
     return "Your twin no longer speaks from it there, and what it said is withdrawn."
+
+
+async def confirm_erasure(member: BotMember, update: Incoming, upload: str) -> str:
+    """Ask before erasing an upload."""
+    name = (await member.call(uploads.get_upload, upload)).files[0].name
+    text = f"Erase {name}, and all that your twin has learned from it? I also delete my earlier notes here."
+    await member.screen.note(update.id, Card([text], {"Erase it for good": ("erase_file", upload)}))
+    return ""
 
 
 async def erase_file(member: BotMember, _: Incoming, upload: str) -> str:
@@ -150,7 +158,7 @@ async def export(member: BotMember, update: Incoming) -> str:
 
 async def erase_account(member: BotMember, update: Incoming) -> str:
     """Erase a person, once they have confirmed it."""
-    if update.words != "everything":
+    if update.words.lower() != "everything":
         warning = "To erase your account, your twin and my messages here for good, send: /erase everything"
         return member.bot.spell(f"{warning}\nTo erase one file, see /files. To keep a copy, first save your /export.")
 

@@ -44,13 +44,15 @@ async def correct_post(member: BotMember, update: Incoming, group: LinkedGroup, 
 
 
 async def withdraw_post(member: BotMember, group: LinkedGroup, post: GroupPost) -> str:
-    """Take back a post or a comment. Raises RequestError (404) if it is somebody else's."""
+    """Take back a post or a comment."""
+    if post.person != member.uid:
+        return "Only its author can withdraw that message."
     if post.room:
         await member.call(withdraw_room_message, post.room, post.post)
     else:
         await member.call(withdraw_message, group.project, post.post)
     await member.bot.store.drop_post(post)
-    return "Your message is withdrawn, and your twin has forgotten it."
+    return "Your message is withdrawn, and your twin has forgotten it. I delete my messages that may repeat it."
 
 
 async def _remember(member: BotMember, update: Incoming, room: str, id: str) -> None:

@@ -12,6 +12,7 @@ from parley.identity import derive_id, is_pseudonym, room_address
 from parley.rooms.public_debate import OwnAnswer, ShownProposal
 from serving.api.calendars import get_room_calendar
 from serving.api.participants import OwnBallot, get_ballot, present_ballot
+from serving.api.people import get_person
 from serving.api.reports import describe_votes
 from serving.auth.tokens import OWNER
 from serving.bot.context import BotMember, ChatBot
@@ -102,7 +103,7 @@ def _build_group_cards(
         buttons = {} if view.config.is_secret else _list_option_buttons(state.room_id, present_ballot(view))
     elif proposal := state.debate.proposal:
         count = f"{state.debate.agreed} of {len(state.people.participants)} have agreed."
-        blocks = [*_describe_proposal(proposal), f"{state.debate.notice} {count}".strip()]
+        blocks = [*_describe_proposal(proposal), _list_facts(state, proposal), f"{state.debate.notice} {count}".strip()]
         buttons = _list_answer_buttons(state.room_id, proposal)
     else:
         debate.append(state.debate.notice)
@@ -124,9 +125,14 @@ def _describe_proposal(proposal: ShownProposal) -> list[Block]:
     return [
         Titled(f"{name}: {proposal.headline}"),
         Markdown(proposal.decision),
-        "\n".join(proposal.fact_lines),
         Markdown(proposal.explanation),
     ]
+
+
+def _list_facts(state: RoomState, proposal: ShownProposal) -> str:
+    """Return the facts that are checked and booked, with the room's time zone."""
+    zone = [f"Times are in {state.config.proposal.timezone}."] if proposal.facts.meetings else []
+    return "\n".join([*proposal.fact_lines, *zone])
 
 
 def _list_answer_buttons(room: str, proposal: ShownProposal) -> dict[str, BotAction]:
@@ -155,9 +161,9 @@ def _list_option_buttons(room: str, ballot: OwnBallot) -> dict[str, BotAction]:
 
 async def _build_decision(bot: ChatBot, state: RoomState) -> Card:
     """Build a closed room's result with its calendar file. It has only what no withdrawal takes away."""
-    blocks: list[Block] = [Titled(state.record.headline)]
+    blocks: list[Block] = [state.title, Titled(state.record.headline)]
     if state.winner and state.debate and (proposal := state.debate.proposal):
-        blocks = [Titled(f"Decided: {proposal.headline}"), Markdown(proposal.decision), "\n".join(proposal.fact_lines)]
+        blocks = [Titled(f"Decided: {proposal.headline}"), Markdown(proposal.decision), _list_facts(state, proposal)]
 
     file = None
     with suppress(RequestError):  # It has no time.
@@ -172,7 +178,9 @@ async def build_own_card(member: BotMember, state: RoomState) -> Card:
     if state.debate is None:
         ballot = await member.call(get_ballot, room, member.uid)
         blocks = _describe_ballot(ballot)
-        buttons = {"Looks right": ("accept", room, str(ballot.version)), **_list_option_buttons(room, ballot)}
+        buttons = _list_option_buttons(room, ballot)
+        if not any(row.is_blank for _, row in ballot.name_rows().values()):
+            buttons["Looks right"] = ("accept", room, str(ballot.version))
         on_reply = ("mark_ballot", room, str(ballot.version), *map(identify_button, ballot.name_rows()))
     elif (proposal := state.debate.proposal) and state.debate.you:
         blocks = [*_describe_proposal(proposal), state.debate.notice, *_describe_own_answer(state.debate.you, proposal)]
@@ -182,7 +190,8 @@ async def build_own_card(member: BotMember, state: RoomState) -> Card:
         return Card([])
 
     if state.you.for_you:
-        blocks.append(Titled("For you", "\n".join(state.you.for_you)))
+        person = await member.call(get_person, member.uid)
+        blocks.append(Titled(f"For you, with any times in {person.timezone}", "\n".join(state.you.for_you)))
     blocks.append(_RESPONSES.get(state.you.response, "You have answered."))
     return Card([state.question, *blocks], buttons | {"Leave it to my twin": ("delegate", room)}, on_reply)
 
@@ -190,7 +199,8 @@ async def build_own_card(member: BotMember, state: RoomState) -> Card:
 def _describe_own_answer(own: OwnAnswer, proposal: ShownProposal) -> Iterator[Block]:
     """Yield what has changed since the reader answered, and why their twin is against the proposal."""
     if own.is_asked_again:
-        changes = [f"New: {line}" for line in proposal.added] + [f"Dropped: {line}" for line in proposal.removed]
+        changes = [f"New: {line.removeprefix('- ')}" for line in proposal.added]
+        changes += [f"Dropped: {line.removeprefix('- ')}" for line in proposal.removed]
         yield Markdown("\n".join(["**Changed since you answered**", *changes]))
     if own.twin in _TWIN_VIEWS:
         yield Titled(_TWIN_VIEWS[own.twin], "\n".join(own.reasons))
@@ -210,4 +220,7 @@ def _describe_ballot(ballot: OwnBallot) -> list[Block]:
         elif row.in_doubt:
             line += " (it may break a limit of yours, so your no rules it out)"
         lines.append(line)
-    return [Titled("Your ballot", "\n".join(lines)), f"To mark it, reply like “1 yes, 2 maybe, 3 no”. {ballot.notice}"]
+    return [
+        Titled("Your ballot", "\n".join(lines)),
+        f"To mark it, reply with yes, maybe or no, like “1 yes, 2 no”. {ballot.notice}",
+    ]

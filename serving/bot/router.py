@@ -36,6 +36,7 @@ _ACTIONS: dict[str, _Handler] = {
     "read_all": own_data.read_all,
     "release": own_data.release,
     "take_back": own_data.take_back,
+    "confirm_erasure": own_data.confirm_erasure,
     "erase_file": own_data.erase_file,
 }
 _GROUP_COMMANDS: dict[str, _Handler] = {
@@ -207,8 +208,10 @@ async def _route_group(member: BotMember, update: Incoming, group: LinkedGroup) 
     match await _find_action(bot, update.chat, update.reply_to, ON_REPLY):
         case [_, room] if update.command in _ROOM_COMMANDS:
             return await _ROOM_COMMANDS[update.command](member, update, room)
-        case _ if update.command in (*_ROOM_COMMANDS, *_DIRECT_COMMANDS, "veto"):
-            return bot.spell(f"That has done nothing.\n\n{_HELP}")
+        case _ if update.command in _ROOM_COMMANDS:
+            return "That has done nothing. Send it as a reply to the message that it is about."
+        case _ if update.command in (*_DIRECT_COMMANDS, "veto"):
+            return "That has done nothing. Send it here instead."
         case [_, room] if update.words and update.command in ("", "tell"):
             await posts.add_comment(member, update, room)
         case _ if group.learns and update.text and not update.command:
@@ -223,6 +226,7 @@ async def _route_change(bot: ChatBot, update: Incoming, member: BotMember | None
         await bot.store.change_group(group.replace(chat=update.text))
     elif update.kind == "left" and member and member.uid in group.joined:
         await groups.leave(member, group)
+        return f"You have left “{group.title}”. " + bot.spell("Your twin stays here until you /erase it.")
     elif update.kind == "edit" and post and member and member.uid == post.person:
         await posts.correct_post(member, update, group, post)
     elif update.kind == "deletion" and post and (author := await bot.find_member(person=post.person)):

@@ -88,6 +88,8 @@ async def _show(bot: ChatBot, view: tuple[str, ...]) -> None:
             await room_cards.show_room(bot, chat, room)
         case ["answers", person] if member := await bot.find_member(person=person):
             await conversation.show_answers(member)
+        case ["messages", person] if member := await bot.find_member(person=person):
+            await conversation.write_answers(member)
         case ["inbox", person] if member := await bot.find_member(person=person):
             await inbox.show_inbox(member)
         case ["upload", person, upload] if member := await bot.find_member(person=person):

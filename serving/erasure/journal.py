@@ -50,7 +50,7 @@ from serving.erasure.rooms import erase_citations, erase_notes, erase_participan
 _CITED_KINDS = (NoteAdded.get_kind(), MessagePosted.get_kind(), PassageShared.get_kind(), ResultReached.get_kind())
 _ADOPTED = (
     "What each closed room adopted: a poll's winner, or a debate's headline, decision and facts, even if they repeat "
-    "what was erased. DELETE /rooms/{id} erases a room."
+    "what was erased. Its organiser can erase a room."
 )
 _KEPT_IN_ROOMS = (
     "In earlier rooms: sealed scores and vetoes, and the messages and notes that people typed themselves, even if "

@@ -118,7 +118,10 @@ def be_told(user: ChatUser, direct: str, words: str) -> None:
 
 def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None:
     group, (ana, ben, cleo) = club.link_group()
-    direct = {user.id: join(user, group) for user in (ana, ben, cleo)}
+    direct = {ana.id: join(ana, group)}
+    ana.say(direct[ana.id], "/timezone oslo")  # Those who join later get the owner's.
+    see(ana, direct[ana.id], "Your time zone is Europe/Oslo")
+    direct |= {user.id: join(user, group) for user in (ben, cleo)}
     ana.send_file(direct[ana.id], "diary.md", DIARY.encode())
     review = see(ana, direct[ana.id], "Tinnitus", "Erase this file")
     ana.tap(review, next(label for label in review.buttons if label.startswith("Allow")))
@@ -158,7 +161,7 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None
     see(ana, group, "2 of 3 have agreed")
     tap(cleo, group, "Agree to proposal 2")
 
-    assert b"DTSTART:20260612T190000Z" in see(ben, group, "Decided: Bowling").file[1]
+    assert b"DTSTART:20260612T170000Z" in see(ben, group, "Decided: Bowling").file[1]
     assert club.network.count_sent(group) - sent_before == 3
     assert len(club.api.list_rooms(project=club.find_project())) == 1
     assert club.llm.list_prompts("MediatorText", "repossessed")
@@ -168,6 +171,7 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None
     assert [secret for secret in SECRETS if secret in history.lower()] == []
 
     ana.tap(review, "Erase this file")
+    tap(ana, direct[ana.id], "Erase it for good")
     wait_for(lambda: "I love karaoke" not in ben.dump(group), "her twin's words are deleted")
     wait_for(lambda: "tinnitus" not in ana.dump(direct[ana.id]).lower(), "the review and the answer are deleted")
     see(ben, group, "Decided: Bowling")
