@@ -1,7 +1,8 @@
 """What the bot's handlers work with: the bot itself, and the person for whom it acts."""
 
+import asyncio
 from collections.abc import Awaitable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from memory.bot.store import BotAccount, BotStore, LinkedGroup
 from parley.errors import RequestError
@@ -22,10 +23,11 @@ class ChatBot:
     messenger: Messenger
     services: Services
     store: BotStore
+    _writing: dict[str, asyncio.Lock] = field(default_factory=dict)  # by chat
 
     def open_screen(self, chat: str, account: str | None = None) -> Screen:
         """Return the bot's messages in a chat."""
-        return Screen(self.messenger, self.store, chat, account)
+        return Screen(self.messenger, self.store, chat, account, self._writing.setdefault(chat, asyncio.Lock()))
 
     def authorise(self, caller: Caller) -> Access:
         """Return a caller's rights and rate limits."""

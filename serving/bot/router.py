@@ -175,7 +175,7 @@ async def _route_direct(bot: ChatBot, update: Incoming, member: BotMember | None
 async def _route_words(member: BotMember, update: Incoming) -> str:
     """Pass a direct message on to what it answers, or else to the twin."""
     bot = member.bot
-    answered = await bot.store.find_message(update.chat, update.reply_to)
+    answered = await member.screen.find(update.reply_to)
     if update.reply_to and answered is None:  # It may be meant for the mediator alone.
         return "I have passed nothing on, because that message takes no reply now. Please read my latest ones."
     action = answered.actions[ON_REPLY] if answered else ()
@@ -236,5 +236,5 @@ async def _route_change(bot: ChatBot, update: Incoming, member: BotMember | None
 
 async def _find_action(bot: ChatBot, chat: str, message: str, button: str) -> BotAction:
     """Return what a button of one of the bot's messages does, or () if that has gone."""
-    sent = await bot.store.find_message(chat, message)
+    sent = await bot.open_screen(chat).find(message)
     return sent.actions.get(button, ()) if sent else ()

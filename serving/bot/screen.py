@@ -3,6 +3,7 @@
 Callers say what a topic looks like now, and never what has changed. So every call is safe to repeat after a crash.
 """
 
+import asyncio
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -51,6 +52,7 @@ class Screen:
     store: BotStore
     chat: str
     account: str | None = None
+    writing: asyncio.Lock = field(default_factory=asyncio.Lock)
 
     async def show(self, topic: str, cards: Mapping[str, Card]) -> None:
         """Show these cards on a topic, by key, and no others. Raises `ChatRefusal` or `ChatOutage`."""
@@ -64,7 +66,15 @@ class Screen:
         for key in shown.keys() - wanted.keys():
             await self.delete(shown[key])
         for key, (card, part) in wanted.items():
-            await self._put(self._describe(topic, key, card, part), part, shown.get(key))
+            async with self.writing:
+                await self._put(self._describe(topic, key, card, part), part, shown.get(key))
+
+    async def find(self, id: str) -> SentMessage | None:
+        """Return the bot's message with this ID. People can answer one before it is stored, so wait for that."""
+        if not id:
+            return None
+        async with self.writing:
+            return await self.store.find_message(self.chat, id)
 
     async def note(self, cause: str, card: Card) -> None:
         """Say something once for the `cause` with this ID. In a direct chat, its person's next erasure deletes it."""
