@@ -11,11 +11,13 @@ import httpx
 import pytest
 
 from evals.temporary_server import TemporaryServer
+from parley.client.models import RoomState
 from parley.settings import Settings
 from parley.system.processes import find_free_port
 from tests.e2e.forked_server import CAN_FORK, fork_server
 from tests.e2e.selftests import TOKENS_PER_DAY
 from tests.e2e.server import JULY, SINGLE_PROCESS, ApiClient, RunningServer, running_server, start_server, wait_for
+from tests.e2e.stories import run_and_check
 from tests.fakes.google_api import Calendar, google_api, google_environment
 from tests.fakes.http_server import Answer, HttpServer, Request
 from tests.fakes.scripted import ScriptedEndpoint
@@ -210,3 +212,9 @@ def forked_bench_servers(monkeypatch: pytest.MonkeyPatch) -> None:
 
     if CAN_FORK:
         monkeypatch.setattr(TemporaryServer, "start", fork_and_start)
+
+
+@pytest.fixture(scope="session")
+def barbecue(keyless_server: RunningServer, tmp_path_factory: pytest.TempPathFactory) -> tuple[RoomState, str]:
+    """The demo's room and output. It is played once, because twins remember their people's answers."""
+    return run_and_check("barbecue", keyless_server.url, tmp_path_factory.mktemp("barbecue"))

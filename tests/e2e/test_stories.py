@@ -1,41 +1,23 @@
 """The bundled demo stories, run against a real server."""
 
-import re
 from pathlib import Path
-
-import pytest
-from rich.console import Console
 
 from parley.client import Client
 from parley.client.models import RoomState
 from parley.settings import REPOSITORY
 from scenarios.demo.checks import check_answer, check_room, check_vote
-from scenarios.demo.runner import run_story
 from scenarios.demo.story import Expectation, list_stories, load_story
 from tests.e2e.server import RunningServer
+from tests.e2e.stories import run_and_check
 
 
 def test_all_bundled_stories_are_covered() -> None:
     assert sorted(list_stories()) == ["barbecue", "dating-profile", "day-out", "task-split", "team-lunch", "vacation"]
 
 
-def run_and_check(name: str, url: str, folder: Path) -> tuple[RoomState, str]:
-    """Run a story, assert that its checks pass, and return its room and what it printed."""
-    console = Console(record=True, width=400)
-    assert run_story(load_story(name), url, folder, console) == 0, console.export_text()
-    printed = " ".join(console.export_text().split())
-    with Client(url) as client:
-        return client.get_room_details(re.findall(r"/#/rooms/(\S+)", printed)[-1]), printed
-
-
 def test_a_twin_reports_the_closed_venue(keyless_server: RunningServer, tmp_path: Path) -> None:
     room, _ = run_and_check("day-out", keyless_server.url, tmp_path)
     assert [message.author for message in room.conversation if "closed for repairs" in message.text] == ["omar"]
-
-
-@pytest.fixture(scope="module")
-def barbecue(keyless_server: RunningServer, tmp_path_factory: pytest.TempPathFactory) -> tuple[RoomState, str]:
-    return run_and_check("barbecue", keyless_server.url, tmp_path_factory.mktemp("barbecue"))
 
 
 def test_a_twins_proposal_ends_the_deadlock(barbecue: tuple[RoomState, str]) -> None:

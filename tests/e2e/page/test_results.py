@@ -1,12 +1,8 @@
 """How results are shown, in a real browser."""
 
-from pathlib import Path
-
 from playwright.sync_api import expect
-from rich.console import Console
 
-from scenarios.demo.runner import run_story
-from scenarios.demo.story import load_story
+from parley.client.models import RoomState
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import ApiClient, RunningServer
 
@@ -39,10 +35,8 @@ def test_the_form_for_limits_settles_unread_text_in_a_closed_room(
     expect(asked).to_have_count(0)
 
 
-def test_the_page_shows_the_room_of_the_demo(keyless_server: RunningServer, tab: Tab, tmp_path: Path) -> None:
-    console = Console(record=True, width=400)
-    assert run_story(load_story("barbecue"), keyless_server.url, tmp_path, console) == 0, console.export_text()
-    printed = " ".join(console.export_text().split())
+def test_the_page_shows_the_room_of_the_demo(barbecue: tuple[RoomState, str], tab: Tab) -> None:
+    _, printed = barbecue
     tab.page.goto(printed.rpartition("Room: ")[2].split()[0])
     tab.press("Ana")
     expect(tab.page.get_by_role("log", name="Conversation")).to_contain_text("I propose")
