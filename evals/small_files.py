@@ -15,7 +15,7 @@ import psutil
 
 from evals.bench import Bench
 from evals.faithfulness.lifebench import Life, write_files
-from evals.footprint import SETTLE_S, list_server_pids
+from evals.processes import SETTLE_S, list_server_pids
 from evals.temporary_server import TemporaryServer, temporary_server, wait_until
 from memory.encoders.embedding import LocalEmbedder
 from scenarios.reporting import Figures, Progress, print_table
