@@ -21,13 +21,17 @@ from evals.growth.stepped import stepped_server
 from evals.growth.team import PEOPLE, Team
 from evals.growth.tours import TOURS, everyday
 from evals.prose import ProseGenerator
-from evals.scale.load import TIMEOUT_S, WITHOUT_MAINTENANCE
 from evals.temporary_server import temporary_server
 from scenarios.reporting import Figures, Progress
 
 type Tour = Callable[[Team], None]
 
-_SETTINGS = WITHOUT_MAINTENANCE | {
+_TIMEOUT_S = 7_200
+_LEAP_DAY = "0 0 29 2 *"  # so that no scheduled job falls into a measurement
+_SETTINGS = {
+    "NOW": "",
+    "STORES__RECONCILE": _LEAP_DAY,
+    "INGESTION__NIGHTLY": _LEAP_DAY,
     "ERASURE__REWRITE_AFTER_S": "3600",  # The purge rewrites the stores' files, so it is known to grow.
     "INGESTION__VALUES_DELAY_S": "86400",  # or its job would count for whichever visit comes a minute later
     "SERVE__RATE_LIMIT_SCALE": "1000",
@@ -58,7 +62,7 @@ def run(bench: Bench, _: Progress) -> Result:
     with (
         stepped_server(settings) if is_stepped else _live_server(settings) as (url, state, meter),
         closing(meter),
-        httpx.Client(base_url=url, timeout=TIMEOUT_S) as http,
+        httpx.Client(base_url=url, timeout=_TIMEOUT_S) as http,
         _serve_calendar() as site,
     ):
         reads = 1 if is_stepped else 5

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from evals.imports import OWNER, Message, list_chat_files, load_chat
+from evals.history.imports import OWNER, Message, list_chat_files, load_chat
 
 CHOICE = "Help me choose"
 """Opens each question about a choice."""

@@ -13,11 +13,10 @@ from statistics import median
 
 from evals.bench import Bench, print_progress
 from evals.history.data import Chats, list_choices, load_realtalk, splice_messages, summarise_times
+from evals.history.imports import spread_over_years, upload_chats
 from evals.history.server import ScriptedServer, scripted_server
-from evals.imports import spread_over_years, upload_chats
+from evals.history.stopwatch import ServerStopwatch
 from evals.prose import ProseGenerator
-from evals.scale.chat import generate_questions
-from evals.scale.load import ServerStopwatch
 from scenarios.reporting import Figures, Progress
 
 PARTS = ("parley", "baseline")
@@ -51,7 +50,7 @@ def _measure(bench: Bench, name: str, checkout: Path | None, stages: Sequence[in
     rng.shuffle(questions)
     look_ups = cycle(question.text for question in questions)  # Each stage gets new ones, which no cache has.
     choices = cycle(list_choices(rng))
-    small_talk = generate_questions(ProseGenerator(bench.seed))
+    small_talk = _generate_questions(ProseGenerator(bench.seed))
     count = bench.limit or _QUESTIONS
 
     report: dict[str, Figures] = {}
@@ -147,3 +146,13 @@ def _measure_searches(scripted: ScriptedServer, questions: Sequence[str]) -> dic
         **summarise_times("chat", [answer.request_ms for answer in answers]),
         "entries": scripted.count_entries(),
     }
+
+
+def _generate_questions(prose: ProseGenerator) -> Iterator[str]:
+    """Yield questions about tastes and events. None is repeated, so no cache can answer them."""
+    seen: set[str] = set()
+    while True:
+        question = prose.make_question()
+        if question not in seen:
+            seen.add(question)
+            yield question

@@ -18,11 +18,11 @@ from typing import TextIO
 
 from evals.bench import Bench, print_progress
 from evals.history.data import Chats, Question, list_choices, load_realtalk, score_results, summarise_times
+from evals.history.imports import OWNER_ID, upload_chats
 from evals.history.server import scripted_server
+from evals.history.stopwatch import ServerStopwatch
 from evals.history.systems import Peer, open_embedder, open_hindsight, open_mem0
-from evals.imports import OWNER_ID, upload_chats
 from evals.processes import SETTLE_S
-from evals.scale.load import ServerStopwatch
 from evals.temporary_server import wait_until
 from scenarios.reporting import Figures, Progress, print_table
 

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple, override
 from uuid import uuid4
 
 from evals.history.data import CHOICE
-from evals.imports import OWNER, OWNER_ID, ScriptedReader, is_imported
+from evals.history.imports import OWNER, OWNER_ID, ScriptedReader, is_imported
 from evals.local_endpoint import EndpointResponse, build_completion, find_schema_name
 from evals.temporary_server import TemporaryServer, temporary_server, wait_until
 from parley.system.log import LOG_FILE

@@ -20,9 +20,9 @@ import numpy as np
 from psycopg.conninfo import conninfo_to_dict
 
 from evals.history.data import Chats
-from evals.imports import OWNER_ID, Message
+from evals.history.imports import OWNER_ID, Message
+from evals.history.plain_mem0 import open_plain_mem0
 from evals.local_endpoint import EndpointResponse, LocalEndpoint
-from evals.scale.plain_mem0 import open_plain_mem0
 from evals.temporary_server import NOW, wait_until
 from memory import embedded_postgres
 from memory.encoders.embedding import LocalEmbedder

@@ -7,7 +7,7 @@ from itertools import islice
 from pathlib import Path
 
 from evals.history.data import Question, load_realtalk, score_results, splice_messages
-from evals.imports import Message
+from evals.history.imports import Message
 
 
 def test_only_evidence_within_the_budget_counts() -> None:

@@ -11,11 +11,6 @@ import psutil
 
 from parley.system.processes import list_process_tree
 
-TIMEOUT_S = 7_200
-_LEAP_DAY = "0 0 29 2 *"
-WITHOUT_MAINTENANCE = {"NOW": "", "STORES__RECONCILE": _LEAP_DAY, "INGESTION__NIGHTLY": _LEAP_DAY}
-"""The default settings, except that no scheduled job falls into a measurement."""
-
 
 class Elapsed(NamedTuple):
     """Wall-clock seconds, and CPU seconds of all the server's processes, including Ray and the databases."""
