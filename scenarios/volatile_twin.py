@@ -279,8 +279,8 @@ class VolatileTwin:
             await memory.observe([])
 
     async def get_person(self, uid: str) -> Author:
-        """Return the only person whom the twin knows."""
-        return self.person
+        """Return the twin's person, or anybody else with their ID for a name."""
+        return self.person if uid == self.person.uid else Author(uid=uid, name=uid)
 
     async def list_person_projects(self, person: str) -> list[Project]:
         """Return `PROJECT`."""

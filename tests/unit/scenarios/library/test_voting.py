@@ -153,6 +153,15 @@ def test_with_an_llm_an_agreement_costs_nothing_and_later_advice_reads_it(
     assert "I love quiet games." in str(ana)
 
 
+def test_a_comment_is_read_beside_the_others_words_under_their_own_names(
+    llm: ScriptedLlm, room: Room, ana: Twin, ben: Twin
+) -> None:
+    room.comment(ben, "I love ramen.")
+    room.comment(ben, "Who else?")
+    room.comment(ana, "Not me.")
+    assert "ben: I love ramen." in llm.list_prompts("ExtractionResponse", "Not me.")[-1]
+
+
 @pytest.mark.parametrize("schema", ["ExtractionResponse", "MediatorText"])
 def test_a_comment_can_be_repeated_after_an_outage(llm: ScriptedLlm, room: Room, ana: Twin, schema: str) -> None:
     llm.unavailable_for = {schema}
