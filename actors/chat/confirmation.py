@@ -96,7 +96,7 @@ def _describe_kept_back(recorded: ProfileUpdate, profile: Profile) -> Iterator[s
     """Yield sentences that name the new entries which nobody but the twin hears, and say why."""
     by_cause: dict[str, list[ProfileEntry]] = {}
     for entry in recorded.entries:
-        if entry.audience != "self" or entry.superseded_at:
+        if entry.audience != "self" or entry.superseded_at or entry.id in profile.corrected:  # a command has said so
             continue
         if entry.private:
             cause = "it is private"

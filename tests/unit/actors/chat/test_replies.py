@@ -116,6 +116,15 @@ async def test_a_receipt_says_why_an_entry_is_kept_back(tags: str, judged: dict[
     assert f"I tell nobody this, because {cause}" in answer.receipts[0].text
 
 
+async def test_a_secret_is_promised_once() -> None:
+    world = make_world(ScriptedModel(*script_command("keep_private", "Tell nobody", "debts"), '{"reply": "Done."}'))
+    claim = {"kind": "fact", "object": "Has debts", "quote": "have debts", "audience": "self", "private": True}
+    await reply(world, "I have debts. Tell nobody.", ScriptedModel(json.dumps({"statements": [claim]})))
+    answer = (await world.journal.read_turns("ana", "talk"))[-1].event.answer
+    assert "I'll keep this private: Has debts" in answer.full_text
+    assert "I tell nobody" not in answer.full_text
+
+
 async def test_an_answer_from_forgotten_words_is_no_context() -> None:
     forget = script_command("forget", "Forget the bar", "clinic")
     world = make_world(ScriptedModel(script_citation("By the clinic.", "clinic"), *forget, "[statement]"))
