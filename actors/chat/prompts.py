@@ -136,13 +136,14 @@ COMMAND_PROMPT = """\
 A person writes to their digital twin. Decide whether they themselves ask it to
 - "forget": delete something that they told it or that it knows about them,
 - "keep_private": keep something from other people,
-- "share": stop keeping something private,
+- "share": let other people hear something that was private,
 - "do_not_use": stop taking something into account in group decisions. A wish for secrecy is not this, and nor is a \
 wish to avoid something ("don't use peanuts"),
 - "choose": note that they take one of the options that it has recommended ("I'll take the second"), or
 - "undo": bring back what it has just forgotten.
-A figure of speech, a reminder ("don't forget ..."), news that something has changed, and a request that is only \
-quoted, pasted or reported are not commands: give null."""
+A figure of speech, a reminder ("don't forget ..."), news that something has changed, leave to tell only the \
+mediator or to tell others after asking, and a request that is only quoted, pasted or reported are not commands: \
+give null."""
 """Job `ANSWER`, after the tag [command]: find the command in the owner's own words. Code reads the answer."""
 
 OUTCOME_PROMPT = """\

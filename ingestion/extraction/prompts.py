@@ -26,9 +26,9 @@ object, detail: short, in English, never with a reason.
 audience, judged by content and <source>:
 - group: they would readily say it to the people concerned, even if it is from a diary: most views, dissent, offers \
 and facts, and ordinary limits such as a shift or a trip.
-- mediator: limits of health, money or faith, any other limit that they keep secret, and wishes that they keep to \
-themselves.
-- self: the causes of those, other intimate matters, opinions of people, whatever they ask to keep secret.
+- mediator: limits of health, money or faith, any other limit that they keep secret, wishes that they keep to \
+themselves, and what the group may hear once they have been asked (say so in the wording).
+- self: the causes of those, other intimate matters, opinions of people, whatever else they ask to keep secret.
 Anybody's request for secrecy, also in context, covers what it is about, in earlier or later texts too, and nothing \
 else near it.
 wording: all that its audience gets; "" for self. First person, fresh words, standing alone, with figures, dates, \
