@@ -454,7 +454,7 @@ def _report_recorded(exchange: _Exchange, *, is_statement: bool) -> Answer:
     profile = exchange.fold.profile
     named = [*recorded.entries, *recorded.ended, *recorded.protected, *list_usual(recorded, profile)]
     return Answer(
-        text=" ".join(sentences),
+        text="\n".join(sentences),
         evidence=cite_entries(named),
         recorded=list_changes(recorded, profile),
         links=tuple(links),

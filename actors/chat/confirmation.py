@@ -51,11 +51,14 @@ _NOT_STRICT = "A limit that is not strict rules nothing out. If it should, say s
 _KEPT_STRICT = "To be safe, I treat an intolerance as strict until you mark it “Not strict” in your profile."
 
 _COMPARED_PERIOD = timedelta(weeks=8)
+_MAX_NAMED = 3
 
 
 def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str]:
     """Yield sentences on what was recorded, what that replaces or stands in for, and what it will rule out."""
-    if recorded.entries:
+    if len(recorded.entries) > _MAX_NAMED:  # The sentences on who may hear them name each one.
+        yield f"Recorded {len(recorded.entries)} things."
+    elif recorded.entries:
         yield f"Recorded: {describe_entries(recorded.entries, fold.profile)}.".replace("?.", "?")
     if recorded.ended:
         yield f"This replaces: {describe_entries(recorded.ended, fold.profile)}."
@@ -76,20 +79,29 @@ def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str
         if entry not in muted:
             promises.setdefault(_choose_promise(entry), []).append(entry)
     for promise, entries in promises.items():
-        is_all = len(entries) == len(recorded.entries) and not (recorded.ended or usual or recorded.protected)
+        is_all = _are_named(entries, recorded) and not (recorded.ended or usual or recorded.protected)
         yield f"{promise} this." if is_all else f"{promise}: {describe_entries(entries, fold.profile)}."
 
     if muted:
         yield _VETOES_NOTHING
     elif any(entry.confidential and entry.id not in fold.profile.corrected for entry in hard):  # a command has said so
         yield STILL_COUNTS
-    if sayable := [entry for entry in recorded.entries if entry.audience == "group" and not entry.superseded_at]:
+
+    current = [entry for entry in recorded.entries if not entry.superseded_at]
+    if sayable := [entry for entry in current if entry.audience == "group"]:
         yield describe_wordings(sayable)
+    if confided := [entry for entry in current if entry.audience == "mediator" and entry not in hard]:
+        yield f"Only the mediator may hear, in confidence: {_quote_wordings(confided)}"
     yield from _describe_kept_back(recorded, fold.profile)
     if "kept_strict" in recorded.cautions:
         yield _KEPT_STRICT
     if "unclear_author" in recorded.cautions:
         yield UNCLEAR_AUTHOR
+
+
+def _are_named(entries: Sequence[ProfileEntry], recorded: ProfileUpdate) -> bool:
+    """Return whether the receipt's first sentence names exactly these of its entries, so that "this" is clear."""
+    return len(entries) == len(recorded.entries) <= _MAX_NAMED
 
 
 def _describe_kept_back(recorded: ProfileUpdate, profile: Profile) -> Iterator[str]:
@@ -107,8 +119,8 @@ def _describe_kept_back(recorded: ProfileUpdate, profile: Profile) -> Iterator[s
         by_cause.setdefault(cause, []).append(entry)
 
     for cause, entries in by_cause.items():
-        what = "this" if len(entries) == len(recorded.entries) else f"“{describe_entries(entries, profile)}”"
-        yield f"I tell nobody {what}, because {cause}. You can change that in your profile."
+        what = "this" if _are_named(entries, recorded) else f"“{describe_entries(entries, profile)}”"
+        yield f"I tell nobody {what}, because {cause}. Tell me if I may."
 
 
 def list_usual(recorded: ProfileUpdate, profile: Profile) -> list[ProfileEntry]:
@@ -119,7 +131,11 @@ def list_usual(recorded: ProfileUpdate, profile: Profile) -> list[ProfileEntry]:
 
 def describe_wordings(entries: Iterable[ProfileEntry]) -> str:
     """Quote what the twin may say of these entries where their sources are released."""
-    return "Where you allow it, I may say: " + " ".join(dict.fromkeys(f"“{entry.wording}”" for entry in entries))
+    return f"Where you allow it, I may say: {_quote_wordings(entries)}"
+
+
+def _quote_wordings(entries: Iterable[ProfileEntry]) -> str:
+    return " ".join(dict.fromkeys(f"“{entry.wording}”" for entry in entries))
 
 
 def describe_failure(error: LlmError) -> str:

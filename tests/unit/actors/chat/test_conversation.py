@@ -48,7 +48,7 @@ async def list_passages(world: TwinWorld, asker: str = "ana") -> list[dict[str, 
 
 async def test_the_twin_says_what_it_recorded_and_will_rule_out(either: TwinWorld) -> None:
     answer = await send(either, ALLERGY)
-    assert answer.full_text == "Recorded: Allergic to peanut. I'll rule out options that conflict with this."
+    assert answer.full_text == "Recorded: Allergic to peanut.\nI'll rule out options that conflict with this."
     assert (answer.kind, "".join(either.streamed)) == ("recorded", answer.text)
 
 
@@ -61,8 +61,8 @@ async def test_a_constraint_that_only_raises_questions_is_not_promised_to_veto()
 async def test_the_twin_names_and_cites_what_was_replaced(either: TwinWorld) -> None:
     answer = await send(either, "I love jazz.", "I hate jazz.")
     assert (
-        answer.full_text
-        == "Recorded: Hates jazz. This replaces: Loves jazz. Where you allow it, I may say: “I strongly dislike jazz.”"
+        answer.full_text == "Recorded: Hates jazz.\nThis replaces: Loves jazz.\n"
+        "Where you allow it, I may say: “I strongly dislike jazz.”"
     )
     assert [entry.ended for entry in answer.recorded] == [False, True]
     assert [evidence.id for evidence in answer.evidence] == [entry.id for entry in answer.recorded]

@@ -122,7 +122,7 @@ async def test_a_secret_that_gave_no_entry_is_sent_to_the_form(world: TwinWorld)
 async def test_forget_it_before_a_plain_statement_is_a_figure_of_speech(world: TwinWorld) -> None:
     assert (
         await send(world, "I like hiking.", "forget it, I love karaoke now")
-    ).text == "Recorded: Loves karaoke. Where you allow it, I may say: “I love karaoke.”"
+    ).text == "Recorded: Loves karaoke.\nWhere you allow it, I may say: “I love karaoke.”"
     assert (await send(world, "forget it, I was joking")).pick_list
 
 

@@ -116,6 +116,23 @@ async def test_a_receipt_says_why_an_entry_is_kept_back(tags: str, judged: dict[
     assert f"I tell nobody this, because {cause}" in answer.receipts[0].text
 
 
+async def test_a_long_receipt_names_each_entry_once_under_who_may_hear_it() -> None:
+    world = make_world(ScriptedModel("[statement] [standalone]"))
+    claims = []
+    for thing, audience in {"car": "group", "tent": "group", "boat": "mediator", "loan": "self"}.items():
+        claim = {"kind": "fact", "object": f"Has a {thing}", "quote": f"have a {thing}", "audience": audience}
+        claims.append(claim | {"wording": f"A {thing} is mine."})
+    message = "I have a car. I have a tent. I have a boat. I have a loan."
+    await reply(world, message, ScriptedModel(json.dumps({"statements": claims})))
+
+    answer = (await world.journal.read_turns("ana", "talk"))[-1].event.answer
+    count, group, mediator, nobody = answer.receipts[0].text.splitlines()
+    assert count == "Recorded 4 things."
+    assert group.endswith("I may say: “A car is mine.” “A tent is mine.”")
+    assert mediator == "Only the mediator may hear, in confidence: “A boat is mine.”"
+    assert nobody.startswith("I tell nobody “Has a loan")
+
+
 async def test_a_secret_is_promised_once() -> None:
     world = make_world(ScriptedModel(*script_command("keep_private", "Tell nobody", "debts"), '{"reply": "Done."}'))
     claim = {"kind": "fact", "object": "Has debts", "quote": "have debts", "audience": "self", "private": True}
