@@ -9,10 +9,10 @@ from parley.attributes import OptionAttributes, Phrase, Price
 from parley.identity import PersonId, derive_id
 from parley.issues import Issue
 from parley.issues.assignment import AssignmentIssue
-from parley.issues.base import describe_candidates
 from parley.issues.choice import ChoiceIssue, SubsetIssue
 from parley.issues.time import TimeIssue
 from parley.options import Candidate
+from parley.profile.description import describe_recurrence, format_period
 from parley.records import Value
 from parley.rooms.question import RoomQuestion
 from parley.schedule import Period, Recurrence
@@ -100,8 +100,9 @@ class Facts(Value):
         """Return one line for each fact: meetings, costs, dishes and then tasks, with times in `zone`."""
         lines = []
         for meeting in self.meetings:
-            time = describe_candidates([meeting.to_candidate(zone)], zone)
-            lines.append(time + _name_people(meeting.people, get_name))
+            series = meeting.to_candidate(zone).series
+            time = describe_recurrence(series) if series else format_period(meeting.start, meeting.end, zone)
+            lines.append(f"{meeting.label}: {time}{_name_people(meeting.people, get_name)}")
         for cost in self.costs:
             amount = cost.price.description + _name_people(cost.people, get_name)
             lines.append(f"{cost.label}: {amount}")
