@@ -6,7 +6,7 @@ import { formatTime, joinParts } from "../lib/format.js";
 import { createUnreadBadge } from "../lib/tabs.js";
 import { actions, button, fold, tag } from "../lib/widgets.js";
 import { renderProposal } from "../room/proposal.js";
-import { mayAnswer, renderAskedAgain, renderResponse } from "../room/response.js";
+import { mayAnswer, renderCautions, renderResponse } from "../room/response.js";
 import { renderEmailSettings } from "./email.js";
 import { renderQuestion } from "./questions.js";
 
@@ -99,7 +99,7 @@ function renderProposed(me, room) {
     { role: "group", "aria-label": `Proposal: ${title}` },
     h("a", { href: path`#/rooms/${room_id}` }, title),
     debate.notice && h("p.standing.fair", debate.notice),
-    renderAskedAgain(debate),
+    renderCautions(debate),
     renderProposal(debate.proposal, room.you.for_you),
     renderResponse(room, me.uid, reload),
   );

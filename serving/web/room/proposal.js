@@ -20,6 +20,7 @@ const renderItem = (text) => h("li", { dir: "auto" }, text);
 
 /**
  * All that an agreement names: the headline, the decision and its facts. A planner's words are shown as typed.
+ * The facts repeat the decision, so only the reader's own are unfolded.
  * @param {Api.ShownProposal} proposal @param {string[]} forYou The facts that ask something of the reader.
  */
 export function renderProposal({ author, headline, decision, fact_lines }, forYou = []) {
@@ -28,7 +29,7 @@ export function renderProposal({ author, headline, decision, fact_lines }, forYo
     h("h2.headline", { dir: "auto" }, headline),
     renderForYou(forYou),
     author === "mediator" ? renderMarkdown(decision) : renderTypedText(decision),
-    otherFacts.length > 0 && h("ul.facts", { "aria-label": "Facts" }, otherFacts.map(renderItem)),
+    otherFacts.length > 0 && h("details", h("summary", "What was checked"), h("ul.facts", otherFacts.map(renderItem))),
   ];
 }
 
@@ -59,12 +60,16 @@ function dropMarkup(line) {
   return filled.join(" · ");
 }
 
+/** @param {Api.OwnAnswer["twin"]} twin */
+export const isAgainst = (twin) => twin === "against" || twin === "impossible";
+
 /**
  * What the reader's twin has against the proposal.
  * @param {Api.OwnAnswer} own
  */
-export function renderTwinView({ twin, reasons, objection }) {
-  if (twin !== "against" && twin !== "impossible") return null;
+export function renderTwinView({ twin, reasons, objection, response }) {
+  const isOverruled = twin === "against" && response === "agreed";
+  if (!isAgainst(twin) || isOverruled || response === "objected") return null;
   const title = twin === "against" ? "Your twin is against this" : "Your twin finds this not possible for you";
   return h(
     ".twin-view",

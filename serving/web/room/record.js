@@ -7,7 +7,7 @@ import { renderMarkdown } from "../lib/markdown.js";
 import { actions, button, openFormDialog, quietButton, submitButton, tag } from "../lib/widgets.js";
 import { changeRoom, closeRoom, renderMediation, renderNextStep, renderReversal } from "./manage.js";
 import { renderForYou, renderImpossible, renderProposal } from "./proposal.js";
-import { mayAnswer, renderAskedAgain } from "./response.js";
+import { mayAnswer, renderCautions } from "./response.js";
 import { isActive } from "./status.js";
 import { renderTimeline } from "./timeline.js";
 import { describeTime, isDated } from "./times.js";
@@ -38,7 +38,7 @@ function renderDebated(state) {
   return [
     h("p.kicker", nameProposal(state)),
     notice && h("p.standing", { class: proposal.is_vetoed || isRejected ? "bad" : "fair" }, notice),
-    mayAnswer(state) && renderAskedAgain(state.debate),
+    mayAnswer(state) && renderCautions(state.debate),
     renderImpossible(impossible),
     renderProposal(proposal, isRejected ? [] : state.for_you),
   ];

@@ -5,7 +5,7 @@ import { put } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { actions, button, checkbox, field, openFormDialog, quietButton, submitButton, toast } from "../lib/widgets.js";
 import { renderDelegation } from "./ballot.js";
-import { renderChanges, renderTwinView } from "./proposal.js";
+import { isAgainst, renderChanges, renderTwinView } from "./proposal.js";
 
 export const ASKED_AGAIN = "This has changed since you answered, so you are asked again.";
 export const AGREEMENT_IS_COUNTED = "Everybody in the room sees how many agree.";
@@ -24,11 +24,13 @@ export const mayAnswer = ({ status, debate }) =>
   status === "open" && Boolean(debate?.proposal && debate.you) && !debate.is_under_review;
 
 /**
- * What has changed since the reader answered, if they are asked again.
+ * What the reader should know before the proposal: what their twin has against it, and what changed since they answered.
  * @param {Api.PublicDebate} debate
  */
-export const renderAskedAgain = ({ proposal, you }) =>
-  you.is_asked_again && h(".stack.asked-again", h("p", ASKED_AGAIN), renderChanges(proposal));
+export const renderCautions = ({ proposal, you }) => [
+  renderTwinView(you),
+  you.is_asked_again && h(".stack.asked-again", h("p", ASKED_AGAIN), renderChanges(proposal)),
+];
 
 /**
  * The parts belong directly in the proposal's card, where the buttons stay in view while it is read.
@@ -52,22 +54,17 @@ export function renderResponse({ room_id: id, debate: { proposal, you }, convers
     );
   };
   if (you.response !== "none")
-    return [
-      you.response === "delegated" && renderTwinView(you),
-      actions(
-        h("p.answered", { role: "status" }, RECEIPTS[you.response]),
-        you.response !== "agreed" && quietButton("Agree", agree),
-        you.response !== "objected" && quietButton("Object", object),
-      ),
-    ];
+    return actions(
+      h("p.answered", { role: "status" }, RECEIPTS[you.response]),
+      you.response !== "agreed" && quietButton("Agree", agree),
+      you.response !== "objected" && quietButton("Object", object),
+    );
 
-  const twinView = renderTwinView(you);
   return [
-    twinView,
     h(
       ".actions.answer-bar",
-      button("Agree", agree, { class: !twinView && "primary" }),
-      button("Object", object, { class: Boolean(twinView) && "primary" }),
+      button("Agree", agree, { class: !isAgainst(you.twin) && "primary" }),
+      button("Object", object, { class: isAgainst(you.twin) && "primary" }),
     ),
     h(".actions.answer-terms", h("small", AGREEMENT_IS_COUNTED), renderDelegation(id, uid, reload)),
   ];
