@@ -233,11 +233,10 @@ function renderPreview(
   );
   const recipients = others.length > 0 && `This goes to ${formatNames(others.map((uid) => names[uid]))}. `;
   const isSecret = Boolean(earlier?.config.is_secret);
-  const secrecy = isSecret ? "Votes are secret." : "Votes are public.";
   const mode = createModeSwitch(preview.mode, preview.may_debate);
   mode.setSecret(isSecret);
   fields.addEventListener("change", () => mode.setSecret(fields.querySelector("[value=secret]:checked") !== null));
-  const summary = h(".stack", renderSummary(preview), h("small", recipients, secrecy, " It closes within three days."));
+  const summary = h(".stack", renderSummary(preview), h("small", recipients, "It closes within three days."));
   const showFields = () => {
     summary.remove();
     edit.remove();

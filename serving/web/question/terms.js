@@ -9,7 +9,8 @@ import { findInstant, readClock } from "../lib/zones.js";
 
 const MODES = {
   debate: "The twins debate, and the mediator, an AI, writes one proposal. Everybody agrees or objects.",
-  poll: "Everybody marks each option, and the votes are counted.",
+  poll: "Everybody marks each option, and sees the others’ marks.",
+  secret: "Everybody marks each option in secret.",
 };
 const SWITCHES = { debate: "Let the twins debate instead", poll: "Just vote instead" };
 
@@ -19,16 +20,16 @@ const SWITCHES = { debate: "Let the twins debate instead", poll: "Just vote inst
  */
 export function createModeSwitch(mode, mayDebate) {
   const element = h(".spread.mode", { role: "group", "aria-label": "Debate or poll" });
-  /** @param {typeof mode} chosen @param {boolean} maySwitch */
-  const show = (chosen, maySwitch) => {
+  /** @param {typeof mode} chosen @param {boolean} isSecret */
+  const show = (chosen, isSecret) => {
     const other = chosen === "debate" ? "poll" : "debate";
-    redraw(element, [chosen, maySwitch], () => [
-      h("p", h("b", `A ${chosen}`), h("small", MODES[chosen])),
-      maySwitch && quietButton(SWITCHES[other], () => show((mode = other), true)),
+    redraw(element, [chosen, isSecret], () => [
+      h("p", h("b", `A ${chosen}`), h("small", MODES[isSecret ? "secret" : chosen])),
+      mayDebate && !isSecret && quietButton(SWITCHES[other], () => show((mode = other), false)),
     ]);
   };
   /** Secret votes always make a poll. @param {boolean} isSecret */
-  const setSecret = (isSecret) => show(isSecret ? "poll" : mode, mayDebate && !isSecret);
+  const setSecret = (isSecret) => show(isSecret ? "poll" : mode, isSecret);
   return { element, setSecret, read: () => mode };
 }
 
