@@ -70,7 +70,7 @@ _WHICH = {
     "forget": "I have forgotten nothing yet. Pick what to forget, by its number:",
     "keep_private": "I can't tell which entry you mean, so it is not private yet. Pick it by its number:",
     "do_not_use": "Nothing has changed yet. Pick what to stop using in decisions, by its number:",
-    "share": "Nothing has changed yet. Pick what I may say, by its number:",
+    "share": "Nothing has changed yet. Pick what I may tell the group, by its number:",
 }
 _MAX_LISTED = 4
 _MAX_PICKABLE = 8

@@ -40,8 +40,9 @@ true public one or none, never a pretext. A safety rule that names nobody and no
 If you `may_ask_twins`, and somebody may have what meets a need or makes a trade possible, first put up to three \
 private questions in `ask_twins`, and write nothing else. No person sees them. Twins know much more than you were told.
 Of the members whom you `may_ask`, ask one in `ask_people` only if their answer would change the decision or is \
-needed to explain it, or rather than give a large task to somebody of whom nothing is known. Use under 45 words, and \
-reveal nobody else's confidence. To ask for permission, give the reason, and put into `sentence` the exact words, in \
+needed to explain it, or rather than give a large task to somebody of whom nothing is known. Ask one thing, in under \
+45 words, and reveal nobody else's confidence. \
+To ask for permission, give the reason, and put into `sentence` the exact words, in \
 the first person, that the others would be told. Never seek permission for health, money or faith, or repeat a \
 question. Propose beside your questions, unless nothing sensible can be proposed without the answer and you \
 `may_wait_for_answers`.
