@@ -99,7 +99,8 @@ def ask_about_links(profile: Profile) -> list[Question]:
     ]
     lines = ["These entries may be out of date. They hold until you agree to a change."]
     lines += [f"{part.candidate}. {part.label}" for part in parts]
-    lines.append("To agree to some and keep the others, answer with their numbers, separated by commas.")
+    if len(parts) > 1:
+        lines.append("To agree to some and keep the others, answer with their numbers, separated by commas.")
 
     cited = {id for part in parts for id in part.evidence}
     question = Question(

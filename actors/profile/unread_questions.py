@@ -22,12 +22,12 @@ _CAUSES: dict[UnreadCause, str] = {
 def ask_about_unread(profile: Profile, sources: Sequence[UnreadSource], *, holds_up_decision: bool) -> list[Question]:
     """List the one question about the `sources` with unread text, if it is due.
 
-    Text that will be read in a moment brings no question by itself.
+    It waits while any text is being read, because that may hold the very limits that it asks for.
 
     Args:
         holds_up_decision: A closed room is provisional until the person answers, even if no text is unread any more.
     """
-    is_due = holds_up_decision or any(source.cause != "awaited" for source in sources)
+    is_due = holds_up_decision or (sources and all(source.cause != "awaited" for source in sources))
     return [_ask_to_confirm_limits(profile, sources)] if is_due else []
 
 
@@ -59,4 +59,4 @@ def _explain_causes(sources: Sequence[UnreadSource]) -> Iterator[str]:
     for cause, sentence in _CAUSES.items():
         names = [source.file or "your messages" for source in sources if source.cause == cause]
         if names:
-            yield sentence.format(f"{names[0]} and elsewhere" if len(set(names)) > 1 else names[0])
+            yield sentence.format(f"{names[0]} and other texts" if len(set(names)) > 1 else names[0])

@@ -58,8 +58,15 @@ async def test_all_sources_share_one_question_that_lists_the_known_limits(group:
     await send(group.world, SENTENCE)
 
     [question] = await (await group.world.twin("ana")).editor.list_questions()
-    assert "in notes.md and elsewhere." in question.text
+    assert "in notes.md and other texts." in question.text
     assert "knows: Allergic to kiwi." in question.text
+
+
+async def test_the_question_waits_while_other_text_is_being_read(group: Group) -> None:
+    await import_unread(group, "notes.md")
+    assert await list_kinds(group) == ["limits"]
+    await append(group, WordsPosted(project=PROJECT, text="I am allergic to prawns.", message="m1"))
+    assert await list_kinds(group) == []
 
 
 async def test_only_a_new_source_asks_again(group: Group) -> None:
