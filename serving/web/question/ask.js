@@ -220,7 +220,9 @@ function renderPreview(
   };
 
   const size = Object.keys(names).length;
-  const expected = expectedField(size > 1 ? size : null);
+  // A room for members knows whom it awaits. One with a link closes by itself only if it has a number.
+  const asksGuestsAgain = size > 1 && earlier?.config.proposal.admits_guests;
+  const expected = expectedField(asksGuestsAgain ? size : null);
   const mayAddGuests = size > 1 && me.may_invite && !earlier && !isSample(project);
   const projectName = input("project_name", { required: true, maxlength: 200, value: projectTitle });
   const fields = h(
@@ -229,7 +231,7 @@ function renderPreview(
     field("Title", input("title", { required: true, maxlength: MAX_TITLE, value: title, dir: "auto" })),
     editor.element,
     renderTopics(understanding.topics),
-    renderTerms(names, votingRules, earlier, expected, !existing && field("Name of the project", projectName)),
+    renderTerms(names, votingRules, earlier, !existing && field("Name of the project", projectName)),
   );
   const recipients = others.length > 0 && `This goes to ${formatNames(others.map((uid) => names[uid]))}. `;
   const isSecret = Boolean(earlier?.config.is_secret);
@@ -256,8 +258,8 @@ function renderPreview(
     existing &&
       sharesLink &&
       h("p", "You are the only member so far. Those who join the project later can take part too."),
-    size === 1 && expected,
-    mayAddGuests && guestsCheckbox(expected.querySelector("input")),
+    (size === 1 || asksGuestsAgain) && expected,
+    mayAddGuests && guestsCheckbox(expected),
     actions(
       h("button.primary", others.length || earlier ? "Ask the group" : "Get the link"),
       quietButton("Change the question", goBack),

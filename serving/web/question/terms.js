@@ -1,7 +1,7 @@
 // The terms of a new room: who sees the votes, when it closes, who takes part and how it counts.
 
 import { fieldProblem } from "../lib/api.js";
-import { h, redraw } from "../lib/dom.js";
+import { fill, h, redraw } from "../lib/dom.js";
 import { getViewerZone } from "../lib/format.js";
 import { withSearch } from "../lib/people.js";
 import { checkbox, field, input, quietButton, select } from "../lib/widgets.js";
@@ -44,23 +44,13 @@ export const expectedField = (value) =>
 /** @param {Fields} data */
 export const readExpected = (data) => Number(data.get("expected")) || null;
 
-/** @param {HTMLInputElement} expected It follows the number of guests. */
+/** @param {HTMLElement} expected The field for the size of the group, which matters only with guests. */
 export function guestsCheckbox(expected) {
-  let counted = 0;
-  const onchange = () => {
-    const isTicked = box.querySelector("input").checked;
-    const guests = isTicked ? number.valueAsNumber || 1 : 0;
-    details.hidden = !isTicked;
-    number.disabled = !isTicked;
-    if (expected.value) expected.valueAsNumber += guests - counted;
-    counted = guests;
-  };
-  const box = checkbox("Also invite guests with a link", { name: "guests", onchange });
-  const number = input("guest_count", { type: "number", min: 1, value: 1, onchange });
-  const hint =
-    "The room waits for them, and more need your approval. The twins leave out the project’s posts and notes.";
-  const details = h("div", { hidden: true }, field("Number of guests", number, hint));
-  return h(".stack", box, details);
+  const details = h(".stack");
+  const hint = h("small", "The twins leave out the project’s posts and notes.");
+  /** @param {ControlEvent} event */
+  const onchange = ({ target }) => fill(details, target.checked && [hint, expected]);
+  return h(".stack", checkbox("Also invite guests with a link", { name: "guests", onchange }), details);
 }
 
 /** @param {string} [closesAt] */
@@ -90,21 +80,20 @@ export const optionalCheckbox = (uid, name, checked = false) =>
  * @param {Record<string, string>} members Names by UID.
  * @param {Record<string, string>} votingRules
  * @param {Api.RoomState | undefined} earlier The room whose people are asked again, as secretly as before.
- * @param {HTMLElement} expected The field for the size of the group. The caller places it if the asker is alone.
  * @param {Child} extra More fields for the folded part.
  */
-export function renderTerms(members, votingRules, earlier, expected, extra) {
+export function renderTerms(members, votingRules, earlier, extra) {
   const size = Object.keys(members).length;
   return [
     renderSecrecy(Boolean(earlier?.config.is_secret)),
-    h(".grid", deadlineField(), size > 1 && expected),
+    deadlineField(),
     h(
       "details",
       h("summary", "More settings"),
       h(
         ".stack.inset",
         extra,
-        size > 1 && !earlier && renderParticipants(members, expected.querySelector("input")),
+        size > 1 && !earlier && renderParticipants(members),
         field("Voting rule of a poll", select("rule", [["", "Automatic"], ...Object.entries(votingRules)])),
         checkbox("Add “Abstain” to lists of options", { name: "abstention" }),
       ),
@@ -152,17 +141,11 @@ function renderSecrecy(isSecret) {
   );
 }
 
-/** @param {Record<string, string>} members @param {HTMLInputElement} expected It follows the ticks. */
-function renderParticipants(members, expected) {
+/** @param {Record<string, string>} members */
+function renderParticipants(members) {
   const names = Object.values(members);
   const entries = Object.entries(members);
-  /** @param {ControlEvent} event */
-  const onchange = ({ target }) => {
-    if (expected.value) expected.valueAsNumber += target.checked ? 1 : -1;
-  };
-  const seats = entries.map(([uid, name]) =>
-    checkbox(name, { name: "participant", value: uid, checked: true, onchange }),
-  );
+  const seats = entries.map(([uid, name]) => checkbox(name, { name: "participant", value: uid, checked: true }));
   const optional = entries.map(([uid, name]) => optionalCheckbox(uid, name));
   return h(
     "fieldset",

@@ -37,7 +37,8 @@ export function renderBackLink({ isParticipant, is_guest, project }) {
  */
 export function createScreen(first, remove) {
   const isAlone = first.participants.length === 1; // The organiser has come for the link.
-  const awaitsGuests = first.config.proposal.admits_guests && first.participants.length < first.config.expected;
+  const expected = first.config.expected ?? Infinity;
+  const awaitsGuests = first.config.proposal.admits_guests && first.participants.length < expected;
   const ballot = createOwnBallot(first);
   const shared = createSharedParts(remove);
   const participation = createParticipation(isAlone || awaitsGuests);

@@ -227,15 +227,15 @@ def test_taps_and_terms_up_to_the_first_proposal(
     founder.tab.unfold("Invite people")
     founder.tab.press("Create and copy a link")
     link = founder.tab.page.get_by_label("Invitation link").input_value()
+    founder.tab.page.reload()  # The link starts the debate again, and the guest is to find its proposal.
+    expect(founder.tab.record.get_by_role("button", name="Agree")).to_be_visible()
     guest = Newcomer("Guest", open_phone(link))
     guest.write("What is your name?", "Gita")
-    guest.tap("Join")
-    guest.tab.expect_text("Waiting for")
+    guest.tap("Agree")
+    expect(guest.tab.record).to_contain_text("You have agreed.")
     guest.read()
-    founder.tab.press("Approve")
-    read_proposal(guest)
 
-    for person, max_taps in ((founder, 10), (member, 7), (guest, 1)):
+    for person, max_taps in ((founder, 10), (member, 7), (guest, 2)):  # The guest has also agreed.
         print(person.describe())
         assert len(person.taps) <= max_taps
         assert len(person.terms) <= 8
@@ -495,7 +495,7 @@ def test_operator_role_can_be_withdrawn(ana: Organiser, shared: RunningServer) -
     assert_problem(ana.http.get("/settings"), 403)
 
 
-def test_new_member_gets_a_seat_by_voting_until_removed(ana: Organiser, visit: Visitors) -> None:
+def test_new_member_has_a_seat_until_removed(ana: Organiser, visit: Visitors) -> None:
     uid = ana.invite(gran := visit(), "Gran", to_body(ana.http.post(f"{ana.project}/links", json={}).json()["url"]))
     gran.put(f"{ana.room}/votes/{uid}", json={"option": "Pizza"}).raise_for_status()
     assert gran.get(f"{ana.room}/details").json()["people"]["participants"] == [ana.uid, uid]

@@ -133,7 +133,8 @@ def test_guests_are_invited_from_the_preview(server: RunningServer, client: ApiC
     tab.type("What shall we decide?", "Lunch: pizza or sushi?")
     tab.press("Continue")
     tab.page.get_by_label("Also invite guests").check()
-    tab.type("Number of guests", "3")
+    expect(tab.page.get_by_label("How many are you?")).to_be_empty()
+    tab.type("How many are you?", "5")
     tab.check_layout("preview-guests")
     tab.press("Ask the group")
 
