@@ -505,7 +505,8 @@ class Operations:
         """Accept an invitation. Safe to repeat.
 
         One to the project makes you a member: members and planners can then ask your twin and include it in
-        rooms. A link for guests only gives you a seat in the rooms to which it leads.
+        rooms. You get a seat in the open rooms that were put to all members. A link for guests only gives you a
+        seat in the rooms to which it leads.
         """
 
     @operation("GET", "/projects/{id}/messages", query=["limit", "offset"])

@@ -23,7 +23,7 @@ from serving.api.people import remove_from_project
 from serving.api.projects import refuse_sample
 from serving.api.schema import Schema, ShownLink, Uid
 from serving.api.submissions.ballots import VoteIn, predict_ratings
-from serving.api.submissions.seats import JoinOut, end_consent, take_seat, vacate_seat
+from serving.api.submissions.seats import JoinOut, end_guest_consent, seat_in_open_rooms, take_seat, vacate_seat
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, is_invited, is_member, is_self, manages_room, owns_project
 from serving.auth.tokens import LOCAL_ISSUER
@@ -287,6 +287,7 @@ async def join_project(services: Services, access: Access, id: Uid, uid: Uid, bo
     """Accept an invitation. Safe to repeat.
 
     One to the project makes you a member: members and planners can then ask your twin and include it in rooms.
+    You get a seat in the open rooms that were put to all members.
     A link for guests only gives you a seat in the rooms to which it leads.
     """
     refuse_sample(id, uid)
@@ -300,9 +301,9 @@ async def join_project(services: Services, access: Access, id: Uid, uid: Uid, bo
 
     if body.room or body.vote or body.agree:
         raise RequestError("This invitation is not for a room.", 422, "Leave `room`, `vote` and `agree` out.")
-    if uid in await services.memberships.list_guests(id):  # What they allowed for a seat is not for all members.
-        await end_consent(uid, id, services)
+    await end_guest_consent(uid, id, services)
     await services.memberships.join(id, uid, link.id if link else None, needs_invitation=not access.caller.owner)
+    await seat_in_open_rooms(uid, id, services)
     return JoinOut(role="member", vote_counts=False)
 
 

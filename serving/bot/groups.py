@@ -9,12 +9,10 @@ from babel.dates import LOCALTZ
 from memory.bot.store import LinkedGroup
 from parley.identity import derive_uid_stem, fit_title
 from parley.people import Project
-from serving.api.invitations import join_project
-from serving.api.participants import add_participant
 from serving.api.people import get_person, leave_project
 from serving.api.privacy import DisclosureIn, change_disclosure
-from serving.api.rooms import list_rooms
 from serving.api.sessions import make_person
+from serving.api.submissions.seats import end_guest_consent, seat_in_open_rooms
 from serving.auth.rules import owns_project
 from serving.auth.tokens import OWNER
 from serving.bot.context import BotMember, ChatBot
@@ -121,8 +119,9 @@ async def join(bot: ChatBot, update: Incoming, chat: str, mode: str) -> str:
     member = await bot.find_member(user=update.user) or await _register(bot, update, group)
     person = await member.call(get_person, member.uid)
 
-    # Being in the group is their invitation.
-    await join_project(bot.services, bot.authorise(OWNER), group.project, member.uid)
+    # Being in the group is their invitation. Their seats come last, so that their twin knows whether it may speak.
+    await end_guest_consent(member.uid, group.project, bot.services)
+    await bot.services.memberships.join(group.project, member.uid, needs_invitation=False)
     await bot.store.add_member(group.project, member.uid)
     await member.call(change_disclosure, member.uid, group.project, DisclosureIn.model_validate({"mode": mode}))
     if update.user == group.founder:
@@ -132,9 +131,7 @@ async def join(bot: ChatBot, update: Incoming, chat: str, mode: str) -> str:
     advice = bot.spell("Tell your twin what matters to you, or send it files and voice notes. /help has the rest.")
     zone = f"Your time zone is {person.timezone}. To change it: {bot.spell('/timezone')} Europe/Lisbon"
     await member.screen.note(update.id, Card([Titled(f"You have joined “{group.title}”", advice), zone]))
-    for room in await member.call(list_rooms, group.project):
-        if room.status == "open" and (await bot.services.rooms.view(room.room_id)).config.admits(member.uid):
-            await member.call(add_participant, room.room_id, member.uid)
+    await seat_in_open_rooms(member.uid, group.project, bot.services)
     return ""
 
 

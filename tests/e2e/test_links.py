@@ -9,7 +9,7 @@ import pytest
 
 from serving.auth.tokens import issue_local_token
 from tests.e2e.choir import Choir, offer
-from tests.e2e.server import ApiClient, RunningServer, assert_problem
+from tests.e2e.server import ApiClient, RunningServer, assert_problem, wait_for
 
 type Link = dict[str, str]
 
@@ -135,6 +135,18 @@ def test_asking_again_and_reopening_revive_no_link(choir: Choir) -> None:
     for organiser in ("ana", "ben"):
         ask_again(choir, first, by=organiser)
     assert [preview(choir, link).status_code for link in (expired, revoked, orphaned)] == [404] * 3
+
+
+def test_a_new_member_is_asked_what_is_open_to_all(choir: Choir) -> None:
+    for_all = choir.ask(others=("ben",))
+    choir.ask()  # Ben is left out, so it is for chosen people.
+    choir.join("cleo", choir.link).raise_for_status()
+    waiting = wait_for(lambda: choir.get_own("cleo", "news").json()[choir.id]["waiting"], "the room waits for her")
+    assert [room["room_id"] for room in waiting] == [for_all]
+
+    choir["cleo"].api.remove_participant(for_all, choir.uid("cleo"))
+    choir.join("cleo", choir.link).raise_for_status()
+    assert choir.get_own("cleo", "rooms").json() == []
 
 
 def test_new_members_revive_no_link_of_an_abandoned_project(choir: Choir, client: ApiClient) -> None:

@@ -1,5 +1,6 @@
 """Gives a newcomer a seat in a room or asks its organiser for one, and takes a seat away."""
 
+from contextlib import suppress
 from typing import Literal
 
 from pydantic import Field
@@ -8,8 +9,9 @@ from memory.accounts.links import InvitationLink, SeatRequest
 from negotiation.commands import TakeSeat, VacateSeat
 from negotiation.shared.seats import ApprovalNeeded, name_newcomers
 from negotiation.view import RoomView
+from parley.errors import RequestError
 from parley.events.twin import ConsentChanged
-from parley.identity import new_transaction, twin_address
+from parley.identity import new_transaction, parse_owner, twin_address
 from parley.journal import NewEvent
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import DisclosureChange
@@ -99,6 +101,15 @@ async def seat_member(person: str, room: str, services: Services, *, is_approved
     await services.rooms.submit(room, TakeSeat(join, "given" if is_approved else "not_needed"))
 
 
+async def seat_in_open_rooms(person: str, project: str, services: Services) -> None:
+    """Seat a new member in the open rooms that were put to the whole project, except those that they have left."""
+    for stream in await services.adapters.journal.find_rooms("open_rooms", projects=[project], person=None):
+        view = await services.rooms.find(parse_owner(stream))
+        if view and view.config.admits(person):
+            with suppress(RequestError):  # A room that is full or has just been cancelled must not fail their joining.
+                await seat_member(person, view.id, services, is_approved=False)
+
+
 async def _request_seat(join: Joined, vote: VoteIn | None, view: RoomView, services: Services) -> None:
     """Keep a person's wish to join, with their vote, and tell the room's opener or else the project's owner."""
     config = view.config
@@ -134,6 +145,12 @@ async def has_place(person: str, project: str, services: Services) -> bool:
     """Return whether a person is a member of a project, or a guest in one of its rooms."""
     is_member = project in await services.adapters.registry.get_memberships(person)
     return is_member or person in await services.memberships.list_guests(project)
+
+
+async def end_guest_consent(person: str, project: str, services: Services) -> None:
+    """End the consent of a guest who is about to become a member. What they allowed for a seat is not for everybody."""
+    if person in await services.memberships.list_guests(project):
+        await end_consent(person, project, services)
 
 
 async def end_consent(person: str, project: str, services: Services) -> None:
