@@ -55,8 +55,9 @@ function showQrCode(subject, link) {
  * The link to a project or, with `room`, to one of its rooms. `subject` accompanies it in messages.
  * @param {Session} me @param {string} project @param {string} subject @param {string} room
  * @param {string} warning What creating it does besides.
+ * @param {boolean} awaitsMembers The project's link serves as long as the room has none of its own.
  */
-export function renderInvitationLink(me, project, subject, room = null, warning = "") {
+export function renderInvitationLink(me, project, subject, room = null, warning = "", awaitsMembers = false) {
   const element = h(".stack");
   /** @param {string} link */
   const revoke = (link) =>
@@ -105,7 +106,10 @@ export function renderInvitationLink(me, project, subject, room = null, warning 
   };
   const load = async () => {
     const links = await get("/projects/{id}/links", { id: project });
-    const link = links.find(({ role, rooms }) => (room ? rooms.includes(room) : role === "member"));
+    const forMembers = links.find(({ role }) => role === "member");
+    const forGuests = links.find(({ rooms }) => rooms.includes(room));
+    const isForProject = !room || Boolean(awaitsMembers && forMembers && !forGuests);
+    const link = isForProject ? forMembers : forGuests;
     fill(
       element,
       renderLinkNotice(link ?? me.page),
@@ -113,10 +117,11 @@ export function renderInvitationLink(me, project, subject, room = null, warning 
       link ? renderLink(link) : actions(button("Create and copy a link", create, { class: "primary" })),
       h(
         "small",
-        room
-          ? "Anybody with the link can answer as a guest. They see nothing else of the project."
-          : "Anybody with the link can join this project, and then sees its members, notes and decisions.",
+        isForProject
+          ? "Anybody with the link can join this project, and then sees its members, notes and decisions."
+          : "Anybody with the link can answer as a guest. They see nothing else of the project.",
       ),
+      room && isForProject && actions(quietButton("Invite guests to this question only", create)),
     );
   };
   load();

@@ -187,6 +187,7 @@ function renderPreview(
   const project = existing || `${slugify(projectTitle) || "project"}-${randomId(4)}`;
   const attempt = randomId(); // A retry finds the same room.
   const others = Object.keys(names).filter((uid) => uid !== me.uid);
+  const awaitsMembers = sharesLink && Boolean(existing) && Object.keys(guests).length === 0;
   const editor = createIssueEditor(understanding, { question, zone: preview.timezone, now: preview.asked_at });
   /** @param {Fields} data */
   const ask = async (data) => {
@@ -215,7 +216,8 @@ function renderPreview(
     if (!existing)
       await put("/projects/{id}", { id: project, body: { title: data.get("project_name"), members: [me.uid] } });
     const room = await openRoom(request, understanding, attempt);
-    if (needsLink) await post("/projects/{id}/links", { id: project, body: { room } });
+    if (awaitsMembers) await ensureProjectLink(project);
+    else if (needsLink) await post("/projects/{id}/links", { id: project, body: { room } });
     navigate(path`#/rooms/${room}`);
   };
 
@@ -255,9 +257,7 @@ function renderPreview(
     summary,
     fields,
     mode.element,
-    existing &&
-      sharesLink &&
-      h("p", "You are the only member so far. Those who join the project later can take part too."),
+    awaitsMembers && h("p", "You are the only member so far. Whoever joins with the project’s link is asked too."),
     (size === 1 || asksGuestsAgain) && expected,
     mayAddGuests && guestsCheckbox(expected),
     actions(
@@ -268,6 +268,12 @@ function renderPreview(
     Object.keys(guests).length > 0 &&
       h("small", "Guests are not asked. To ask them too, choose “Ask them something else” in their room."),
   );
+}
+
+/** Create the link for members, unless there is one that may have been sent already. @param {string} id */
+async function ensureProjectLink(id) {
+  const links = await get("/projects/{id}/links", { id });
+  if (!links.some(({ role }) => role === "member")) await post("/projects/{id}/links", { id, body: {} });
 }
 
 /** @param {Api.IssueRequest} issue @param {string[]} participants @param {boolean} offersAbstention */

@@ -54,10 +54,11 @@ export function createParticipation(showsLink) {
     people.present(isActive(state), false);
     redraw(seatOffer, maySit, () => maySit && renderSeatOffer(state));
     const warning = warnOfGuests(state);
+    const awaitsMembers = participants.length === 1 && config.open_to_members && !warning;
     redraw(
       link,
       [mayInvite, warning],
-      () => mayInvite && renderInvitationLink(me, project, state.title, room_id, warning),
+      () => mayInvite && renderInvitationLink(me, project, state.title, room_id, warning, awaitsMembers),
     );
     redraw(seats, [participants, state.voted, state.optional, state.removed, status], () => renderPeople(state));
   };

@@ -127,6 +127,20 @@ def test_an_empty_project_has_one_box(server: RunningServer, client: ApiClient, 
     expect(tab.page.get_by_label("Your message")).to_be_focused()
 
 
+def test_a_lone_organiser_has_one_link_to_send(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    [ana] = client.create_group("home-alone", {"ana": {}})
+    link = client.api.create_link("home-alone")
+    tab.open_as(ana, f"{server.url}/#/projects/home-alone")
+    tab.type("What shall we decide?", "Lunch: pizza or sushi?")
+    tab.press("Continue")
+    tab.press("Get the link")
+    expect(tab.page.get_by_label("Invitation link")).to_have_value(link.url)
+    assert len(client.api.list_links("home-alone")) == 1
+
+    tab.press("Invite guests to this question only")
+    tab.expect_text("can answer as a guest")
+
+
 def test_guests_are_invited_from_the_preview(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     ana, _ = client.create_group("home-guests", {"ana": {}, "ben": {}})
     tab.open_as(ana, f"{server.url}/#/projects/home-guests")
