@@ -346,6 +346,10 @@ class RoomView:
             ),
         )
 
+    def list_messages(self) -> list[PublicMessage]:
+        """Return the conversation as the reader may see it, oldest first."""
+        return list(self._conversation.values())
+
     def count_messages(self) -> int:
         """Return how many messages the reader sees."""
         return len(self._conversation)

@@ -15,7 +15,7 @@ from parley.records import Evidence
 from parley.rooms.outcomes import Question
 from parley.text.quotation import join_sentences
 from serving.api.conflicts import report_conflicts
-from serving.api.notifications import NotificationOut, list_notifications
+from serving.api.notifications import NotificationOut, load_inbox
 from serving.api.people import get_person
 from serving.api.privacy import OwnRating, list_own_ratings
 from serving.api.projects import ProjectSummary, list_projects
@@ -117,7 +117,7 @@ class ChatWorkspace:
             if (tasks := _describe_tasks(room, person, timezone)) and await self._still_holds(room):
                 results.append(_quote_room(tasks, room))
 
-        inbox = await list_notifications(self._services, self._act_as(person), person, _MAX_NOTIFICATIONS)
+        inbox = await load_inbox(self._services, self._act_as(person), person, _MAX_NOTIFICATIONS)
         still_open = {room.asked.room for room in rooms if room.summary.status == "open"}
         seen = {question.room for question in questions}
         for notification in sorted(inbox.notifications, key=_needs_reply, reverse=True):

@@ -10,6 +10,7 @@ from pydantic import ConfigDict, Field
 from memory.notifications.addresses import AddressStore
 from memory.notifications.conflicts import ConflictStore
 from memory.notifications.inbox import NOTIFICATION_KINDS, InboxStore, NotificationKind
+from negotiation.shared.reader import Reader
 from parley.errors import RequestError, VoteError
 from parley.identity import UID_PATTERN, parse_owner
 from parley.people import Person
@@ -18,6 +19,7 @@ from parley.text.quotation import name_or_default
 from serving.api.conflicts import check_room
 from serving.api.operation import operation, route
 from serving.api.schema import FreeText, Offset, Schema, Uid
+from serving.api.submissions.seats import name_waiting
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, is_self
 from serving.notifications.content import NotificationContent, describe_notification
@@ -27,6 +29,7 @@ from serving.runtime.record import find_base_url
 from serving.services import Services
 
 MAX_ID = 2**53
+_MAX_QUOTE_CHARS = 200
 
 UnsubscribeToken = Annotated[str, Field(pattern=r"^[A-Za-z0-9-]{1,100}$")]
 
@@ -110,6 +113,38 @@ async def list_notifications(
     offset: Offset = 0,
 ) -> Inbox:
     """List a person's notifications. Answered questions and replaced results are left out."""
+    inbox = await load_inbox(services, access, uid, limit, offset)
+    for notification in inbox.notifications:
+        room = notification.room_id
+        if room and notification.kind == "message":
+            notification.text = await _quote_latest_comment(room, uid, services) or notification.text
+        elif room and notification.kind == "seat" and await access.manages_room(room):
+            waiting = await name_waiting(room, services)
+            requests = [f"{name} wants to take part." for name in waiting.values()]
+            notification.text = "\n".join(requests) or notification.text
+    return inbox
+
+
+async def _quote_latest_comment(room: str, person: str, services: Services) -> str:
+    """Return the start of the latest comment by somebody else that a person can still read in a room, or ""."""
+    view = await services.rooms.find(room, Reader(person, insider=True))
+    if view is None or person not in (*view.config.proposal.participants, view.config.opened_by):
+        return ""
+
+    for message in reversed(view.list_messages()):
+        if message.voice == "person" and message.text.strip() and not message.is_yours:
+            words = " ".join(message.text.split())  # A second line could pose as another speaker.
+            ending = "…" if len(words) > _MAX_QUOTE_CHARS else ""
+            return f"{message.label}: “{words[:_MAX_QUOTE_CHARS]}{ending}”"
+    return ""
+
+
+@operation(is_self("uid"))
+async def load_inbox(services: Services, access: Access, uid: Uid, limit: int, offset: int = 0) -> Inbox:
+    """List a person's notifications without comments or newcomers' names.
+
+    A chat keeps what it is given, where a withdrawal or an erasure could not find it.
+    """
     adapters = services.adapters
     person = await adapters.registry.get_person(uid)
     inbox = InboxStore(adapters.postgres)

@@ -3,7 +3,7 @@
 from parley.identity import derive_id
 from parley.rooms.outcomes import Question
 from serving.api.invitations import join_project
-from serving.api.notifications import list_notifications
+from serving.api.notifications import load_inbox
 from serving.api.people import get_person
 from serving.api.questions import answer_question, list_questions
 from serving.api.rooms import get_room_details, list_rooms
@@ -50,7 +50,7 @@ async def _show_rooms(member: BotMember) -> None:
 
 async def _show_notices(member: BotMember) -> None:
     """Show the latest notifications, unless they have been read on the page."""
-    inbox = await member.call(list_notifications, member.uid, limit=50)
+    inbox = await member.call(load_inbox, member.uid, limit=50)
     zone = f"Any times are in {(await member.call(get_person, member.uid)).timezone}."
     cards = {}
     for notice in reversed(inbox.notifications):

@@ -1,7 +1,7 @@
 """The words of a notification, for the inbox and for e-mail.
 
-They hold the room's question, its headline, and what that means for the reader. Private questions and conflicts are
-not quoted here, because they can name limits, and third parties store e-mail. `list_notifications` adds them.
+They hold the room's question, its headline, and what that means for the reader. Third parties store e-mail, so
+only `list_notifications` adds private questions and conflicts, which can name limits, and comments and newcomers.
 """
 
 from collections.abc import Sequence

@@ -130,6 +130,21 @@ def test_a_bad_vote_takes_no_seat_and_a_latecomer_changes_nothing(choir: Choir) 
     wait_for(lambda: "decided" in choir.list_inbox("gus"), "the guest is told")
 
 
+def test_notices_say_who_asked_or_said_what_until_it_is_taken_back(choir: Choir) -> None:
+    room = choir.ask(others=("ben",), expected=2)
+    choir.join("gus", choir.make_link(room)).raise_for_status()
+    assert choir.read_notice("ana", "seat").startswith("Gus")
+
+    choir["ben"].api.post_room_message(room, text="Is there a piano?")
+    latest = choir["ben"].api.post_room_message(room, text="Or an organ?")
+    choir["ana"].api.post_room_message(room, text="Who knows?")
+    assert choir.read_notice("ana", "message") == f"{latest.label}: “Or an organ?”"
+    choir["ben"].api.withdraw_room_message(room, latest.id)
+    assert choir.read_notice("ana", "message") == f"{latest.label}: “Is there a piano?”"
+    choir["ben"].http.delete(f"/people/{choir.uid('ben')}").raise_for_status()
+    wait_for(lambda: "piano" not in choir.get_own("ana", "notifications").text, "his words are erased")
+
+
 def test_removal_can_take_votes_rooms_bookings_and_the_way_back(choir: Choir) -> None:
     his = choir.ask("ben", ("ana",), expected=3, issues=[{"name": "Day", "options": [RETREAT, DAY_AFTER]}])
     hers = choir.ask(others=("ben",))
