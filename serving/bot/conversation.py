@@ -1,5 +1,6 @@
 """A person's talk with their twin. A message is only stored, so that no other person waits for its answer."""
 
+from dataclasses import replace
 from textwrap import shorten
 
 from memory.erasure.references import ERASED_ANSWER
@@ -10,13 +11,16 @@ from parley.profile.sources import POSTED
 from serving.api.chat import ChatIn, TurnOut, list_turns, send_message, stream_message
 from serving.api.messages import MessageIn, post_room_message
 from serving.api.projects import list_projects
+from serving.api.questions import list_questions
 from serving.api.rooms import RoomIn, open_room
+from serving.bot import deciding, inbox
 from serving.bot.context import OUTDATED, BotMember
 from serving.bot.messenger import Incoming
 from serving.bot.screen import BotAction, Card
 from serving.bot.text import Block, Markdown, Titled
 
 _SESSION = "chat bot"
+_NOT_A_REPLY = "That went to your twin. If you meant it for the mediator, tap below."
 _MAX_SOURCES = 5
 _NEW_TURNS = 20
 _ALL_TURNS = 1_000_000
@@ -24,10 +28,41 @@ _ALL_TURNS = 1_000_000
 
 async def tell_twin(member: BotMember, update: Incoming, picked: str = "") -> str:
     """Store a message for the twin, or the number of what a button has `picked`. `write_answers` goes on."""
-    body = ChatIn(message=picked or update.text, session_id=_SESSION, message_id=derive_id("update", update.id).hex)
+    body = ChatIn(message=picked or update.text, session_id=_SESSION, message_id=_identify_message(update))
     answer = await member.call(stream_message, member.uid, body)
     await answer.aclose()
     return ""
+
+
+def _identify_message(update: Incoming) -> str:
+    return derive_id("update", update.id).hex
+
+
+async def offer_forwarding(member: BotMember, update: Incoming) -> None:
+    """Offer to forward a message to the mediator, if that waits for words. Only its person knows whom it was for."""
+    action = ("forward", _identify_message(update))
+    buttons: dict[str, BotAction] = {}
+    for _, room, proposal in await member.screen.list_replies("objection"):
+        if ("remark", room, proposal) in await member.screen.list_replies("rooms"):  # The proposal still stands.
+            buttons["Send it as my objection"] = (*action, "objection", room, proposal)
+
+    asked = [question for question in await member.call(list_questions, member.uid) if question.kind == "private"]
+    if len(asked) == 1:  # Among several, only a reply tells which is meant.
+        buttons["Send it as my answer"] = (*action, "answer", asked[0].id)
+    await member.screen.show("forwarding", {update.id: Card([_NOT_A_REPLY], buttons)} if buttons else {})
+
+
+async def forward(member: BotMember, tap: Incoming, message_id: str, kind: str, *arguments: str) -> str:
+    """Give the mediator alone a message to the twin, as an `objection` or an `answer`."""
+    turns = await member.call(list_turns, member.uid, _SESSION)
+    words = {turn.message_id: turn.content for turn in turns if turn.role == "person"}.get(message_id)
+    if not words:
+        return OUTDATED
+
+    send = deciding.object_to if kind == "objection" else inbox.write_answer
+    result = await send(member, replace(tap, text=words), *arguments)
+    await member.screen.show("forwarding", {})
+    return result
 
 
 async def show_answers(member: BotMember) -> None:

@@ -57,13 +57,14 @@ async def withdraw_all(member: BotMember, _: Incoming, room: str) -> str:
 async def agree(member: BotMember, _: Incoming, room: str, proposal: str) -> str:
     """Agree to a proposal."""
     await member.call(votes.agree, room, member.uid, votes.AgreementIn(proposal=proposal))
+    await member.screen.show("objection", {})
     return "You have agreed."
 
 
 async def ask_objection(member: BotMember, update: Incoming, room: str, proposal: str) -> str:
     """Ask for an objection's words in the direct chat."""
     prompt = Card([member.bot.spell(_HOW_TO_OBJECT)], on_reply=("object", room, proposal), wants_reply=True)
-    await member.screen.note(update.id, prompt)
+    await member.screen.show("objection", {update.id: prompt})
     if not update.is_direct:
         await member.bot.messenger.answer_tap(update, "Tell me why, in our direct chat.")
     return ""
@@ -74,6 +75,7 @@ async def object_to(member: BotMember, update: Incoming, room: str, proposal: st
     is_private = update.command != "tell"
     body = votes.ObjectionIn(text=update.words, proposal=proposal, private=is_private, veto=update.command == "veto")
     await member.call(votes.object_to_proposal, room, member.uid, body)
+    await member.screen.show("objection", {})
     reader = "Only the mediator" if is_private else "The group"
     return f"You have objected. {reader} reads why. The proposal may be revised."
 

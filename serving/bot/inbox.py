@@ -16,7 +16,7 @@ from serving.bot.text import Block, Titled
 
 _SHOWN_OTHERWISE = ("invited", "proposed", "question", "seat", "conflict", "message")  # notifications about a room
 _HOW_TO_ANSWER = (
-    "To answer in your own words, reply to this message. Only the mediator, an AI, reads them, "
+    "To answer in your own words, use Reply on this message. Only the mediator, an AI, reads them, "
     "unless you begin with /tell. Nobody else learns that you were asked."
 )
 

@@ -29,6 +29,7 @@ _ACTIONS: dict[str, _Handler] = {
     "mark_option": deciding.mark_option,
     "mark_ballot": deciding.mark_ballot,
     "tell_twin": conversation.tell_twin,
+    "forward": conversation.forward,
     "pass_on": conversation.pass_on,
     "pick_answer": inbox.pick_answer,
     "write_answer": inbox.write_answer,
@@ -196,7 +197,9 @@ async def _route_words(member: BotMember, update: Incoming) -> str:
         case _ if update.command:
             return bot.spell(f"That command does nothing here.\n\n{_HELP}")
         case _:
-            return await conversation.tell_twin(member, update)
+            await conversation.tell_twin(member, update)
+            await conversation.offer_forwarding(member, update)
+            return ""
 
 
 async def _route_group(member: BotMember, update: Incoming, group: LinkedGroup) -> str:

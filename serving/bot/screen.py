@@ -76,6 +76,10 @@ class Screen:
         async with self.writing:
             return await self.store.find_message(self.chat, id)
 
+    async def list_replies(self, topic: str) -> list[BotAction]:
+        """List what a reply does to each message on a topic."""
+        return [sent.actions[ON_REPLY] for sent in await self.store.list_messages(self.chat, topic)]
+
     async def note(self, cause: str, card: Card) -> None:
         """Say something once for the `cause` with this ID. In a direct chat, its person's next erasure deletes it."""
         await self.show(f"note/{cause}", {"note": card})

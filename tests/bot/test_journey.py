@@ -131,12 +131,12 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None
     ana.say(group, "/decide Bowling or karaoke?")
     see(ben, group, "Ana's twin\nI love karaoke.")
     first = see(ben, group, "Proposal: Karaoke", "Object")
-    question = see(cleo, direct[cleo.id], "Could we take your van?")
+    see(cleo, direct[cleo.id], "Could we take your van?")
     ben.tap(first, "Object")
     prompt = see(ben, direct[ben.id], "What should change?")
 
     club.kill()
-    cleo.say(direct[cleo.id], "It was repossessed.", question.id)
+    cleo.say(direct[cleo.id], "It was repossessed.")  # without the app's Reply
     ben.say(direct[ben.id], "/veto I have stage fright.", prompt.id)
     ben.say(group, "Is there a *bus* back?", first.id)
     ana.say(direct[ana.id], "What about my tinnitus?")
@@ -148,7 +148,8 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None
     club.start()
 
     see(ana, direct[ana.id], "Based on")
-    see(cleo, direct[cleo.id], "I have your answer")
+    tap(cleo, direct[cleo.id], "Send it as my answer")
+    be_told(cleo, direct[cleo.id], "I have your answer")
     wait_for(lambda: "your van" not in cleo.dump(direct[cleo.id]), "the answered question is deleted")
     see(ben, direct[ben.id], "You have objected. Only the mediator")
     assert see(ana, group, "Is there a *bus* back?").text.count("bus") == 1
@@ -258,6 +259,14 @@ def test_who_may_link_a_group_or_an_account_and_whose_rooms_the_group_reads(club
     assert "Karaoke" not in cleo.dump(group)
     tap(ben, of_ben, "Join")
     proposal = see(cleo, group, "Proposal: Karaoke")
+
+    ben.tap(see(ben, of_ben, "Proposal: Karaoke", "Object"), "Object")
+    see(ben, of_ben, "What should change?")
+    ben.say(of_ben, "Too loud.")  # without the app's Reply
+    offer = see(ben, of_ben, "That went to your twin")
+    assert "You have objected" not in ben.dump(of_ben)
+    ben.tap(offer, "Send it as my objection")
+    be_told(ben, of_ben, "You have objected. Only the mediator")
 
     comment = ben.say(group, "Is there a tram?", proposal.id)
     see(cleo, group, "Is there a tram?")
