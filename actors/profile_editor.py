@@ -16,7 +16,7 @@ from actors.profile.corrections import (
 from actors.profile.disclosure import DisclosureOut, DisclosurePolicy
 from actors.profile.forms import Form, plan_form
 from actors.profile.link_review import ask_about_links, read_answer
-from actors.profile.releases import ReleaseOverview, SourceRelease, plan_release
+from actors.profile.releases import MAX_EXAMPLES, ReleaseOverview, SourceRelease, plan_release
 from actors.profile.unread_questions import ask_about_unread
 from actors.rating.conflicts import may_conflict_on_occasion
 from actors.twin_memory import TwinMemory
@@ -237,10 +237,10 @@ class ProfileEditor:
         overview = await self._load_release_overview()
         return overview.describe_unanswered(limit)
 
-    async def get_release(self, source: str) -> SourceRelease:
+    async def get_release(self, source: str, examples: int = MAX_EXAMPLES) -> SourceRelease:
         """Describe what the twin could say from one source, and in which of the person's projects it may."""
         overview = await self._load_release_overview()
-        return overview.describe(source)
+        return overview.describe(source, examples)
 
     async def _load_release_overview(self) -> ReleaseOverview:
         """Return how the person's sources stand in all of their projects."""

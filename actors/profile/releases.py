@@ -70,7 +70,7 @@ class ReleaseOverview:
         described = (self.describe(source) for source in self.list_sources() if source in unanswered)
         return list(islice((release for release in described if not release.has_chosen), limit))
 
-    def describe(self, source: str) -> SourceRelease:
+    def describe(self, source: str, examples: int = MAX_EXAMPLES) -> SourceRelease:
         """Say what could be said from a source, and where. It may have no entries yet."""
         entries = self._entries.get(source, [])
         released_to: list[str] = []
@@ -89,7 +89,7 @@ class ReleaseOverview:
             source=source,
             name=_TOLD_NAME if source == TOLD else _name_files(entries),
             entries=len({entry.wording for entry in entries}),
-            examples=_choose_examples(relevant or entries),
+            examples=_choose_examples(relevant or entries, examples),
             released_to=tuple(released_to),
             partly_released_to=tuple(partly_released_to),
             has_chosen=source == TOLD or source in self._choices or bool(released_to),
@@ -131,11 +131,11 @@ def _group_by_source(fold: ProfileFold) -> dict[str, list[ProfileEntry]]:
     return grouped
 
 
-def _choose_examples(entries: Sequence[ProfileEntry]) -> tuple[str, ...]:
-    """Return a few distinct wordings that are spread evenly over these entries."""
+def _choose_examples(entries: Sequence[ProfileEntry], limit: int) -> tuple[str, ...]:
+    """Return at most `limit` distinct wordings that are spread evenly over these entries."""
     wordings = list(dict.fromkeys(entry.wording for entry in entries))
-    step = max(1, len(wordings) // MAX_EXAMPLES)
-    return tuple(wordings[::step][:MAX_EXAMPLES])
+    step = max(1, len(wordings) // limit)
+    return tuple(wordings[::step][:limit])
 
 
 def _name_files(entries: Sequence[ProfileEntry]) -> str:

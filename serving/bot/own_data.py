@@ -1,11 +1,13 @@
 """A person's files and account, in their direct chat: upload, release, export and erase."""
 
 import asyncio
+import sys
 from contextlib import suppress
 from io import BytesIO
 from zoneinfo import available_timezones
 
-from actors.profile.releases import SourceRelease
+from actors.profile.releases import MAX_EXAMPLES, SourceRelease
+from actors.profile_editor import ProfileEditor
 from memory.journal.uploads import ASK_IF_LARGE
 from parley.errors import RequestError
 from serving.api import personal_data, uploads
@@ -13,12 +15,14 @@ from serving.api.people import PersonIn, get_person, put_person
 from serving.api.projects import list_projects
 from serving.api.releases import ReleaseIn, change_release, list_releases, release_in_room
 from serving.api.rooms import list_rooms
+from serving.auth.rules import is_self
 from serving.bot.context import BotMember
 from serving.bot.messenger import ChatFile, Incoming
 from serving.bot.screen import BotAction, Card
 from serving.bot.text import Block, Titled, format_messages
 
 _READING = "Your twin is reading your file."
+_MAY_TELL = "Where you allow it, your twin may tell the group"
 _LISTED_SOURCES = 10
 
 
@@ -66,27 +70,49 @@ async def _show_review(member: BotMember, upload: str) -> None:
         tokens = status.estimate.periods[0].tokens
         blocks.append(f"It can be searched now. Reading all of it takes about {tokens:,} tokens of the LLM.")
         buttons["Read all of it"] = ("read_all", upload)
+    cause = f"{upload} {status.reading}"
+    await member.screen.note(cause, Card(blocks, buttons))
     if review.release and review.release.entries:
-        offer = await _offer_release(member, review.release)
-        blocks += offer.blocks
-        buttons = {**offer.buttons, **buttons}
-    await member.screen.note(f"{upload} {status.reading}", Card(blocks, buttons))
+        await _show_release(member, review.release, cause)
 
 
-async def _offer_release(member: BotMember, release: SourceRelease) -> Card:
-    """Build the choice of the projects in which the twin may speak from a source."""
+async def _show_release(member: BotMember, release: SourceRelease, cause: str) -> None:
+    """Show what the twin could say from a source, and where it may, in place of any earlier such note."""
     buttons: dict[str, BotAction] = {}
+    examples = [f"“{example}”" for example in release.examples]
+    if further := release.entries - len(examples):
+        examples.append(f"and {further:,} more.")
+        buttons[f"Show all {release.entries:,}"] = ("list_sayable", release.source)
+
+    places = []
     for project in await member.call(list_projects, member.uid):
         if project.id not in release.released_to:
             buttons[f"Allow in “{project.title}”"] = ("release", release.source, project.id)
         if project.id in (*release.released_to, *release.partly_released_to):
             buttons[f"Take back from “{project.title}”"] = ("take_back", release.source, project.id)
+            extent = "Allowed" if project.id in release.released_to else "Partly allowed"
+            places.append(f"{extent} in “{project.title}”.")
+    if await member.access.can_access("upload", [release.source]):
+        buttons["Erase this file"] = ("confirm_erasure", release.source)
 
-    examples = [f"“{example}”" for example in release.examples]
-    if further := release.entries - len(examples):
-        examples.append(f"and {further:,} more.")
-    offer = Titled("Where you allow it, your twin may tell the group", "\n".join(examples) or "Nothing yet.")
-    return Card([offer, "Either way, your twin uses it to judge proposals and to advise the mediator."], buttons)
+    blocks = [
+        Titled(release.name, "\n".join(places) or "Not allowed in any group."),
+        Titled(_MAY_TELL, "\n".join(examples) or "Nothing yet."),
+        "Either way, your twin uses it in confidence when the group decides.",
+    ]
+    await member.screen.show(f"note/release {release.source}", {cause: Card(blocks, buttons)})
+
+
+async def _load_release(member: BotMember, source: str, examples: int = MAX_EXAMPLES) -> SourceRelease:
+    await member.access.require(is_self("uid"), uid=member.uid)  # They may be signed out or suspended.
+    return await member.bot.services.twin(member.uid).call(ProfileEditor.get_release, source, examples)
+
+
+async def list_sayable(member: BotMember, update: Incoming, source: str) -> str:
+    """Show all that the twin could say from a source."""
+    release = await _load_release(member, source, examples=sys.maxsize)
+    await member.screen.note(update.id, Card([Titled(_MAY_TELL, "\n".join(release.examples))]))
+    return ""
 
 
 async def list_files(member: BotMember, update: Incoming) -> str:
@@ -94,29 +120,27 @@ async def list_files(member: BotMember, update: Incoming) -> str:
     releases = await member.call(list_releases, member.uid, limit=1000)
     releases = [release for release in releases if update.words.casefold() in release.name.casefold()]
     for source in releases[:_LISTED_SOURCES]:
-        offer = await _offer_release(member, source)
-        buttons = dict(offer.buttons)
-        if await member.access.can_access("upload", [source.source]):
-            buttons["Erase this file"] = ("confirm_erasure", source.source)
-        await member.screen.note(f"{update.id} {source.source}", Card([Titled(source.name), *offer.blocks], buttons))
+        await _show_release(member, source, update.id)
 
     if releases[_LISTED_SOURCES:]:
         return member.bot.spell("There are more. Add a part of the name: /files diary")
     return "" if releases else "I have found nothing that your twin could speak from. Send me a file."
 
 
-async def release(member: BotMember, _: Incoming, source: str, project: str) -> str:
+async def release(member: BotMember, update: Incoming, source: str, project: str) -> str:
     """Let the twin speak from a source in a project, also in the rooms that are open."""
     await member.call(change_release, member.uid, source, ReleaseIn(projects={project: True}))
+    await _show_release(member, await _load_release(member, source), update.id)
     for room in await member.call(list_rooms, person=member.uid):
         if room.project == project and room.status == "open":
             await member.call(release_in_room, room.room_id, member.uid, source)
-    return member.bot.spell("Your twin may now speak from it there. /files lets you take that back.")
+    return "Your twin may now speak from it there."
 
 
-async def take_back(member: BotMember, _: Incoming, source: str, project: str) -> str:
+async def take_back(member: BotMember, update: Incoming, source: str, project: str) -> str:
     """End a release."""
     await member.call(change_release, member.uid, source, ReleaseIn(projects={project: False}))
+    await _show_release(member, await _load_release(member, source), update.id)
     return "Your twin no longer speaks from it there, and what it said is withdrawn."
 
 

@@ -35,6 +35,7 @@ _ACTIONS: dict[str, _Handler] = {
     "write_answer": inbox.write_answer,
     "accept_invitation": inbox.accept_invitation,
     "read_all": own_data.read_all,
+    "list_sayable": own_data.list_sayable,
     "release": own_data.release,
     "take_back": own_data.take_back,
     "confirm_erasure": own_data.confirm_erasure,

@@ -18,7 +18,7 @@ from tests.e2e.conftest import NO_COMPACTION, NO_ENTITIES, RUNTIME
 from tests.e2e.server import ApiClient, running_server, wait_for
 from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint, entry
 
-DIARY = "I love karaoke. My tinnitus has come back."
+DIARY = "I love karaoke. I love figs. I love plums. I love pears. My tinnitus has come back."
 SECRETS = ("tinnitus", "your van", "repossessed", "stage fright", "for you alone")
 PRICES = "| Lane | Price |\n|---|---|\n| Small | $$ (<€12) |"
 EVENING = {"meetings": [{"label": "Bowling", "start": "2026-06-12T19:00", "end": "2026-06-12T21:00"}]}
@@ -124,8 +124,12 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None
     direct |= {user.id: join(user, group) for user in (ben, cleo)}
     ana.send_file(direct[ana.id], "diary.md", DIARY.encode())
     review = see(ana, direct[ana.id], "Tinnitus", "Erase this file")
-    ana.tap(review, next(label for label in review.buttons if label.startswith("Allow")))
-    be_told(ana, direct[ana.id], "may now speak")
+    offer = see(ana, direct[ana.id], "Not allowed in any group", "Show all 4")
+    ana.tap(offer, "Show all 4")
+    ana.tap(offer, next(label for label in offer.buttons if label.startswith("Allow")))
+    see(ana, direct[ana.id], "Allowed in “Club")
+    assert offer not in ana.read(direct[ana.id])
+    assert any(seen.text.count("I love") == 4 for seen in ana.read(direct[ana.id]))
 
     sent_before = club.network.count_sent(group)
     ana.say(group, "/decide Bowling or karaoke?")
