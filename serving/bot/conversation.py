@@ -93,8 +93,9 @@ def _list_unanswered(turns: list[TurnOut]) -> list[TurnOut]:
 
 def _describe_answer(answer: TurnOut) -> list[Block]:
     """Return an answer with its receipts, its sources, and the exact words that it offers to pass on."""
-    blocks: list[Block] = [Markdown(answer.content) if answer.kind == "generated" else answer.content]
-    blocks += [receipt.text for receipt in answer.receipts]
+    reply = _omit_choices(answer.content, answer)
+    blocks: list[Block] = [Markdown(reply) if answer.kind == "generated" else reply]
+    blocks += [_omit_choices(receipt.text, answer) for receipt in answer.receipts]
 
     sources = []
     for cited in answer.evidence[:_MAX_SOURCES]:
@@ -107,6 +108,11 @@ def _describe_answer(answer: TurnOut) -> list[Block]:
     if offer := answer.group_question:
         blocks.append(Titled("If you tap below, the group reads", "\n".join([offer.question, *offer.options])))
     return blocks
+
+
+def _omit_choices(text: str, answer: TurnOut) -> str:
+    """Leave out a recommendation's closing list of options, which its buttons show."""
+    return text.replace("\n".join(["", *answer.pick_list]), "") if answer.cards else text
 
 
 async def _list_buttons(member: BotMember, answer: TurnOut) -> dict[str, BotAction]:

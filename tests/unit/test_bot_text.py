@@ -2,6 +2,9 @@ from xml.etree import ElementTree
 
 import pytest
 
+from parley.chat import OptionCard, Receipt
+from serving.api.chat import TurnOut
+from serving.bot.conversation import _describe_answer
 from serving.bot.text import Markdown, Titled, format_messages
 
 
@@ -17,6 +20,15 @@ from serving.bot.text import Markdown, Titled, format_messages
 def test_markdown_keeps_its_content(source: str, text: str) -> None:
     [message] = format_messages([Markdown(source)], 4000)
     assert message.text == text
+
+
+def test_a_list_to_pick_from_is_left_out_only_if_buttons_show_it() -> None:
+    receipt = Receipt(kind="result", text="Which do you take?\n1. Tea")
+    answer = TurnOut.model_construct(content="", receipts=[receipt], pick_list=["1. Tea"])
+    assert receipt.text in _describe_answer(answer)
+
+    advice = answer.model_copy(update={"cards": [OptionCard.model_construct(label="Tea")]})
+    assert "Which do you take?" in _describe_answer(advice)
 
 
 def test_only_markdown_is_interpreted() -> None:
