@@ -126,7 +126,9 @@ def read_answer(profile: Profile, question: str, answer: str) -> list[LinkAnswer
     """
     waiting = _list_waiting(profile)
     if question != _identify_question(waiting):
-        raise RequestError("That question is settled, or has changed since you read it.", 409, "Load your inbox again.")
+        raise RequestError(
+            "That question is settled, or has changed since you read it.", 409, "Check your latest questions."
+        )
 
     numbered = _number_changes(waiting)
     wholesale: dict[str, Collection[str]] = {AGREE: numbered, KEEP: ()}

@@ -109,7 +109,7 @@ def read_answer(history: RoomHistory, question: Question, answer: str, *, tell_g
     if question.kind == "private":
         asked = Debate(history).questions.get(question.id)
         if asked is None:
-            raise RequestError("That question has been withdrawn.", 409, "Load the inbox again.")
+            raise RequestError("That question has been withdrawn.", 409, "Check your latest questions.")
         return _read_words(history, asked, answer, tell_group=tell_group)
 
     if answer.casefold() not in (YES.casefold(), NO.casefold()):

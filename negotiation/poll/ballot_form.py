@@ -121,7 +121,7 @@ class BallotForm:
 
         extendable = {issue.name: issue for issue in self.issues if self._accepts_ideas(issue)}
         if scores.keys() - rows.keys() or ideas.keys() - extendable.keys():
-            raise RequestError("An answer is for an option that is not on the ballot.", 409, "Reload the ballot.")
+            raise RequestError("An answer is for an option that is not on the ballot.", 409, "Use the latest ballot.")
         if not (scores or ideas):
             raise RequestError("Nothing is answered yet.", 422, "Mark at least one option.")
 

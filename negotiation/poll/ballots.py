@@ -65,7 +65,7 @@ def fill_ballot(history: RoomHistory, person: str | None, predicted: Ratings | N
 def check_version(history: RoomHistory, version: int | None) -> None:
     """Raise RequestError (409) if the room's options were edited since this `version` of its ballot. None passes."""
     if version not in (None, history.get_submissions().version):
-        raise RequestError("The options have changed since you opened the ballot.", 409, "Reload it, and vote again.")
+        raise RequestError("The options have changed since you opened the ballot.", 409, "Vote on the latest one.")
 
 
 def check_answer(history: RoomHistory, question: Question, answer: Submission) -> None:
@@ -77,7 +77,7 @@ def check_answer(history: RoomHistory, question: Question, answer: Submission) -
     removed = history.consents.compare(asked_about, history.get_submissions().version).removed
     marks = answer.marks if isinstance(answer, CandidateAnswer) else ()
     if any(mark.is_in_favour and mark.target in removed for mark in marks):
-        raise RequestError("The options have changed since you were asked.", 409, "Reload the ballot, and vote there.")
+        raise RequestError("The options have changed since you were asked.", 409, "Vote on the latest ballot.")
 
 
 def check_filled(history: RoomHistory, person: str, predicted: Ratings | None) -> None:

@@ -208,7 +208,7 @@ async def _find_question(id: str, person: str, services: Services, access: Acces
     for question in waiting:
         if question.id == id:
             return question
-    raise RequestError("No such question is waiting. It may be settled.", 404, "Load the inbox again.")
+    raise RequestError("No such question is waiting. It may be settled.", 404, "Check your latest questions.")
 
 
 def _require_answer(body: AnswerIn, answers: tuple[str, ...]) -> str:

@@ -42,7 +42,7 @@ def require_group(request: RoomRequest) -> RoomRequest:
         raise RequestError(
             "A room needs at least two people.",
             422,
-            "Name more participants or invite members, or ask one person's twin for a recommendation.",
+            "Ask again once somebody else takes part, or ask one person's twin for a recommendation.",
         )
     return request
 

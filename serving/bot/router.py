@@ -86,7 +86,7 @@ async def handle(bot: ChatBot, update: Incoming) -> None:
     except ValidationError as error:
         result = convert_validation_error(error).describe()
     except RequestError as error:
-        result = str(error) if error.status == 403 else error.describe()  # That advice is for programs.
+        result = _explain_refusal(update) if error.status == 403 else error.describe()
     except (ChatRefusal, LlmError) as error:
         result = str(error)
     except ChatOutage as error:
@@ -97,6 +97,17 @@ async def handle(bot: ChatBot, update: Incoming) -> None:
 
     with suppress(ChatRefusal):  # They have blocked the bot.
         await _tell(bot, update, result)
+
+
+def _explain_refusal(update: Incoming) -> str:
+    """Say who may do what was refused. The operations' own words are about rooms, projects and tokens."""
+    if update.command == "learn":
+        return "Only the group's owner can do that."
+    if update.command == "reopen":
+        return "Whoever asked can reopen it. If the result is not possible for you, tell your twin why, and try again."
+    if update.command in ("close", "cancel"):
+        return "Only whoever asked the question, or the group's owner, can do that."
+    return "You cannot do that. It may have been erased, or you may no longer take part."
 
 
 async def _tell(bot: ChatBot, update: Incoming, result: str) -> None:

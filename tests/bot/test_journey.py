@@ -187,7 +187,7 @@ def test_the_talk_teaches_only_with_consent_and_until_it_is_taken_back(club: Clu
     of_ben = join(ben, group)
     join(ana, group)  # She has linked it, so she owns it.
     ben.say(group, "/learn on")
-    see(ben, of_ben, "the project's owner")
+    see(ben, of_ben, "Only the group's owner")
     ben.say(group, "I love opera.")
     ana.say(group, "/learn on")
     see(cleo, group, "Twins now learn")
