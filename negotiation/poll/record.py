@@ -543,7 +543,7 @@ class _Writer:
                 is_final = self._config.wait_for_people
                 return "The organiser can reopen the room." if is_final else "Members can reopen the room and vote."
             case "no_candidates" if self._asked.open_issues:
-                return "List some options in the question, or suggest an option on your ballot."
+                return "List some options in the question, or suggest one."
             case "incomplete" if self._asked.is_left_to_solver:
                 return "The organiser can allow more time, or plan fewer tasks at once."
             case "all_vetoed" if self._asked.tasks:

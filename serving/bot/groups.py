@@ -24,6 +24,10 @@ _WELCOME = (
     "Tap Join to get a twin: an AI that learns what you want in a direct chat, and negotiates for you. "
     "Then ask here, like this: /decide Where shall we eat on Friday?"
 )
+_WELCOME_OFFLINE = (
+    "No AI model is connected, so every question is a poll. Tap Join to get a twin, which helps to mark your ballots. "
+    "Then ask here, with the options: /decide Pizza or sushi?"
+)
 _NOT_LEARNING = (
     "I keep only the questions and replies that members send me. If the owner, who linked this group, says /learn on,"
     " twins also learn from "
@@ -37,6 +41,10 @@ _TERMS = (
     "Your twin is an AI that learns from what you tell it here, and negotiates for you. Everybody in the group reads "
     "what it says, also those who have not joined. It passes on ordinary wishes and plans. Matters of health, money "
     "or faith go only to the mediator, another AI, and without their cause. It asks before it speaks from a file."
+)
+_TERMS_OFFLINE = (
+    "For now no AI model is connected, so there are only polls, and no mediator. Your twin reads only calendars and "
+    "plain statements, such as “I am allergic to peanuts”. Check that it confirms each one."
 )
 _HAS_ACCOUNT = "If you have a Parley account, first get a code on its page, and send it here: /account CODE"
 
@@ -60,7 +68,7 @@ async def show_group(bot: ChatBot, chat: str) -> None:
     group = await bot.get_group(chat)
     withdrawal = "delete it" if bot.messenger.reports_deletions else "reply to it with /withdraw: I see no deletions"
     terms = [
-        _WELCOME,
+        _WELCOME if bot.services.adapters.llm.name else _WELCOME_OFFLINE,
         _LEARNING if group.learns else _NOT_LEARNING,
         f"To correct a message, edit it. To take it back, {withdrawal}.",
     ]
@@ -95,6 +103,7 @@ async def offer_groups(bot: ChatBot, update: Incoming) -> None:
                 "Join, but my twin only votes": ("join", group.chat, "only_vote"),
             }
             notes = ["It also learns from what you write in the group."] if group.learns else []
+            notes += [] if bot.services.adapters.llm.name else [_TERMS_OFFLINE]
             notes += [] if member else [bot.spell(_HAS_ACCOUNT)]
             cards[f"{update.id} {group.chat}"] = Card([Titled(f"Join “{group.title}”?", _TERMS), *notes], buttons)
 

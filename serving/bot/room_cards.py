@@ -177,6 +177,8 @@ async def build_own_card(member: BotMember, state: RoomState) -> Card:
     room = state.room_id
     if state.debate is None:
         ballot = await member.call(get_ballot, room, member.uid)
+        if not ballot.name_rows():
+            return Card([])
         blocks = _describe_ballot(ballot)
         buttons = _list_option_buttons(room, ballot)
         if not any(row.is_blank for _, row in ballot.name_rows().values()):

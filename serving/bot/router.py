@@ -59,7 +59,7 @@ _ROOM_COMMANDS: dict[str, _Handler] = {
 }
 _ROOM_REPLIES = ("comment", "remark", "mark_ballot")  # Their first argument is a room.
 _HELP = """In the group:
-/decide QUESTION lets the twins negotiate a proposal.
+/decide QUESTION lets the twins negotiate a proposal. Without an AI model, it is a poll.
 /poll QUESTION and /secret QUESTION put options to a vote.
 /learn on or off: whether twins learn from the group's talk.
 

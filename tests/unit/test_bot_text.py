@@ -1,9 +1,12 @@
+from unittest.mock import AsyncMock, Mock
 from xml.etree import ElementTree
 
 import pytest
 
 from parley.chat import OptionCard, Receipt
+from parley.rooms.outcomes import Question
 from serving.api.chat import TurnOut
+from serving.bot import groups, inbox, room_cards
 from serving.bot.conversation import _describe_answer
 from serving.bot.text import Markdown, Titled, format_messages
 
@@ -29,6 +32,22 @@ def test_a_list_to_pick_from_is_left_out_only_if_buttons_show_it() -> None:
 
     advice = answer.model_copy(update={"cards": [OptionCard.model_construct(label="Tea")]})
     assert "Which do you take?" in _describe_answer(advice)
+
+
+async def test_without_an_llm_a_group_is_promised_only_polls() -> None:
+    screen = AsyncMock()
+    bot = AsyncMock(spell=str, open_screen=lambda _: screen)
+    bot.services.adapters.llm.name = None
+    await groups.show_group(bot, "club")
+    assert "every question is a poll" in str(screen.show.call_args)
+
+
+async def test_a_poll_without_options_has_no_ballot_and_says_who_reads_suggestions() -> None:
+    member = Mock(call=AsyncMock(return_value=Mock(name_rows=dict)))
+    assert not (await room_cards.build_own_card(member, Mock(debate=None))).blocks
+
+    question = Question(id="rent", person="ana", kind="opinion", text="What would you choose?")
+    assert "Everybody will read them" in str(inbox._build_question(member, question))
 
 
 def test_only_markdown_is_interpreted() -> None:
