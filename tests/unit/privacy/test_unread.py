@@ -65,7 +65,7 @@ async def test_all_sources_share_one_question_that_lists_the_known_limits(group:
 async def test_the_question_waits_while_other_text_is_being_read(group: Group) -> None:
     await import_unread(group, "notes.md")
     assert await list_kinds(group) == ["limits"]
-    await append(group, WordsPosted(project=PROJECT, text="I am allergic to prawns.", message="m1"))
+    await append(group, WordsPosted(project=PROJECT, text="I am allergic to prawns."))
     assert await list_kinds(group) == []
 
 
