@@ -59,7 +59,7 @@ _UNAVAILABLE = Answer(
 )
 _TOO_LATE = "There is nothing to undo: what I forget can be brought back only with your very next message."
 _WITHHELD = "I will not use that message in decisions. Other people never see this chat."
-_RELEASING = "Under Sources on your twin's page, you choose in which projects I may speak from each source."
+_RELEASING = "You also choose in which projects I may speak from each source."
 _NOT_FOUND = {
     "forget": "I found nothing to forget.",
     "keep_private": "I found no entry to make private. To tell me a secret, ask for secrecy in the same message.",
