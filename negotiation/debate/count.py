@@ -76,7 +76,7 @@ def is_vetoed(debate: Debate) -> bool:
 
 
 def is_agreed(debate: Debate, members: Collection[str]) -> bool:
-    """Return whether everybody who is awaited is for the proposal, in person or through a twin that they left it to.
+    """Return whether all have agreed or left it to a twin that is not against the proposal, and somebody is for it.
 
     Only `members`, who have access to the room, are awaited.
     """
@@ -89,9 +89,10 @@ def is_agreed(debate: Debate, members: Collection[str]) -> bool:
     expected = count_expected(debate.history, members)
     if expected is None and debate.config.proposal.admits_guests:  # Nobody knows how many the link will bring.
         return False
-    if not awaited or len(awaited) < (expected or 0):
+    if len(awaited) < (expected or 0) or any(find_response(debate, person) == "none" for person in awaited):
         return False
-    return all(find_response(debate, person) != "none" and find_stance(debate, person) == "for" for person in awaited)
+    stances = [find_stance(debate, person) for person in awaited]
+    return "for" in stances and "against" not in stances
 
 
 def count_turnout(debate: Debate, members: Collection[str]) -> Turnout | None:
@@ -216,7 +217,7 @@ def _ask_if_possible(
     resolution = proposal.resolution
     lines = dict(enumerate(resolution.list_lines(debate.config.proposal), 1))
     numbers = sorted({number for breach in breaches for number in breach.lines} & lines.keys())
-    quoted = " ".join(lines[number].removeprefix("- ") for number in numbers or [1])
+    quoted = " ".join(lines[number].removeprefix("- ").replace("**", "") for number in numbers or [1])
 
     text = f"Is this possible for you? “{quoted}”"
     if debate.proposal is None:

@@ -175,10 +175,13 @@ class Group:
         return "decided" if in_favour > against + unknown else "best guess"
 
     def is_agreed(self, text: Text) -> bool:
-        """Whether all have come, and each is for it, in person or through a twin to which they left it."""
+        """Whether all have come and answered, somebody is for it, and nobody is against it."""
         if self.admits_guests and self.expected is None:
             return False
         if self.stays_open or self.is_vetoed(text) or len(self.seated) < (self.expected or 0):
             return False
         people = self.list_seated()
-        return all(person.find_response(text) != "none" and person.find_stance(text) == "for" for person in people)
+        has_consent = all(
+            person.find_response(text) != "none" and person.find_stance(text) != "against" for person in people
+        )
+        return has_consent and self.count(text) != "undecided"

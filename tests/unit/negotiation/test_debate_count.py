@@ -38,13 +38,13 @@ async def test_the_room_closes_when_everybody_is_for_it_and_counts_only_answers_
     assert state.record.count == "1 of 2 answered in person, and AI twins stood in for 1."
 
 
-@pytest.mark.parametrize("rating", [1.6, 2.5, None])
-async def test_leaving_it_to_a_twin_that_is_not_for_it_closes_nothing(rating: float | None):
+@pytest.mark.parametrize(("rating", "status"), [(1.6, "open"), (2.5, "closed"), (None, "closed")])
+async def test_a_twin_to_which_it_was_left_keeps_the_room_open_only_if_it_is_against(rating: float | None, status: str):
     room = await start(Debater("ana"), Debater("ben", rates={"pizza": rating}))
     await room.send(Agree("ana", ID))
     await room.send(LeaveToTwin("ben"))
 
-    assert (await room.show()).status == "open"
+    assert (await room.show()).status == status
 
 
 @pytest.mark.parametrize("terms", [{"expected": 3}, {"admits_guests": True}])
