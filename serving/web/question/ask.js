@@ -203,8 +203,9 @@ function renderPreview(
       ...readTerms(data),
     };
     const participants = earlier ? Object.keys(names) : readParticipants(data, Object.keys(names));
+    // Without a list, the server asks all members, also one who has joined since the preview.
     if (earlier) request.follows = earlier.room_id;
-    else request.participants = participants;
+    else if (participants.length < size) request.participants = participants;
     request.optional = data.getAll("optional").filter((uid) => participants.includes(uid));
     const isEdited = editor.isChanged() || data.has("abstention");
     // An LLM may not read the question the same way twice, so the room gets its reading or the issues.
