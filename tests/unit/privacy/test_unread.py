@@ -7,6 +7,7 @@ import pytest
 
 from actors.chat.confirmation import REST_NOT_RECORDED
 from actors.profile.fold import ProfileFold
+from actors.profile.unread_questions import ask_about_unread
 from offline.chat.generator import NOTHING_READ
 from parley.cost import Cost
 from parley.errors import LlmOverBudget, LlmUnavailable
@@ -14,6 +15,8 @@ from parley.events.imports import DocumentImported
 from parley.events.twin import ExtractionFinished, LimitsConfirmed, TwinEvent, WordsPosted
 from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent
+from parley.profile.entries import Profile
+from parley.profile.unread import UnreadSource
 from parley.rooms.submissions import ProfileChanged
 from serving.projection.recounts import has_changed
 from tests.unit.actors.chat.support import send
@@ -62,11 +65,12 @@ async def test_all_sources_share_one_question_that_lists_the_known_limits(group:
     assert "knows: Allergic to kiwi." in question.text
 
 
-async def test_the_question_waits_while_other_text_is_being_read(group: Group) -> None:
-    await import_unread(group, "notes.md")
-    assert await list_kinds(group) == ["limits"]
-    await append(group, WordsPosted(project=PROJECT, text="I am allergic to prawns."))
-    assert await list_kinds(group) == []
+def test_the_question_waits_while_other_text_is_being_read() -> None:
+    profile = Profile(person="ana", name="Ana")
+    unread = UnreadSource(id="u1", file="chat.txt", since=1)
+    awaited = UnreadSource(id="u2", file="notes.md", since=2, cause="awaited")
+    assert ask_about_unread(profile, [unread], holds_up_decision=False)
+    assert not ask_about_unread(profile, [unread, awaited], holds_up_decision=False)
 
 
 async def test_only_a_new_source_asks_again(group: Group) -> None:
