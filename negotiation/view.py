@@ -16,7 +16,7 @@ from negotiation.poll.personal import describe_for_person
 from negotiation.poll.responses import find_leader, find_response, is_asked_again
 from negotiation.poll.visibility import Visibility
 from negotiation.records import build_record
-from negotiation.shared.deadline import find_deadline
+from negotiation.shared.deadline import find_deadline, is_closing
 from negotiation.shared.parsing.interface import QuestionParser
 from negotiation.shared.reader import Reader
 from negotiation.shared.state import RoomHistory
@@ -219,6 +219,11 @@ class RoomView:
     def is_settled(self) -> bool:
         """Whether the room has nothing to count."""
         return self._history.is_settled
+
+    @property
+    def is_closing(self) -> bool:
+        """Whether the organiser or the deadline has told the room to close."""
+        return is_closing(self._history)
 
     @property
     def turnout(self) -> Turnout | None:

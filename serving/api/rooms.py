@@ -448,7 +448,7 @@ async def get_room_details(
         llm = await services.adapters.llm.read_state()
         ending = "; waiting for the LLM." if llm.status in ("limited", "down") else "."
         activity = "The twins are debating" if state.debate else _PROGRESS.get(state.phase, "Counting")
-        state.progress.text = activity + ending
+        state.progress.text = ("The room is closing" if view.is_closing else activity) + ending
     return state
 
 
