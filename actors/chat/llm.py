@@ -311,7 +311,7 @@ class _CheckedOutput:
             is_statement=is_statement,
             states_nothing="no statement" in self.tags and not is_statement,
             stands_alone="standalone" in self.tags,
-            links=tuple(dict.fromkeys(self._links)),
+            links=tuple({link.fragment: link for link in self._links}.values()),
             group_question=join_results(kind, self._request.results).group_question,
         )
 
