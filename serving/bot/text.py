@@ -112,10 +112,9 @@ def _style_node(node: SyntaxTreeNode, tag: str = "") -> list[Styled]:
 
 
 def _style_rows(table: SyntaxTreeNode) -> Iterator[list[Styled]]:
-    """Yield each row as a line of "heading: cell" pairs, because columns do not fit a phone."""
+    """Yield the headings and then each row as a line, because columns do not fit a phone."""
     headings, *rows = [node.children for node in table.walk() if node.type == "tr"]
+    yield _join([_style_node(heading, "i") for heading in headings], " · ")
     for row in rows:
-        cells = []
-        for heading, cell in zip(headings, row, strict=True):
-            cells.append(_join([_style_node(heading, "i"), _style_node(cell)], ": "))
+        cells = [_style_node(cell) if cell.children[0].content else [Styled("-")] for cell in row]
         yield [Styled("• "), *_join(cells, " · ")]

@@ -158,7 +158,7 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None
     see(ben, direct[ben.id], "You have objected. Only the mediator")
     assert see(ana, group, "Is there a *bus* back?").text.count("bus") == 1
     ana.say(group, "/retry", first.id)  # The fixed clock ends no pause.
-    see(cleo, group, "Lane: Small · Price: $$ (<€12)", "Agree to proposal 2")
+    see(cleo, group, "Lane · Price\n• Small · $$ (<€12)", "Agree to proposal 2")
     cleo.tap(first, "Agree")
     be_told(cleo, direct[cleo.id], "out of date")
     tap(ana, group, "Agree to proposal 2")

@@ -16,7 +16,8 @@ from serving.bot.text import Markdown, Titled, format_messages
     [
         ("It is $$, or $5 to $8, for 2 * 3 <people>", "It is $$, or $5 to $8, for 2 * 3 <people>"),
         ("3. Shop\n   - milk\n4. Cook", "3. Shop\n  • milk\n4. Cook"),
-        ("| A | B |\n|-|-|\n| [Inn](https://inn.example) | ~~€9~~ €7 |", "• A: Inn (https://inn.example) · B: €9 €7"),
+        ("| A | B |\n|-|-|\n| [Inn](https://inn.example) | ~~€9~~ €7 |", "A · B\n• Inn (https://inn.example) · €9 €7"),
+        ("| A | B |\n|-|-|\n| | 1 |", "A · B\n• - · 1"),
         ("# One\n\n---\n\n>\n\n```\na_b_c\n```", "One\n\na_b_c"),
     ],
 )
