@@ -82,7 +82,7 @@ def _build_question(member: BotMember, question: Question) -> Card:
 
     buttons: dict[str, BotAction] = {}
     for answer in question.answers:
-        buttons[answer] = ("pick_answer", question.id, identify_button(answer))
+        buttons[answer[:1].upper() + answer[1:]] = ("pick_answer", question.id, identify_button(answer))
     return Card(blocks, buttons, ("write_answer", question.id))
 
 

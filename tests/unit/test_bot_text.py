@@ -51,6 +51,11 @@ async def test_a_poll_without_options_has_no_ballot_and_says_who_reads_suggestio
     assert "Everybody will read them" in str(inbox._build_question(member, question))
 
 
+def test_an_answers_button_begins_with_a_capital() -> None:
+    question = Question(id="seat", person="ana", kind="seat", text="Ben asks.", answers=("approve", "ask Ben"))
+    assert list(inbox._build_question(Mock(), question).buttons) == ["Approve", "Ask Ben"]
+
+
 def test_only_markdown_is_interpreted() -> None:
     [message] = format_messages([Titled("A & B", "**as** <i>typed"), "", Markdown("~~€9~~ **€7**")], 4000)
     assert message.html == "<b>A &amp; B</b>\n**as** &lt;i&gt;typed\n\n<s>€9</s> <b>€7</b>"
