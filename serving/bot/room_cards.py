@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterator
 from contextlib import suppress
+from dataclasses import replace
 from datetime import timedelta
 
 from negotiation.poll.ballot_form import BallotAnswer
@@ -26,7 +27,10 @@ MARKS: dict[BallotAnswer, str] = {"yes": "yes", "if_need_be": "maybe", "no": "no
 _GROUP = Reader(insider=True)  # It is nobody, so the room shows it nobody's own part.
 _MAX_OPTION_BUTTONS = 12
 _NEWS_FOR = timedelta(days=7)
-_ELSEWHERE = "This is decided in the direct chats and on the page, because people from outside this chat take part."
+_ELSEWHERE = (
+    "I cannot show this question's debate or result here until everybody who takes part has tapped Join. "
+    "Meanwhile it is in your direct chat with me, and on the page."
+)
 _TAPS_ARE_SEEN = "Everybody sees your reaction. To answer unseen, use your direct chat with me."
 _RESPONSES = {
     "none": "",
@@ -49,8 +53,8 @@ async def show_room(bot: ChatBot, chat: str, room: str) -> None:
 
     state = view.build_state()
     group = await bot.get_group(chat)
-    if obstacle := await _find_obstacle(bot, chat, view):
-        cards = {"elsewhere": Card([obstacle], is_past=state.status != "open")}
+    if placeholder := await _find_placeholder(bot, chat, view):
+        cards = {f"elsewhere {placeholder.digest}": replace(placeholder, is_past=state.status != "open")}
     else:
         edition = identify_edition(state, withdrawal)
         cards = {f"{key} {edition}": card for key, card in _build_group_cards(bot, view, state, group.joined)}
@@ -65,12 +69,16 @@ def identify_edition(state: RoomState, withdrawal: int) -> str:
     return derive_id("edition", state.question, withdrawal, sum(map(is_pseudonym, state.people.names))).hex
 
 
-async def _find_obstacle(bot: ChatBot, chat: str, view: RoomView) -> str:
-    """Say why a group may not read a room, or return "". Only those who joined in the chat have agreed to that."""
+async def _find_placeholder(bot: ChatBot, chat: str, view: RoomView) -> Card | None:
+    """Return what a group gets in place of a room that it may not read, or None if it may.
+
+    Only those who joined in the chat have agreed that it reads their words. So the card is empty if somebody else
+    asked the question. It is also empty for a room with guests, which nobody in the group can mend.
+    """
     try:
         await bot.messenger.check_group(chat)
     except ChatRefusal as refusal:
-        return f"A decision is not shown here. {refusal}"
+        return Card([f"I can show a question only in the direct chats and on the page. {refusal}"])
 
     group = await bot.get_group(chat)
     question = view.config.proposal
@@ -78,7 +86,11 @@ async def _find_obstacle(bot: ChatBot, chat: str, view: RoomView) -> str:
     is_shown = any(not sent.key.startswith("elsewhere") for sent in shown)
     people = question.participants if is_shown else view.config.names  # Nobody's leaving may publish a hidden room.
     others = set(people).difference(group.joined)
-    return _ELSEWHERE if question.admits_guests or not all(map(is_pseudonym, others)) else ""
+    if not question.admits_guests and all(map(is_pseudonym, others)):
+        return None
+    if question.admits_guests or question.opened_by not in group.joined:
+        return Card([])
+    return Card([Titled(question.question, _ELSEWHERE)], {"Join": ("invite",)}, ("comment", view.id))
 
 
 def _build_group_cards(

@@ -166,7 +166,9 @@ async def _route_tap(bot: ChatBot, update: Incoming, member: BotMember | None) -
     if member and has_joined:
         return "You have joined already." if name == "invite" else await _ACTIONS[name](member, update, *arguments)
     await bot.messenger.invite(update)
-    return bot.spell("To join that group, send me /start.") if member else ""
+    if member:  # Their direct chat exists, so the invitation may not start it again.
+        await groups.offer_groups(bot, update)
+    return ""
 
 
 async def _route_direct(bot: ChatBot, update: Incoming, member: BotMember | None) -> str:

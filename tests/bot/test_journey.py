@@ -259,8 +259,11 @@ def test_who_may_link_a_group_or_an_account_and_whose_rooms_the_group_reads(club
     club.api.join_project(club.find_project(), "benedict")  # on the page, where nobody has told him of the group
     ana.say(group, "/decide Darts or chess?")
     see(ben, of_ben, "Proposal: Karaoke", "Agree")
-    see(cleo, group, "people from outside this chat")
+    placeholder = see(ben, group, "Darts or chess?\nI cannot show", "Join")
     assert "Karaoke" not in cleo.dump(group)
+    earlier = see(ben, of_ben, "", "Join")
+    ben.tap(placeholder, "Join")
+    wait_for(lambda: earlier not in ben.read(of_ben), "he is offered the group again")
     tap(ben, of_ben, "Join")
     proposal = see(cleo, group, "Proposal: Karaoke")
 

@@ -56,6 +56,20 @@ def test_an_answers_button_begins_with_a_capital() -> None:
     assert list(inbox._build_question(Mock(), question).buttons) == ["Approve", "Ask Ben"]
 
 
+@pytest.mark.parametrize(
+    ("asker", "has_guests", "is_named"), [("ana", False, True), ("ben", False, False), ("ana", True, False)]
+)
+async def test_a_hidden_room_is_named_only_if_its_asker_has_joined(
+    asker: str, has_guests: bool, is_named: bool
+) -> None:
+    bot = AsyncMock()
+    bot.get_group.return_value.joined = ["ana"]
+    config = Mock(names=["ana", "ben"], proposal=Mock(opened_by=asker, admits_guests=has_guests))
+    card = await room_cards._find_placeholder(bot, "club", Mock(id="darts", config=config))
+    assert card is not None
+    assert bool(card.blocks) == is_named
+
+
 def test_only_markdown_is_interpreted() -> None:
     [message] = format_messages([Titled("A & B", "**as** <i>typed"), "", Markdown("~~€9~~ **€7**")], 4000)
     assert message.html == "<b>A &amp; B</b>\n**as** &lt;i&gt;typed\n\n<s>€9</s> <b>€7</b>"
