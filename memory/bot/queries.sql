@@ -118,6 +118,14 @@ SELECT ARRAY['room', chat, split_part(address, '/', 2)],
                  CASE status WHEN 'open' THEN date_trunc('minute', now()) END)  -- The group's settings may change.
 FROM bot_group g JOIN room r USING (project) JOIN stream ON address = r.stream, erased
 UNION ALL
+SELECT ARRAY['seat', person, split_part(address, '/', 2)],
+       concat_ws(' ', a.id, chat, head, erasure, (SELECT count(*) FROM project_member m WHERE m.person = a.person),
+                 CASE status WHEN 'open' THEN (SELECT head FROM stream WHERE address = 'twin/' || a.person) END)
+FROM erased, bot_account a, LATERAL (
+    SELECT stream FROM seats_of(a.person) WHERE is_current
+    UNION SELECT topic FROM bot_message m WHERE m.chat = a.chat AND starts_with(topic, 'room/')  -- They may have left.
+) s JOIN room r USING (stream) JOIN stream ON address = r.stream
+UNION ALL
 SELECT ARRAY['messages', person], version FROM accounts
 UNION ALL
 SELECT ARRAY['answers', person], concat_ws(' ', version, (

@@ -5,7 +5,7 @@ from textwrap import shorten
 
 from memory.erasure.references import ERASED_ANSWER
 from parley.events.chat import WITHDRAWN_ANSWER
-from parley.identity import derive_id
+from parley.identity import derive_id, room_address
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.profile.sources import POSTED
 from serving.api.chat import ChatIn, TurnOut, list_turns, send_message, stream_message
@@ -43,7 +43,7 @@ async def offer_forwarding(member: BotMember, update: Incoming) -> None:
     action = ("forward", _identify_message(update))
     buttons: dict[str, BotAction] = {}
     for _, room, proposal in await member.screen.list_replies("objection"):
-        if ("remark", room, proposal) in await member.screen.list_replies("rooms"):  # The proposal still stands.
+        if ("remark", room, proposal) in await member.screen.list_replies(room_address(room)):  # It still stands.
             buttons["Send it as my objection"] = (*action, "objection", room, proposal)
 
     asked = [question for question in await member.call(list_questions, member.uid) if question.kind == "private"]

@@ -80,15 +80,15 @@ async def object_to(member: BotMember, update: Incoming, room: str, proposal: st
     return f"You have objected. {reader} reads why. The proposal may be revised."
 
 
-async def remark(member: BotMember, update: Incoming, room: str, proposal: str) -> str:
-    """Take a reply to the proposal in the direct chat. Without a command, it is unclear whom it is for."""
-    if update.command == "veto":
+async def remark(member: BotMember, update: Incoming, room: str, proposal: str = "") -> str:
+    """Take a reply to a room's message in the direct chat. Without a command, it is unclear whom it is for."""
+    if update.command == "veto" and proposal:
         return await object_to(member, update, room, proposal)
     if update.command == "tell":
         await member.call(post_room_message, room, MessageIn(text=update.words), update.id)
         return "Your comment is posted."
     return member.bot.spell(
-        "I have passed nothing on. Tap Agree or Object, or begin a comment for everybody with /tell."
+        "I have passed nothing on. Tap Agree or Object on the proposal, or begin a comment for everybody with /tell."
     )
 
 

@@ -1,16 +1,13 @@
-"""What waits for a person, in their direct chat: proposals, ballots, private questions and notices."""
+"""What waits for a person, in their direct chat: private questions and notices."""
 
-from parley.identity import derive_id
 from parley.rooms.outcomes import Question
 from serving.api.invitations import join_project
 from serving.api.notifications import load_inbox
 from serving.api.people import get_person
 from serving.api.questions import answer_question, list_questions
-from serving.api.rooms import get_room_details, list_rooms
 from serving.api.submissions.votes import AnswerIn
 from serving.bot.context import OUTDATED, BotMember
 from serving.bot.messenger import Incoming, identify_button
-from serving.bot.room_cards import build_own_card, identify_edition
 from serving.bot.screen import BotAction, Card
 from serving.bot.text import Block, Titled
 
@@ -22,8 +19,7 @@ _HOW_TO_ANSWER = (
 
 
 async def show_inbox(member: BotMember) -> None:
-    """Bring a person's open rooms, notices and questions up to date. What is settled is deleted."""
-    await _show_rooms(member)
+    """Bring a person's notices and questions up to date. What is settled is deleted."""
     await _show_notices(member)
 
     cards = {}
@@ -35,20 +31,6 @@ async def show_inbox(member: BotMember) -> None:
     await member.screen.show("questions", cards)
 
 
-async def _show_rooms(member: BotMember) -> None:
-    """Show each room that waits for people. A changed proposal is a new message, so that their phone tells them."""
-    cards = {}
-    for room in await member.call(list_rooms, person=member.uid):
-        if room.status != "open" or room.turnout is None:
-            continue
-        withdrawal = await member.bot.store.find_last_withdrawal(room.room_id)
-        state = await member.call(get_room_details, room.room_id)
-        card = await build_own_card(member, state)
-        reasons = state.debate.you.reasons if state.debate and state.debate.you else ()  # An erasure may take them.
-        cards[derive_id("own card", card.on_reply, reasons, identify_edition(state, withdrawal)).hex] = card
-    await member.screen.show("rooms", cards)
-
-
 async def _show_notices(member: BotMember) -> None:
     """Show the latest notifications, unless they have been read on the page."""
     inbox = await member.call(load_inbox, member.uid, limit=50)
@@ -56,7 +38,9 @@ async def _show_notices(member: BotMember) -> None:
     cards = {}
     for notice in reversed(inbox.notifications):
         is_invitation = notice.kind == "invited" and notice.room_id is None
-        if is_invitation or notice.kind not in _SHOWN_OTHERWISE:
+        # A plain decision has its own card. Its kind also covers cancellations and caveats, which are news.
+        is_shown_otherwise = notice.kind in _SHOWN_OTHERWISE or notice.heading == "Decided"
+        if is_invitation or not is_shown_otherwise:
             card = Card(
                 [
                     Titled(f"{notice.heading}: {notice.title}", notice.text),

@@ -1,6 +1,6 @@
 """How a room looks in the group, and in a participant's direct chat."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
@@ -10,16 +10,17 @@ from negotiation.shared.reader import Reader
 from negotiation.view import RoomState, RoomView
 from parley.errors import RequestError
 from parley.identity import derive_id, is_pseudonym, room_address
-from parley.rooms.public_debate import OwnAnswer, ShownProposal
+from parley.rooms.public_debate import OwnAnswer, PublicDebate, ShownProposal
 from serving.api.calendars import get_room_calendar
 from serving.api.participants import OwnBallot, get_ballot, present_ballot
 from serving.api.people import get_person
 from serving.api.reports import describe_votes
+from serving.api.rooms import get_room_details
 from serving.auth.tokens import OWNER
 from serving.bot.context import BotMember, ChatBot
 from serving.bot.messenger import ChatFile, ChatRefusal, identify_button
 from serving.bot.screen import BotAction, Card
-from serving.bot.text import Block, Markdown, Titled
+from serving.bot.text import Block, Markdown, Titled, list_excerpts
 
 MARKS: dict[BallotAnswer, str] = {"yes": "yes", "if_need_be": "maybe", "no": "no"}
 """A ballot's answers, as they are typed."""
@@ -31,6 +32,7 @@ _ELSEWHERE = (
     "I cannot show this question's debate or result here until everybody who takes part has tapped Join. "
     "Meanwhile it is in your direct chat with me, and on the page."
 )
+_MAY_CHANGE = "The twins are taking another look, so this proposal may change."
 _TAPS_ARE_SEEN = "Everybody sees your reaction. To answer unseen, use your direct chat with me."
 _RESPONSES = {
     "none": "",
@@ -56,15 +58,64 @@ async def show_room(bot: ChatBot, chat: str, room: str) -> None:
     if placeholder := await _find_placeholder(bot, chat, view):
         cards = {f"elsewhere {placeholder.digest}": replace(placeholder, is_past=state.status != "open")}
     else:
-        edition = identify_edition(state, withdrawal)
-        cards = {f"{key} {edition}": card for key, card in _build_group_cards(bot, view, state, group.joined)}
-        if state.status == "closed":
-            decision = await _build_decision(bot, state)
-            cards[f"decision {decision.digest}"] = decision
+        told = [said for said in state.conversation if said.voice == "mediator" or said.author in group.joined]
+        state = state.model_copy(update={"conversation": told})
+        proposal = {"proposal": _build_group_card(bot, view, state)}
+        cards = await _build_cards(bot, state, withdrawal, proposal, ("comment", room))
     await bot.open_screen(chat).show(room_address(room), cards)
 
 
-def identify_edition(state: RoomState, withdrawal: int) -> str:
+async def show_own_room(member: BotMember, room: str) -> None:
+    """Bring a room's messages in a direct chat up to date. They are complete, since the group may not get any."""
+    withdrawal = await member.bot.store.find_last_withdrawal(room)
+    cards = {}
+    if state := await _find_own_state(member, room):
+        own_facts = await _describe_own_facts(member, state)
+        card = await build_own_card(member, state, own_facts)
+        # A changed proposal is a new message, so that their phone tells them. An erasure may take the reasons.
+        reasons = state.debate.you.reasons if state.debate and state.debate.you else ()
+        proposal = {derive_id("own card", card.on_reply, reasons).hex: card}
+        cards = await _build_cards(member.bot, state, withdrawal, proposal, ("remark", room), own_facts)
+    await member.screen.show(room_address(room), cards)
+
+
+async def _find_own_state(member: BotMember, room: str) -> RoomState | None:
+    """Return a room as a person sees it, if it is theirs and has been put to people or has ended."""
+    try:
+        state = await member.call(get_room_details, room)
+    except RequestError as error:
+        if error.status in (401, 403, 404):  # No later withdrawal would reach the messages, so they must go.
+            return None
+        raise
+
+    is_theirs = member.uid in state.people.participants
+    is_early = state.status == "draft" or (state.status == "open" and state.progress.turnout is None)
+    return state if is_theirs and not is_early else None
+
+
+async def _build_cards(
+    bot: ChatBot,
+    state: RoomState,
+    withdrawal: int,
+    proposal: dict[str, Card],
+    on_reply: BotAction,
+    own_facts: Block = "",
+) -> dict[str, Card]:
+    """Build a room's messages for any chat, by key: the debate, the `proposal` or poll, and the decision."""
+    edition = _identify_edition(state, withdrawal)
+    debate = Card(_describe_debate(bot, state), on_reply=on_reply)
+    cards = {}
+    for key, card in {"debate": debate, **proposal}.items():
+        past = replace(card, buttons={}, on_reply=on_reply, is_past=True)
+        cards[f"{key} {edition}"] = card if state.status == "open" else past
+
+    if state.status == "closed":
+        decision = await _build_decision(bot, state, on_reply, own_facts)
+        cards[f"decision {decision.digest}"] = decision
+    return cards
+
+
+def _identify_edition(state: RoomState, withdrawal: int) -> str:
     """Return what changes when words or names leave a room. An edit would keep them in a message's history."""
     return derive_id("edition", state.question, withdrawal, sum(map(is_pseudonym, state.people.names))).hex
 
@@ -93,58 +144,46 @@ async def _find_placeholder(bot: ChatBot, chat: str, view: RoomView) -> Card | N
     return Card([Titled(question.question, _ELSEWHERE)], {"Join": ("invite",)}, ("comment", view.id))
 
 
-def _build_group_cards(
-    bot: ChatBot, view: RoomView, state: RoomState, joined: Collection[str]
-) -> Iterator[tuple[str, Card]]:
-    """Yield the debate, and then the proposal or the poll, each with a key.
+def _describe_debate(bot: ChatBot, state: RoomState) -> list[Block]:
+    """Describe the question, what has been said, and why there is no proposal."""
+    said = [message for message in state.conversation if message.text and message.kind != "proposal"]
+    blocks: list[Block] = [Titled(state.question)]
+    blocks += [Titled(message.label, message.text) for message in said]
 
-    They leave out whether the room is at work, which would tell when somebody has answered in private.
+    if state.debate and not state.debate.proposal:
+        blocks.append(state.debate.notice)
+        if state.debate.has_failed:
+            blocks.append(bot.spell("Whoever asked can reply to this with /retry."))
+    return blocks
+
+
+def _build_group_card(bot: ChatBot, view: RoomView, state: RoomState) -> Card:
+    """Build the proposal or the poll for a group.
+
+    It leaves out whether the room is at work, which would tell bystanders when somebody has answered in private.
     """
-    comment = ("comment", state.room_id)
-    is_past = state.status != "open"
-    debate: list[Block] = [Titled(state.question)]
-    for message in state.conversation:
-        is_told = message.voice == "mediator" or message.author in joined
-        if is_told and message.text and message.kind != "proposal":
-            debate.append(Titled(message.label, message.text))
-
-    buttons: dict[str, BotAction] = {}
-    blocks: list[Block] = []
     if state.debate is None:
         blocks = _describe_poll(state)
         buttons = {} if view.config.is_secret else _list_option_buttons(state.room_id, present_ballot(view))
+        advice = f"{view.config.poll_notice} Your full ballot is in your direct chat with me."
     elif proposal := state.debate.proposal:
-        count = f"{state.debate.agreed} of {len(state.people.participants)} have agreed."
-        blocks = [*_describe_proposal(proposal), _list_facts(state, proposal), f"{state.debate.notice} {count}".strip()]
+        blocks = _describe_proposal(state, state.debate, proposal)
         buttons = _list_answer_buttons(state.room_id, proposal)
+        advice = _TAPS_ARE_SEEN if bot.messenger.shows_taps else ""
     else:
-        debate.append(state.debate.notice)
-        if state.debate.has_failed:
-            debate.append(bot.spell("Whoever asked can reply to this with /retry."))
-    yield "debate", Card(debate, on_reply=comment, is_past=is_past)
-
-    if is_past:
-        buttons = {}
-    elif state.debate is None:
-        blocks.append(f"{view.config.poll_notice} Your full ballot is in your direct chat with me.")
-    elif buttons and bot.messenger.shows_taps:
-        blocks.append(_TAPS_ARE_SEEN)
-    yield "proposal", Card(blocks, buttons, comment, is_past=is_past)
+        return Card([])
+    return Card([state.title, *blocks, advice if state.status == "open" else ""], buttons, ("comment", state.room_id))
 
 
-def _describe_proposal(proposal: ShownProposal) -> list[Block]:
+def _describe_proposal(state: RoomState, debate: PublicDebate, proposal: ShownProposal) -> list[Block]:
+    """Describe a proposal and how it stands. Its facts would only repeat the decision."""
     name = "Proposal" if proposal.version == 1 else f"Proposal {proposal.version}"
     return [
-        Titled(f"{name}: {proposal.headline}"),
+        Titled(f"{name}: {proposal.headline}", debate.notice),
         Markdown(proposal.decision),
         Markdown(proposal.explanation),
+        f"{debate.agreed} of {len(state.people.participants)} have agreed.",
     ]
-
-
-def _list_facts(state: RoomState, proposal: ShownProposal) -> str:
-    """Return the facts that are checked and booked, with the room's time zone."""
-    zone = [f"Times are in {state.config.proposal.timezone}."] if proposal.facts.meetings else []
-    return "\n".join([*proposal.fact_lines, *zone])
 
 
 def _list_answer_buttons(room: str, proposal: ShownProposal) -> dict[str, BotAction]:
@@ -171,51 +210,69 @@ def _list_option_buttons(room: str, ballot: OwnBallot) -> dict[str, BotAction]:
     return buttons if len(buttons) <= _MAX_OPTION_BUTTONS else {}
 
 
-async def _build_decision(bot: ChatBot, state: RoomState) -> Card:
+async def _build_decision(bot: ChatBot, state: RoomState, on_reply: BotAction, own_facts: Block) -> Card:
     """Build a closed room's result with its calendar file. It has only what no withdrawal takes away."""
-    blocks: list[Block] = [state.title, Titled(state.record.headline)]
+    blocks: list[Block] = [Titled(state.record.headline)]
     if state.winner and state.debate and (proposal := state.debate.proposal):
-        blocks = [Titled(f"Decided: {proposal.headline}"), Markdown(proposal.decision), _list_facts(state, proposal)]
+        blocks = [Titled(f"Decided: {proposal.headline}"), Markdown(proposal.decision)]
 
     file = None
     with suppress(RequestError):  # It has no time.
         file = ChatFile("decision.ics", await get_room_calendar(bot.services, bot.authorise(OWNER), state.room_id))
     is_past = bot.services.adapters.clock.now() - state.progress.rounds[-1].at > _NEWS_FOR
-    return Card([*blocks, state.record.count], on_reply=("comment", state.room_id), file=file, is_past=is_past)
+    return Card(
+        [state.title, *blocks, own_facts if state.winner else "", state.record.count],
+        on_reply=on_reply,
+        file=file,
+        is_past=is_past,
+    )
 
 
-async def build_own_card(member: BotMember, state: RoomState) -> Card:
-    """Build what a participant is asked in an open room. It has no text while there is nothing to answer."""
+async def build_own_card(member: BotMember, state: RoomState, own_facts: Block = "") -> Card:
+    """Build the proposal or the poll with a participant's own part. It has no text if there is nothing to answer."""
     room = state.room_id
-    if state.debate is None:
+    if state.debate is None and state.status == "open":
         ballot = await member.call(get_ballot, room, member.uid)
         if not ballot.name_rows():
             return Card([])
-        blocks = _describe_ballot(ballot)
+        blocks = [*_describe_poll(state), *_describe_ballot(ballot)]
         buttons = _list_option_buttons(room, ballot)
         if not any(row.is_blank for _, row in ballot.name_rows().values()):
             buttons["Looks right"] = ("accept", room, str(ballot.version))
         on_reply = ("mark_ballot", room, str(ballot.version), *map(identify_button, ballot.name_rows()))
-    elif (proposal := state.debate.proposal) and state.debate.you:
-        blocks = [*_describe_proposal(proposal), state.debate.notice, *_describe_own_answer(state.debate.you, proposal)]
+    elif state.debate and state.debate.you and (proposal := state.debate.proposal):
+        blocks = [
+            _MAY_CHANGE if state.progress.text or state.progress.next_pass_at else "",
+            *_describe_own_answer(state.debate.you, proposal),
+            *_describe_proposal(state, state.debate, proposal),
+        ]
         buttons = _list_answer_buttons(room, proposal)
         on_reply = ("remark", room, proposal.id)
     else:
         return Card([])
 
-    if state.you.for_you:
+    response = _RESPONSES.get(state.you.response, "You have answered.")
+    buttons["Leave it to my twin"] = ("delegate", room)
+    return Card([state.title, *blocks, own_facts, response], buttons, on_reply)
+
+
+async def _describe_own_facts(member: BotMember, state: RoomState) -> Block:
+    """Describe the reader's hours, costs and tasks. Times come with their zone, which the bot has only guessed."""
+    lines = list(state.you.for_you)
+    proposal = state.debate.proposal if state.debate else None
+    if lines and (proposal is None or proposal.facts.select(member.uid).meetings):
         person = await member.call(get_person, member.uid)
-        blocks.append(Titled(f"For you, with any times in {person.timezone}", "\n".join(state.you.for_you)))
-    blocks.append(_RESPONSES.get(state.you.response, "You have answered."))
-    return Card([state.question, *blocks], buttons | {"Leave it to my twin": ("delegate", room)}, on_reply)
+        lines.append(f"Your time zone is {person.timezone.removeprefix('Etc/')}.")
+    return Titled("For you", "\n".join(lines)) if lines else ""
 
 
 def _describe_own_answer(own: OwnAnswer, proposal: ShownProposal) -> Iterator[Block]:
     """Yield what has changed since the reader answered, and why their twin is against the proposal."""
     if own.is_asked_again:
-        changes = [f"New: {line.removeprefix('- ')}" for line in proposal.added]
-        changes += [f"Dropped: {line.removeprefix('- ')}" for line in proposal.removed]
-        yield Markdown("\n".join(["**Changed since you answered**", *changes]))
+        yield Titled("Changed since you answered")
+        for heading, lines in (("New", proposal.added), ("Dropped", proposal.removed)):
+            if lines:
+                yield list_excerpts(heading, lines)
     if own.twin in _TWIN_VIEWS:
         yield Titled(_TWIN_VIEWS[own.twin], "\n".join(own.reasons))
 

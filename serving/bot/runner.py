@@ -86,6 +86,8 @@ async def _show(bot: ChatBot, view: tuple[str, ...]) -> None:
             await groups.show_group(bot, chat)
         case ["room", chat, room]:
             await room_cards.show_room(bot, chat, room)
+        case ["seat", person, room] if member := await bot.find_member(person=person):
+            await room_cards.show_own_room(member, room)
         case ["answers", person] if member := await bot.find_member(person=person):
             await conversation.show_answers(member)
         case ["messages", person] if member := await bot.find_member(person=person):

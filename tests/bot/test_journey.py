@@ -167,6 +167,11 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None
     tap(cleo, group, "Agree to proposal 2")
 
     assert b"DTSTART:20260612T170000Z" in see(ben, group, "Decided: Bowling").file[1]
+    decision = see(ben, direct[ben.id], "Decided: Bowling\n\nWe go bowling.")
+    assert "For you" in decision.text
+    assert b"DTSTART:20260612T170000Z" in decision.file[1]
+    assert not see(ben, direct[ben.id], "Proposal 2: Bowling").buttons
+    see(ben, direct[ben.id], "Ana's twin\nI love karaoke.")
     assert club.network.count_sent(group) - sent_before == 3
     assert len(club.api.list_rooms(project=club.find_project())) == 1
     assert club.llm.list_prompts("MediatorText", "repossessed")
@@ -177,9 +182,10 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None
 
     ana.tap(review, "Erase this file")
     tap(ana, direct[ana.id], "Erase it for good")
-    wait_for(lambda: "I love karaoke" not in ben.dump(group), "her twin's words are deleted")
+    wait_for(lambda: "I love karaoke" not in ben.dump(group) + ben.dump(direct[ben.id]), "her twin's words are deleted")
     wait_for(lambda: "tinnitus" not in ana.dump(direct[ana.id]).lower(), "the review and the answer are deleted")
     see(ben, group, "Decided: Bowling")
+    assert sum("Decided:" in seen.text for seen in ben.read(direct[ben.id])) == 1
 
 
 def test_the_talk_teaches_only_with_consent_and_until_it_is_taken_back(club: Club) -> None:
@@ -282,5 +288,7 @@ def test_who_may_link_a_group_or_an_account_and_whose_rooms_the_group_reads(club
     ben.say(group, "/withdraw", see(ben, group, "Is there a bus?").id)
     wait_for(lambda: "bus?" not in cleo.dump(group), "the comment is deleted")
 
+    ben.leave(group)
+    wait_for(lambda: "Proposal: Karaoke" not in ben.dump(of_ben), "the room leaves his direct chat")
     ben.say(of_ben, "I owe her money.", reply_to=ben.say(of_ben, "/help"))
     see(ben, of_ben, "takes no reply")

@@ -45,7 +45,7 @@ async def test_without_an_llm_a_group_is_promised_only_polls() -> None:
 
 async def test_a_poll_without_options_has_no_ballot_and_says_who_reads_suggestions() -> None:
     member = Mock(call=AsyncMock(return_value=Mock(name_rows=dict)))
-    assert not (await room_cards.build_own_card(member, Mock(debate=None))).blocks
+    assert not (await room_cards.build_own_card(member, Mock(debate=None, status="open"))).blocks
 
     question = Question(id="rent", person="ana", kind="opinion", text="What would you choose?")
     assert "Everybody will read them" in str(inbox._build_question(member, question))
@@ -68,6 +68,19 @@ async def test_a_hidden_room_is_named_only_if_its_asker_has_joined(
     card = await room_cards._find_placeholder(bot, "club", Mock(id="darts", config=config))
     assert card is not None
     assert bool(card.blocks) == is_named
+
+
+async def test_a_proposal_opens_with_its_revision_and_its_changes_and_repeats_no_facts() -> None:
+    proposal = Mock(version=2, headline="Grill", decision="At noon.", explanation="", fact_lines=["Lamb"])
+    proposal.configure_mock(added=["|---|:-:|", "| Lamb | **Ben** |"], removed=["- Nuts"])
+    debate = Mock(proposal=proposal, notice="Provisional.", agreed=1)
+    state = Mock(title="Lunch", debate=debate, people=Mock(participants=["ana", "ben"]), you=Mock(response="none"))
+    [message] = format_messages((await room_cards.build_own_card(Mock(), state)).blocks, 4000)
+    assert message.text.replace("\n\n", "\n") == (
+        "Lunch\nThe twins are taking another look, so this proposal may change.\n"
+        "Changed since you answered\nNew\n• Lamb · Ben\nDropped\n• Nuts\n"
+        "Proposal 2: Grill\nProvisional.\nAt noon.\n1 of 2 have agreed."
+    )
 
 
 def test_only_markdown_is_interpreted() -> None:
