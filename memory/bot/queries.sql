@@ -72,6 +72,7 @@ SELECT m.chat, topic, key, nonce, message, digest, actions, account
 FROM bot_message m LEFT JOIN bot_account a ON (a.id, a.chat) = (m.account, m.chat)
 WHERE (m.account IS NOT NULL AND a.id IS NULL)
    OR (starts_with(topic, 'room/') AND NOT EXISTS (SELECT FROM room WHERE stream = topic))
+   OR (topic IN ('objection', 'forwarding') AND sent_at < now() - interval '1 day')  -- They quote a room's title.
    OR (starts_with(topic, 'note/') AND EXISTS (SELECT FROM erasure e WHERE e.person = a.person AND begun_at > sent_at));
 
 -- name: put_bot_message

@@ -139,7 +139,7 @@ class BotStore(PostgresStore):
         return await self._postgres.fetch_record(SentMessage, "bot_message", chat=chat, message=message)
 
     async def list_obsolete(self) -> list[SentMessage]:
-        """List the messages that an erasure has left behind."""
+        """List the messages that an erasure has left behind, and old prompts while they can still be deleted."""
         return await self._postgres.fetch_records(SentMessage, "obsolete_bot_messages")
 
     async def put_message(self, sent: SentMessage) -> None:

@@ -12,7 +12,7 @@ from serving.api.chat import ChatIn, TurnOut, list_turns, send_message, stream_m
 from serving.api.messages import MessageIn, post_room_message
 from serving.api.projects import list_projects
 from serving.api.questions import list_questions
-from serving.api.rooms import RoomIn, open_room
+from serving.api.rooms import RoomIn, open_room, view_room
 from serving.bot import deciding, inbox
 from serving.bot.context import OUTDATED, BotMember
 from serving.bot.messenger import Incoming
@@ -41,15 +41,19 @@ def _identify_message(update: Incoming) -> str:
 async def offer_forwarding(member: BotMember, update: Incoming) -> None:
     """Offer to forward a message to the mediator, if that waits for words. Only its person knows whom it was for."""
     action = ("forward", _identify_message(update))
+    blocks = [_NOT_A_REPLY]
     buttons: dict[str, BotAction] = {}
     for _, room, proposal in await member.screen.list_replies("objection"):
         if ("remark", room, proposal) in await member.screen.list_replies(room_address(room)):  # It still stands.
             buttons["Send it as my objection"] = (*action, "objection", room, proposal)
+            view = await member.call(view_room, room)
+            blocks.append(f"Your objection would be about “{view.config.short_title}”.")
 
     asked = [question for question in await member.call(list_questions, member.uid) if question.kind == "private"]
     if len(asked) == 1:  # Among several, only a reply tells which is meant.
         buttons["Send it as my answer"] = (*action, "answer", asked[0].id)
-    await member.screen.show("forwarding", {update.id: Card([_NOT_A_REPLY], buttons)} if buttons else {})
+        blocks.append(f"Your answer would be about “{asked[0].title}”.")
+    await member.screen.show("forwarding", {update.id: Card(blocks, buttons)} if buttons else {})
 
 
 async def forward(member: BotMember, tap: Incoming, message_id: str, kind: str, *arguments: str) -> str:

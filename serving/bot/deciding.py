@@ -63,7 +63,8 @@ async def agree(member: BotMember, _: Incoming, room: str, proposal: str) -> str
 
 async def ask_objection(member: BotMember, update: Incoming, room: str, proposal: str) -> str:
     """Ask for an objection's words in the direct chat."""
-    prompt = Card([member.bot.spell(_HOW_TO_OBJECT)], on_reply=("object", room, proposal), wants_reply=True)
+    title = (await member.call(view_room, room)).config.short_title
+    prompt = Card([title, member.bot.spell(_HOW_TO_OBJECT)], on_reply=("object", room, proposal), wants_reply=True)
     await member.screen.show("objection", {update.id: prompt})
     if not update.is_direct:
         await member.bot.messenger.answer_tap(update, "Tell me why, in our direct chat.")

@@ -28,7 +28,7 @@ class Card:
         buttons: By label. A button that comes to mean something else needs another label.
         on_reply: What a reply to it does.
         is_past: It is kept up to date if it is in the chat, but is no longer worth sending.
-        wants_reply: It opens a reply in the user's app. It may then be impossible to edit, so it must quote nobody.
+        wants_reply: It opens a reply in the user's app. It may then be impossible to edit, so it must soon go.
     """
 
     blocks: Sequence[Block]

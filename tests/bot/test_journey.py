@@ -274,9 +274,10 @@ def test_who_may_link_a_group_or_an_account_and_whose_rooms_the_group_reads(club
     proposal = see(cleo, group, "Proposal: Karaoke")
 
     ben.tap(see(ben, of_ben, "Proposal: Karaoke", "Object"), "Object")
-    see(ben, of_ben, "What should change?")
+    assert "Darts" in see(ben, of_ben, "What should change?").text
     ben.say(of_ben, "Too loud.")  # without the app's Reply
     offer = see(ben, of_ben, "That went to your twin")
+    assert "Darts" in offer.text
     assert "You have objected" not in ben.dump(of_ben)
     ben.tap(offer, "Send it as my objection")
     be_told(ben, of_ben, "You have objected. Only the mediator")
