@@ -269,14 +269,14 @@ def test_who_may_link_a_group_or_an_account_and_whose_rooms_the_group_reads(club
     assert "Karaoke" not in cleo.dump(group)
     earlier = see(ben, of_ben, "", "Join")
     ben.tap(placeholder, "Join")
-    wait_for(lambda: earlier not in ben.read(of_ben), "he is offered the group again")
+    wait_for(lambda: earlier.id not in [seen.id for seen in ben.read(of_ben)], "a new offer")
     tap(ben, of_ben, "Join")
     proposal = see(cleo, group, "Proposal: Karaoke")
 
     ben.tap(see(ben, of_ben, "Proposal: Karaoke", "Object"), "Object")
     assert "Darts" in see(ben, of_ben, "What should change?").text
     ben.say(of_ben, "Too loud.")  # without the app's Reply
-    offer = see(ben, of_ben, "That went to your twin")
+    offer = see(ben, of_ben, "That went to your twin", "Send it as my objection")
     assert "Darts" in offer.text
     assert "You have objected" not in ben.dump(of_ben)
     ben.tap(offer, "Send it as my objection")
