@@ -147,7 +147,8 @@ async def _find_placeholder(bot: ChatBot, chat: str, view: RoomView) -> Card | N
 def _describe_debate(bot: ChatBot, state: RoomState) -> list[Block]:
     """Describe the question, what has been said, and why there is no proposal."""
     said = [message for message in state.conversation if message.text and message.kind != "proposal"]
-    blocks: list[Block] = [Titled(state.question)]
+    asker = state.people.names.get(state.config.opened_by or "")
+    blocks: list[Block] = [Titled(state.question, f"Asked by {asker}." if asker else "")]
     blocks += [Titled(message.label, message.text) for message in said]
 
     if state.debate and not state.debate.proposal:

@@ -35,6 +35,7 @@ export function renderStatus(state) {
   const { status, config, closes_at, closed_by } = state;
   const facts = joinParts(
     status === "closed" && CLOSE_REASONS[closed_by],
+    Object.hasOwn(state.names, config.opened_by) && `Asked by ${state.names[config.opened_by]}`,
     config.is_secret && "Secret votes",
     status === "open" && closes_at && `Closes by ${formatMoment(closes_at)}`.replaceAll(" ", "\u00a0"),
   );
