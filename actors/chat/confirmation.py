@@ -120,7 +120,7 @@ def _describe_kept_back(recorded: ProfileUpdate, profile: Profile) -> Iterator[s
 
     for cause, entries in by_cause.items():
         what = "this" if _are_named(entries, recorded) else f"“{describe_entries(entries, profile)}”"
-        yield f"I tell nobody {what}, because {cause}. Tell me if I may."
+        yield f"I tell nobody {what}, because {cause}."
 
 
 def list_usual(recorded: ProfileUpdate, profile: Profile) -> list[ProfileEntry]:

@@ -101,8 +101,12 @@ def _describe_answer(answer: TurnOut) -> list[Block]:
     blocks: list[Block] = [Markdown(reply) if answer.kind == "generated" else reply]
     blocks += [_omit_choices(receipt.text, answer) for receipt in answer.receipts]
 
+    evidence = answer.evidence
+    if any(receipt.kind == "recorded" for receipt in answer.receipts):  # It cites the message that was just sent.
+        evidence = [cited for cited in evidence if cited.source_file]
+
     sources = []
-    for cited in answer.evidence[:_MAX_SOURCES]:
+    for cited in evidence[:_MAX_SOURCES]:
         origin = ", ".join(filter(None, (cited.speaker, cited.source_file)))
         quote = "" if cited.source_file in POSTED else f"“{shorten(cited.quote, 160, placeholder='…')}”"
         sources.append(" · ".join(filter(None, (quote, origin))))  # A post is only named, since it can be withdrawn.
