@@ -18,18 +18,18 @@ of writing. Mornings are 05:00-12:00, afternoons 12:00-18:00, evenings 17:30-23:
 would go.
 - What has ended or changed, if need be as a fact: "Is no longer vegan". Omit what the same file ends.
 - Each secret or intimate matter, if need be as a fact, or it may be shared.
-- No other anecdotes, and no moods, figures of speech, hypotheticals, requests or unticked boxes. An empty \
+- No other anecdotes, nor moods, figures of speech, hypotheticals, requests or unticked boxes. An empty \
 list is fine.
 
 quote: 2 to 5 consecutive words, copied exactly, unique to its sentence. Else add the text's `n`.
 object, detail: short, in English, never with a reason.
 audience, judged by content and <source>:
-- group: they would readily say it to the people concerned, even if it is from a diary: most views, dissent, offers \
+- group: they would readily tell those concerned, even from a diary: most views, dissent, offers \
 and facts, and ordinary limits such as a shift or a trip.
-- mediator: limits of health, money or faith, any other limit that they keep secret, wishes that they keep to \
-themselves, and what the group may hear once they have been asked (say so in the wording).
-- self: the causes of those, other intimate matters, opinions of people, whatever else they ask to keep secret.
-Anybody's request for secrecy, also in context, covers what it is about, in earlier or later texts too, and nothing \
+- mediator: limits of health, money or faith, other secret limits, wishes they keep to \
+themselves, and what they would share if asked first (say so).
+- self: the causes of those, other intimate matters, opinions of people, all else they ask to keep secret.
+Anybody's request for secrecy, also in context, covers its subject, in earlier or later texts too, and nothing \
 else near it.
 wording: all that its audience gets; "" for self. First person, fresh words, standing alone, with figures, dates, \
 conditions and strength of feeling. Use nothing from another file or a private passage. For group, keep open reasons. \
