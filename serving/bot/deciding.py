@@ -57,7 +57,7 @@ async def withdraw_all(member: BotMember, _: Incoming, room: str) -> str:
 async def agree(member: BotMember, _: Incoming, room: str, proposal: str) -> str:
     """Agree to a proposal."""
     await member.call(votes.agree, room, member.uid, votes.AgreementIn(proposal=proposal))
-    await member.screen.show("objection", {})
+    await _end_objecting(member, room)
     return "You have agreed."
 
 
@@ -76,9 +76,15 @@ async def object_to(member: BotMember, update: Incoming, room: str, proposal: st
     is_private = update.command != "tell"
     body = votes.ObjectionIn(text=update.words, proposal=proposal, private=is_private, veto=update.command == "veto")
     await member.call(votes.object_to_proposal, room, member.uid, body)
-    await member.screen.show("objection", {})
+    await _end_objecting(member, room)
     reader = "Only the mediator" if is_private else "The group"
     return f"You have objected. {reader} reads why. The proposal may be revised."
+
+
+async def _end_objecting(member: BotMember, room: str) -> None:
+    """Take down the request for an objection's words, unless it is about another room."""
+    if any(about == room for _, about, _ in await member.screen.list_replies("objection")):
+        await member.screen.show("objection", {})
 
 
 async def remark(member: BotMember, update: Incoming, room: str, proposal: str = "") -> str:

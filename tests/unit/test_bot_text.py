@@ -8,6 +8,7 @@ from parley.rooms.outcomes import Question
 from serving.api.chat import TurnOut
 from serving.bot import groups, inbox, room_cards
 from serving.bot.conversation import _describe_answer
+from serving.bot.deciding import agree
 from serving.bot.text import Markdown, Titled, format_messages
 
 
@@ -95,3 +96,11 @@ def test_a_long_text_is_split_into_well_formed_parts(text: str) -> None:
     for part in parts:
         assert len(part.text.encode("utf-16-le")) <= 2 * 51
         assert ElementTree.fromstring(part.html).text == part.text
+
+
+@pytest.mark.parametrize(("answered", "is_taken_down"), [("dinner", True), ("trip", False)])
+async def test_only_an_answer_in_its_room_ends_the_request_for_an_objection(answered: str, is_taken_down: bool) -> None:
+    member = AsyncMock()
+    member.screen.list_replies.return_value = [("object", "dinner", "a" * 32)]
+    await agree(member, AsyncMock(), answered, "a" * 32)
+    assert member.screen.show.called == is_taken_down
