@@ -182,7 +182,8 @@ class Pass:
     def _word_question(self, asked: TwinQuestion) -> Message:
         """Return an open question as a message, which begins with the names of those who are asked."""
         config = self.journal.history.get_config()
-        text = f"To {config.format_names(asked.people)}: {asked.text}" if asked.people else asked.text
+        twins = "twin" if len(asked.people) == 1 else "twins"  # or people would think that they have to answer
+        text = f"To the {twins} of {config.format_names(asked.people)}: {asked.text}" if asked.people else asked.text
         id = str(derive_id("message", config.proposal.room, MEDIATOR, text))
         return Message(kind="question", id=id, person=MEDIATOR, text=text, by_twin=True)
 

@@ -94,9 +94,7 @@ async def remark(member: BotMember, update: Incoming, room: str, proposal: str =
     if update.command == "tell":
         await member.call(post_room_message, room, MessageIn(text=update.words), update.id)
         return "Your comment is posted."
-    return member.bot.spell(
-        "I have passed nothing on. Tap Agree or Object on the proposal, or begin a comment for everybody with /tell."
-    )
+    return member.bot.spell("I have passed nothing on. To tell everybody, reply again and begin with /tell.")
 
 
 async def accept(member: BotMember, _: Incoming, room: str, version: str) -> str:

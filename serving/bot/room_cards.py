@@ -29,8 +29,8 @@ _GROUP = Reader(insider=True)  # It is nobody, so the room shows it nobody's own
 _MAX_OPTION_BUTTONS = 12
 _NEWS_FOR = timedelta(days=7)
 _ELSEWHERE = (
-    "I cannot show this question's debate or result here until everybody who takes part has tapped Join. "
-    "Meanwhile it is in your direct chat with me, and on the page."
+    "Somebody takes part who is not in this chat or has not tapped Join, so I do not show the debate here. "
+    "It is in your direct chat with me, and on the page."
 )
 _MAY_CHANGE = "The twins are taking another look, so this proposal may change."
 _TAPS_ARE_SEEN = "Everybody sees your reaction. To answer unseen, use your direct chat with me."

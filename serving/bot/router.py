@@ -64,7 +64,7 @@ _HELP = """In the group:
 /learn on or off: whether twins learn from the group's talk.
 
 As a reply to one of my messages on a question:
-Your words in the group are a comment.
+Your words in the group are a comment. In your direct chat, begin one with /tell.
 /withdraw takes back what you and your twin said. As a reply to your own message, it takes back that one.
 /close, /cancel, /reopen and /retry are for whoever asked.
 

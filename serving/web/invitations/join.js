@@ -147,7 +147,7 @@ function renderJoinForm(me, token, invitation) {
     else if (agree) toast("You have agreed.");
     else if (vote && !joined.vote_counts)
       toast("The room closed before your answer arrived, so it was not counted.", "bad");
-    else toast(vote ? "Your answer is in." : "You have joined.");
+    else if (vote) toast("Your answer is in.");
     if (hasMore) showMore();
     else if (invitation.room) enter(invitation);
     else location.replace(await findFirstStep({ uid }, invitation.project));

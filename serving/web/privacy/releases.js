@@ -64,7 +64,7 @@ export function renderSource({ name, entries, examples }, choices) {
       "ul.quoted",
       examples.map((example) => h("li", h("q", { dir: "auto" }, example))),
     ),
-    further > 0 && h("small", `and ${formatNumber(further)} more`),
+    further > 0 && h("small", `and ${formatNumber(further)} more, which your twin’s page lists`),
     !entries && h("small", "Nothing to say from it yet."),
     choices,
   );

@@ -41,8 +41,8 @@ export function createNextSteps() {
     limits.hidden = !touchesLimits(state);
     limits.classList.toggle("card", needsLimitsFirst(state));
     redraw(limits, isDecided, () => [
-      isDecided ? "Not possible for you? " : "Let your twin rule out what never works for you. ",
-      h("a", { href: path`#/limits/${room_id}` }, "Add allergies, times and budget"),
+      isDecided ? "Not possible for you? Check " : "So that nothing impossible is chosen, check ",
+      h("a", { href: path`#/limits/${room_id}` }, "your allergies, times and budget"),
     ]);
     if (element.hidden) return email.present(false, false);
     if (!config.wait_for_people) return;

@@ -13,7 +13,7 @@ export const AGREEMENT_IS_COUNTED = "Everybody in the room sees how many agree."
 const RECEIPTS = {
   agreed: "You have agreed.",
   objected: "You have objected.",
-  delegated: "You have left this to your twin.",
+  delegated: "You have left this to your twin. It abstains if it does not know your view.",
 };
 
 /** @type {Map<string, string>} Unsent objections by room. A revision may arrive while somebody is typing. */

@@ -236,7 +236,7 @@ def test_a_newcomer_agrees_or_objects_from_the_link(
     tab.type("What is your name?", "Jorun")
     tab.check_layout("link-proposal")
     tab.tap("Agree")
-    expect(tab.record).to_contain_text("Agreed so far: 1.")
+    expect(tab.record).to_contain_text("Agreed so far: 1 of")
 
     tab.page.evaluate("localStorage.clear(); sessionStorage.clear()")
     tab.page.goto(link)

@@ -94,7 +94,7 @@ def answer(tab: Tab, *answers: str) -> None:
     for day, text in zip(DAYS, answers, strict=True):
         tab.page.get_by_role("radiogroup", name=day).get_by_role("radio", name=text).tap()
     tab.press("Send my answer")
-    tab.expect_text("Add allergies, times and budget")
+    tab.expect_text("your allergies, times and budget")
 
 
 @NEEDS_AXE
@@ -172,7 +172,7 @@ def test_a_second_dinner_takes_the_same_link_and_at_most_one_tap(
         if name:
             tab.type("What is your name?", name)
         tab.press("Send my answer")
-        tab.expect_text("Add allergies, times and budget")
+        tab.expect_text("your allergies, times and budget")
     for tab in (tess, friends["Uma"]):
         expect(tab.decision).to_have_text("Decided: sushi.")
         inspect(tab, "result")
@@ -334,7 +334,7 @@ def join_late_and_reopen(tab: Tab, organiser: Tab) -> None:
     with tab.page.context.new_page() as second_tab:
         second_tab.goto(tab.page.url)
         expect(second_tab.get_by_role("link", name="Account of Sam")).to_be_visible()
-    tab.follow("Add allergies")
+    tab.follow("your allergies")
     tab.page.get_by_label("Thursday evening").check()
     inspect(tab, "limits")
     tab.press("Save")

@@ -31,11 +31,11 @@ async def test_an_open_question_is_answered_in_public_and_reaches_the_mediator()
     assert await room.list_said() == [
         "Ana's twin: I like pizza.",
         "Ben's twin: I like sushi.",
-        "The mediator: To Ben: Who has an oven?",
+        "The mediator: To the twin of Ben: Who has an oven?",
         "Ben's twin: I have a wood oven.",
         "The mediator: We have pizza.",
     ]
-    assert sorted(ben.heard) == ["I like pizza.", "I like sushi.", "To Ben: Who has an oven?"]
+    assert sorted(ben.heard) == ["I like pizza.", "I like sushi.", "To the twin of Ben: Who has an oven?"]
     assert "ten euros" not in repr(mediator.seen_openly)
     [briefing] = mediator.briefings
     assert briefing.question.messages[-1].text == "I have a wood oven."
