@@ -121,7 +121,7 @@ class ChatWorkspace:
         still_open = {room.asked.room for room in rooms if room.summary.status == "open"}
         seen = {question.room for question in questions}
         for notification in sorted(inbox.notifications, key=_needs_reply, reverse=True):
-            if notification.room_id in still_open and notification.kind in ("invited", "deadline"):
+            if notification.room_id in still_open and notification.kind in ("invited", "proposed", "deadline"):
                 continue  # The room's own line says that.
             subject = notification.room_id or notification.project
             if subject not in seen and (_needs_reply(notification) or not notification.read):
