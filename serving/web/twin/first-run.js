@@ -98,7 +98,7 @@ export async function firstRunView({ me, id }) {
           h(
             ".fields",
             field("At most", input("amount", { type: "number", min: 0, step: "any" })),
-            field("Currency", select("currency", Object.entries(CURRENCIES))),
+            field("Currency", select("currency", [["", "Choose"], ...Object.entries(CURRENCIES)])),
             field("For", select("category", Object.entries(BUDGETS))),
           ),
         ),
@@ -179,6 +179,7 @@ function readValues(data) {
   for (const need of needs) values.push({ type: "access_need", need });
   for (const day of Object.keys(WEEKDAYS)) values.push(readWeekday(data, day));
   for (const [row, first] of data.getAll("first").entries()) values.push(readAbsence(first, data.getAll("last")[row]));
+  if (data.get("amount") && !data.get("currency")) throw fieldProblem("currency", "Choose your budget’s currency.");
   if (data.get("amount"))
     values.push({
       type: "price_limit",

@@ -55,6 +55,9 @@ def test_the_first_run_form_rules_out_options(
         tab.type(label, text)
     tab.check_layout("limits", height=1100)
     tab.press("Save")
+    tab.expect_text("Choose your budget")
+    tab.page.locator("[name=currency]").select_option("EUR")
+    tab.press("Save")
     tab.expect_text("Your twin asks again when this changes.")
 
     impossible = ["Peanut stew", "Omelette", "Attic (no lift)", "16 June 19:00", "12 June 20:00", "Opera (€80 each)"]
