@@ -39,11 +39,11 @@ export const renderForYou = (lines) =>
   h(".for-you", h("p.kicker", "For you"), h("ul", { "aria-label": "For you" }, lines.map(renderItem)));
 
 /**
- * The lines that a revision has removed and added.
+ * The lines that a revision has added and removed. On a phone, only the first are in view.
  * @param {Api.ShownProposal} proposal
  */
 export function renderChanges({ added, removed }) {
-  const lines = [...renderChanged("del", removed), ...renderChanged("ins", added)];
+  const lines = [...renderChanged("ins", added), ...renderChanged("del", removed)];
   return lines.length > 0 && h("ul.changes", { "aria-label": "What changed" }, lines);
 }
 
