@@ -154,7 +154,14 @@ class DebateView:
 
         failure = "The mediator could not revise the proposal." if has_failed(debate) else ""
         caveat = "This is not possible for somebody." if is_vetoed(debate) else _describe_pending(self._result)
-        return f"{caveat} {failure}".strip()
+        return f"{caveat} {failure}".strip() or self._explain_waiting()
+
+    def _explain_waiting(self) -> str:
+        """Return why a room with a link and no expected number stays open although all have agreed, or else ""."""
+        has_no_end = self._question.admits_guests and self._debate.config.expected is None
+        if has_no_end and all(find_response(self._debate, uid) == "agreed" for uid in self._question.participants):
+            return "All have agreed. The link may bring more, so this waits for the organiser or the deadline."
+        return ""
 
     def _describe_turnout(self) -> str:
         """Return how many have answered in person and, once the room has closed, for how many a twin stood in."""

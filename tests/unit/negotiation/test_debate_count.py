@@ -50,9 +50,10 @@ async def test_a_twin_to_which_it_was_left_keeps_the_room_open_only_if_it_is_aga
 @pytest.mark.parametrize("terms", [{"expected": 3}, {"admits_guests": True}])
 async def test_a_link_keeps_the_room_open_for_those_who_have_yet_to_come(terms: dict[str, object]):
     room = await start(**terms)
-    await room.send(Agree("ana", ID))
-    await room.send(Agree("ben", ID))
+    assert not (await room.send(Agree("ana", ID))).notice
+    debate = await room.send(Agree("ben", ID))
 
+    assert ("waits for the organiser" in debate.notice) == ("expected" not in terms)
     assert (await room.show()).status == "open"
 
 
