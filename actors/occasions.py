@@ -15,6 +15,7 @@ from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.scope import QUESTION, Fit, Fits
 from parley.records import Value
 from parley.rooms.question import RoomQuestion
+from parley.schedule import load_zone
 
 _MAX_OPTION_CHARS = 300
 _MAX_UNJUDGED = 12  # The wishes for more occasions would crowd a prompt.
@@ -103,6 +104,7 @@ async def _ask_llm(
     data = {
         "project": project,
         "question": proposal.question,
+        "asked_on": f"{proposal.asked_at.astimezone(load_zone(proposal.timezone)):%a %Y-%m-%d}",
         "options": options,
         "occasions": numbered,
         "required": required,

@@ -205,3 +205,9 @@ async def test_the_person_is_asked_if_their_exception_may_be_over_by_an_undated_
 async def test_an_option_may_be_of_an_occasion_although_its_question_is_not() -> None:
     model = answer({"occasion": 1, "applies": "no", "only_to": [2]})
     assert await check(MEALS[:1], "How do we celebrate?", *PRICES, model=model) == ["met", "unknown", "met"]
+
+
+async def test_the_llm_is_told_the_day_from_which_next_month_counts() -> None:
+    model = answer({"occasion": 1, "applies": "yes"})
+    await check([budget(300, "the July holiday")], "Where do we go next month?", *PRICES, model=model)
+    assert f"{NOW:%Y-%m-%d}" in str(model.complete.call_args)
