@@ -22,12 +22,13 @@ _CAUSES: dict[UnreadCause, str] = {
 def ask_about_unread(profile: Profile, sources: Sequence[UnreadSource], *, holds_up_decision: bool) -> list[Question]:
     """List the one question about the `sources` with unread text, if it is due.
 
-    It waits while any text is being read, because that may hold the very limits that it asks for.
+    Unless reading has failed, it waits while any text is being read, which may hold the very limits that it asks for.
 
     Args:
         holds_up_decision: A closed room is provisional until the person answers, even if no text is unread any more.
     """
-    is_due = holds_up_decision or (sources and all(source.cause != "awaited" for source in sources))
+    causes = {source.cause for source in sources}
+    is_due = holds_up_decision or "failed" in causes or causes == {"unread"}
     return [_ask_to_confirm_limits(profile, sources)] if is_due else []
 
 
