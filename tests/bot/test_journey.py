@@ -265,7 +265,7 @@ def test_who_may_link_a_group_or_an_account_and_whose_rooms_the_group_reads(club
     club.api.join_project(club.find_project(), "benedict")  # on the page, where nobody has told him of the group
     ana.say(group, "/decide Darts or chess?")
     see(ben, of_ben, "Proposal: Karaoke", "Agree")
-    placeholder = see(ben, group, "Darts or chess?\nI cannot show", "Join")
+    placeholder = see(ben, group, "Darts or chess?\nSomebody takes part", "Join")
     assert "Karaoke" not in cleo.dump(group)
     earlier = see(ben, of_ben, "", "Join")
     ben.tap(placeholder, "Join")

@@ -492,6 +492,7 @@ def test_no_route_shows_what_leads_in_an_open_secret_poll(offline: RunningServer
     with create_club(offline, "I love jazz.") as club:
         ana = club.uid("ana")
         ben = club.uid("ben")
+        club.cleo.api.join_project(club.project, club.uid("cleo"))  # Later, that would give her a seat.
         games = {"name": "games", "kind": "subset", "options": make_options("Azul", "Go", "Catan")}
         body = {"project": club.project, "question": "Which games?", "participants": [ana, ben], "issues": [games]}
         opened = club.ben.http.post("/rooms", json=body | {"secret": True, "wait_for_people": True})
