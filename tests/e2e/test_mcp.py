@@ -132,8 +132,9 @@ async def test_gemini_plans_until_the_twins_accept(server: RunningServer, client
 async def test_a_plan_is_answered_without_its_own_text(server: RunningServer, client: ApiClient, team: Team) -> None:
     plan = {"project": team.id, "title": "Picnic", "text": "- Lemonade\n- Peanut satay", "idempotency_key": "1"}
     async with connect_mcp(server, team.tokens["planner"]) as planner:
-        await call_tool(planner, "submit_plan", **plan)
-        review = await call_tool(planner, "submit_plan", **plan)  # By now the twins have finished, however slow.
+        review: Any = {"status": "counting"}
+        while review["status"] == "counting":  # `call_tool` would go on with get_room, which has the whole text.
+            review = json.loads((await planner.call_tool("submit_plan", plan)).content[0].text)
     assert [line["text"] for line in review["impossible"]] == ["- Peanut satay"]
     assert review["proposal"] == {"version": 1, "is_vetoed": True}
     assert "Lemonade" not in str(review)
