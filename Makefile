@@ -10,7 +10,10 @@ PARLEY := .venv/bin/parley
 ALONE := tests/e2e/test_chaos.py
 QUICK := tests/journeys tests/contracts tests/histories tests/unit
 # These would take CI beyond 45 minutes.
-NOT_IN_CI := $(ALONE) $(wildcard tests/e2e/test_*kills.py) tests/e2e/test_growth.py tests/e2e/test_cluster.py
+NOT_IN_CI := $(ALONE) $(wildcard tests/e2e/test_*kills.py) tests/e2e/test_growth.py tests/e2e/test_cluster.py \
+	tests/e2e/test_study_on_ray.py tests/integration/test_llm_studies.py tests/e2e/test_background_ingestion.py \
+	tests/integration/test_large_import.py tests/e2e/page/test_large_import.py tests/e2e/page/test_chat_buttons.py \
+	tests/e2e/page/test_settings.py tests/e2e/page/test_twin_page.py
 # The make of macOS is too old for this option.
 OUTPUT_SYNC := $(if $(filter output-sync,$(.FEATURES)),--output-sync)
 NODE_MODULES := node_modules tests/oidc_provider/node_modules tests/axe/node_modules
@@ -46,7 +49,7 @@ test-slow: .venv/.dev ## Test the rest: every feature on a server, fuzzing, cras
 	@$(PY) -m pytest -q $(ALONE)
 	@$(PYTEST) -m slow --ignore $(ALONE)
 
-test-ci: .venv/.dev ## Run test-slow without chaos, kills, growth and the cluster
+test-ci: .venv/.dev ## Run test-slow without the files in NOT_IN_CI
 	@$(MAKE) --no-print-directory neo4j-for-tests npm-for-tests
 	@$(PYTEST) -m slow $(addprefix --ignore ,$(NOT_IN_CI))
 
