@@ -124,7 +124,7 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None
     direct |= {user.id: join(user, group) for user in (ben, cleo)}
     ana.send_file(direct[ana.id], "diary.md", DIARY.encode())
     review = see(ana, direct[ana.id], "Tinnitus", "Erase this file")
-    offer = see(ana, direct[ana.id], "Not allowed in any group", "Show all 4")
+    offer = see(ana, direct[ana.id], "Not allowed in any group", "Erase this file")  # Matrix adds this button last.
     ana.tap(offer, "Show all 4")
     ana.tap(offer, next(label for label in offer.buttons if label.startswith("Allow")))
     see(ana, direct[ana.id], "Allowed in “Club")
