@@ -57,6 +57,21 @@ def test_a_message_is_unread_for_the_others_in_its_place(dinner: Dinner) -> None
     assert dinner.list_unread(dinner.ben) == [in_room]
 
 
+def test_a_notification_quotes_a_comment_only_while_its_person_may_read_it(dinner: Dinner) -> None:
+    api = dinner.api
+    comment = api.post_room_message(dinner.room, person=dinner.ana, text="I like rice.")
+    assert "“I like rice.”" in str(api.list_notifications(dinner.ben))
+    assert "I like rice" not in str(api.list_notifications(dinner.cleo))
+
+    api.withdraw_room_message(dinner.room, comment.id)
+    assert "I like rice" not in str(api.list_notifications(dinner.ben))
+
+    api.post_room_message(dinner.room, person=dinner.ana, text="I like tea.")
+    assert "I like tea" in str(api.list_notifications(dinner.ben))
+    api.leave_project(dinner.project, dinner.ben)
+    assert "I like tea" not in str(api.list_notifications(dinner.ben))
+
+
 def test_an_erased_comment_leaves_its_room_and_its_twin(dinner: Dinner, client: ApiClient) -> None:
     comment = dinner.api.post_room_message(dinner.room, person=dinner.ana, text="I love zqxfigs.")
     client.wait_for_projections()
