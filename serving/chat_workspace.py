@@ -70,7 +70,8 @@ class ChatWorkspace:
             )
             for project in await list_projects(self._services, self._act_as(person), person)
         ]
-        return [*projects, *map(_describe_target, await self._list_recent(person))]
+        timezone = await self._load_timezone(person)
+        return projects + [_describe_target(room, timezone) for room in await self._list_recent(person)]
 
     async def report_room(self, person: str, room: str | None) -> ParticipantReport:
         """Report a room's record and messages as the person may read them, and their ballot with its reasons.
@@ -108,7 +109,7 @@ class ChatWorkspace:
         questions = await list_questions(self._services, self._act_as(person), person)
         results = await self._cite_questions(questions)
 
-        timezone = (await get_person(self._services, self._act_as(person), person)).timezone
+        timezone = await self._load_timezone(person)
         rooms = await self._list_current(person)
         for room in rooms:
             if room.summary.status == "open":
@@ -134,13 +135,15 @@ class ChatWorkspace:
 
         Next steps are prose in any language, so only the chat's LLM can tell which are the person's.
         """
+        zone = ZoneInfo(await self._load_timezone(person))
         results = []
         for room in await self._list_current(person):
             if len(results) == _MAX_ADOPTED_TEXTS:
                 break
             if room.summary.status == "closed" and room.closings[-1].resolution and await self._still_holds(room):
                 record = (await self._load_room(person, room.asked.room)).build_record()
-                heading = f"Adopted for “{room.title}” on {room.closings[-1].at:%Y-%m-%d}, perhaps with steps for you:"
+                day = room.closings[-1].at.astimezone(zone).date()
+                heading = f"Adopted for “{room.title}” on {day}, perhaps with steps for you:"
                 results.append(_quote_room(f"{heading}\n{room.summary.decision}\n{record.text}", room))
         return results
 
@@ -228,6 +231,9 @@ class ChatWorkspace:
             if project.id == id:
                 return project
         raise RequestError("You are in no such project. Create or join one first.", 404, "See your projects.")
+
+    async def _load_timezone(self, person: str) -> str:
+        return (await get_person(self._services, self._act_as(person), person)).timezone
 
     async def _list_recent(self, person: str) -> list[ListedRoom]:
         """List the person's latest rooms, newest first."""
@@ -395,12 +401,12 @@ def _needs_reply(notification: NotificationOut) -> bool:
     return notification.kind in ("deadline", "reopen_request") or is_invitation
 
 
-def _describe_target(room: ListedRoom) -> ToolTarget:
+def _describe_target(room: ListedRoom, timezone: str) -> ToolTarget:
     """Summarise a room, so that the chat's LLM can pick it for a tool."""
     fields = {
         "room": room.asked.room,
         "in project": room.asked.project,
-        "asked": f"{room.asked.asked_at:%Y-%m-%d}",
+        "asked": f"{room.asked.asked_at.astimezone(ZoneInfo(timezone)):%Y-%m-%d}",
         "title": room.title,
         "question": shorten(room.asked.question, 300),
         "options": list(room.summary.options),

@@ -32,7 +32,7 @@ from parley.rooms.submissions import Joined, Reopened, Submission
 from serving.api.conflicts import report_conflicts
 from serving.api.disclosure_log import list_disclosures
 from serving.api.notifications import list_notifications
-from serving.api.people import ProjectIn, put_project
+from serving.api.people import PersonIn, ProjectIn, put_person, put_project
 from serving.api.privacy import list_notices
 from serving.api.profiles import CorrectionIn, EntriesIn, add_entries, correct_entry
 from serving.api.proposals import list_open_proposals
@@ -172,6 +172,14 @@ async def test_open_rooms_tasks_and_next_steps_wait_after_the_inbox_is_read(ana:
     )
     assert "Book a table" not in str(await ana.chat.list_waiting("ana"))
     assert "Luigi" not in str(await ana.chat.list_adopted_texts("ana"))
+
+
+async def test_chat_dates_rooms_in_its_persons_time_zone(ana: Ana) -> None:
+    await ana.run_debate("dinner", Move(make_proposal("Pizza.")), wait_for_people=False)
+    await put_person(*ana.calls, "ana", PersonIn(name="Ana", timezone="Pacific/Honolulu"))  # where it is not yet June
+
+    assert "2026-05-31" in str(await ana.chat.list_targets("ana"))
+    assert "on 2026-05-31" in str(await ana.chat.list_adopted_texts("ana"))
 
 
 async def test_questions_are_paged_by_room(ana: Ana) -> None:
