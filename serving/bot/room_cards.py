@@ -29,7 +29,7 @@ _GROUP = Reader(insider=True)  # It is nobody, so the room shows it nobody's own
 _MAX_OPTION_BUTTONS = 12
 _NEWS_FOR = timedelta(days=7)
 _ELSEWHERE = (
-    "Somebody takes part who is not in this chat or has not tapped Join, so I do not show the debate here. "
+    "Somebody was asked who is not in this chat or has not tapped Join, so I do not show the debate here. "
     "It is in your direct chat with me, and on the page."
 )
 _MAY_CHANGE = "The twins are taking another look, so this proposal may change."
@@ -168,7 +168,9 @@ def _build_group_card(bot: ChatBot, view: RoomView, state: RoomState) -> Card:
         buttons = {} if view.config.is_secret else _list_option_buttons(state.room_id, present_ballot(view))
         advice = f"{view.config.poll_notice} Your full ballot is in your direct chat with me."
     elif proposal := state.debate.proposal:
-        blocks = _describe_proposal(state, state.debate, proposal)
+        # People agree here without seeing their own facts, and the words may leave out what gets booked.
+        times_and_costs = proposal.fact_lines[: len(proposal.facts.meetings) + len(proposal.facts.costs)]
+        blocks = [*_describe_proposal(state, state.debate, proposal), "\n".join(times_and_costs)]
         buttons = _list_answer_buttons(state.room_id, proposal)
         advice = _TAPS_ARE_SEEN if bot.messenger.shows_taps else ""
     else:
@@ -177,7 +179,7 @@ def _build_group_card(bot: ChatBot, view: RoomView, state: RoomState) -> Card:
 
 
 def _describe_proposal(state: RoomState, debate: PublicDebate, proposal: ShownProposal) -> list[Block]:
-    """Describe a proposal and how it stands. Its facts would only repeat the decision."""
+    """Describe a proposal and how it stands."""
     name = "Proposal" if proposal.version == 1 else f"Proposal {proposal.version}"
     return [
         Titled(f"{name}: {proposal.headline}", debate.notice),

@@ -22,14 +22,16 @@ const renderItem = (text) => h("li", { dir: "auto" }, text);
  * All that an agreement names: the headline, the decision and its facts. A planner's words are shown as typed.
  * The facts repeat the decision, so only the reader's own are unfolded.
  * @param {Api.ShownProposal} proposal @param {string[]} forYou The facts that ask something of the reader.
+ * @param {boolean} unfoldsAll For a newcomer, who has no facts of their own yet.
  */
-export function renderProposal({ author, headline, decision, fact_lines }, forYou = []) {
+export function renderProposal({ author, headline, decision, fact_lines }, forYou = [], unfoldsAll = false) {
   const otherFacts = fact_lines.filter((line) => !forYou.includes(line));
   return [
     h("h2.headline", { dir: "auto" }, headline),
     renderForYou(forYou),
     author === "mediator" ? renderMarkdown(decision) : renderTypedText(decision),
-    otherFacts.length > 0 && h("details", h("summary", "What was checked"), h("ul.facts", otherFacts.map(renderItem))),
+    otherFacts.length > 0 &&
+      h("details", { open: unfoldsAll }, h("summary", "What was checked"), h("ul.facts", otherFacts.map(renderItem))),
   ];
 }
 
