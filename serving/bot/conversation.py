@@ -5,22 +5,22 @@ from textwrap import shorten
 
 from memory.erasure.references import ERASED_ANSWER
 from parley.events.chat import WITHDRAWN_ANSWER
-from parley.identity import derive_id, room_address
+from parley.identity import derive_id
 from parley.issues.request import IssueRequest, OptionRequest
 from parley.profile.sources import POSTED
 from serving.api.chat import ChatIn, TurnOut, list_turns, send_message, stream_message
 from serving.api.messages import MessageIn, post_room_message
 from serving.api.projects import list_projects
 from serving.api.questions import list_questions
-from serving.api.rooms import RoomIn, open_room, view_room
-from serving.bot import deciding, inbox
+from serving.api.rooms import RoomIn, open_room
+from serving.bot import inbox
 from serving.bot.context import OUTDATED, BotMember
 from serving.bot.messenger import Incoming
 from serving.bot.screen import BotAction, Card
 from serving.bot.text import Block, Markdown, Titled
 
 _SESSION = "chat bot"
-_NOT_A_REPLY = "That went to your twin. If you meant it for the mediator, tap below."
+_NOT_A_REPLY = "That went to your twin, which may speak from it as from anything else that you tell it."
 _MAX_SOURCES = 5
 _NEW_TURNS = 20
 _ALL_TURNS = 1_000_000
@@ -39,32 +39,23 @@ def _identify_message(update: Incoming) -> str:
 
 
 async def offer_forwarding(member: BotMember, update: Incoming) -> None:
-    """Offer to forward a message to the mediator, if that waits for words. Only its person knows whom it was for."""
-    action = ("forward", _identify_message(update))
-    blocks = [_NOT_A_REPLY]
-    buttons: dict[str, BotAction] = {}
-    for _, room, proposal in await member.screen.list_replies("objection"):
-        if ("remark", room, proposal) in await member.screen.list_replies(room_address(room)):  # It still stands.
-            buttons["Send it as my objection"] = (*action, "objection", room, proposal)
-            view = await member.call(view_room, room)
-            blocks.append(f"Your objection would be about “{view.config.short_title}”.")
-
+    """Offer to send a message as the answer to a private question. Only its person knows whom it was for."""
+    cards = {}
     asked = [question for question in await member.call(list_questions, member.uid) if question.kind == "private"]
     if len(asked) == 1:  # Among several, only a reply tells which is meant.
-        buttons["Send it as my answer"] = (*action, "answer", asked[0].id)
-        blocks.append(f"Your answer would be about “{asked[0].title}”.")
-    await member.screen.show("forwarding", {update.id: Card(blocks, buttons)} if buttons else {})
+        blocks = [_NOT_A_REPLY, f"If it answers the mediator's question about “{asked[0].title}”, tap below."]
+        cards[update.id] = Card(blocks, {"Send it as my answer": ("forward", _identify_message(update), asked[0].id)})
+    await member.screen.show("forwarding", cards)
 
 
-async def forward(member: BotMember, tap: Incoming, message_id: str, kind: str, *arguments: str) -> str:
-    """Give the mediator alone a message to the twin, as an `objection` or an `answer`."""
+async def forward(member: BotMember, tap: Incoming, message_id: str, question: str) -> str:
+    """Answer a private question with a message that went to the twin."""
     turns = await member.call(list_turns, member.uid, _SESSION)
     words = {turn.message_id: turn.content for turn in turns if turn.role == "person"}.get(message_id)
     if not words:
         return OUTDATED
 
-    send = deciding.object_to if kind == "objection" else inbox.write_answer
-    result = await send(member, replace(tap, text=words), *arguments)
+    result = await inbox.write_answer(member, replace(tap, text=words), question)
     await member.screen.show("forwarding", {})
     return result
 

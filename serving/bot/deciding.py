@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 
 from negotiation.poll.ballot_form import BallotAnswer
+from parley.errors import RequestError
 from serving.api.messages import MessageIn, post_room_message, request_pass, withdraw_room_message
 from serving.api.participants import accept_ballot, get_ballot
 from serving.api.rooms import RoomIn, open_room, view_room
@@ -17,7 +18,7 @@ from serving.bot.screen import Card
 ROOM_COMMANDS = {"close": close_room, "cancel": cancel_room, "reopen": reopen_room, "retry": request_pass}
 
 _HOW_TO_OBJECT = (
-    "What should change? You object by using Reply on this message. Only the mediator, an AI, reads your words.\n"
+    "What should change? Your next message is your objection. Only the mediator, an AI, reads it.\n"
     "Begin with /tell to let the group read them, or with /veto if the proposal is not possible for you."
 )
 
@@ -64,7 +65,8 @@ async def agree(member: BotMember, _: Incoming, room: str, proposal: str) -> str
 async def ask_objection(member: BotMember, update: Incoming, room: str, proposal: str) -> str:
     """Ask for an objection's words in the direct chat."""
     title = (await member.call(view_room, room)).config.short_title
-    prompt = Card([title, member.bot.spell(_HOW_TO_OBJECT)], on_reply=("object", room, proposal), wants_reply=True)
+    blocks = [title, member.bot.spell(_HOW_TO_OBJECT)]
+    prompt = Card(blocks, {"Never mind": ("drop_objection",)}, on_reply=("object", room, proposal))
     await member.screen.show("objection", {update.id: prompt})
     if not update.is_direct:
         await member.bot.messenger.answer_tap(update, "Tell me why, in our direct chat.")
@@ -75,10 +77,22 @@ async def object_to(member: BotMember, update: Incoming, room: str, proposal: st
     """Object to a proposal, in confidence unless the words begin with /tell."""
     is_private = update.command != "tell"
     body = votes.ObjectionIn(text=update.words, proposal=proposal, private=is_private, veto=update.command == "veto")
-    await member.call(votes.object_to_proposal, room, member.uid, body)
-    await _end_objecting(member, room)
     reader = "Only the mediator" if is_private else "The group"
-    return f"You have objected. {reader} reads why. The proposal may be revised."
+    try:
+        await member.call(votes.object_to_proposal, room, member.uid, body)
+        result = f"You have objected. {reader} reads why. The proposal may be revised."
+    except RequestError as error:  # The request goes all the same, or it would swallow every message for the twin.
+        result = f"I have passed nothing on. {error} To try again, first tap Object."
+
+    await member.bot.store.mark_handled(update.id)  # Repeated without the request, the words would go to the twin.
+    await _end_objecting(member, room)
+    return result
+
+
+async def drop_objection(member: BotMember, _: Incoming) -> str:
+    """Take down the request for an objection's words."""
+    await member.screen.show("objection", {})
+    return "Your messages go to your twin again."
 
 
 async def _end_objecting(member: BotMember, room: str) -> None:
@@ -94,7 +108,8 @@ async def remark(member: BotMember, update: Incoming, room: str, proposal: str =
     if update.command == "tell":
         await member.call(post_room_message, room, MessageIn(text=update.words), update.id)
         return "Your comment is posted."
-    return member.bot.spell("I have passed nothing on. To tell everybody, reply again and begin with /tell.")
+    advice = "To object in private, tap Object under the proposal. To tell everybody, reply and begin with /tell."
+    return member.bot.spell(f"I have passed nothing on. {advice}")
 
 
 async def accept(member: BotMember, _: Incoming, room: str, version: str) -> str:
@@ -106,6 +121,7 @@ async def accept(member: BotMember, _: Incoming, room: str, version: str) -> str
 async def delegate(member: BotMember, _: Incoming, room: str) -> str:
     """Leave a room's decision to the twin."""
     await member.call(accept_ballot, room, member.uid, delegate=True)
+    await _end_objecting(member, room)
     return "You have left this to your twin."
 
 

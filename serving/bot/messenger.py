@@ -75,14 +75,12 @@ class Outgoing:
         html: The `text` with the tags b, i, s and code. Its line breaks are newlines.
         buttons: Their labels.
         file: If there is one, the text is its caption. An edit changes only that caption.
-        wants_reply: The user is expected to answer it with a reply.
     """
 
     text: str
     html: str
     buttons: tuple[str, ...] = ()
     file: ChatFile | None = None
-    wants_reply: bool = False
 
 
 class Messenger(Protocol):

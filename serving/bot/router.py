@@ -23,6 +23,7 @@ _ACTIONS: dict[str, _Handler] = {
     "agree": deciding.agree,
     "ask_objection": deciding.ask_objection,
     "object": deciding.object_to,
+    "drop_objection": deciding.drop_objection,
     "remark": deciding.remark,
     "accept": deciding.accept,
     "delegate": deciding.delegate,
@@ -193,9 +194,9 @@ async def _route_words(member: BotMember, update: Incoming) -> str:
     answered = await member.screen.find(update.reply_to)
     if update.reply_to and answered is None:  # It may be meant for the mediator alone.
         return "I have passed nothing on, because that message takes no reply now. Please read my latest ones."
-    action = answered.actions[ON_REPLY] if answered else ()
+    action = answered.actions[ON_REPLY] if answered else await _find_awaited_objection(member)
     if update.download and action:
-        return "I have passed nothing on. Please type your answer."
+        return "I have passed nothing on. Please type your answer first."
     if update.download:
         await own_data.add_file(member, update, await update.download())
     if not update.text:
@@ -214,6 +215,12 @@ async def _route_words(member: BotMember, update: Incoming) -> str:
             await conversation.tell_twin(member, update)
             await conversation.offer_forwarding(member, update)
             return ""
+
+
+async def _find_awaited_objection(member: BotMember) -> BotAction:
+    """Return what a person's next message does after they have tapped Object, or ()."""
+    awaited = await member.screen.list_replies("objection")
+    return awaited[0] if awaited else ()
 
 
 async def _route_group(member: BotMember, update: Incoming, group: LinkedGroup) -> str:

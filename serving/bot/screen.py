@@ -28,7 +28,6 @@ class Card:
         buttons: By label. A button that comes to mean something else needs another label.
         on_reply: What a reply to it does.
         is_past: It is kept up to date if it is in the chat, but is no longer worth sending.
-        wants_reply: It opens a reply in the user's app. It may then be impossible to edit, so it must soon go.
     """
 
     blocks: Sequence[Block]
@@ -36,7 +35,6 @@ class Card:
     on_reply: BotAction = ()
     file: ChatFile | None = None
     is_past: bool = False
-    wants_reply: bool = False
 
     @property
     def digest(self) -> str:
@@ -126,7 +124,7 @@ class Screen:
             parts += format_messages([card.file.name], self.messenger.max_caption)
 
         labels = tuple(map(_fit_label, card.buttons))
-        last = [replace(part, buttons=labels, file=card.file, wants_reply=card.wants_reply) for part in parts[-1:]]
+        last = [replace(part, buttons=labels, file=card.file) for part in parts[-1:]]
         return parts[:-1] + last
 
 

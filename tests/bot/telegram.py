@@ -269,7 +269,7 @@ class TelegramNetwork:
 
     def _edit(self, method: str, fields: Fields) -> Fields:
         post = self._get_post(fields, "edit")
-        if post.wire["from"] != BOT or "force_reply" in post.markup:
+        if post.wire["from"] != BOT:
             raise BotApiError("message can't be edited")
         if method == "editMessageText" and post.file:
             raise BotApiError("there is no text in the message to edit")

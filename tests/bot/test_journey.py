@@ -158,7 +158,7 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None
     see(ben, direct[ben.id], "You have objected. Only the mediator")
     assert see(ana, group, "Is there a *bus* back?").text.count("bus") == 1
     ana.say(group, "/retry", first.id)  # The fixed clock ends no pause.
-    see(cleo, group, "Lane · Price\n• Small · $$ (<€12)", "Agree to proposal 2")
+    assert "19:00" in see(cleo, group, "Lane · Price\n• Small · $$ (<€12)", "Agree to proposal 2").text
     cleo.tap(first, "Agree")
     be_told(cleo, direct[cleo.id], "out of date")
     tap(ana, group, "Agree to proposal 2")
@@ -265,7 +265,7 @@ def test_who_may_link_a_group_or_an_account_and_whose_rooms_the_group_reads(club
     club.api.join_project(club.find_project(), "benedict")  # on the page, where nobody has told him of the group
     ana.say(group, "/decide Darts or chess?")
     see(ben, of_ben, "Proposal: Karaoke", "Agree")
-    placeholder = see(ben, group, "Darts or chess?\nSomebody takes part", "Join")
+    placeholder = see(ben, group, "Darts or chess?\nSomebody was asked", "Join")
     assert "Karaoke" not in cleo.dump(group)
     earlier = see(ben, of_ben, "", "Join")
     ben.tap(placeholder, "Join")
@@ -275,12 +275,15 @@ def test_who_may_link_a_group_or_an_account_and_whose_rooms_the_group_reads(club
 
     ben.tap(see(ben, of_ben, "Proposal: Karaoke", "Object"), "Object")
     assert "Darts" in see(ben, of_ben, "What should change?").text
+    tap(ben, of_ben, "Never mind")
+    be_told(ben, of_ben, "go to your twin again")
+    ben.say(of_ben, "I love darts.")
+    tap(ben, of_ben, "Object")
+    see(ben, of_ben, "What should change?")
     ben.say(of_ben, "Too loud.")  # without the app's Reply
-    offer = see(ben, of_ben, "That went to your twin", "Send it as my objection")
-    assert "Darts" in offer.text
-    assert "You have objected" not in ben.dump(of_ben)
-    ben.tap(offer, "Send it as my objection")
     be_told(ben, of_ben, "You have objected. Only the mediator")
+    told_twin = [turn.content for turn in club.api.list_turns("benedict", "chat bot") if turn.role == "person"]
+    assert told_twin == ["I love darts."]
 
     comment = ben.say(group, "Is there a tram?", proposal.id)
     see(cleo, group, "Is there a tram?")

@@ -214,7 +214,7 @@ async def test_a_limited_message_is_sent_once_without_a_preview(scene: TelegramS
 
 @pytest.mark.parametrize("file", [None, CALENDAR])
 async def test_edits_and_deletions_are_safe_to_repeat(scene: TelegramScene, file: ChatFile | None) -> None:
-    id = await scene.bot.send(scene.group, write("Pizza", buttons=("Agree",), file=file, wants_reply=True), "")
+    id = await scene.bot.send(scene.group, write("Pizza", buttons=("Agree",), file=file), "")
     for message in (write("Tacos"), write("Tacos", file=file)):
         await scene.bot.edit(scene.group, id, message)
         assert scene.ana.read(scene.group) == [SeenMessage(scene.group, id, "Tacos", (), file)]
@@ -235,15 +235,6 @@ async def test_an_old_message_is_blanked_with_its_file(scene: TelegramScene, fil
     [seen] = scene.ana.read(scene.group)
     assert (seen.text, seen.buttons) == ("(deleted)", ())
     assert seen.file != CALENDAR
-
-
-async def test_a_forced_reply_cannot_be_edited_or_blanked(scene: TelegramScene) -> None:
-    id = await scene.bot.send(scene.group, write("Why?", wants_reply=True), "")
-    with pytest.raises(ChatRefusal, match="can't be edited"):
-        await scene.bot.edit(scene.group, id, write("Answered"))
-    scene.dialog.posts[id].is_old = True
-    with pytest.raises(ChatRefusal):
-        await scene.bot.delete(scene.group, id)
 
 
 async def test_a_tap_has_one_short_answer(scene: TelegramScene) -> None:

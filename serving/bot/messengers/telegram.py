@@ -82,7 +82,7 @@ class TelegramMessenger:
 
     async def send(self, chat: str, message: Outgoing, nonce: str) -> str:
         """Send a message, and return its ID. Telegram has nothing like a `nonce`."""
-        markup = _build_keyboard(message) or (types.ForceReply() if message.wants_reply else None)
+        markup = _build_keyboard(message)
         if message.file:
             file = types.BufferedInputFile(message.file.data, message.file.name)
             method = methods.SendDocument(chat_id=chat, document=file, caption=message.html, reply_markup=markup)
@@ -91,7 +91,7 @@ class TelegramMessenger:
         return str((await self._call(method)).message_id)
 
     async def edit(self, chat: str, id: str, message: Outgoing) -> None:
-        """Replace a message's text and buttons. Telegram refuses if it was sent with `wants_reply` and no buttons."""
+        """Replace a message's text and buttons."""
         fields: dict[str, Any] = {"chat_id": chat, "message_id": int(id), "reply_markup": _build_keyboard(message)}
         if message.file or not await self._edit_text(message.html, fields):
             await self._call(methods.EditMessageCaption(caption=message.html, **fields), *_NOTHING_TO_EDIT)
