@@ -157,10 +157,11 @@ class DebateView:
         return f"{caveat} {failure}".strip() or self._explain_waiting()
 
     def _explain_waiting(self) -> str:
-        """Return why a room with a link and no expected number stays open although all have agreed, or else ""."""
+        """Return why a room with a link and no expected number stays open although none objects, or else ""."""
         has_no_end = self._question.admits_guests and self._debate.config.expected is None
-        if has_no_end and all(find_response(self._debate, uid) == "agreed" for uid in self._question.participants):
-            return "All have agreed. The link may bring more, so this waits for the organiser or the deadline."
+        responses = {find_response(self._debate, uid) for uid in self._question.participants}
+        if has_no_end and responses <= {"agreed", "delegated"}:
+            return "All have answered. The link may bring more, so this waits for the organiser or the deadline."
         return ""
 
     def _describe_turnout(self) -> str:

@@ -51,7 +51,7 @@ async def test_a_twin_to_which_it_was_left_keeps_the_room_open_only_if_it_is_aga
 async def test_a_link_keeps_the_room_open_for_those_who_have_yet_to_come(terms: dict[str, object]):
     room = await start(**terms)
     assert not (await room.send(Agree("ana", ID))).notice
-    debate = await room.send(Agree("ben", ID))
+    debate = await room.send(LeaveToTwin("ben"))
 
     assert ("waits for the organiser" in debate.notice) == ("expected" not in terms)
     assert (await room.show()).status == "open"
