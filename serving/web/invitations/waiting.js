@@ -4,7 +4,7 @@ import { poll } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
 
 /** @param {() => Promise<Api.InvitationOut>} reload @param {Api.InvitationOut} invitation @param {AbortSignal} signal */
-export function renderWaiting(reload, { title }, signal) {
+export function renderWaiting(reload, { title, mode }, signal) {
   const check = async () => {
     const isWaiting = await reload().then(
       (invitation) => invitation.is_waiting,
@@ -22,7 +22,10 @@ export function renderWaiting(reload, { title }, signal) {
       h("h2", "Waiting for the organiser"),
       h(
         "p",
-        "They have been asked to let you in. Any answer that you gave counts if they do so before the room closes.",
+        "They have been asked to let you in. ",
+        mode === "debate"
+          ? "No answer of yours is kept, so please agree or object once you are in."
+          : "Any answer that you gave counts if they do so before the room closes.",
       ),
       h("small", "You can close this page. Your inbox will tell you when you are in."),
     ),

@@ -258,7 +258,11 @@ function renderPreview(
     summary,
     fields,
     mode.element,
-    awaitsMembers && h("p", "You are the only member so far. Whoever joins with the project’s link is asked too."),
+    awaitsMembers &&
+      h(
+        "p",
+        "You are the only member so far. Whoever joins with the project’s link is asked too. The twins leave out the project’s posts and notes.",
+      ),
     (size === 1 || asksGuestsAgain) && expected,
     mayAddGuests && guestsCheckbox(expected),
     actions(

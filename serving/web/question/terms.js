@@ -38,7 +38,7 @@ export const expectedField = (value) =>
   field(
     "How many are you? (optional)",
     input("expected", { type: "number", min: 2, max: 200, value }),
-    "Count yourself. The room closes once that many have answered. Further guests need your approval.",
+    "Count yourself. The room closes once that many have answered.",
   );
 
 /** @param {Fields} data */
