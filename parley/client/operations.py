@@ -501,6 +501,7 @@ class Operations:
         room: str | None = NOT_GIVEN,
         vote: models.VoteIn | None = NOT_GIVEN,
         agree: str | None = NOT_GIVEN,
+        takes_seats: bool = NOT_GIVEN,
     ) -> models.JoinOut:
         """Accept an invitation. Safe to repeat.
 

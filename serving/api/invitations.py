@@ -91,6 +91,7 @@ class JoinIn(Schema):
     agree: str | None = Field(
         None, max_length=128, description="Instead of a vote: the invitation's `proposal.id`. If it has changed: 409."
     )
+    takes_seats: bool = Field(True, description="False lets a member choose what their twin may say, and then repeat.")
 
     @model_validator(mode="after")
     def _allow_one_answer(self) -> Self:
@@ -303,7 +304,8 @@ async def join_project(services: Services, access: Access, id: Uid, uid: Uid, bo
         raise RequestError("This invitation is not for a room.", 422, "Leave `room`, `vote` and `agree` out.")
     await end_guest_consent(uid, id, services)
     await services.memberships.join(id, uid, link.id if link else None, needs_invitation=not access.caller.owner)
-    await seat_in_open_rooms(uid, id, services)
+    if body.takes_seats:
+        await seat_in_open_rooms(uid, id, services)
     return JoinOut(role="member", vote_counts=False)
 
 

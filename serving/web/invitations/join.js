@@ -5,7 +5,7 @@ import { confirmSignOut, nameField, renderDeadLink, renderSignInOptions } from "
 import { path, post, put } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
 import { actions, button, form, personBadge, quietButton, tag, toast } from "../lib/widgets.js";
-import { findFirstStep } from "../privacy/choice.js";
+import { finishJoining } from "../privacy/choice.js";
 import { acceptBallot, createBallot, describeSending } from "../room/ballot.js";
 import { renderProposal } from "../room/proposal.js";
 import { AGREEMENT_IS_COUNTED, renderObjectionFields, sendObjection } from "../room/response.js";
@@ -109,7 +109,7 @@ function renderJoinForm(me, token, invitation) {
   const show = (current) => {
     const { ballot: sections, version, notice, secret, timezone } = current;
     proposal = current.proposal;
-    fill(proposed, proposal && [h("p.kicker", "Proposal"), renderProposal(proposal)]);
+    fill(proposed, proposal && [h("p.kicker", "Proposal"), renderProposal(proposal, [], true)]);
     ballot.show({ sections, version, notice, secret }, timezone);
   };
   /** @param {string} name */
@@ -135,7 +135,7 @@ function renderJoinForm(me, token, invitation) {
     const joined = await put("/projects/{id}/members/{uid}", {
       id: invitation.project,
       uid,
-      body: { token, room: invitation.room, vote, agree },
+      body: { token, room: invitation.room, vote, agree, takes_seats: false },
     }).catch(async (error) => {
       // The options may have been edited, or the proposal revised.
       if ((vote || agree) && error.status === 409) show(await loadInvitation(me, token, invitation.room));
@@ -150,7 +150,7 @@ function renderJoinForm(me, token, invitation) {
     else if (vote) toast("Your answer is in.");
     if (hasMore) showMore();
     else if (invitation.room) enter(invitation);
-    else location.replace(await findFirstStep({ uid }, invitation.project));
+    else location.replace(await finishJoining({ uid }, invitation.project));
   };
   if (invitation.status === "open") show(invitation);
   labelButtons();

@@ -2,6 +2,7 @@
 
 import { get, patch, path, put } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
+import { isSample } from "../lib/people.js";
 import { checkbox, form, openDialog, quietButton, submitButton, tag, toast } from "../lib/widgets.js";
 import { createReleases, loadReleases, renderEffect, saveReleases } from "./releases.js";
 
@@ -90,14 +91,25 @@ async function needsConsent(me, id) {
   return !has_chosen && releases.some(({ entries, released_to }) => entries > 0 && !released_to.includes(id));
 }
 
-/** The address that follows joining or creating a project. @param {{ uid?: string }} me @param {string} id */
-export const findFirstStep = async (me, id) =>
-  (await needsConsent(me, id)) ? path`#/sharing/${id}` : path`#/projects/${id}`;
+/** Seat a member in the open rooms, where their twin starts at once. @param {{ uid?: string }} me @param {string} id */
+const takeSeats = ({ uid }, id) => put("/projects/{id}/members/{uid}", { id, uid, body: {} });
+
+/**
+ * Return the address that follows joining or creating a project. If that is the choice, seats are taken after it.
+ * @param {{ uid?: string }} me @param {string} id
+ */
+export async function finishJoining(me, id) {
+  if (await needsConsent(me, id)) return path`#/sharing/${id}`;
+  await takeSeats(me, id);
+  return path`#/projects/${id}`;
+}
 
 /** The choice for a project. @param {ViewContext} context */
 export async function sharingView(context) {
-  const { id, title } = await get("/projects/{id}", { id: context.id });
-  return renderStep(context, { id, title }, path`#/projects/${id}`);
+  const { me } = context;
+  const { id, title, members } = await get("/projects/{id}", { id: context.id });
+  const maySit = members.includes(me.uid) && !isSample(id);
+  return renderStep(context, { id, title }, path`#/projects/${id}`, () => maySit && takeSeats(me, id));
 }
 
 /** The same step from a room, such as after a guest's vote. @param {ViewContext} context */
@@ -108,13 +120,18 @@ export async function roomSharingView(context) {
   return renderStep(context, place, path`#/rooms/${room}`);
 }
 
-/** @param {ViewContext} context @param {Place} place @param {string} next */
-async function renderStep({ me, signal }, place, next) {
+/** @param {ViewContext} context @param {Place} place @param {string} next @param {Action} [onDone] */
+async function renderStep({ me, signal }, place, next, onDone) {
+  const goOn = async () => {
+    await onDone?.();
+    if (!signal.aborted) location.replace(next);
+  };
   return h(
     ".first-run",
     h("h1", `Your twin in ${place.title}`),
-    h("p.lead", "You can change this at any time under “My twin”, or ", h("a", { href: next }, "decide later"), "."),
-    h(".card", await renderChoice(me, place, "Continue", () => signal.aborted || location.replace(next))),
+    h("p.lead", "You can change this at any time under “My twin”."),
+    h(".card", await renderChoice(me, place, "Continue", goOn)),
+    quietButton("Decide later", goOn),
   );
 }
 

@@ -13,7 +13,7 @@ import {
   submitButton,
   tag,
 } from "../lib/widgets.js";
-import { findFirstStep } from "../privacy/choice.js";
+import { finishJoining } from "../privacy/choice.js";
 import { renderFaces, withSearch, isSample } from "../lib/people.js";
 import { slugify, splitItems } from "../lib/format.js";
 import { listGuestRooms, renderGuestRooms } from "./guest-rooms.js";
@@ -89,8 +89,8 @@ function renderInvitation(me, { id, title }) {
     button(
       "Join",
       async () => {
-        await put("/projects/{id}/members/{uid}", { id, uid: me.uid, body: {} });
-        navigate(await findFirstStep(me, id));
+        await put("/projects/{id}/members/{uid}", { id, uid: me.uid, body: { takes_seats: false } });
+        navigate(await finishJoining(me, id));
       },
       { class: "primary" },
     ),
@@ -122,7 +122,7 @@ export function editProject(me, { id, title = "", description = "", members = []
     id ??= `${slugify(data.get("title")) || "project"}-${randomId(4)}`;
     const body = { title: data.get("title"), description: data.get("description"), members: [...new Set(everybody)] };
     await put("/projects/{id}", { id, body });
-    navigate(isNew ? await findFirstStep(me, id) : path`#/projects/${id}`);
+    navigate(isNew ? await finishJoining(me, id) : path`#/projects/${id}`);
   };
   /** @param {Api.Person} person */
   const candidate = ({ uid, name }) => checkbox(name, { name: "member", value: uid, checked: members.includes(uid) });

@@ -224,7 +224,8 @@ def test_a_plan_is_reviewed_and_put_to_the_people(server: RunningServer, client:
 def test_a_newcomer_agrees_or_objects_from_the_link(
     server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
 ) -> None:
-    llm.play(Scenario(moves=[Move("Pizza at Luigi's", "- We meet **at seven**.")]))
+    evening = {"meetings": [{"label": "Dinner", "start": "2026-06-12T19:00", "end": "2026-06-12T21:00"}]}
+    llm.play(Scenario(moves=[Move("Pizza at Luigi's", "- We meet **at seven**.", facts=evening)]))
     people = client.create_group("page-newcomer", {"hedy": {}, "ivo": {}})
     terms = {"expected": 4, "admits_guests": True, "mode": "debate"}
     room = client.decide("page-newcomer", "Dinner: pizza or sushi?", people, **terms)["room_id"]
@@ -233,6 +234,7 @@ def test_a_newcomer_agrees_or_objects_from_the_link(
     tab.page.goto(link)
     expect(tab.page.get_by_role("region", name="Proposal").get_by_role("strong")).to_have_text("at seven")
     expect(tab.page.get_by_role("radiogroup")).to_have_count(0)
+    expect(tab.page.get_by_text("12 June")).to_be_visible()
     tab.type("What is your name?", "Jorun")
     tab.check_layout("link-proposal")
     tab.tap("Agree")
@@ -246,6 +248,24 @@ def test_a_newcomer_agrees_or_objects_from_the_link(
     tab.check_layout("link-objection")
     tab.press("Send my objection")
     expect(tab.page.get_by_role("log")).to_contain_text("Is the oven fixed?")
+
+
+def test_a_late_member_chooses_before_their_twin_takes_part(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    people = client.create_group("page-late", {"lea": {}, "max": {}})
+    room = client.decide("page-late", "Dinner: sushi or pizza?", people, wait_for_people=True)["room_id"]
+    [nils] = client.create_group("page-elsewhere", {"nils": {"notes.md": "I love sushi."}})
+
+    tab.open_as(nils, client.api.create_link("page-late").url)
+    tab.press("Join")
+    tab.expect_text("How should your twin speak for you?")
+    tab.check_layout("late-choice")
+    assert nils not in client.room(room)["people"]["participants"]
+
+    tab.page.get_by_role("group", name="notes.md").get_by_role("checkbox").check()
+    tab.press("Continue")
+    expect(tab.page.get_by_label("What shall we decide?")).to_be_visible()
+    tab.page.goto(f"{server.url}/#/rooms/{room}")
+    expect(tab.page.get_by_role("log", name="Conversation")).to_contain_text("I love sushi")
 
 
 def test_a_note_is_corrected_and_a_position_withdrawn(server: RunningServer, client: ApiClient, tab: Tab) -> None:

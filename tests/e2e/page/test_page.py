@@ -111,7 +111,7 @@ def create_project(deployment: Deployment, tab: Tab) -> None:
     tab.page.get_by_text("Invite people who have an account").click()
     tab.type("Their IDs", ", ".join(friends))
     tab.press("Create")
-    tab.follow("decide later")
+    tab.press("Decide later")
     tab.switch_to("Settings")
     tab.expect_text("Invited: ben, chloe and dev")
     tab.type("New note", NOTE)
