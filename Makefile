@@ -13,7 +13,9 @@ QUICK := tests/journeys tests/contracts tests/histories tests/unit
 NOT_IN_CI := $(ALONE) $(wildcard tests/e2e/test_*kills.py) tests/e2e/test_growth.py tests/e2e/test_cluster.py \
 	tests/e2e/test_study_on_ray.py tests/integration/test_llm_studies.py tests/e2e/test_background_ingestion.py \
 	tests/integration/test_large_import.py tests/e2e/page/test_large_import.py tests/e2e/page/test_chat_buttons.py \
-	tests/e2e/page/test_settings.py tests/e2e/page/test_twin_page.py
+	tests/e2e/page/test_settings.py tests/e2e/page/test_twin_page.py tests/e2e/page/test_project_home.py \
+	tests/e2e/page/test_open_room.py tests/e2e/page/test_profile_forms.py tests/e2e/page/test_results.py \
+	tests/e2e/test_stories.py tests/integration/test_servers_under_load.py
 # The make of macOS is too old for this option.
 OUTPUT_SYNC := $(if $(filter output-sync,$(.FEATURES)),--output-sync)
 NODE_MODULES := node_modules tests/oidc_provider/node_modules tests/axe/node_modules
