@@ -48,10 +48,13 @@ async def test_a_twin_to_which_it_was_left_keeps_the_room_open_only_if_it_is_aga
 
 
 @pytest.mark.parametrize("terms", [{"expected": 3}, {"admits_guests": True}])
-async def test_a_link_keeps_the_room_open_for_those_who_have_yet_to_come(terms: dict[str, object]):
+@pytest.mark.parametrize("answer", [Agree("ben", ID), LeaveToTwin("ben")])
+async def test_a_link_keeps_the_room_open_for_those_who_have_yet_to_come(
+    terms: dict[str, object], answer: Agree | LeaveToTwin
+):
     room = await start(**terms)
     assert not (await room.send(Agree("ana", ID))).notice
-    debate = await room.send(LeaveToTwin("ben"))
+    debate = await room.send(answer)
 
     assert ("waits for the organiser" in debate.notice) == ("expected" not in terms)
     assert (await room.show()).status == "open"
