@@ -91,7 +91,11 @@ class JoinIn(Schema):
     agree: str | None = Field(
         None, max_length=128, description="Instead of a vote: the invitation's `proposal.id`. If it has changed: 409."
     )
-    takes_seats: bool = Field(True, description="False lets a member choose what their twin may say, and then repeat.")
+    takes_seats: bool = Field(
+        True,
+        description="Whether a member also takes seats in the open rooms. Send false to choose first what your twin "
+        "may say, and then call this again. A link for guests ignores it.",
+    )
 
     @model_validator(mode="after")
     def _allow_one_answer(self) -> Self:

@@ -81,10 +81,10 @@ async def object_to(member: BotMember, update: Incoming, room: str, proposal: st
     try:
         await member.call(votes.object_to_proposal, room, member.uid, body)
         result = f"You have objected. {reader} reads why. The proposal may be revised."
-    except RequestError as error:  # The request goes all the same, or it would swallow every message for the twin.
+    except RequestError as error:  # "What should change?" must still go, or no message would reach the twin.
         result = f"I have passed nothing on. {error} To try again, first tap Object."
 
-    await member.bot.store.mark_handled(update.id)  # Repeated without the request, the words would go to the twin.
+    await member.bot.store.mark_handled(update.id)  # First, or a retry after a crash would tell the twin.
     await _end_objecting(member, room)
     return result
 

@@ -189,7 +189,7 @@ async def _route_direct(bot: ChatBot, update: Incoming, member: BotMember | None
 
 
 async def _route_words(member: BotMember, update: Incoming) -> str:
-    """Pass a direct message on to what it answers, or else to the twin."""
+    """Pass a direct message on to what it replies to, to the mediator after Object, or else to the twin."""
     bot = member.bot
     answered = await member.screen.find(update.reply_to)
     if update.reply_to and answered is None:  # It may be meant for the mediator alone.
