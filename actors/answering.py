@@ -277,7 +277,7 @@ class LlmSpeaker(Speaker):
         data = {
             "today": f"{proposal.asked_at.astimezone(load_zone(proposal.timezone)):%a %Y-%m-%d}",
             "project": () if self.policy.is_guest else proposal.background,
-            "question": proposal.question,
+            "question": proposal.text,
             **more,
             "person": proposal.get_name(self.policy.profile.person),
         }

@@ -51,14 +51,14 @@ class TwinJobs(BriefJobs, Protocol):
         """Build what gathers the evidence for a matcher, and turns its findings into ratings."""
 
     def build_speaker(
-        self, policy: DisclosurePolicy, proposal: RoomQuestion, log_sources: LogSources, selector: EntrySelector
+        self, policy: DisclosurePolicy, question: RoomQuestion, log_sources: LogSources, selector: EntrySelector
     ) -> Speaker:
         """Build the writer of the twin's messages in a room."""
 
     async def write_searches(self, question: str, options: Sequence[str]) -> Sequence[str]:
         """Return what to search a large profile for."""
 
-    async def judge_occasions(self, profile: Profile, proposal: RoomQuestion) -> Fits:
+    async def judge_occasions(self, profile: Profile, question: RoomQuestion) -> Fits:
         """Say whether a question is about each occasion, such as "lunch", to which an entry is restricted."""
 
     async def suggest(self, known: MatchRequest) -> Suggestions:
@@ -93,18 +93,18 @@ class LlmTwinJobs:
         return Evaluator(matcher, fold, load_namespace, selector)
 
     def build_speaker(
-        self, policy: DisclosurePolicy, proposal: RoomQuestion, log_sources: LogSources, selector: EntrySelector
+        self, policy: DisclosurePolicy, question: RoomQuestion, log_sources: LogSources, selector: EntrySelector
     ) -> Speaker:
         """Build a speaker that has the LLM write."""
-        return LlmSpeaker(policy, proposal, log_sources, selector, self.model)
+        return LlmSpeaker(policy, question, log_sources, selector, self.model)
 
     async def write_searches(self, question: str, options: Sequence[str]) -> Sequence[str]:
         """Run `WRITE_SEARCHES`."""
         return await WRITE_SEARCHES.run(self.model, question, options)
 
-    async def judge_occasions(self, profile: Profile, proposal: RoomQuestion) -> Fits:
+    async def judge_occasions(self, profile: Profile, question: RoomQuestion) -> Fits:
         """Run `JUDGE_OCCASIONS`, if code needs its answer."""
-        return await judge_occasions(profile, proposal, self.model)
+        return await judge_occasions(profile, question, self.model)
 
     async def suggest(self, known: MatchRequest) -> Suggestions:
         """Run `SUGGEST`."""

@@ -125,7 +125,7 @@ class ChoiceLearner:
             events += await self.build_choice_events(uid, decision)
         return events
 
-    async def _build_answer_events(self, answer: CandidateAnswer, proposal: RoomQuestion) -> list[NewEvent]:
+    async def _build_answer_events(self, answer: CandidateAnswer, question: RoomQuestion) -> list[NewEvent]:
         """Build the events by which a twin remembers whether candidates are possible despite its person's limits.
 
         There are none for an answer that holds only in its room. One "no" to several things does not
@@ -139,7 +139,7 @@ class ChoiceLearner:
         events: list[NewEvent] = []
         subjects = {
             (issue.name, candidate.id): issue.find_subject(candidate)
-            for issue in proposal.issues
+            for issue in question.issues
             for candidate in issue.candidates
         }
 
@@ -147,7 +147,7 @@ class ChoiceLearner:
             limits = [id for id in mark.evidence if id not in get_args(PendingReason)]
             if limits and (subject := subjects.get((mark.issue, mark.candidate))):
                 at = await self._next_time(uid)
-                decision = record_answer(subject, limits, at, possible=mark.says == "fine", room=proposal.room)
+                decision = record_answer(subject, limits, at, possible=mark.says == "fine", room=question.room)
                 events += await self.build_choice_events(uid, decision)
         return events
 

@@ -35,7 +35,7 @@ class OccasionFits(Value):
     fits: tuple[OccasionFit, ...]
 
 
-async def judge_occasions(profile: Profile, proposal: RoomQuestion, model: ChatModel) -> Fits:
+async def judge_occasions(profile: Profile, question: RoomQuestion, model: ChatModel) -> Fits:
     """Ask the LLM whether a question is about each occasion, such as "lunch", to which an entry is restricted.
 
     The result is empty if there are no such entries, or if the LLM fails. A person can have hundreds of occasions, so
@@ -44,7 +44,7 @@ async def judge_occasions(profile: Profile, proposal: RoomQuestion, model: ChatM
     Nothing is asked if code needs no answer: the LLM that speaks or rates reads a wish together with its occasion.
     """
     narrow = [entry for entry in profile.current if entry.scope.occasion and not entry.unused]
-    entries = [entry for entry in narrow if entry.scope.project in (None, proposal.project)]
+    entries = [entry for entry in narrow if entry.scope.project in (None, question.project)]
     if not entries:
         return {}
 
@@ -54,7 +54,7 @@ async def judge_occasions(profile: Profile, proposal: RoomQuestion, model: ChatM
         return {occasion: {QUESTION: "unclear"} for occasion in occasions}
 
     try:
-        return await JUDGE_OCCASIONS.run(model, sorted(occasions), of_limits, proposal)
+        return await JUDGE_OCCASIONS.run(model, sorted(occasions), of_limits, question)
     except LlmError:  # The ballot's own call reports an outage.
         return {}
 
@@ -68,12 +68,12 @@ def _bear_on_limits(entries: Sequence[ProfileEntry], profile: Profile) -> bool:
 
 
 async def _ask_llm(
-    model: ChatModel, occasions: Sequence[str], of_limits: Collection[str], proposal: RoomQuestion
+    model: ChatModel, occasions: Sequence[str], of_limits: Collection[str], question: RoomQuestion
 ) -> Fits:
     """Have the LLM say for each occasion whether the question, or only some of its options, is of that kind."""
     subjects: dict[int, str] = {}
     options: dict[int, str] = {}
-    for issue in proposal.issues:
+    for issue in question.issues:
         for number, subject in enumerate(issue.list_subjects(), len(subjects) + 1):
             start = f" ({subject.start:%a %H:%M})" if subject.start and subject.start.hour else ""
             subjects[number] = subject.original.id
@@ -100,11 +100,11 @@ async def _ask_llm(
             fits[numbered[fit.occasion]] = found
         return fits
 
-    project = [*proposal.context[-1:], proposal.description]
+    project = [*question.context[-1:], question.description]
     data = {
         "project": project,
-        "question": proposal.question,
-        "asked_on": f"{proposal.asked_at.astimezone(load_zone(proposal.timezone)):%a %Y-%m-%d}",
+        "question": question.text,
+        "asked_on": f"{question.asked_at.astimezone(load_zone(question.timezone)):%a %Y-%m-%d}",
         "options": options,
         "occasions": numbered,
         "required": required,

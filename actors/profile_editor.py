@@ -248,11 +248,11 @@ class ProfileEditor:
         projects = await self._dependencies.people.get_memberships(self._uid)
         return ReleaseOverview(self._fold, [self._build_policy(project) for project in sorted(projects)])
 
-    async def list_room_releases(self, proposal: RoomQuestion, noted: Collection[str]) -> list[SourceRelease]:
+    async def list_room_releases(self, question: RoomQuestion, noted: Collection[str]) -> list[SourceRelease]:
         """Describe the person's sources as they stand in a room. `noted` has the IDs of the entries in their note."""
         await self._memory.refresh()
-        is_guest = proposal.project not in await self._dependencies.people.get_memberships(self._uid)
-        policy = self._build_policy(proposal.project, proposal, is_guest=is_guest)
+        is_guest = question.project not in await self._dependencies.people.get_memberships(self._uid)
+        policy = self._build_policy(question.project, question, is_guest=is_guest)
         overview = ReleaseOverview(self._fold, [policy], noted)
         return [overview.describe(source) for source in overview.list_sources()]
 
@@ -267,7 +267,7 @@ class ProfileEditor:
             await self._memory.commit(events, transaction)
 
     async def load_policy(
-        self, project: str, proposal: RoomQuestion | None = None, *, for_conflicts: bool = False
+        self, project: str, question: RoomQuestion | None = None, *, for_conflicts: bool = False
     ) -> DisclosurePolicy:
         """Return what the twin may use and say in a project or, given a room's question, in that room.
 
@@ -276,15 +276,15 @@ class ProfileEditor:
         """
         is_guest = project not in await self._dependencies.people.get_memberships(self._uid)
         occasions = None
-        if proposal and (not for_conflicts or may_conflict_on_occasion(self._fold.profile)):
-            shown = proposal.replace(context=(), description="") if is_guest else proposal
+        if question and (not for_conflicts or may_conflict_on_occasion(self._fold.profile)):
+            shown = question.replace(context=(), description="") if is_guest else question
             occasions = await self._dependencies.jobs.judge_occasions(self._fold.profile, shown)
-        return self._build_policy(project, proposal, occasions, is_guest=is_guest)
+        return self._build_policy(project, question, occasions, is_guest=is_guest)
 
     def _build_policy(
         self,
         project: str,
-        proposal: RoomQuestion | None = None,
+        question: RoomQuestion | None = None,
         occasions: Fits | None = None,
         *,
         is_guest: bool = False,
@@ -296,7 +296,7 @@ class ProfileEditor:
             is_guest=is_guest,
             default_mode=self._dependencies.default_mode,
             releases_all=self._dependencies.releases_all,
-            proposal=proposal,
+            question=question,
             occasions=occasions,
         )
 

@@ -88,12 +88,12 @@ class EntrySelector:
         """Return the hard limits among `entries`, and the others nearest to `searches`, as `select_entries` does."""
         return select_entries(entries, await self.rank(searches), budget) if entries else []
 
-    async def list_searches(self, proposal: RoomQuestion) -> list[str]:
+    async def list_searches(self, question: RoomQuestion) -> list[str]:
         """Return what to search for in a room: its question, project and options, and what an LLM wrote for them."""
-        subjects = [subject.original for issue in proposal.issues for subject in issue.list_subjects()]
+        subjects = [subject.original for issue in question.issues for subject in issue.list_subjects()]
         options = list(dict.fromkeys(subject.description for subject in subjects))
-        written = proposal.searches or await self.write_searches(proposal.question, options)
-        return [proposal.question, proposal.description, *join_searches(options), *join_searches(written)]
+        written = question.searches or await self.write_searches(question.text, options)
+        return [question.text, question.description, *join_searches(options), *join_searches(written)]
 
     @property
     def needs_searches(self) -> bool:

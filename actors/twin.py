@@ -191,13 +191,13 @@ class Twin:
         await self.memory.catch_up()
         return await self._chat.examine(fact, self._fold)
 
-    async def examine_votes(self, proposal: RoomQuestion) -> list[float]:
+    async def examine_votes(self, question: RoomQuestion) -> list[float]:
         """Predict the person's own votes in a room, and return the agreement on each issue, from 0 to 1.
 
         `proposal` is the room's question as it was first asked. Nothing is journaled. Raises LlmError or VoteError.
         """
-        async with self._enter_room(proposal) as policy:
-            return await replay_votes(self._evaluator, policy.profile, proposal)
+        async with self._enter_room(question) as policy:
+            return await replay_votes(self._evaluator, policy.profile, question)
 
     async def recommend(self, request: RecommendationRequest) -> RecommendationRecord:
         """Rank or propose options for the person, and journal that. A repeated request ID returns the stored result."""
@@ -286,20 +286,20 @@ class Twin:
         )
         await self._log_disclosure(record)
 
-    async def write_position(self, proposal: RoomQuestion) -> Opening:
+    async def write_position(self, question: RoomQuestion) -> Opening:
         """Return the person's position and confidential note, after journaling their sources. Raises VoteError."""
         with suppress(_JustRestricted):
-            return await self._write_opening(proposal)
-        return await self._write_opening(proposal)
+            return await self._write_opening(question)
+        return await self._write_opening(question)
 
-    async def _write_opening(self, proposal: RoomQuestion) -> Opening:
+    async def _write_opening(self, question: RoomQuestion) -> Opening:
         """Write a position and a note from what the person allows now."""
         importing = await self.memory.has_waiting_text()  # Ask first, or an import that ends meanwhile is missed.
         await self.memory.read_ahead_of_queue()
         digest = await self.digest_stated_limits()
-        async with self._enter_room(proposal) as policy:
-            await self._load_posts(policy, proposal)
-            opening = await self._build_speaker(policy, proposal).write_position()
+        async with self._enter_room(question) as policy:
+            await self._load_posts(policy, question)
+            opening = await self._build_speaker(policy, question).write_position()
         return opening.replace(importing=importing, limits_digest=digest)
 
     async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
@@ -344,47 +344,47 @@ class Twin:
         profile = await self.memory.profile()
         return [describe_evidence(profile, id) for id in ids]
 
-    async def write_reply(self, proposal: RoomQuestion) -> Message | None:
+    async def write_reply(self, question: RoomQuestion) -> Message | None:
         """Propose the person's likes for the open issues, if any, after journaling the sources. Raises VoteError."""
-        async with self._enter_room(proposal) as policy:
-            return await self._build_speaker(policy, proposal).write_reply()
+        async with self._enter_room(question) as policy:
+            return await self._build_speaker(policy, question).write_reply()
 
     async def list_busy_times(self, question: RoomQuestion, days: Sequence[date]) -> list[Interval]:
         """Return when the person is certainly not free on these days, without saying why. Raises VoteError."""
         async with self._enter_room(question) as policy:
             return list_busy_times(policy.profile, question, days)
 
-    async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
+    async def propose_days(self, question: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Return the days on which the person may be free, by the name of each open time issue. Raises VoteError."""
-        async with self._enter_room(proposal) as policy:
-            return await asyncio.to_thread(propose_days, policy.profile, proposal)
+        async with self._enter_room(question) as policy:
+            return await asyncio.to_thread(propose_days, policy.profile, question)
 
-    async def cast_ballot(self, proposal: RoomQuestion) -> Ballot:
+    async def cast_ballot(self, question: RoomQuestion) -> Ballot:
         """Rate every candidate.
 
         The explanations, and which entries were used, are journaled. Raises VoteError.
         """
         limits_version = await self.digest_limits()
         reading = await self.memory.check_reading()
-        async with self._enter_room(proposal) as policy:
-            ballot, explanations, checked = await self._rate_options(policy, proposal)
-            await self._save_explanations(proposal, policy, explanations)
-            await self._log_disclosure(self._build_disclosure(proposal).replace(checked=checked))
-        return self._add_reading(ballot.replace(limits_version=limits_version), reading, proposal)
+        async with self._enter_room(question) as policy:
+            ballot, explanations, checked = await self._rate_options(policy, question)
+            await self._save_explanations(question, policy, explanations)
+            await self._log_disclosure(self._build_disclosure(question).replace(checked=checked))
+        return self._add_reading(ballot.replace(limits_version=limits_version), reading, question)
 
-    async def preview_ballot(self, proposal: RoomQuestion) -> Ballot:
+    async def preview_ballot(self, question: RoomQuestion) -> Ballot:
         """Return the ballot that the twin would cast now, for the server's use. Nothing is logged."""
         reading = await self.memory.check_reading()
-        async with self._enter_room(proposal) as policy:
-            cast = await self._rate_options(policy, proposal)
-        return self._add_reading(cast.ballot, reading, proposal)
+        async with self._enter_room(question) as policy:
+            cast = await self._rate_options(policy, question)
+        return self._add_reading(cast.ballot, reading, question)
 
-    def _add_reading(self, ballot: Ballot, reading: ReadingStatus, proposal: RoomQuestion) -> Ballot:
+    def _add_reading(self, ballot: Ballot, reading: ReadingStatus, question: RoomQuestion) -> Ballot:
         """Return a ballot that also tells of the text in the twin's queue. Its ratings and vetoes stay as they are."""
         return ballot.replace(
             importing=reading.is_running,
             is_import_long=reading.is_long and not reading.is_awaited,
-            has_unread=ballot.has_unread or (bool(reading.unread) and self._evaluator.may_have_topic(proposal)),
+            has_unread=ballot.has_unread or (bool(reading.unread) and self._evaluator.may_have_topic(question)),
         )
 
     async def may_need_unread(self, question: RoomQuestion, draft: Draft | None = None) -> bool:
@@ -393,7 +393,7 @@ class Twin:
 
     async def find_conflicts(self, query: ConflictQuery) -> list[ConflictCause]:
         """List what speaks against a decision or a vote, for the person's eyes only. Raises VoteError."""
-        async with self._enter_room(query.proposal, for_conflicts=True) as policy:
+        async with self._enter_room(query.question, for_conflicts=True) as policy:
             policy.whole = drop_plain_views(policy.whole)
             return await self._conflicts.find_causes(policy.profile, query)
 
@@ -413,10 +413,10 @@ class Twin:
         """Return a hash that changes with the person's limits and strong dislikes, or "" if they have none."""
         return digest_stated_limits(await self.memory.profile(), self._fold.state.forgotten_answers)
 
-    async def check_unused(self, proposal: RoomQuestion, winner: Option) -> list[ProfileEntry]:
+    async def check_unused(self, question: RoomQuestion, winner: Option) -> list[ProfileEntry]:
         """Return the hard limits that the person has switched off, and that a room's winner breaks or may break."""
-        async with self._enter_room(proposal) as policy:
-            return await check_unused(self._evaluator, policy, proposal, winner)
+        async with self._enter_room(question) as policy:
+            return await check_unused(self._evaluator, policy, question, winner)
 
     async def load_explanations(self, room: str, hidden: Collection[str] = ()) -> dict[str, dict[str, str]]:
         """Return why the twin rated a room's candidates as it did, by issue and candidate, for the person alone.
@@ -434,7 +434,7 @@ class Twin:
 
     @asynccontextmanager
     async def _enter_room(
-        self, proposal: RoomQuestion, *, for_conflicts: bool = False
+        self, question: RoomQuestion, *, for_conflicts: bool = False
     ) -> AsyncGenerator[DisclosurePolicy]:
         """Catch up with the journal, and yield what the twin may use and say in a room: see `load_policy`.
 
@@ -442,24 +442,24 @@ class Twin:
         """
         try:
             await self.memory.refresh()
-            with bind_scope(room=proposal.room):
-                yield await self.editor.load_policy(proposal.project, proposal, for_conflicts=for_conflicts)
+            with bind_scope(room=question.room):
+                yield await self.editor.load_policy(question.project, question, for_conflicts=for_conflicts)
         except (LlmError, VoteError):
             raise
         except ServerError as error:
             raise VoteError(f"{self.principal.uid}'s twin cannot vote: {error}", retryable=error.retryable) from error
 
-    async def _load_posts(self, policy: DisclosurePolicy, proposal: RoomQuestion) -> None:
+    async def _load_posts(self, policy: DisclosurePolicy, question: RoomQuestion) -> None:
         """Add to the policy the person's own posts that best match a room's question."""
-        policy.posts = await self.memory.retrieval.shared.search_posts(policy, proposal.question)
+        policy.posts = await self.memory.retrieval.shared.search_posts(policy, question.text)
 
-    async def _rate_options(self, policy: DisclosurePolicy, proposal: RoomQuestion) -> Cast:
+    async def _rate_options(self, policy: DisclosurePolicy, question: RoomQuestion) -> Cast:
         """Fill in a ballot without journaling it. A member's twin first reads the project's messages."""
         if not policy.is_guest:
-            policy.conversation = await self.memory.retrieval.shared.search_messages(proposal)
-        if any(id not in policy.whole.by_id for id in proposal.cited):
-            await self._load_posts(policy, proposal)
-        return await cast_ballot(self._evaluator, policy, proposal)
+            policy.conversation = await self.memory.retrieval.shared.search_messages(question)
+        if any(id not in policy.whole.by_id for id in question.cited):
+            await self._load_posts(policy, question)
+        return await cast_ballot(self._evaluator, policy, question)
 
     async def _load_explained(self, room: str) -> Explained | None:
         """Return the latest explanations of a room's ballot, or None if there are none since the twin last forgot."""
@@ -470,32 +470,32 @@ class Twin:
         return None
 
     async def _save_explanations(
-        self, proposal: RoomQuestion, policy: DisclosurePolicy, explanations: dict[str, dict[str, str]]
+        self, question: RoomQuestion, policy: DisclosurePolicy, explanations: dict[str, dict[str, str]]
     ) -> None:
         """Journal a ballot's explanations, unless they are unchanged or may quote what was forgotten meanwhile."""
-        event = Explained(project=proposal.project, room=proposal.room, explanations=explanations)
+        event = Explained(project=question.project, room=question.room, explanations=explanations)
         if explanations:
             event = event.replace(
-                messages=[message.id for message in proposal.messages],
+                messages=[message.id for message in question.messages],
                 posts=[post.id for post in policy.conversation],
             )
 
-        previous = await self._load_explained(proposal.room)
+        previous = await self._load_explained(question.room)
         is_new = event != previous if previous else bool(explanations)
         may_quote_forgotten = self._fold.state.forgotten_version > policy.position
         if not is_new or may_quote_forgotten:
             return
 
-        key = f"explained:{proposal.room}:{self._fold.position}"
+        key = f"explained:{question.room}:{self._fold.position}"
         new = NewEvent(stream=self._stream, key=key, occurred_at=self._dependencies.clock.now(), event=event)
         await self._dependencies.journal.append_batched(new, self.memory.fence)
 
-    def _build_speaker(self, policy: DisclosurePolicy, proposal: RoomQuestion) -> Speaker:
+    def _build_speaker(self, policy: DisclosurePolicy, question: RoomQuestion) -> Speaker:
         """Build the writer of the twin's messages in a room. It journals what they cite before it returns them."""
-        log_sources = partial(self._log_sources, policy, proposal)
-        return self._jobs.build_speaker(policy, proposal, log_sources, self.memory.selector)
+        log_sources = partial(self._log_sources, policy, question)
+        return self._jobs.build_speaker(policy, question, log_sources, self.memory.selector)
 
-    async def _log_sources(self, policy: DisclosurePolicy, proposal: RoomQuestion, ids: Collection[str]) -> None:
+    async def _log_sources(self, policy: DisclosurePolicy, question: RoomQuestion, ids: Collection[str]) -> None:
         """Journal that the twin is about to speak in a room from the entries and posts with these IDs.
 
         If the person restricts one of them later, the room is found through this record.
@@ -507,7 +507,7 @@ class Twin:
             return
 
         named = set(ids)
-        record = self._build_disclosure(proposal).replace(
+        record = self._build_disclosure(question).replace(
             named=sorted(named),
             noted=[entry.id for entry in policy.profile.entries if entry.id in named and entry.audience == "mediator"],
         )
@@ -518,10 +518,10 @@ class Twin:
         if not self._fold.state.told.covers(record):
             raise _JustRestricted("what it may say has just changed", retryable=True)
 
-    def _build_disclosure(self, proposal: RoomQuestion) -> DisclosureRecord:
+    def _build_disclosure(self, question: RoomQuestion) -> DisclosureRecord:
         """Start a disclosure record for a room. Its audience is the other participants and whoever opened it."""
-        audience = {*proposal.participants, proposal.opened_by or self.person} - {self.person}
-        return DisclosureRecord(project=proposal.project, room=proposal.room, audience=tuple(sorted(audience)))
+        audience = {*question.participants, question.opened_by or self.person} - {self.person}
+        return DisclosureRecord(project=question.project, room=question.room, audience=tuple(sorted(audience)))
 
     async def _log_disclosure(self, record: DisclosureRecord) -> None:
         """Append a record to the person's disclosure log.

@@ -14,7 +14,7 @@ from actors.prompts import MAX_NEW_VALUES, VALUE_SUMMARY_PROMPT
 from actors.rating.passages import LoadNamespace, retrieve_passages
 from parley.events.twin import ValuesWritten
 from parley.identity import derive_event_id, twin_address
-from parley.iterables import PlainTeam, interleave, take_fitting
+from parley.iterables import take_turns, interleave, take_fitting
 from parley.journal import NewEvent
 from parley.llm.answers import ask_and_read, compose_prompt, get_numbered
 from parley.llm.job import Job
@@ -219,8 +219,8 @@ def _order_entries(profile: Profile) -> list[ProfileEntry]:
 
     entries = [entry for entry in profile.current if not (entry.value.is_hard or isinstance(entry.value, Knowledge))]
     entries.sort(key=rank, reverse=True)
-    across_years = PlainTeam(entries, lambda entry: (entry.category, entry.stated_at.year))
-    return PlainTeam(across_years, lambda entry: entry.category)
+    across_years = take_turns(entries, lambda entry: (entry.category, entry.stated_at.year))
+    return take_turns(across_years, lambda entry: entry.category)
 
 
 def _measure_passage(passage: Passage) -> int:

@@ -311,7 +311,7 @@ def build_project_facts(
             facts.append(_build_said_fact(project, author, post))
 
     for opening in select(events, RoomOpened):
-        asked = opening.event.config.proposal
+        asked = opening.event.config.question
         labels = _label_options(asked, select(events, PoolBuilt))
         for ballot in () if asked.is_secret else select(events, BallotCounted):
             facts += _build_vote_facts(asked, ballot, labels, names)
@@ -395,7 +395,7 @@ def build_proposal_nodes(events: Sequence[StoredEvent]) -> list[Entity]:
     """Build a `Proposal` node for a room's opening and for each of its closings. `events` are of one room."""
     nodes = []
     for opening in select(events, RoomOpened):
-        asked = opening.event.config.proposal
+        asked = opening.event.config.question
         nodes.append(_build_proposal_node(asked, opening, room=asked.room, status="open", people=asked.participants))
         for stored in select(events, ResultReached):
             if stored.event.closed_by is None:
@@ -421,7 +421,7 @@ def _label_options(asked: RoomQuestion, pools: Sequence[StoredEvent[PoolBuilt]])
 
 def _build_proposal_node(asked: RoomQuestion, stored: StoredEvent, **attributes: Attribute) -> Entity:
     """Build the node of a room's question, with attributes that are dated by an event."""
-    return proposal(asked.id, asked.question, **{AS_OF: stored.occurred_at.astimezone(UTC).isoformat()}, **attributes)
+    return proposal(asked.id, asked.text, **{AS_OF: stored.occurred_at.astimezone(UTC).isoformat()}, **attributes)
 
 
 def _build_twin_node(person: str, names: Mapping[str, str] | None) -> Entity:
@@ -451,7 +451,7 @@ def _link_vote(
 ) -> list[Fact]:
     """Build a vote's two facts: from the twin to the vote's `node`, and from that to the question."""
     group = project_group(asked.project)
-    question = escape_label(asked.question[:_MAX_QUESTION_CHARS])
+    question = escape_label(asked.text[:_MAX_QUESTION_CHARS])
     evidence = str(stored.id)
 
     voted = Fact(

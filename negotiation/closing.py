@@ -130,10 +130,10 @@ def build_result_memories(history: RoomHistory, result: Result, members: Collect
     It is for their export. No search finds it, since only the decision log knows what holds.
     Reasons are left out, because their owners could not withdraw them from another twin's memory.
     """
-    proposal = history.get_config(history.current).proposal
+    question = history.get_config(history.current).question
     earlier = len(history.closings)
-    text = f"We were asked: {quote_text(proposal.question)} {state_result(history, result)}"
-    event = ResultRemembered(project=proposal.project, room=proposal.room, text=text)
-    key = f"result:{proposal.room}:{earlier + 1}" if earlier else f"result:{proposal.room}"
-    streams = (twin_address(person) for person in proposal.participants if person in members)
-    return [NewEvent(stream=stream, key=key, occurred_at=proposal.asked_at, event=event) for stream in streams]
+    text = f"We were asked: {quote_text(question.text)} {state_result(history, result)}"
+    event = ResultRemembered(project=question.project, room=question.room, text=text)
+    key = f"result:{question.room}:{earlier + 1}" if earlier else f"result:{question.room}"
+    streams = (twin_address(person) for person in question.participants if person in members)
+    return [NewEvent(stream=stream, key=key, occurred_at=question.asked_at, event=event) for stream in streams]

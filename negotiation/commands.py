@@ -232,7 +232,7 @@ class VacateSeat(RoomCommand):
     def read(self, history: RoomHistory) -> RoomInput | None:
         departure = self.departure
         config = history.get_config()
-        has_seat = departure.person in config.proposal.participants
+        has_seat = departure.person in config.question.participants
         ends_vetoes = departure.person in config.removed and (isinstance(departure, Left) or departure.discards_vetoes)
         if not (has_seat or ends_vetoes):
             return None
@@ -276,7 +276,7 @@ class TakeSeat:
     def find_cast(self, history: RoomHistory, vote: RoomInput) -> StoredEvent | None:
         """Return the event of this vote or agreement, if its person has their seat and it is their latest."""
         person = self.join.person
-        if person not in history.get_config().proposal.participants:
+        if person not in history.get_config().question.participants:
             return None
         votes = history.list_submitted(person, vote.submission.kind)
         return votes[-1] if votes and votes[-1].event.submission == vote.submission else None

@@ -104,7 +104,7 @@ def build_room_config(request: RoomRequest, environment: RoomEnvironment, parsed
 
     proposal = _build_question(request, environment, parse_request, parsed)
     config = RoomConfig(
-        proposal=proposal,
+        question=proposal,
         **request.model_dump(include=RoomTerms.model_fields.keys() - {"mode"}),
         rule=request.rule or "star",
         quorum=_resolve_quorum(request),
@@ -133,9 +133,9 @@ def choose_mode(requested: Mode | None, config: RoomConfig) -> Mode:
     if requested:
         return requested
 
-    proposal = config.proposal
-    is_put_to_link = proposal.admits_guests and not proposal.open_issues
-    return "poll" if is_put_to_link or all(map(_offers_only_times, proposal.issues)) else "debate"
+    question = config.question
+    is_put_to_link = question.admits_guests and not question.open_issues
+    return "poll" if is_put_to_link or all(map(_offers_only_times, question.issues)) else "debate"
 
 
 def _offers_only_times(issue: Issue) -> bool:
@@ -162,7 +162,7 @@ def _build_question(
         id=derive_id("proposal", environment.room).hex,
         room=environment.room,
         project=request.project,
-        question=question,
+        text=question,
         issues=apply_goal([type_standard_answers(issue, question) for issue in parsed.issues], request.goal),
         participants=tuple(parse_request.participants),
         asked_at=environment.asked_at,
@@ -211,9 +211,9 @@ def restore_parse_request(config: RoomConfig, issues: Sequence[IssueRequest] = (
     """Return what a parser needs to read an open room's question again, with any corrected `issues`."""
     return ParseRequest(
         issues=tuple(issues),
-        description="" if config.proposal.admits_guests else config.proposal.description,
-        participants={person: config.names.get(person, person) for person in config.proposal.participants},
-        **config.proposal.model_dump(include={"question", "asked_at", "timezone"}),
+        description="" if config.question.admits_guests else config.question.description,
+        participants={person: config.names.get(person, person) for person in config.question.participants},
+        **config.question.model_dump(include={"question", "asked_at", "timezone"}),
     )
 
 
@@ -225,15 +225,15 @@ async def parse_correction(
     The question's budget applies to them too. Each keeps its goal unless it states one. Raises RequestError if they are
     invalid (400).
     """
-    goals = {issue.name: issue.goal for issue in config.proposal.issues}
+    goals = {issue.name: issue.goal for issue in config.question.issues}
     issues = [issue.replace(goal=issue.goal or goals.get(issue.name)) for issue in issues]
     parse_request = restore_parse_request(config, issues)
 
-    group_size = max(len(config.proposal.participants), config.expected or 0)
+    group_size = max(len(config.question.participants), config.expected or 0)
     parsed = apply_budget(await parser.parse(parse_request), group_size)
     _check_issues(parsed.issues, parse_request)
-    parsed = parsed.replace(issues=link_tasks(parsed.issues, None, config.proposal.period, parse_request))
-    typed = [type_standard_answers(issue, config.proposal.question) for issue in parsed.issues]
+    parsed = parsed.replace(issues=link_tasks(parsed.issues, None, config.question.period, parse_request))
+    typed = [type_standard_answers(issue, config.question.text) for issue in parsed.issues]
     return parsed.replace(issues=apply_goal(typed, None))
 
 

@@ -9,7 +9,7 @@ from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from negotiation.poll.own_vote import OwnVote
-from negotiation.shared.state import CountState, RoomHistory
+from negotiation.shared.state import Round, RoomHistory
 from parley.identity import derive_id, sanitize_title
 from parley.options import NO_OPINION, Choice, make_option
 from parley.profile.agenda import Span
@@ -48,7 +48,7 @@ class RoomConflict:
     @property
     def keys(self) -> set[str]:
         """Opaque IDs of its causes and options, with which to remember what the person was told about."""
-        options = {subject.fingerprint for issue in self.query.proposal.issues for subject in issue.list_subjects()}
+        options = {subject.fingerprint for issue in self.query.question.issues for subject in issue.list_subjects()}
         return options.union(*map(_list_keys, self.causes))
 
     def is_news(self, told: Collection[str]) -> bool:
@@ -64,7 +64,7 @@ class RoomConflict:
             candidates = tuple(part for part in choice.candidates if (choice.issue, part.id) in affected)
             if candidates:
                 choices.append(Choice(issue=choice.issue, candidates=candidates))
-        return sanitize_title(format_option(make_option(choices), self.query.proposal.issues), "an option")
+        return sanitize_title(format_option(make_option(choices), self.query.question.issues), "an option")
 
     def describe(self) -> str:
         """Tell the person what conflicts with what. Definite violations come first."""
@@ -90,7 +90,7 @@ async def find_conflict(history: RoomHistory, person: str, ask_twin: AskTwin, no
     Args:
         ask_twin: The person's `Twin.find_conflicts`. Its errors are passed on.
     """
-    if history.status not in ("open", "closed") or person not in history.get_config().proposal.participants:
+    if history.status not in ("open", "closed") or person not in history.get_config().question.participants:
         return None
 
     own = OwnVote(person, history.get_submissions())
@@ -115,12 +115,12 @@ def lies_ahead(closing: Closing, now: datetime) -> bool:
     """Return whether something was decided that is not over. Without a date, it lasts for 30 days."""
     if closing.winner is None:
         return False
-    return now < (_find_end(closing.winner.choices, closing.proposal, now) or closing.at + _UNDATED_LIFETIME)
+    return now < (_find_end(closing.winner.choices, closing.question, now) or closing.at + _UNDATED_LIFETIME)
 
 
 def find_expiry(closing: Closing) -> datetime | None:
     """Return when a closing is over: after its last time, or else after 30 days. None for a series that goes on."""
-    end = _find_end(closing.winner.choices, closing.proposal, closing.at) if closing.winner else None
+    end = _find_end(closing.winner.choices, closing.question, closing.at) if closing.winner else None
     if end is None:
         return closing.at + _UNDATED_LIFETIME
     return None if lies_ahead(closing, end) else end
@@ -130,9 +130,9 @@ def span_decisions(closings: Sequence[Closing]) -> Span | None:
     """Return a period around all times that were decided, if any. Work and what repeats may take any time."""
     moments: list[datetime] = []
     for closing in closings:
-        proposal = closing.proposal
-        subjects = [subject for issue in proposal.issues for subject in issue.list_subjects()]
-        if proposal.period or any(subject.attributes.recurrence for subject in subjects):
+        question = closing.question
+        subjects = [subject for issue in question.issues for subject in issue.list_subjects()]
+        if question.period or any(subject.attributes.recurrence for subject in subjects):
             return ANY_TIME
         for subject in subjects:
             if subject.start:
@@ -150,12 +150,12 @@ def add_margin(start: datetime, end: datetime) -> Span:
     return first - margin, last + margin
 
 
-def describe_closing(history: RoomHistory, record: CountState) -> Closing:
+def describe_closing(history: RoomHistory, record: Round) -> Closing:
     """Reduce a round that closed its room to what conflict checks and calendars need."""
     stored = record.result_event
     assert stored is not None
     result = stored.event.result
-    asked = result.frame(history.get_config(record).proposal)
+    asked = result.frame(history.get_config(record).question)
 
     chosen = {choice.issue: choice.candidates for choice in result.winner.choices} if result.winner else {}
     counted = history.build_proposal(record).issues if chosen and not result.resolution else ()
@@ -172,7 +172,7 @@ def describe_closing(history: RoomHistory, record: CountState) -> Closing:
     ballots = {} if result.resolution else record.ballots  # A debate's ballots are about other options.
     return Closing(
         at=stored.occurred_at,
-        proposal=asked.replace(issues=tuple(issues.values()), context=(), description="", searches=()),
+        question=asked.replace(issues=tuple(issues.values()), context=(), description="", searches=()),
         winner=result.winner,
         resolution=result.resolution,
         provisional=result.provisional,
@@ -191,8 +191,8 @@ def build_decision_query(closing: Closing, asked: RoomQuestion, person: str, now
     The question as it was first `asked` supplies the project's notes.
     """
     return ConflictQuery(
-        proposal=closing.proposal.replace(context=asked.context, description=asked.description),
-        choices=_drop_past(closing.list_attended(person), closing.proposal, now),
+        question=closing.question.replace(context=asked.context, description=asked.description),
+        choices=_drop_past(closing.list_attended(person), closing.question, now),
         against="decision",
         since=asked.asked_at,
         counted_digest=closing.limits_digests.get(person),
@@ -209,11 +209,11 @@ def _build_query(history: RoomHistory, person: str, own: OwnVote, now: datetime)
     """Build what a twin is to check: a closed room's decision, or what the person voted for in an open one."""
     if history.status == "closed":
         closing = describe_closing(history, history.current)
-        return build_decision_query(closing, history.get_config().proposal, person, now)
+        return build_decision_query(closing, history.get_config().question, person, now)
 
-    proposal = history.build_proposal(history.last_count)
-    choices = _drop_past(_list_favoured(own, proposal), proposal, now)
-    return ConflictQuery(proposal=proposal, choices=choices, against="vote", since=_find_vote_time(history, person))
+    question = history.build_proposal(history.last_count)
+    choices = _drop_past(_list_favoured(own, question), question, now)
+    return ConflictQuery(question=question, choices=choices, against="vote", since=_find_vote_time(history, person))
 
 
 def _find_vote_time(history: RoomHistory, person: str) -> datetime:
@@ -222,30 +222,30 @@ def _find_vote_time(history: RoomHistory, person: str) -> datetime:
         vote = stored.event.submission
         if vote.person == person and isinstance(vote, Vote):
             return stored.occurred_at
-    return history.get_config().proposal.asked_at
+    return history.get_config().question.asked_at
 
 
-def _list_favoured(own: OwnVote, proposal: RoomQuestion) -> list[Choice]:
+def _list_favoured(own: OwnVote, question: RoomQuestion) -> list[Choice]:
     """Return for each issue the candidates that a person voted for."""
     favoured = set(filter(own.favours, own.marks))
     choices = []
-    for issue in proposal.issues:
+    for issue in question.issues:
         candidates = tuple(candidate for candidate in issue.candidates if (issue.name, candidate.id) in favoured)
         choices.append(Choice(issue=issue.name, candidates=candidates))
     return choices
 
 
-def _drop_past(choices: Sequence[Choice], proposal: RoomQuestion, now: datetime) -> tuple[Choice, ...]:
+def _drop_past(choices: Sequence[Choice], question: RoomQuestion, now: datetime) -> tuple[Choice, ...]:
     """Return the choices without the candidates that are over.
 
     A part without a time, such as the place of a dinner, is over when all times are.
     """
-    end = _find_end(choices, proposal, now)
+    end = _find_end(choices, question, now)
     remaining = []
     for choice in choices:
         ahead = []
         for candidate in choice.candidates:
-            own_end = _find_end([choice.replace(candidates=[candidate])], proposal, now) or end
+            own_end = _find_end([choice.replace(candidates=[candidate])], question, now) or end
             if own_end is None or own_end > now:
                 ahead.append(candidate)
         if ahead:
@@ -253,16 +253,16 @@ def _drop_past(choices: Sequence[Choice], proposal: RoomQuestion, now: datetime)
     return tuple(remaining)
 
 
-def _find_end(choices: Sequence[Choice], proposal: RoomQuestion, now: datetime) -> datetime | None:
+def _find_end(choices: Sequence[Choice], question: RoomQuestion, now: datetime) -> datetime | None:
     """Return when the last time or task among the choices ends, or None if they have no time."""
-    issues = {issue.name: issue for issue in proposal.issues}
+    issues = {issue.name: issue for issue in question.issues}
     ends: list[datetime] = []
     for choice in choices:
         if choice.dates:
-            ends.append(span_days(choice.dates.start, choice.dates.end, ZoneInfo(proposal.timezone)).end)
+            ends.append(span_days(choice.dates.start, choice.dates.end, ZoneInfo(question.timezone)).end)
         for subject in map(issues[choice.issue].find_subject, choice.candidates):
-            for after in (proposal.asked_at, now):  # a series is listed for a limited time ahead
-                ends += [time.end for time in subject.list_times(ZoneInfo(proposal.timezone), after)]
+            for after in (question.asked_at, now):  # a series is listed for a limited time ahead
+                ends += [time.end for time in subject.list_times(ZoneInfo(question.timezone), after)]
     return max(ends, default=None)
 
 
@@ -281,7 +281,7 @@ def _is_accepted(cause: ConflictCause, own: OwnVote) -> bool:
     return not covered.isdisjoint(cause.ids)
 
 
-def _was_counted(cause: ConflictCause, person: str, record: CountState) -> bool:
+def _was_counted(cause: ConflictCause, person: str, record: Round) -> bool:
     """Return whether the round that decided already knew of a cause of conflict.
 
     A doubt that was counted made the decision provisional, and the room itself asks about it.

@@ -29,7 +29,7 @@ async def read_correction(
         RequestError: The issues are invalid (400), or edit an option after the first vote (409).
     """
     config = history.get_config()
-    current = {issue.name: issue.as_listed() for issue in config.proposal.issues}
+    current = {issue.name: issue.as_listed() for issue in config.question.issues}
     submissions = history.get_submissions()
     fixed = current if submissions.select(Vote) or submissions.select(Agreed) else {}
     offered = _list_offered(history)
@@ -56,7 +56,7 @@ def _list_offered(history: RoomHistory) -> list[tuple[str | None, Candidate]]:
     A person or a "yes" is no option. Nor is a proposed day, whose ID is its date however it is labelled.
     """
     assert history.opening is not None
-    issues = list(history.opening.proposal.issues)
+    issues = list(history.opening.question.issues)
     for review in history.get_submissions().select(IssuesReviewed):
         issues += review.issues
 

@@ -61,7 +61,7 @@ class OwnView:
     def build_ballot_question(self) -> RoomQuestion:
         """Build the room's question with the options on their ballot, for their twin to rate."""
         issues = build_ballot_form(self._history, self._person).issues
-        return self._history.get_config().proposal.with_issues(issues)
+        return self._history.get_config().question.with_issues(issues)
 
     def fill_ballot(self, predicted: Ratings | None = None) -> list[BallotSection]:
         """Return the ballot with their answers, and suggestions from their twin's ballot or else from `predicted`."""
@@ -105,17 +105,17 @@ class OwnView:
             return options
 
         record = history.last_count
-        proposal = history.build_proposal(record)
+        question = history.build_proposal(record)
         submissions = history.get_submissions(record)
         ballot = record.ballots.get(person)
-        if ballot is None or (options and len(proposal.issues) < 2):
+        if ballot is None or (options and len(question.issues) < 2):
             return options
 
-        ballot = apply_own_vote(ballot, OwnVote(person, submissions), proposal)
+        ballot = apply_own_vote(ballot, OwnVote(person, submissions), question)
         ratings = ballot.index_ratings()
         lost = history.find_lost_candidates(record)
         parts: dict[str, Rating] = {}
-        for issue in proposal.issues:
+        for issue in question.issues:
             for candidate in issue.candidates:
                 key = (issue.name, candidate.id)
                 if key in ratings and candidate.id not in lost:

@@ -21,7 +21,7 @@ def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
     config = history.get_config()
     blank = DecisionRecord(
         title=config.short_title,
-        question=config.proposal.question,
+        question=config.question.text,
         status=history.status,
         byline=_write_byline(history),
         headline="",
@@ -62,10 +62,10 @@ def _write_byline(history: RoomHistory) -> str:
     """Return the line with the day on which the room was asked or closed, and its participants."""
     closing = history.current.result_event if history.status == "closed" else None
     config = history.get_config(history.current if closing else None)
-    proposal = config.proposal
-    at = closing.occurred_at if closing else proposal.asked_at
-    day = at.astimezone(ZoneInfo(proposal.timezone))
-    names = config.format_names(proposal.participants or ["none"])
+    question = config.question
+    at = closing.occurred_at if closing else question.asked_at
+    day = at.astimezone(ZoneInfo(question.timezone))
+    names = config.format_names(question.participants or ["none"])
     return f"{'Closed' if closing else 'Asked'} on {day.day} {day:%B %Y}. Participants: {names}."
 
 

@@ -28,7 +28,7 @@ def may_reopen(history: RoomHistory, person: str | None, role: Role, now: dateti
     if role == "organiser":
         return True
 
-    has_seat = person in history.get_config().proposal.participants
+    has_seat = person in history.get_config().question.participants
     return role == "member" and has_seat and history.closed_by == "twins" and not has_begun(history, now)
 
 

@@ -144,8 +144,8 @@ class Room:
     async def _load_participants(self) -> None:
         """Load the twins of those with whom the room opened, and of those who have a seat in this round."""
         if self._load_twins:
-            seated = self._history.get_config(self._history.current).proposal.participants
-            self._participants = await self._load_twins((*self._config.proposal.participants, *seated))
+            seated = self._history.get_config(self._history.current).question.participants
+            self._participants = await self._load_twins((*self._config.question.participants, *seated))
 
     async def _decide_in_time(self) -> None:
         """Decide the round, within the time that it has for the LLM.

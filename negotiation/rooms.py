@@ -100,7 +100,7 @@ class Rooms:
         if plan:
             events.append(events[0].replace(key="submission:plan", event=Submitted(submission=plan)))
         stored = await (commit or self._append)(events)
-        await self._start(config.proposal.room)
+        await self._start(config.question.room)
         return stored[0].narrow(RoomOpened).event.config
 
     async def submit(

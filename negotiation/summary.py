@@ -44,12 +44,12 @@ def summarise_room(history: RoomHistory) -> Summary:
         closes_at=find_deadline(history),
         turnout=count_answers(history),
         waiting_for=history.waiting_for,
-        participants=config.proposal.participants,
+        participants=config.question.participants,
         removed=config.removed,
         is_under_review=history.is_under_review,
         has_debate=config.has_debate,
         lacks_proposal=config.has_debate and Debate(history).proposal is None,
-        options=tuple(config.proposal.list_labels()[:_MAX_OPTIONS]),
+        options=tuple(config.question.list_labels()[:_MAX_OPTIONS]),
         outcome=shown.outcome if shown else None,
         provisional=bool(shown and shown.provisional),
         is_best_guess=bool(shown and shown.is_best_guess),
@@ -92,7 +92,7 @@ def _name_winner(history: RoomHistory, result: Result) -> str | None:
 
     What a twin has proposed can be withdrawn until it is adopted.
     """
-    asked = history.get_config(history.last_count).proposal
+    asked = history.get_config(history.last_count).question
     if result.winner is None:
         return None
     is_listed = all(asked.find_candidate(*part) for part in result.winner.parts)
@@ -102,7 +102,7 @@ def _name_winner(history: RoomHistory, result: Result) -> str | None:
 def _describe_proposed_work(history: RoomHistory) -> dict[str, list[str]]:
     """Return sentences on each participant's tasks in what leads, with times in the room's zone."""
     leader = find_leader(history)
-    asked = history.get_config(history.last_count).proposal
+    asked = history.get_config(history.last_count).question
     if leader is None or not asked.tasks:
         return {}
     return {person: describe_work(asked, leader, person, ZoneInfo(asked.timezone)) for person in asked.participants}
@@ -110,7 +110,7 @@ def _describe_proposed_work(history: RoomHistory) -> dict[str, list[str]]:
 
 def _list_voters(history: RoomHistory) -> tuple[str, ...]:
     """Return the participants who have an answer that holds for what leads."""
-    participants = history.get_config().proposal.participants
+    participants = history.get_config().question.participants
     if history.get_config().has_debate:
         find = partial(count.find_response, Debate(history))
     else:

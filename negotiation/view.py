@@ -188,7 +188,7 @@ class RoomView:
     @property
     def id(self) -> str:
         """The room's ID."""
-        return self.config.proposal.room
+        return self.config.question.room
 
     @property
     def config(self) -> RoomConfig:
@@ -275,13 +275,13 @@ class RoomView:
 
         result = self._shown.round.result
         person = self.reader.person
-        if result is None or person is None or person not in self.config.proposal.participants:
+        if result is None or person is None or person not in self.config.question.participants:
             return []
 
         winner = result.winner if self.status == "closed" else find_leader(self._history)
         if self._shown.publish_option(winner) is None:
             return []
-        asked = self._history.get_config(self._shown.round).proposal
+        asked = self._history.get_config(self._shown.round).question
         return describe_for_person(asked, result, person, timezone or asked.timezone, record.headline)
 
     def _view_debate(self, timezone: str | None) -> DebateView:
@@ -298,7 +298,7 @@ class RoomView:
         record = self.build_record()
         config = history.get_config(shown.round)
         latest = history.get_config()
-        proposal = config.proposal
+        question = config.question
         result = shown.result
         person = self.reader.person or ""
         votes = filter(shown.shows_author, history.get_submissions().select(Vote))
@@ -307,13 +307,13 @@ class RoomView:
         own = debate.you if debate else None
         has_votes = not debate or (shown.round.result is not None and shown.round.result.rests_on_ballots)
         return RoomState(
-            room_id=proposal.room,
-            project=proposal.project,
+            room_id=question.room,
+            project=question.project,
             title=config.short_title,
-            question=proposal.question,
+            question=question.text,
             status=history.status,
             phase=history.phase,
-            winner=format_option(result.winner, proposal.issues) if result and result.winner else None,
+            winner=format_option(result.winner, question.issues) if result and result.winner else None,
             record=record,
             debate=debate,
             result=result,
@@ -325,11 +325,11 @@ class RoomView:
             understanding=describe_understanding(shown.restrict_config(latest)),
             config=PublicConfig.pick(shown.restrict_config(config)),
             people=RoomPeople(
-                participants=list(latest.proposal.participants),
+                participants=list(latest.question.participants),
                 names=dict(latest.names),
                 optional=list(latest.optional),
                 removed=list(latest.removed),
-                voted=sorted({vote.person for vote in votes}.intersection(latest.proposal.participants)),
+                voted=sorted({vote.person for vote in votes}.intersection(latest.question.participants)),
             ),
             progress=RoomProgress(
                 turnout=count_answers(history),
@@ -361,7 +361,7 @@ class RoomView:
 
     def label_options(self) -> dict[str, str]:
         """Return the labels of the options that the reader sees, by ID. An assignment's label includes its task."""
-        issues = self._history.get_config(self._shown.round).proposal.issues
+        issues = self._history.get_config(self._shown.round).question.issues
         return {option.id: format_option(option, issues) for option in self._shown.options}
 
     def list_frames(self, after: int = 0) -> list[tuple[str, Frame | ActionOut | None]]:
@@ -448,7 +448,7 @@ class RoomView:
 
     def _summarise_rounds(self) -> Iterator[RoundSummary]:
         """Yield the outcome of each finished count, oldest first, except for those that a secret poll withholds."""
-        issues = self._history.get_config(self._shown.round).proposal.issues
+        issues = self._history.get_config(self._shown.round).question.issues
         for record in self._history.rounds:
             if record.result_event is None or self._history.is_withheld(record):
                 continue

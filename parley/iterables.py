@@ -9,7 +9,7 @@ def interleave[Item](rankings: Iterable[Iterable[Item]]) -> list[Item]:
     return [item for item in chain.from_iterable(zip_longest(*rankings)) if item is not None]
 
 
-def PlainTeam[Item](items: Iterable[Item], key: Callable[[Item], Hashable]) -> list[Item]:
+def take_turns[Item](items: Iterable[Item], key: Callable[[Item], Hashable]) -> list[Item]:
     """Return the first item with each key, then the second with each, and so on."""
     groups: dict[Hashable, list[Item]] = {}
     for item in items:

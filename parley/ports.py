@@ -362,10 +362,10 @@ class Participant(Protocol):
     def person(self) -> str:
         """The ID of the person represented."""
 
-    async def write_position(self, proposal: RoomQuestion) -> Opening:
+    async def write_position(self, question: RoomQuestion) -> Opening:
         """Return the person's position and confidential note. The twin reads none of the debate for them."""
 
-    async def write_reply(self, proposal: RoomQuestion) -> Message | None:
+    async def write_reply(self, question: RoomQuestion) -> Message | None:
         """Propose what the person likes for the question's open issues, if there is anything. No LLM is used."""
 
     async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
@@ -385,10 +385,10 @@ class Participant(Protocol):
     async def list_busy_times(self, question: RoomQuestion, days: Sequence[date]) -> list[Interval]:
         """Return when the person is certainly not free on these days of the room's zone, without saying why."""
 
-    async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
+    async def propose_days(self, question: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Return the days on which the person may be free, by the name of each open time issue."""
 
-    async def cast_ballot(self, proposal: RoomQuestion) -> Ballot:
+    async def cast_ballot(self, question: RoomQuestion) -> Ballot:
         """Rate every candidate."""
 
     async def digest_limits(self) -> str:

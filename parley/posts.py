@@ -122,7 +122,7 @@ def build_question_events(config: RoomConfig) -> list[NewEvent]:
     """Build the event that links a message to the new room whose question it became, if one did."""
     if config.from_message is None:
         return []
-    asked = config.proposal
+    asked = config.question
     event = QuestionRaised(message=config.from_message, room=asked.room)
     stream = project_address(asked.project)
     return [NewEvent(stream=stream, key=f"question:{asked.room}", occurred_at=asked.asked_at, event=event)]

@@ -204,7 +204,7 @@ class ChatWorkspace:
         if view.status != "open":
             raise RequestError("That room is not open, so a comment would change nothing.", 409, "Reopen it first.")
 
-        offered = GroupQuestion(project=view.config.proposal.project, room=view.id, question=tool.text)
+        offered = GroupQuestion(project=view.config.question.project, room=view.id, question=tool.text)
         text = f"Nothing is sent yet. One tap on the card below posts this in the room: “{tool.text}”"
         return replace(_quote_room(text, await load_listed_room(self._journal, view.id)), group_question=offered)
 
@@ -247,7 +247,7 @@ class ChatWorkspace:
 
     async def _still_holds(self, room: ListedRoom) -> bool:
         """Return whether no later decision has replaced that of a room which has closed at least once."""
-        return not await self._decisions.describe_sequel(room.closings[-1].proposal)
+        return not await self._decisions.describe_sequel(room.closings[-1].question)
 
     async def _load_room(self, person: str, room: str | None) -> RoomView:
         """Load the person's view of a room: by default their newest with a result, or else their newest.
@@ -289,7 +289,7 @@ class ChatWorkspace:
         It names no successor, which a guest may not know.
         """
         is_closed = room.summary.status == "closed"
-        sequel = await self._decisions.describe_sequel(room.closings[-1].proposal) if is_closed else ""
+        sequel = await self._decisions.describe_sequel(room.closings[-1].question) if is_closed else ""
         return f"{sequel} At the time: " if sequel else ""
 
 
@@ -340,11 +340,11 @@ def _describe_tasks(room: ListedRoom, person: str, timezone: str) -> str:
         return ""
     closing = room.closings[-1]
     winner = closing.winner
-    if winner is None or not any((task.name, person) in winner.parts for task in closing.proposal.tasks):
+    if winner is None or not any((task.name, person) in winner.parts for task in closing.question.tasks):
         return ""
 
     caveat = ", which is not firm yet" if closing.provisional or closing.is_best_guess else ""
-    work = describe_work(closing.proposal, winner, person, ZoneInfo(timezone))
+    work = describe_work(closing.question, winner, person, ZoneInfo(timezone))
     return f"From the decision on “{room.title}”{caveat}: {' '.join(work)}"
 
 

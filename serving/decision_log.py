@@ -14,7 +14,7 @@ from graph.projection import EPOCH
 from memory.journal.decisions import DecisionRows, DecisionStore
 from negotiation.poll.record import label_winner
 from negotiation.records import state_result
-from negotiation.shared.state import CountState, RoomHistory
+from negotiation.shared.state import Round, RoomHistory
 from parley.decisions import END_OF_TIME, LinkedDecision, LogEntry, LoggedDecision
 from parley.identity import derive_id, project_group, room_address
 from parley.journal import StoredEvent
@@ -57,14 +57,14 @@ class DecisionLog:
         ranked = list(dict.fromkeys([*best, *newest[:NEWEST], *matches, *newest]))
         return [FoundDecision.build(decision, matches.get(decision, ())) for decision in ranked[:MAX_DECISIONS]]
 
-    async def describe_sequel(self, proposal: RoomQuestion, *, with_quotes: bool = False) -> str:
+    async def describe_sequel(self, question: RoomQuestion, *, with_quotes: bool = False) -> str:
         """Say whether a later decision has replaced a closed room's result. Empty if none has.
 
         Args:
             with_quotes: Name that decision. Not for guests, nor for text that is stored.
         """
-        log = await self.open(proposal.project)
-        made = await log.list_from(room_address(proposal.room))
+        log = await self.open(question.project)
+        made = await log.list_from(room_address(question.room))
         return made[-1].describe_sequel(with_quotes=with_quotes) if made else ""
 
     async def write_facts(self, project: str) -> None:
@@ -185,38 +185,38 @@ def _end(entry: LogEntry, successor: StoredEvent) -> LogEntry:
     return entry.replace(decision=entry.decision.replace(invalid_at=_get_time(successor)))
 
 
-def _build_entry(history: RoomHistory, record: CountState) -> LogEntry:
+def _build_entry(history: RoomHistory, record: Round) -> LogEntry:
     """Build the log entry for the count with which a room closed."""
     closing = record.result_event
     config = history.get_config(record)
     assert closing is not None
     result = closing.event.result
-    proposal = config.proposal
+    question = config.question
 
     assert result.winner is not None
     decision = LoggedDecision(
         id=str(closing.id),
-        room_id=proposal.room,
-        question=proposal.question,
-        result=label_winner(result.winner, proposal),
+        room_id=question.room,
+        question=question.text,
+        result=label_winner(result.winner, question),
         wording=result.winner.wording,
-        items=_list_items(proposal, result),
+        items=_list_items(question, result),
         binding=result.is_firm,
         valid_at=_get_time(closing),
     )
 
     headline = state_result(history, result)
-    return LogEntry(decision=decision, headline=headline, replaces=result.replaces, voters=proposal.participants)
+    return LogEntry(decision=decision, headline=headline, replaces=result.replaces, voters=question.participants)
 
 
-def _list_items(proposal: RoomQuestion, result: Result) -> tuple[str, ...]:
+def _list_items(question: RoomQuestion, result: Result) -> tuple[str, ...]:
     """Return the texts of a result's parts. Empty if there is only one, or if an adopted wording is the decision."""
     if result.winner is None or result.winner.wording:
         return ()
 
     choices = {choice.issue: choice for choice in result.winner.choices}
     items: list[str] = []
-    for issue in proposal.issues:
+    for issue in question.issues:
         if issue.name in choices:
-            items += issue.list_decided(choices[issue.name], ZoneInfo(proposal.timezone))
+            items += issue.list_decided(choices[issue.name], ZoneInfo(question.timezone))
     return tuple(items) if len(items) > 1 else ()

@@ -51,11 +51,11 @@ class ProjectContextService:
 
     async def load_briefing(self, config: RoomConfig) -> ProjectBriefing:
         """Return what the project knows that bears on a room's question. A room that admits guests gets nothing."""
-        asked = config.proposal
+        asked = config.question
         if asked.admits_guests:
             return ProjectBriefing()
 
-        topic = " ".join([asked.question, *asked.list_labels()])
+        topic = " ".join([asked.text, *asked.list_labels()])
         named = asked.project_context.supersedes
         project = await self._adapters.registry.get_project(asked.project)
         absent = set(project.members).difference(asked.participants)

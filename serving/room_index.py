@@ -64,7 +64,7 @@ class ListedRoom:
         summary = summarise_room(history)
         result = history.last_count.result_event
 
-        asked = Heading(**dict(config.proposal), title=config.title)
+        asked = Heading(**dict(config.question), title=config.title)
         closings = _CLOSINGS.dump_json(summary.closings)
         questions = _QUESTIONS.dump_json(result.event.result.questions if result else ())
         cited = result or events[0]
@@ -112,7 +112,7 @@ class ListedRoom:
         asked = None
         causes = ()
         if summary.status == "closed" and (config := await read_config(journal, self.stream)):
-            asked = build_decision_query(self.closings[-1], config.proposal, person, now)
+            asked = build_decision_query(self.closings[-1], config.question, person, now)
             if asked.choices:
                 causes = await ask_twin(asked)
             if not causes:

@@ -59,10 +59,10 @@ class SharedContext:
         found = [text._replace(score=scores[str(text.stored.id)]) for text in await self._load(project, scores)]
         return await self._cite_texts(sorted(found, key=lambda text: -text.score))
 
-    async def search_messages(self, proposal: RoomQuestion) -> list[Evidence]:
+    async def search_messages(self, question: RoomQuestion) -> list[Evidence]:
         """Return the messages of others that best match a room's question, oldest first."""
-        labels = (subject.label for issue in proposal.issues for subject in issue.list_subjects())
-        query = TextQuery(proposal.project, "heard", _MAX_MESSAGES, " ".join([proposal.question, *labels]))
+        labels = (subject.label for issue in question.issues for subject in issue.list_subjects())
+        query = TextQuery(question.project, "heard", _MAX_MESSAGES, " ".join([question.text, *labels]))
         found = await self._find(query)
         return await self._cite_texts(sorted(found, key=lambda text: text.stored.version))
 

@@ -27,7 +27,7 @@ def find_event_uid(item: str) -> str | None:
 
 
 def list_competing(
-    appointments: Sequence[KnownBusy], bookings: Mapping[str, Booking], proposal: RoomQuestion
+    appointments: Sequence[KnownBusy], bookings: Mapping[str, Booking], question: RoomQuestion
 ) -> tuple[KnownBusy, ...]:
     """Return the appointments that count in a room. `bookings` are by journal ID, oldest first.
 
@@ -35,14 +35,14 @@ def list_competing(
     room decides.
     """
     own_uids = set()
-    for issue in proposal.issues:
+    for issue in question.issues:
         most_events = max(1, len(issue.candidates)) if issue.picks_several else 1
-        own_uids.update(derive_event_uid(proposal.room, issue.name, number + 1) for number in range(most_events))
+        own_uids.update(derive_event_uid(question.room, issue.name, number + 1) for number in range(most_events))
 
-    own_bookings = [booking for booking in bookings.values() if booking.room == proposal.room]
+    own_bookings = [booking for booking in bookings.values() if booking.room == question.room]
     own_slots = [slot for booking in own_bookings for slot in booking.slots]
-    later = set(dropwhile(lambda id: bookings[id].room != proposal.room, bookings))  # and its own
-    occasions = _find_occasions(bookings, proposal)
+    later = set(dropwhile(lambda id: bookings[id].room != question.room, bookings))  # and its own
+    occasions = _find_occasions(bookings, question)
 
     def competes(appointment: KnownBusy) -> bool:
         """Whether an appointment is not the room's own event, its occasion, or a later booking of the same time."""
@@ -53,21 +53,21 @@ def list_competing(
     return tuple(filter(competes, appointments))
 
 
-def _find_occasions(bookings: Mapping[str, Booking], proposal: RoomQuestion) -> set[str]:
+def _find_occasions(bookings: Mapping[str, Booking], question: RoomQuestion) -> set[str]:
     """Return the IDs of the project's bookings that include every time that the room could choose.
 
     The room then decides a detail of that occasion, such as a dinner during a booked trip.
     """
-    related = {id: booking for id, booking in bookings.items() if booking.project == proposal.project and booking.slots}
-    times = _list_times(proposal) if related else []
+    related = {id: booking for id, booking in bookings.items() if booking.project == question.project and booking.slots}
+    times = _list_times(question) if related else []
     if not times:
         return set()
     return {id for id, booking in related.items() if all(_is_part(issue, time, booking.slots) for issue, time in times)}
 
 
-def select_other_plans(bookings: dict[str, Booking], proposal: RoomQuestion) -> dict[str, Booking]:
+def select_other_plans(bookings: dict[str, Booking], question: RoomQuestion) -> dict[str, Booking]:
     """Return the person's work bookings from other rooms, except those that this room or a later booking replaces."""
-    replaced = {proposal.room, *proposal.project_context.supersedes}
+    replaced = {question.room, *question.project_context.supersedes}
 
     plans: dict[str, Booking] = {}
     for id, booking in reversed(bookings.items()):
@@ -77,16 +77,16 @@ def select_other_plans(bookings: dict[str, Booking], proposal: RoomQuestion) -> 
     return plans
 
 
-def _list_times(proposal: RoomQuestion) -> list[tuple[Issue, Interval]]:
+def _list_times(question: RoomQuestion) -> list[tuple[Issue, Interval]]:
     """Return every time that the room could choose; nothing while the twins are still to propose days."""
-    if any(issue.subject_kind == "time" for issue in proposal.open_issues):
+    if any(issue.subject_kind == "time" for issue in question.open_issues):
         return []
 
     times: list[tuple[Issue, Interval]] = []
-    for issue in proposal.issues:
+    for issue in question.issues:
         subjects = map(issue.find_subject, issue.candidates)
         for subject in subjects:
-            times += [(issue, time) for time in subject.list_times(ZoneInfo(proposal.timezone), proposal.asked_at)]
+            times += [(issue, time) for time in subject.list_times(ZoneInfo(question.timezone), question.asked_at)]
     return times
 
 

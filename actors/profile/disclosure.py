@@ -60,7 +60,7 @@ class DisclosurePolicy:
         default_mode: The mode that counts as chosen by a member who has not chosen one. Without it, their twin speaks
             only from what they release: choosing a mode is what releases all that they told it.
         releases_all: Every source is released unless its person took it back, and not only what they told the twin.
-        proposal: The question of the room in which the twin takes part, if any.
+        question: The question of the room in which the twin takes part, if any.
         occasions: What an LLM has judged about that question and the person's occasions.
 
     Attributes:
@@ -77,7 +77,7 @@ class DisclosurePolicy:
         is_guest: bool = False,
         default_mode: SpeakingMode | None = None,
         releases_all: bool = False,
-        proposal: RoomQuestion | None = None,
+        question: RoomQuestion | None = None,
         occasions: Fits | None = None,
     ) -> None:
         self._fold = fold
@@ -85,9 +85,9 @@ class DisclosurePolicy:
         self._releases_all = releases_all
         self._released: dict[str | None, bool] = {}  # by file, or by the ID of an entry with its own choice
         self._held = frozenset(fold.state.consolidation.held)
-        self._proposal = proposal
+        self._question = question
         self._occasions = occasions or {}
-        self._admits_guests = proposal is not None and proposal.admits_guests
+        self._admits_guests = question is not None and question.admits_guests
 
         self.project = project
         self.is_guest = is_guest
@@ -121,8 +121,8 @@ class DisclosurePolicy:
             name=profile.name,
             timezone=profile.timezone,
             entries=tuple(self._narrow(entry) for entry in profile.entries if entry.id not in unused),
-            busy=list_competing(profile.busy, state.bookings, self._proposal) if self._proposal else profile.busy,
-            plans=select_other_plans(state.bookings, self._proposal) if self._proposal else {},
+            busy=list_competing(profile.busy, state.bookings, self._question) if self._question else profile.busy,
+            plans=select_other_plans(state.bookings, self._question) if self._question else {},
             calendars=profile.calendars,
             decisions={id: choice for id, choice in profile.decisions.items() if not choice.is_secret},
             corrected=profile.corrected,
@@ -133,9 +133,9 @@ class DisclosurePolicy:
 
     def select(self, profile: Profile) -> Profile:
         """Return a profile with the entries that apply to this project and question."""
-        if self._proposal is None:
+        if self._question is None:
             return select_for_project(profile, self.project, self._fold.state.read_at)
-        return select_for_question(profile, self._proposal, self._occasions)
+        return select_for_question(profile, self._question, self._occasions)
 
     def find_audience(self, entry: ProfileEntry) -> Audience:
         """Return who may hear an entry here. All that a twin says to anybody but its person goes by this.
@@ -178,7 +178,7 @@ class DisclosurePolicy:
             return (is_told and self._releases_told) or self._releases_all
         if is_told or not (self.is_guest or choice.rooms):
             return choice.is_released
-        return choice.is_released and self._proposal is not None and self._proposal.room in choice.rooms
+        return choice.is_released and self._question is not None and self._question.room in choice.rooms
 
     def is_taken_back(self, entry_id: str, file: str | None) -> bool:
         """Return whether the person has chosen that an entry's private source is not for this project."""

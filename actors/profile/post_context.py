@@ -94,7 +94,7 @@ def _read_room(events: Sequence[StoredEvent], comment: WordsPosted) -> tuple[lis
         is_later = comment.comment in messages
         match stored.event:
             case RoomOpened(config=config):
-                asked = [f"The group was asked: {config.proposal.question[:_QUESTION_CHARS]}"]
+                asked = [f"The group was asked: {config.question.text[:_QUESTION_CHARS]}"]
             case ResultReached() as reached if not is_later:
                 result = _describe_result(reached)
             case Submitted(submission=Withdrawal() | GuestsAdmitted()):

@@ -45,17 +45,17 @@ def select_for_project(profile: Profile, project: str, now: datetime | None = No
     return profile.replace(entries=entries)
 
 
-def select_for_question(profile: Profile, proposal: RoomQuestion, judged: Fits) -> Profile:
+def select_for_question(profile: Profile, question: RoomQuestion, judged: Fits) -> Profile:
     """Return the profile for a question, given what was `judged` about its occasion.
 
     Entries for other projects and occasions are left out. Those with a stand-in throughout count as superseded.
     """
-    profile = select_for_project(profile, proposal.project, proposal.asked_at)
+    profile = select_for_project(profile, question.project, question.asked_at)
     if not any(map(_depends_on_question, profile.current)):
         return profile
 
-    subjects = list(_list_subjects(proposal))
-    now = (proposal.asked_at, proposal.asked_at + _INSTANT)
+    subjects = list(_list_subjects(question))
+    now = (question.asked_at, question.asked_at + _INSTANT)
     guessed = [subject._replace(period=subject.period or now) for subject in subjects]
     exceptions = {entry.id: entry for entry in _list_exceptions(profile.entries)}
     fits = {entry.id: _find_fits(entry, subjects, judged) for entry in profile.current}
@@ -146,16 +146,16 @@ def _find_fits(entry: ProfileEntry, subjects: Sequence[_Subject], judged: Fits) 
     return {subject.candidate.id: answers.get(subject.candidate.id, answers[QUESTION]) for subject in subjects}
 
 
-def _list_subjects(proposal: RoomQuestion) -> Iterator[_Subject]:
+def _list_subjects(question: RoomQuestion) -> Iterator[_Subject]:
     """Yield the question itself, then each thing to judge in it, with its categories and when it would take place."""
-    whole = _find_period(proposal)
+    whole = _find_period(question)
 
     # With a hotel beside a dinner, the room's topics would let the budget for food stand in for the hotel's.
-    topics = proposal.topics if len(proposal.issues) == 1 else ()
+    topics = question.topics if len(question.issues) == 1 else ()
     yield _Subject(Candidate(id=QUESTION, label="?"), whole, topics)
-    for issue in proposal.issues:
+    for issue in question.issues:
         for subject in issue.list_subjects():
-            period = _find_own_period(subject.original, proposal.asked_at) or whole
+            period = _find_own_period(subject.original, question.asked_at) or whole
             yield _Subject(subject.original, period, subject.attributes.categories or topics)
 
 
@@ -166,16 +166,16 @@ def _find_own_period(candidate: Candidate, now: datetime) -> _Period | None:
     return (now, _LATEST) if candidate.attributes.recurrence else None
 
 
-def _find_period(proposal: RoomQuestion) -> _Period | None:
+def _find_period(question: RoomQuestion) -> _Period | None:
     """Return the span of a question's tasks and of each issue whose candidates all have a time, or None."""
     periods: list[_Period | None] = []
-    now = proposal.asked_at
-    work = proposal.period
+    now = question.asked_at
+    work = question.period
     if work:
-        days = span_days(work.start, work.end, load_zone(proposal.timezone))
+        days = span_days(work.start, work.end, load_zone(question.timezone))
         periods.append((days.start, days.end))
 
-    for issue in proposal.issues:
+    for issue in question.issues:
         own = [_find_own_period(subject, now) for subject in issue.list_subjects()]
         if isinstance(issue, TimeIssue) and not own:
             periods.append((issue.not_before or now, issue.not_after or _LATEST))

@@ -23,7 +23,7 @@ from parley.events.twin import (
     ValuesWritten,
 )
 from parley.identity import derive_id
-from parley.iterables import PlainTeam
+from parley.iterables import take_turns
 from parley.profile.claims import list_outdated
 from parley.profile.description import join_phrases
 from parley.profile.entries import Profile, ProfileEntry
@@ -233,7 +233,7 @@ def _word_account(current: Sequence[ProfileEntry], timezone: str) -> Iterator[tu
     for entry in facts[:_MAX_ALIKE]:
         yield word_statement(entry, timezone), [entry]
     for opening, things in named.items():
-        varied = PlainTeam(things, lambda thing: thing[1].category)
+        varied = take_turns(things, lambda thing: thing[1].category)
         if shown := varied[:_MAX_NAMED]:
             yield f"{opening} {join_phrases([name for name, _ in shown])}.", [entry for _, entry in shown]
     for entry in views[:_MAX_ALIKE]:

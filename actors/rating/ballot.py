@@ -42,14 +42,14 @@ class Cast(NamedTuple):
     checked: tuple[str, ...]
 
 
-async def cast_ballot(evaluator: Evaluator, policy: DisclosurePolicy, proposal: RoomQuestion) -> Cast:
+async def cast_ballot(evaluator: Evaluator, policy: DisclosurePolicy, question: RoomQuestion) -> Cast:
     """Rate every candidate.
 
     The person's votes in the room are left out. So a later call repeats the earlier one, and the cache answers it.
     """
     evaluator = replace(evaluator, policy=policy)
-    profile = _exclude_room_votes(policy.profile, proposal.room)
-    evaluation = await evaluator.evaluate(profile, proposal)
+    profile = _exclude_room_votes(policy.profile, question.room)
+    evaluation = await evaluator.evaluate(profile, question)
 
     explanations: dict[str, dict[str, str]] = {}
     unmet: set[str] = set()
@@ -61,7 +61,7 @@ async def cast_ballot(evaluator: Evaluator, policy: DisclosurePolicy, proposal: 
             unmet.update(check.evidence_id for check in assessment.checks if check.status != "met")
 
     ballot = await run_scoring(_seal, evaluation, policy)
-    ballot = ballot.replace(has_unread=policy.whole.has_unread and evaluator.may_have_topic(proposal))
+    ballot = ballot.replace(has_unread=policy.whole.has_unread and evaluator.may_have_topic(question))
     return Cast(ballot, explanations, tuple(sorted(limit.id for limit in profile.limits if limit.id in unmet)))
 
 
@@ -158,20 +158,20 @@ def list_busy_times(profile: Profile, question: RoomQuestion, days: Sequence[dat
     return busy
 
 
-def propose_days(profile: Profile, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
+def propose_days(profile: Profile, question: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
     """Return the person's best days by the name of each open time issue, or none if their time is unknown."""
     has_availability = any(isinstance(entry.value, Availability) for entry in profile.current)
     if not (profile.busy or profile.calendars or has_availability):
         return {}
 
     builder = RatingBuilder(profile)
-    request = build_bare_request(profile, proposal)
+    request = build_bare_request(profile, question)
     proposed = {}
-    for issue in proposal.open_issues:
+    for issue in question.open_issues:
         if not isinstance(issue, TimeIssue):
             continue
 
-        candidates = _list_days(proposal, issue)
+        candidates = _list_days(question, issue)
         days = {day.id: MatchOption(issue=issue.name, kind="time", candidate=day) for day in candidates}
         ratings = [builder.build(id, assess_typed(request, day)) for id, day in days.items()]
         ratings.sort(key=lambda rating: (-rating.score, -rating.confidence, rating.option))
@@ -180,9 +180,9 @@ def propose_days(profile: Profile, proposal: RoomQuestion) -> dict[str, tuple[Ca
     return proposed
 
 
-def _list_days(proposal: RoomQuestion, issue: TimeIssue) -> list[Candidate]:
+def _list_days(question: RoomQuestion, issue: TimeIssue) -> list[Candidate]:
     """List the days in an open time issue's window, by default the four weeks from tomorrow."""
-    opening = issue.not_before or proposal.asked_at + timedelta(days=1)
+    opening = issue.not_before or question.asked_at + timedelta(days=1)
     closing = issue.not_after or opening + _DEFAULT_WINDOW
-    days = issue.list_days(proposal.asked_at, proposal.timezone, min(_MAX_WINDOW_DAYS, (closing - opening).days + 2))
+    days = issue.list_days(question.asked_at, question.timezone, min(_MAX_WINDOW_DAYS, (closing - opening).days + 2))
     return [day for day in days if day.end and day.end <= closing]

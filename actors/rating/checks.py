@@ -45,23 +45,23 @@ def list_match_options(issue: Issue) -> dict[Candidate, MatchOption]:
     return options
 
 
-def build_bare_request(profile: Profile, proposal: RoomQuestion) -> MatchRequest:
+def build_bare_request(profile: Profile, question: RoomQuestion) -> MatchRequest:
     """Build a matcher's request from a profile and a room's question, without options, passages or debate.
 
     That is enough to check typed values.
     """
     return MatchRequest(
         profile=profile,
-        question=proposal.question,
-        asked_at=proposal.asked_at,
-        timezone=proposal.timezone,
-        group_size=len(proposal.participants),
+        question=question.text,
+        asked_at=question.asked_at,
+        timezone=question.timezone,
+        group_size=len(question.participants),
     )
 
 
 def check_issue(
     profile: Profile,
-    proposal: RoomQuestion,
+    question: RoomQuestion,
     issue: Issue,
     matches: Mapping[MatchOption, Assessment],
     *,
@@ -78,23 +78,23 @@ def check_issue(
     options = list_match_options(issue)
     checks: dict[Candidate, list[LimitCheck]] = {}
     for subject, option in options.items():
-        elsewhere = set(_find_conditions_of_other_issues(option, profile, proposal))
+        elsewhere = set(_find_conditions_of_other_issues(option, profile, question))
         matched = matches[option].checks
         own = [check for check in matched if check.status != "unknown" or check.evidence_id not in elsewhere]
-        checks[subject] = _apply_knowledge(own, option, profile, proposal)
+        checks[subject] = _apply_knowledge(own, option, profile, question)
 
     if not for_owner:
-        for subject, check in _check_nights(options, profile, proposal).items():
+        for subject, check in _check_nights(options, profile, question).items():
             checks[subject].append(check)
 
     return {
-        subject: _settle(issue, subject, checks[subject], matches[option], profile, proposal)
+        subject: _settle(issue, subject, checks[subject], matches[option], profile, question)
         for subject, option in options.items()
     }
 
 
 def _settle(
-    issue: Issue, subject: Candidate, checks: Checks, matched: Assessment, profile: Profile, proposal: RoomQuestion
+    issue: Issue, subject: Candidate, checks: Checks, matched: Assessment, profile: Profile, question: RoomQuestion
 ) -> Assessment:
     """Build a subject's final assessment from its checks.
 
@@ -102,26 +102,26 @@ def _settle(
     answers are applied.
     """
     missed = None
-    if proposal.may_miss(profile.person, issue):
+    if question.may_miss(profile.person, issue):
         checks, missed = excuse_absence(checks, profile)
     if isinstance(issue, AssignmentIssue):
-        limits = _list_unplanned_limits(issue, profile, proposal)
+        limits = _list_unplanned_limits(issue, profile, question)
         if matched.by_llm:  # Code cannot tell, so the LLM's answers stand.
             judged = {check.evidence_id for check in matched.checks}
             limits = [id for id in limits if id not in judged]
         checks = [*checks, *(LimitCheck(evidence_id=id, status="unknown") for id in limits)]
     return Assessment(
-        checks=tuple(apply_answers(check, subject, profile, proposal.asked_at) for check in checks),
+        checks=tuple(apply_answers(check, subject, profile, question.asked_at) for check in checks),
         estimate=missed or matched.estimate,
     )
 
 
-def _list_unplanned_limits(task: AssignmentIssue, profile: Profile, proposal: RoomQuestion) -> Iterator[str]:
+def _list_unplanned_limits(task: AssignmentIssue, profile: Profile, question: RoomQuestion) -> Iterator[str]:
     """Yield the IDs of the person's limits that the solver cannot take into account when it assigns this task.
 
     Those are limits on hours if the task states none, limits on work that may not apply, and times in free text.
     """
-    for entry, capacity in list_capacities(profile, proposal.period, proposal):
+    for entry, capacity in list_capacities(profile, question.period, question):
         is_hours = capacity.unit == "hours"
         if (is_hours and task.hours is None) or (entry.doubt and not (is_hours and task.period)):
             yield entry.id
@@ -146,14 +146,14 @@ def excuse_absence(checks: Checks, profile: Profile) -> tuple[Checks, Estimate |
     return kept, add_up(missed)
 
 
-def _find_conditions_of_other_issues(option: MatchOption, profile: Profile, proposal: RoomQuestion) -> Iterator[str]:
+def _find_conditions_of_other_issues(option: MatchOption, profile: Profile, question: RoomQuestion) -> Iterator[str]:
     """For a time option, yield the IDs of the conditional limits that name another issue's candidate instead.
 
     A condition for a listed place is settled with that place, so it leaves no doubt about the day.
     """
     if option.kind != "time":
         return
-    others = list(chain(*(issue.candidates for issue in proposal.issues if issue.subject_kind != "time")))
+    others = list(chain(*(issue.candidates for issue in question.issues if issue.subject_kind != "time")))
     for entry in profile.limits:
         if isinstance(entry.value, Conditional):
             is_named = partial(names_candidate, entry.value.subject)
@@ -161,7 +161,7 @@ def _find_conditions_of_other_issues(option: MatchOption, profile: Profile, prop
                 yield entry.id
 
 
-def _apply_knowledge(checks: Checks, option: MatchOption, profile: Profile, proposal: RoomQuestion) -> list[LimitCheck]:
+def _apply_knowledge(checks: Checks, option: MatchOption, profile: Profile, question: RoomQuestion) -> list[LimitCheck]:
     """Return an option's checks with the violations that follow from what the person knows about it.
 
     A known closure or price can rule the option out, but never clears a limit.
@@ -172,16 +172,16 @@ def _apply_knowledge(checks: Checks, option: MatchOption, profile: Profile, prop
         fact = entry.value
         if not (isinstance(fact, Knowledge) and names_candidate(fact.subject, candidate)):
             continue
-        if not is_in_force(entry, candidate, proposal.asked_at):
+        if not is_in_force(entry, candidate, question.asked_at):
             continue
 
-        if fact.is_obstacle and _is_closed(fact, candidate, proposal):
+        if fact.is_obstacle and _is_closed(fact, candidate, question):
             found.append(LimitCheck(evidence_id=entry.id, status="violated", reason="knows that it is not available"))
         if fact.price is None:
             continue
 
         priced = candidate.with_attributes(prices=[Price(amount=fact.price, currency=fact.currency, per="person")])
-        request = build_bare_request(profile, proposal)
+        request = build_bare_request(profile, question)
         before = {check.evidence_id: check.severity for check in assess_typed(request, option).checks}
         for check in assess_typed(request, option.replace(candidate=priced)).checks:
             if check.status == "violated" and check.severity > before.get(check.evidence_id, 0):
@@ -190,16 +190,16 @@ def _apply_knowledge(checks: Checks, option: MatchOption, profile: Profile, prop
     return found
 
 
-def _is_closed(fact: Knowledge, candidate: Candidate, proposal: RoomQuestion) -> bool:
+def _is_closed(fact: Knowledge, candidate: Candidate, question: RoomQuestion) -> bool:
     """Whether a known obstacle, such as a closure, has no times or covers the candidate's whole time."""
     if not (fact.intervals or fact.recurrences):
         return True
 
-    zone = load_zone(proposal.timezone)
+    zone = load_zone(question.timezone)
     rule = candidate.attributes.recurrence
-    times = candidate.list_times(zone, proposal.asked_at)
+    times = candidate.list_times(zone, question.asked_at)
     if not times and rule:
-        times = expand(rule, Interval(start=proposal.asked_at, end=proposal.asked_at + _SAMPLE_PERIOD), zone) or []
+        times = expand(rule, Interval(start=question.asked_at, end=question.asked_at + _SAMPLE_PERIOD), zone) or []
 
     for span in times:
         closed = list(fact.intervals)
@@ -211,15 +211,15 @@ def _is_closed(fact: Knowledge, candidate: Candidate, proposal: RoomQuestion) ->
 
 
 def _check_nights(
-    subjects: Iterable[Candidate], profile: Profile, proposal: RoomQuestion
+    subjects: Iterable[Candidate], profile: Profile, question: RoomQuestion
 ) -> dict[Candidate, LimitCheck]:
     """Return a check for each of an issue's subjects that starts in, or runs far into, the person's night.
 
     The night is only assumed, so the person is always asked. It is a veto if the issue has another time. If all of its
     times are at night on the organiser's clock too, they were meant to be.
     """
-    nights = {subject: _list_unstated(AWAKE, subject, profile, proposal) for subject in subjects}
-    if all(list_outside(AWAKE, times, load_zone(proposal.timezone)) for times in nights.values()):
+    nights = {subject: _list_unstated(AWAKE, subject, profile, question) for subject in subjects}
+    if all(list_outside(AWAKE, times, load_zone(question.timezone)) for times in nights.values()):
         return {}
     check = LimitCheck(
         evidence_id=NIGHT_EVIDENCE,
@@ -230,24 +230,24 @@ def _check_nights(
     return {subject: check for subject, times in nights.items() if times}
 
 
-def find_inconvenient(candidates: Sequence[Candidate], profile: Profile, proposal: RoomQuestion) -> set[str]:
+def find_inconvenient(candidates: Sequence[Candidate], profile: Profile, question: RoomQuestion) -> set[str]:
     """Return the IDs of the candidates that are very early or late for the person, unless all of them are."""
-    found = {candidate.id for candidate in candidates if _list_unstated(_CONVENIENT, candidate, profile, proposal)}
+    found = {candidate.id for candidate in candidates if _list_unstated(_CONVENIENT, candidate, profile, question)}
     return found if len(found) < len(candidates) else set()
 
 
 def _list_unstated(
-    hours: tuple[time, time], candidate: Candidate, profile: Profile, proposal: RoomQuestion
+    hours: tuple[time, time], candidate: Candidate, profile: Profile, question: RoomQuestion
 ) -> list[Interval]:
     """List a candidate's times outside these hours on the person's clock, unless they have stated their own hours."""
-    times = list_outside(hours, list_sittings(candidate, proposal), load_zone(profile.timezone))
+    times = list_outside(hours, list_sittings(candidate, question), load_zone(profile.timezone))
     return [] if times and has_stated_hours(profile, times[0]) else times
 
 
-def find_clashes(profile: Profile, proposal: RoomQuestion) -> Iterator[Clash]:
+def find_clashes(profile: Profile, question: RoomQuestion) -> Iterator[Clash]:
     """Yield each pair of a day and an hour that could be chosen together, and at which the person may not be free."""
     parts: list[tuple[Issue, Candidate]] = []
-    for issue in proposal.issues:
+    for issue in question.issues:
         parts += [(issue, candidate) for candidate in issue.candidates if issue.commits(profile.person, candidate)]
 
     hours: list[tuple[Issue, Candidate, Recurrence]] = []
@@ -258,10 +258,10 @@ def find_clashes(profile: Profile, proposal: RoomQuestion) -> Iterator[Clash]:
     if not hours:
         return
 
-    request = build_bare_request(profile, proposal)
-    must_attend = profile.person not in proposal.optional
+    request = build_bare_request(profile, question)
+    must_attend = profile.person not in question.optional
     for (issue, day), (other, hour, rule) in product(parts, hours):
-        moment = _join_day_and_hours(issue.find_subject(day), rule, proposal)
+        moment = _join_day_and_hours(issue.find_subject(day), rule, question)
         if moment is None or (issue is other and day is not hour and not issue.picks_several):
             continue
 
@@ -288,9 +288,9 @@ def _veto_clash(profile: Profile, clashes: Sequence[LimitCheck]) -> Veto | None:
     return Veto(kind="calendar", evidence_id=cited, booked=bool(booked), skippable=True)
 
 
-def _join_day_and_hours(day: Candidate, hours: Recurrence, proposal: RoomQuestion) -> Candidate | None:
+def _join_day_and_hours(day: Candidate, hours: Recurrence, question: RoomQuestion) -> Candidate | None:
     """Narrow a whole day, or a repeating one, to these hours. Return None if the candidate is neither."""
-    zone = load_zone(proposal.timezone)
+    zone = load_zone(question.timezone)
     rule = day.attributes.recurrence
     if day.start and day.end and timedelta(hours=23) <= day.end - day.start <= timedelta(hours=25):
         span = span_hours(day.start.astimezone(zone).date(), hours.start_time, hours.end_time, hours.get_zone(zone))

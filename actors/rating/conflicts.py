@@ -106,7 +106,7 @@ class ConflictChecker:
         if query.known_limits is not None:
             news = [entry for entry in profile.entries if _fingerprint(entry) not in query.known_limits]
             profile = profile.replace(entries=news)
-        async with self._locks.setdefault(query.proposal.room, asyncio.Lock()):
+        async with self._locks.setdefault(query.question.room, asyncio.Lock()):
             evaluation = await self._evaluate(profile, query)
 
         joint = _check_together(evaluation, query) if query.against == "decision" else {}
@@ -124,22 +124,22 @@ class ConflictChecker:
         """
         chosen = {choice.issue: choice.candidates for choice in query.choices}
         issues = []
-        for issue in query.proposal.issues:
+        for issue in query.question.issues:
             own = [candidate for candidate in chosen.get(issue.name, ()) if issue.commits(profile.person, candidate)]
             issues.append(issue.with_candidates(own))
-        proposal = query.proposal.close(issues)
+        question = query.question.close(issues)
 
-        known = self._evaluations.get(proposal.room)
-        if known and known.proposal == proposal and digest_limits(known.profile) == digest_limits(profile):
+        known = self._evaluations.get(question.room)
+        if known and known.proposal == question and digest_limits(known.profile) == digest_limits(profile):
             return known
 
         limits = profile.replace(entries=[entry for entry in profile.entries if may_cause_conflict(entry.value)])
         evaluator = self._evaluator
         if not limits.entries:  # Only appointments are left, which need no LLM.
             evaluator = replace(evaluator, matcher=TypedMatcher(), selector=None)
-        evaluation = await evaluator.evaluate(limits, proposal)
+        evaluation = await evaluator.evaluate(limits, question)
         if not evaluation.llm_failure:
-            self._evaluations = dict([*self._evaluations.items(), (proposal.room, evaluation)][-_CACHED_ROOMS:])
+            self._evaluations = dict([*self._evaluations.items(), (question.room, evaluation)][-_CACHED_ROOMS:])
         return evaluation
 
 
@@ -169,7 +169,7 @@ def _check_together(evaluation: Evaluation, query: ConflictQuery) -> _Findings:
     That covers a day with its hour, a total price, a menu with nothing for the person, and their workload.
     """
     profile = evaluation.profile
-    proposal = query.proposal
+    question = query.question
     issues = evaluation.issues.values()
     findings: _Findings = {}
     for clash in find_clashes(profile, evaluation.proposal):
@@ -177,17 +177,17 @@ def _check_together(evaluation: Evaluation, query: ConflictQuery) -> _Findings:
             findings[id] = "unknown"
 
     subjects = [issue.find_subject(candidate) for issue in issues for candidate in issue.candidates]
-    hours = [0 if proposal.period else task.hours or 0 for task in evaluation.proposal.tasks]  # dates spread them
+    hours = [0 if question.period else task.hours or 0 for task in evaluation.proposal.tasks]  # dates spread them
     for entry in profile.limits:
         covered = [subject for subject in subjects if subject.id not in entry.exempt]
-        if entry.limit.check_together(covered, CheckContext(len(proposal.participants), hours)) != "met":
+        if entry.limit.check_together(covered, CheckContext(len(question.participants), hours)) != "met":
             findings[entry.id] = "unknown"
 
     for issue in issues:
         vetoes = [evaluation.find_avoidable_veto(issue, candidate) for candidate in issue.candidates]
         if vetoes[0] and all(vetoes):
             findings.setdefault(vetoes[0].evidence_id, "violated")
-    return dict(list_exceeded(profile, proposal, query.choices)) | findings
+    return dict(list_exceeded(profile, question, query.choices)) | findings
 
 
 def _describe_findings(

@@ -92,15 +92,15 @@ class Evaluation:
         return RatingBuilder(self.profile).find_obstacles(self.get_assessment(issue, candidate)).veto
 
 
-def may_have_topic(proposal: RoomQuestion) -> bool:
+def may_have_topic(question: RoomQuestion) -> bool:
     """Return whether a room may be about food or a place, so that a limit in unread text could matter."""
-    if proposal.has_fixed_topics:
-        return bool(proposal.topics)
+    if question.has_fixed_topics:
+        return bool(question.topics)
 
     # Nobody has said what an option without categories is, and "Luigi's" may be a restaurant.
-    choices = [issue for issue in proposal.lists if issue.subject_kind == "option"]
+    choices = [issue for issue in question.lists if issue.subject_kind == "option"]
     options = [subject for issue in choices for subject in issue.list_subjects() if subject.is_choice]
-    return bool(proposal.list_topics()) or not all(option.attributes.categories for option in options)
+    return bool(question.list_topics()) or not all(option.attributes.categories for option in options)
 
 
 @dataclass(frozen=True)
@@ -124,23 +124,23 @@ class Evaluator:
     for_owner: bool = False
     policy: DisclosurePolicy | None = None
 
-    def may_have_topic(self, proposal: RoomQuestion) -> bool:
+    def may_have_topic(self, question: RoomQuestion) -> bool:
         """Return whether a room may be about food or a place. `offline` reads the words of the room for that."""
-        return may_have_topic(proposal)
+        return may_have_topic(question)
 
-    async def evaluate(self, profile: Profile, proposal: RoomQuestion) -> Evaluation:
+    async def evaluate(self, profile: Profile, question: RoomQuestion) -> Evaluation:
         """Check and rate every candidate of a question for the person."""
-        options = _list_options(proposal)
+        options = _list_options(question)
         result = MatchResult(assessments=())
         if options:
-            result = await self._match(await self.build_request(profile, proposal, options))
+            result = await self._match(await self.build_request(profile, question, options))
         matches = dict(zip(options, result.assessments, strict=True))
-        return self._score(profile, proposal, matches, result.llm_failure)
+        return self._score(profile, question, matches, result.llm_failure)
 
     async def build_request(
         self,
         profile: Profile,
-        proposal: RoomQuestion,
+        question: RoomQuestion,
         options: Sequence[MatchOption],
         *,
         texts: Sequence[str] = (),
@@ -153,30 +153,30 @@ class Evaluator:
         passages = ()
         unused = policy.unused if policy else ()
         if self.load_namespace is not None:
-            queries = [proposal.question, *(option.candidate.description for option in options), *texts]
+            queries = [question.text, *(option.candidate.description for option in options), *texts]
             use = "advice" if self.for_owner else "ballot"
             passages = await retrieve_passages(
-                self.load_namespace, self.fold, queries, proposal.asked_at, use=use, unused=unused
+                self.load_namespace, self.fold, queries, question.asked_at, use=use, unused=unused
             )
         if policy:
-            passages = (*_list_cited_posts(policy, proposal, passages), *passages)
+            passages = (*_list_cited_posts(policy, question, passages), *passages)
 
         entries = self.fold.profile.entries
-        elsewhere = [entry for entry in entries if entry.scope.project not in (None, proposal.project)]
-        request = build_bare_request(hide_unused_words(profile, [*unused, *elsewhere]), proposal)
-        request = request.replace(options=options, passages=passages, comments=_list_comments(profile, proposal))
+        elsewhere = [entry for entry in entries if entry.scope.project not in (None, question.project)]
+        request = build_bare_request(hide_unused_words(profile, [*unused, *elsewhere]), question)
+        request = request.replace(options=options, passages=passages, comments=_list_comments(profile, question))
 
-        heard = zip(proposal.messages, proposal.list_heard(), strict=True)
+        heard = zip(question.messages, question.list_heard(), strict=True)
         request = request.replace(
             debate=[fields for message, fields in heard if message.person != profile.person],
             conversation=policy.conversation if policy else (),
-            project_notes=() if policy and policy.is_guest else _list_project_notes(proposal),
+            project_notes=() if policy and policy.is_guest else _list_project_notes(question),
         )
         said = [message["text"] for message in request.debate]
-        return await self._select_evidence(request, proposal, [*texts, *said])
+        return await self._select_evidence(request, question, [*texts, *said])
 
     async def _select_evidence(
-        self, request: MatchRequest, proposal: RoomQuestion, read: Sequence[str]
+        self, request: MatchRequest, question: RoomQuestion, read: Sequence[str]
     ) -> MatchRequest:
         """Add to a request the entries and choices nearest to its question, and to the other texts that are `read`.
 
@@ -185,12 +185,12 @@ class Evaluator:
         if self.selector is None:
             return request
 
-        searches = await self.selector.list_searches(proposal)
+        searches = await self.selector.list_searches(question)
         updates = [id for passage in request.passages for id in passage.updates]
-        ranking = [*proposal.cited, *updates, *await self.selector.rank([*searches, *join_searches(read)])]
+        ranking = [*question.cited, *updates, *await self.selector.rank([*searches, *join_searches(read)])]
 
         profile = request.profile
-        entries = [*_list_superseded(profile, proposal.cited, updates), *restore_reasons(profile).current]
+        entries = [*_list_superseded(profile, question.cited, updates), *restore_reasons(profile).current]
         selected = SelectedEvidence(
             entries=tuple(select_entries(entries, ranking)),
             choices=tuple(sort_by_ranking(profile.precedents, ranking)),
@@ -213,19 +213,19 @@ class Evaluator:
     def _score(
         self,
         profile: Profile,
-        proposal: RoomQuestion,
+        question: RoomQuestion,
         matches: Mapping[MatchOption, Assessment],
         failure: LlmFailure | None,
     ) -> Evaluation:
         """Complete an evaluation from the matcher's findings: settle each issue's checks, then rate its candidates."""
-        scorer = Scorer(profile, proposal, self.uses_choices)
+        scorer = Scorer(profile, question, self.uses_choices)
         checks = {}
         scores = {}
-        for issue in proposal.issues:
-            found = check_issue(profile, proposal, issue, matches, for_owner=self.for_owner)
+        for issue in question.issues:
+            found = check_issue(profile, question, issue, matches, for_owner=self.for_owner)
             checks[issue.name] = found
             scores[issue.name] = scorer.score_issue(issue, found)
-        return Evaluation(profile, proposal, matches, checks, scores, failure)
+        return Evaluation(profile, question, matches, checks, scores, failure)
 
 
 def _list_superseded(profile: Profile, cited: Sequence[str], updates: Sequence[str]) -> list[ProfileEntry]:
@@ -239,34 +239,34 @@ def _list_superseded(profile: Profile, cited: Sequence[str], updates: Sequence[s
     return repeated + endings
 
 
-def _list_options(proposal: RoomQuestion) -> list[MatchOption]:
+def _list_options(question: RoomQuestion) -> list[MatchOption]:
     """List the distinct candidates and tasks to judge, in the form in which the matcher gets them."""
-    return list(dict.fromkeys(option for issue in proposal.issues for option in list_match_options(issue).values()))
+    return list(dict.fromkeys(option for issue in question.issues for option in list_match_options(issue).values()))
 
 
-def _list_cited_posts(policy: DisclosurePolicy, proposal: RoomQuestion, found: Sequence[Passage]) -> list[Passage]:
+def _list_cited_posts(policy: DisclosurePolicy, question: RoomQuestion, found: Sequence[Passage]) -> list[Passage]:
     """Return as passages the person's posts that their position cites, unless the search has `found` them."""
-    cited = [post for post in policy.posts if post.id in proposal.cited]
+    cited = [post for post in policy.posts if post.id in question.cited]
     missed = [post for post in cited if not any(post.text in passage.evidence.quote for passage in found)]
     return [Passage(evidence=Evidence(id=post.id, source="context", quote=post.text, whose="own")) for post in missed]
 
 
-def _list_comments(profile: Profile, proposal: RoomQuestion) -> list[Passage]:
+def _list_comments(profile: Profile, question: RoomQuestion) -> list[Passage]:
     """Return as passages the messages that the person wrote in the room themselves.
 
     What their twin has written is no evidence about a person.
     """
-    own = [message for message in proposal.messages if message.person == profile.person and not message.by_twin]
+    own = [message for message in question.messages if message.person == profile.person and not message.by_twin]
     return [
         Passage(evidence=Evidence(id=message.id, source="chat", quote=message.text, whose="own")) for message in own
     ]
 
 
-def _list_project_notes(proposal: RoomQuestion) -> tuple[str, ...]:
+def _list_project_notes(question: RoomQuestion) -> tuple[str, ...]:
     """List what the matcher is told of the project: its title and background, then notes and decisions in turn.
 
     Without a briefing, the notes are those that the question was asked with.
     """
-    briefing = proposal.briefing
-    notes = briefing.notes or proposal.context[::-1]
-    return (*proposal.context[-1:], *proposal.background, *interleave([notes, list(briefing.decisions.values())]))
+    briefing = question.briefing
+    notes = briefing.notes or question.context[::-1]
+    return (*question.context[-1:], *question.background, *interleave([notes, list(briefing.decisions.values())]))

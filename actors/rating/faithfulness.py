@@ -182,7 +182,7 @@ def _mean(values: Iterable[float | None]) -> float | None:
     return round(fmean(known), 3) if known else None
 
 
-async def replay_votes(evaluator: Evaluator, profile: Profile, proposal: RoomQuestion) -> list[float]:
+async def replay_votes(evaluator: Evaluator, profile: Profile, question: RoomQuestion) -> list[float]:
     """Predict the person's votes in a room from what the twin knew before them, and measure its agreement.
 
     Returns:
@@ -193,8 +193,8 @@ async def replay_votes(evaluator: Evaluator, profile: Profile, proposal: RoomQue
     """
     own = {choice.subject: choice for choice in evaluator.fold.profile.precedents.values()}
     votes = {}
-    for issue in proposal.issues:
-        vote = own.get(f"room/{proposal.room}#{issue.name}")
+    for issue in question.issues:
+        vote = own.get(f"room/{question.room}#{issue.name}")
         if not vote or vote.goal != issue.goal:
             continue
         labels = {candidate.label for candidate in issue.candidates}
@@ -205,7 +205,7 @@ async def replay_votes(evaluator: Evaluator, profile: Profile, proposal: RoomQue
 
     blind = replace(evaluator, load_namespace=None, for_owner=True)  # Messages and files may tell of the vote.
     first_vote_at = min(vote.at for vote in votes.values())
-    evaluation = await blind.evaluate(_rewind(profile, first_vote_at), proposal.close(votes))
+    evaluation = await blind.evaluate(_rewind(profile, first_vote_at), question.close(votes))
 
     hits = []
     for issue, vote in votes.items():

@@ -29,7 +29,7 @@ def build_proposal(request: RecommendationRequest, person: str, timezone: str) -
         id=derive_id("recommendation", request.id).hex,
         room=derive_id("recommendation", request.id).hex,
         project=request.project or "none",
-        question=request.context,
+        text=request.context,
         issues=(_build_issue(request).with_goal(request.goal or "take"),),
         participants=(person,),
         asked_at=request.asked_at,
@@ -115,7 +115,7 @@ def rate_option(label: str, score: float, rating: BaseRating | None) -> RatedOpt
 
 
 async def check_unused(
-    evaluator: Evaluator, policy: DisclosurePolicy, proposal: RoomQuestion, winner: Option
+    evaluator: Evaluator, policy: DisclosurePolicy, question: RoomQuestion, winner: Option
 ) -> list[ProfileEntry]:
     """Return the hard limits that the person has switched off, and that a room's winner breaks or may break."""
     unused = {entry.id: entry for entry in policy.unused if entry.value.is_hard and entry.superseded_at is None}
@@ -125,10 +125,10 @@ async def check_unused(
     person = policy.profile.person
     chosen = {choice.issue: choice.candidates for choice in winner.choices}
     issues = []
-    for issue in proposal.issues:
+    for issue in question.issues:
         own = tuple(candidate for candidate in chosen.get(issue.name, ()) if issue.commits(person, candidate))
         issues.append(issue.with_candidates(own))
-    decided = proposal.close(issues)
+    decided = question.close(issues)
 
     profile = policy.select(policy.profile.replace(entries=tuple(unused.values())))
     evaluator = replace(evaluator, load_namespace=None, selector=None, uses_choices=False)

@@ -17,7 +17,7 @@ _DAYS = {"day": 1, "week": 7, "month": 30}
 
 
 def list_capacities(
-    profile: Profile, period: Period | None, proposal: RoomQuestion
+    profile: Profile, period: Period | None, question: RoomQuestion
 ) -> Iterator[tuple[ProfileEntry, Capacity]]:
     """Yield the person's limits on work that hold in a period.
 
@@ -27,21 +27,21 @@ def list_capacities(
         if period:
             span = span_days(period.start, period.end, load_zone(profile.timezone))
         else:
-            span = Interval(start=proposal.asked_at, end=max(proposal.asked_at, entry.stated_at) + timedelta(weeks=1))
+            span = Interval(start=question.asked_at, end=max(question.asked_at, entry.stated_at) + timedelta(weeks=1))
         if isinstance(entry.value, Capacity) and entry.holds_during(span.start, span.end):
             yield entry, entry.value
 
 
-def add_limits(ballot: Ballot, profile: Profile, proposal: RoomQuestion) -> Ballot:
+def add_limits(ballot: Ballot, profile: Profile, question: RoomQuestion) -> Ballot:
     """Add to a ballot how many hours and tasks the person can take on, if the room has tasks.
 
     Without a period, a weekly or monthly limit bounds all the work.
     """
-    if not proposal.tasks:
+    if not question.tasks:
         return ballot
 
-    period = proposal.period
-    limits = [limit for entry, limit in list_capacities(profile, period, proposal) if not entry.doubt]
+    period = question.period
+    limits = [limit for entry, limit in list_capacities(profile, period, question) if not entry.doubt]
     binding = [limit for limit in limits if period or limit.per != "day"]
     hours = min((limit.amount for limit in binding if limit.unit == "hours"), default=None)
     tasks = min((int(_scale(limit, period)) for limit in binding if limit.unit == "tasks"), default=None)
@@ -61,26 +61,26 @@ def add_limits(ballot: Ballot, profile: Profile, proposal: RoomQuestion) -> Ball
 
 
 def list_exceeded(
-    profile: Profile, proposal: RoomQuestion, choices: Sequence[Choice]
+    profile: Profile, question: RoomQuestion, choices: Sequence[Choice]
 ) -> Iterator[tuple[str, Literal["violated", "unknown"]]]:
     """Yield the ID of each limit or appointment that leaves the person too little time for their tasks in `choices`.
 
     Each comes with "violated", or with "unknown" if that is not certain.
     """
-    period = proposal.period
-    hours = {task.name: task.hours or 0 for task in proposal.tasks}
+    period = question.period
+    hours = {task.name: task.hours or 0 for task in question.tasks}
     assignments = [choice for choice in choices if choice.issue in hours]
     own = [hours[choice.issue] for choice in assignments if choice.candidates[0].id == profile.person]
     undated_hours = 0 if period else sum(own)
 
-    for entry, capacity in list_capacities(profile, period, proposal):
+    for entry, capacity in list_capacities(profile, period, question):
         load = len(own) if capacity.unit == "tasks" else undated_hours
         if load > _scale(capacity, period):
             yield entry.id, "unknown" if entry.doubt else "violated"
 
     if period:
         sure = compute_working_hours(profile, period)
-        work = proposal.list_work(choices, profile.person)
+        work = question.list_work(choices, profile.person)
         if sure.is_exceeded(work):
             finding = "violated" if (sure.if_need_be or sure).is_exceeded(work) else "unknown"
             yield from ((id, finding) for id in sure.evidence)

@@ -14,7 +14,7 @@ class ConflictStore:
         self._postgres = postgres
         self._mail_delay_s = mail_delay_s
 
-    async def put(self, person: str, proposal: RoomQuestion, causes: Collection[str], *, is_read: bool = False) -> None:
+    async def put(self, person: str, question: RoomQuestion, causes: Collection[str], *, is_read: bool = False) -> None:
         """Notify a person of a conflict in a room, unless they have been told of all these `causes`, which are hashes.
 
         With `is_read`, the notification is stored as already read, and is not mailed.
@@ -22,8 +22,8 @@ class ConflictStore:
         await self._postgres.execute(
             "put_conflict",
             person=person,
-            project=proposal.project,
-            stream=room_address(proposal.room),
+            project=question.project,
+            stream=room_address(question.room),
             causes=list(causes),
             read=is_read,
             delay_s=self._mail_delay_s,

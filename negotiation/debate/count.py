@@ -39,7 +39,7 @@ def find_response(debate: Debate, person: str) -> DebateResponse:
 
 def list_answered(debate: Debate) -> list[str]:
     """Return the participants who have answered the proposal in person."""
-    seated = debate.config.proposal.participants
+    seated = debate.config.question.participants
     return [person for person in seated if find_response(debate, person) in ("agreed", "objected")]
 
 
@@ -87,7 +87,7 @@ def is_agreed(debate: Debate, members: Collection[str]) -> bool:
 
     awaited = _list_awaited(debate, members)
     expected = count_expected(debate.history, members)
-    if expected is None and debate.config.proposal.admits_guests:  # Nobody knows how many the link will bring.
+    if expected is None and debate.config.question.admits_guests:  # Nobody knows how many the link will bring.
         return False
     if len(awaited) < (expected or 0) or any(find_response(debate, person) == "none" for person in awaited):
         return False
@@ -106,13 +106,13 @@ def count_turnout(debate: Debate, members: Collection[str]) -> Turnout | None:
 
 def _list_awaited(debate: Debate, members: Collection[str]) -> list[str]:
     """Return the participants with access. Nobody waits for the invented people of a sample."""
-    present = [person for person in debate.config.proposal.participants if person in members]
+    present = [person for person in debate.config.question.participants if person in members]
     return [person for person in present if not is_sample(person) or person in debate.answers]
 
 
 def count_debate(debate: Debate, members: Collection[str]) -> Result:
     """Return what the room would decide if it closed now. Until `adopt` adds it, the result lacks the text."""
-    stances = [find_stance(debate, person) for person in debate.config.proposal.participants]
+    stances = [find_stance(debate, person) for person in debate.config.question.participants]
     lead = stances.count("for") - stances.count("against")
 
     outcome: Outcome = "decided"
@@ -148,16 +148,16 @@ def adopt(debate: Debate, result: Result) -> Result:
     resolution = debate.proposal.resolution
     adopted = result.replace(
         resolution=resolution,
-        winner=resolution.to_option(debate.config.proposal),
+        winner=resolution.to_option(debate.config.question),
         missed=tuple(_list_missed(debate, resolution)),
     )
-    replaces = dict.fromkeys([*debate.config.proposal.project_context.supersedes, *debate.proposal.replaces])
+    replaces = dict.fromkeys([*debate.config.question.project_context.supersedes, *debate.proposal.replaces])
     return adopted.replace(replaces=tuple(replaces)) if adopted.is_firm else adopted
 
 
 def _list_missed(debate: Debate, resolution: Resolution) -> Iterator[MissedTime]:
     """Yield for each meeting who is not meant, or is optional and busy then."""
-    asked = resolution.facts.to_question(debate.config.proposal)
+    asked = resolution.facts.to_question(debate.config.question)
     issues = {issue.name: issue for issue in asked.issues}
     for number, meeting in enumerate(resolution.facts.meetings, 1):
         absent = {person for person in asked.participants if meeting.people and person not in meeting.people}
@@ -204,7 +204,7 @@ def _ask_about_limits(debate: Debate) -> Iterator[Question]:
     for verdict in debate.list_verdicts():
         # Of a proposal that is blocked, nobody else may learn anything.
         breaches = (*verdict.vetoes, *verdict.doubts) if debate.proposal or verdict.vetoes else ()
-        if breaches and verdict.person in debate.config.proposal.participants:
+        if breaches and verdict.person in debate.config.question.participants:
             question = _ask_if_possible(debate, proposal, verdict.person, breaches, is_veto=bool(verdict.vetoes))
             if question.id not in answered:
                 yield question
@@ -215,7 +215,7 @@ def _ask_if_possible(
 ) -> Question:
     """Word the question whether a proposal is possible for a person. It quotes the lines that are in doubt."""
     resolution = proposal.resolution
-    lines = dict(enumerate(resolution.list_lines(debate.config.proposal), 1))
+    lines = dict(enumerate(resolution.list_lines(debate.config.question), 1))
     numbers = sorted({number for breach in breaches for number in breach.lines} & lines.keys())
     quoted = " ".join(lines[number].removeprefix("- ").replace("**", "") for number in numbers or [1])
 

@@ -133,7 +133,7 @@ def _present_question(question: RoomQuestion) -> dict[str, object]:
             details[subject.label] = [*prices, *subject.attributes.contains]
 
     return {
-        "question": question.question,
+        "question": question.text,
         "asked_on": _describe_day(question, question.asked_at),
         "members": _list_members(question),
         "need_not_attend": list(map(question.get_name, question.optional)),
@@ -316,7 +316,7 @@ async def check_ability(model: ChatModel) -> list[str]:
         id="test",
         room="test",
         project="test",
-        question="Where shall we go?",
+        text="Where shall we go?",
         issues=(ChoiceIssue(name="place", candidates=places),),
         participants=("ana", "ben", "cleo"),
         asked_at=datetime(2026, 6, 1, tzinfo=UTC),

@@ -90,7 +90,7 @@ class Pass:
     def _question(self) -> RoomQuestion:
         """The room's question, with the debate so far."""
         history = self.journal.history
-        return history.get_config().proposal.replace(messages=list_heard(history), briefing=self.twins.briefing)
+        return history.get_config().question.replace(messages=list_heard(history), briefing=self.twins.briefing)
 
     async def hold(self) -> PassOutcome:
         """Hold the pass, and journal how it ended. Raises RoundSuperseded if words are withdrawn meanwhile."""
@@ -111,7 +111,7 @@ class Pass:
             return "awaits_text"
         await run_together([self._ask_openly(), self._collect_ballots()])
 
-        for number in range(self._debate.config.rounds):
+        for number in range(self._debate.config.max_proposals):
             review = await self._propose()
             if review.setback and number:  # A revision that fails leaves the proposal that passed.
                 break
@@ -132,7 +132,7 @@ class Pass:
     async def _post_positions(self) -> None:
         """Have each twin post a position and send its note, unless those still hold. Raises LlmUnavailable."""
         debate = self._debate
-        due = list(filter(debate.needs_position, self.twins.list_present(debate.config.proposal.participants)))
+        due = list(filter(debate.needs_position, self.twins.list_present(debate.config.question.participants)))
         heard = list_heard(debate.history)
         standing = [said for said in heard if not (said.kind == "position" and said.by_twin and said.person in due)]
         await self.team.speak(standing, {person: partial(self.twins.write_position, person) for person in due})
@@ -144,7 +144,7 @@ class Pass:
         """Return whether a twin will soon have read a message or a few files. A room that has to close cannot wait."""
         history = self.journal.history
         openings = history.conversation.openings
-        seated = history.get_config().proposal.participants
+        seated = history.get_config().question.participants
         return not is_closing(history) and any(openings[person].importing for person in seated if person in openings)
 
     # 2. Open questions
@@ -152,7 +152,7 @@ class Pass:
     async def _ask_openly(self) -> None:
         """Let the mediator question the twins in public, if somebody has said something since the last pass."""
         debate = self._debate
-        speakers = list_speakers(debate.history, self.twins.list_present(debate.config.proposal.participants))
+        speakers = list_speakers(debate.history, self.twins.list_present(debate.config.question.participants))
         if not (speakers and debate.has_news):
             return
 
@@ -184,7 +184,7 @@ class Pass:
         config = self.journal.history.get_config()
         twins = "twin" if len(asked.people) == 1 else "twins"  # or people would think that they have to answer
         text = f"To the {twins} of {config.format_names(asked.people)}: {asked.text}" if asked.people else asked.text
-        id = str(derive_id("message", config.proposal.room, MEDIATOR, text))
+        id = str(derive_id("message", config.question.room, MEDIATOR, text))
         return Message(kind="question", id=id, person=MEDIATOR, text=text, by_twin=True)
 
     async def _answer(self, person: str, asked: Sequence[Message], heard: Sequence[Message]) -> list[Message]:
@@ -243,7 +243,7 @@ class Pass:
         await self._stop_if_withdrawn()
         debate = self._debate
         history = debate.history
-        seated = debate.config.proposal.participants
+        seated = debate.config.question.participants
         now = self.journal.clock.now()
 
         proposals = filter(None, (debate.proposal, failed))
@@ -333,7 +333,7 @@ class Pass:
         proposal = debate.proposal
         if proposal is None or (proposal.resolution.headline, proposal.resolution.decision) != (plan.title, plan.text):
             try:
-                facts = await self.mediator.read_facts(debate.config.proposal, plan.text, self.journal.clock.now())
+                facts = await self.mediator.read_facts(debate.config.question, plan.text, self.journal.clock.now())
             except LlmError:  # Otherwise closing the room would adopt the text that the planner has replaced.
                 await self.journal.write(ProposalMade(proposal=None))
                 raise
@@ -355,8 +355,8 @@ class Pass:
         """
         await self.journal.catch_up()
         history = self.journal.history
-        began_with = history.get_config(history.current).proposal.participants
-        gone = set(began_with).difference(history.get_config().proposal.participants)
+        began_with = history.get_config(history.current).question.participants
+        gone = set(began_with).difference(history.get_config().question.participants)
         if gone or history.conversation.has_hidden_since(history.current.input_version):
             raise RoundSuperseded
 
@@ -365,7 +365,7 @@ def _list_noted(debate: Debate) -> list[str]:
     """Return whose notes the mediator reads: those who were drawn, and whoever is against the proposal or vetoes it."""
     drawn = draw_heard(debate.history)
     opposed = [verdict.person for verdict in debate.list_verdicts() if verdict.is_against or verdict.vetoes]
-    seated = debate.config.proposal.participants
+    seated = debate.config.question.participants
     return list(seated) if len(seated) <= MAX_HEARD else [*drawn, *opposed[:MAX_HEARD]]
 
 

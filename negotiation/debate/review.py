@@ -36,7 +36,7 @@ class Review:
 
 async def ask_for_check(debate: Debate, twins: Panel, person: str, draft: Draft) -> Check:
     """Have a twin check a draft against the debate. If it does not answer, the verdict says that it has failed."""
-    question = debate.config.proposal.replace(messages=list_heard(debate.history), briefing=twins.briefing)
+    question = debate.config.question.replace(messages=list_heard(debate.history), briefing=twins.briefing)
     draft = draft.replace(confided=[said.text for said in debate.list_confided(person)])
     check = await twins.try_call(person, lambda twin: twin.check_proposal(question, draft))
     check = check or Check(verdict=Verdict(person=person, llm_failure="failed"))
@@ -93,7 +93,7 @@ def find_setback(debate: Debate, proposal: Proposal, checks: Collection[Check]) 
 
     A limit that is in no note stays unknown to the mediator, and so does whose veto that was.
     """
-    lines = dict(enumerate(proposal.resolution.list_lines(debate.config.proposal), 1))
+    lines = dict(enumerate(proposal.resolution.list_lines(debate.config.question), 1))
     numbers: set[int] = set()
     broken = list(filter(None, [debate.find_broken_budget(proposal)]))
     for check in checks:
@@ -142,7 +142,7 @@ def _find_copied(debate: Debate, briefing: Briefing, lines: Sequence[str], reade
     """
     question = briefing.question
     project = briefing.project
-    known = [question.question, *question.list_labels(), *project.notes, *project.conversation]
+    known = [question.text, *question.list_labels(), *project.notes, *project.conversation]
     known += project.decisions.values()
     known += [message.text for message in debate.history.conversation.list_messages()]
 

@@ -69,7 +69,7 @@ class DebateRound:
                 await self.journal.write(PassStarted(), PassEnded(outcome="failed"))
                 return
 
-            team = self.chat(self.twins.list_present(config.proposal.participants))
+            team = self.chat(self.twins.list_present(config.question.participants))
             outcome = await Pass(self.journal, self.twins, team, self.mediator).hold()
             if outcome == "failed" and self._debate.proposal:  # The last proposal stands, and may be adopted.
                 await self._check_changed()
@@ -116,14 +116,14 @@ class DebateRound:
             return RoundEnd(result)
 
         result = adopt(debate, result)
-        asked = debate.config.proposal
+        asked = debate.config.question
         if result.winner is None:
             return RoundEnd(result, closed_by)
 
         wording = result.winner.wording
         present = self.twins.list_present(asked.participants)
         agreed = [person for person in present if find_response(debate, person) == "agreed"]
-        lessons = [AgreementLesson(person, asked.room, asked.project, asked.question, wording) for person in agreed]
+        lessons = [AgreementLesson(person, asked.room, asked.project, asked.text, wording) for person in agreed]
         return RoundEnd(result, closed_by, lessons)
 
     def _find_close_reason(self, debate: Debate, result: Result) -> CloseReason | None:

@@ -100,7 +100,7 @@ def _list_causes(debate: Debate) -> list[_Cause]:
 
 def _list_changes(debate: Debate) -> Iterator[_Cause]:
     """Yield a cause for each twin that has turned against the proposal or knows new limits, and for hidden words."""
-    for person in debate.config.proposal.participants:
+    for person in debate.config.question.participants:
         if debate.turned.get(person, 0) > debate.heard_version or debate.has_outdated_note(person):
             yield _Cause(person)
 

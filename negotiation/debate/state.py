@@ -181,13 +181,13 @@ class Debate:
 
     def list_open_questions(self) -> list[PrivateQuestion]:
         """Return the mediator's questions that participants have yet to answer."""
-        seated = self.config.proposal.participants
+        seated = self.config.question.participants
         return [asked for asked in self.questions.values() if asked.id not in self.replies and asked.person in seated]
 
     def find_broken_budget(self, proposal: Proposal) -> str:
         """Return in words a budget of the project that a proposal's costs exceed, or "" if there is none."""
         shared = [cost.to_candidate() for cost in proposal.resolution.facts.costs if not cost.people]
-        return find_broken_budget(self.config.proposal, shared)
+        return find_broken_budget(self.config.question, shared)
 
     def _is_current(self, person: str, as_of: int) -> bool:
         return as_of >= max(self._changed.get(person, 0), self._changed.get(None, 0))

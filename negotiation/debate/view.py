@@ -36,7 +36,7 @@ class DebateView:
     def __init__(self, debate: Debate, reader: Reader, timezone: str | None = None) -> None:
         self._debate = debate
         self._history = debate.history
-        self._question = debate.config.proposal
+        self._question = debate.config.question
         self._reader = reader
         self._zone = ZoneInfo(timezone or self._question.timezone)
         self._closing = self._history.current.result if self._history.status == "closed" else None
@@ -167,7 +167,7 @@ class DebateView:
     def _describe_turnout(self) -> str:
         """Return how many have answered in person and, once the room has closed, for how many a twin stood in."""
         counted = self._history.get_config(self._history.current if self._closing else None)
-        total = len(counted.proposal.participants)
+        total = len(counted.question.participants)
         answered = len(list_answered(self._debate))
         if self._closing and self._closing.turnout:
             answered = self._closing.turnout.answered

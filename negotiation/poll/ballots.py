@@ -21,19 +21,19 @@ def build_ballot_paper(history: RoomHistory) -> BallotPaper:
 
     They come from the latest count that has options for the current issues. Without one, there are only the issues.
     """
-    proposal = history.get_config().proposal
+    question = history.get_config().question
     for record in reversed(history.completed_rounds):
-        if record.options and history.get_config(record).proposal.issues == proposal.issues:
+        if record.options and history.get_config(record).question.issues == question.issues:
             options = () if history.is_withheld(record) else record.options  # combinations follow from the votes
             shown = Visibility(history, Reader(insider=True))
             issues = [shown.restrict_issue(issue) for issue in history.build_proposal(record).issues]
             return BallotPaper(issues, list(filter(shown.publish_option, options)))
-    return BallotPaper(proposal.issues, ())
+    return BallotPaper(question.issues, ())
 
 
 def build_ballot_form(history: RoomHistory, person: str) -> BallotForm:
     """Return the form on which a person marks the room's current options."""
-    return BallotForm(history.get_config().proposal, build_ballot_paper(history).issues, person)
+    return BallotForm(history.get_config().question, build_ballot_paper(history).issues, person)
 
 
 def find_twin_ratings(history: RoomHistory, person: str) -> Ratings:

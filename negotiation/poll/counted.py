@@ -28,13 +28,13 @@ EXTRA_TASK_COST = 0.6
 """Points that each task beyond an even share takes off an option."""
 
 
-def apply_own_vote(ballot: Ballot, own: OwnVote, proposal: RoomQuestion, *, is_removed: bool = False) -> Ballot:
+def apply_own_vote(ballot: Ballot, own: OwnVote, question: RoomQuestion, *, is_removed: bool = False) -> Ballot:
     """Return a twin's ballot with its person's vote and answers applied. If they were removed, only vetoes remain."""
     if not (own.is_given or is_removed):
         return ballot
 
-    marker = _Marker(ballot.person, own, proposal, ballot.index_ratings())
-    ratings = [IssueRatings(issue=issue.name, ratings=marker.rate_issue(issue)) for issue in proposal.issues]
+    marker = _Marker(ballot.person, own, question, ballot.index_ratings())
+    ratings = [IssueRatings(issue=issue.name, ratings=marker.rate_issue(issue)) for issue in question.issues]
     if not is_removed:
         return ballot.replace(ratings=ratings, scored_by="person" if own.has_voted else "twin")
 

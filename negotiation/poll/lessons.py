@@ -28,8 +28,8 @@ def find_lesson(history: RoomHistory, submission: Submission, paper: BallotPaper
 def _describe_vote(history: RoomHistory, given: Vote | CandidateAnswer, paper: BallotPaper, why: str) -> VoteLesson:
     """Put a vote or answer beside the twin's ballot and what it replaces."""
     person = given.person
-    proposal = history.get_config().proposal.with_issues(paper.issues)
-    lesson = VoteLesson(given, proposal, find_twin_ratings(history, person), why)
+    question = history.get_config().question.with_issues(paper.issues)
+    lesson = VoteLesson(given, question, find_twin_ratings(history, person), why)
     if isinstance(given, CandidateAnswer):
         return lesson
 
@@ -39,12 +39,12 @@ def _describe_vote(history: RoomHistory, given: Vote | CandidateAnswer, paper: B
 
 def _find_new_goals(history: RoomHistory, review: IssuesReviewed) -> GoalLesson | None:
     """Return the goals that a review changes, with everybody who has voted or answered. None if it changes none."""
-    proposal = history.get_config().proposal
-    before = {(issue.name, issue.goal) for issue in proposal.issues}
+    question = history.get_config().question
+    before = {(issue.name, issue.goal) for issue in question.issues}
     changed = [issue for issue in review.issues if (issue.name, issue.goal) not in before]
     if not changed:
         return None
 
     submissions = history.get_submissions().values()
     voters = {given.person for given in submissions if isinstance(given, Vote | CandidateAnswer)}
-    return GoalLesson(proposal.room, {issue.name: issue.goal for issue in changed}, sorted(voters))
+    return GoalLesson(question.room, {issue.name: issue.goal for issue in changed}, sorted(voters))

@@ -47,9 +47,9 @@ def select_questions(
     limit = max(0, _MAX_PLAIN_QUESTIONS - len(required))
     if ending.winner is not None:
         found += _ask_unknowns(inputs, ending.winner, submissions)
-        found += _ask_opinions(inputs, inputs.unfilled_issues, config.proposal.participants)
+        found += _ask_opinions(inputs, inputs.unfilled_issues, config.question.participants)
     elif ending.outcome in ("no_opinion", "no_candidates") and not unrated:
-        silent = list_silent(inputs) or config.proposal.participants
+        silent = list_silent(inputs) or config.question.participants
         issues = [*inputs.proposal.issues, *inputs.unfilled_issues]
         found += _ask_opinions(inputs, issues, silent)
         if config.wait_for_people:  # everybody's answer is useful
@@ -86,7 +86,7 @@ def _ask_opinions(inputs: TallyInput, issues: Sequence[Issue], people: Sequence[
     for turn in range(len(issues)):
         for place, person in enumerate(people):
             issue = issues[(turn + place) % len(issues)]
-            yield _build_opinion_question(person, issue, inputs.config.proposal)
+            yield _build_opinion_question(person, issue, inputs.config.question)
 
 
 def _build_opinion_question(person: str, issue: Issue, asked: RoomQuestion) -> Question:
@@ -94,7 +94,7 @@ def _build_opinion_question(person: str, issue: Issue, asked: RoomQuestion) -> Q
         id=derive_question_id(person, issue.name),
         person=person,
         kind="opinion",
-        text=issue.ask_opinion(asked.question if len(asked.issues) == 1 else None),
+        text=issue.ask_opinion(asked.text if len(asked.issues) == 1 else None),
         answers=issue.list_answers(),
         issue=issue.name,
     )

@@ -109,7 +109,7 @@ def complete_record(history: RoomHistory, reader: Reader, blank: DecisionRecord)
 
 def state_poll_result(history: RoomHistory, result: Result) -> str:
     """Return code's headline for a closing. It may be kept for good, as it has no words that anybody can withdraw."""
-    return _state_outcome(history.get_config().proposal, result)
+    return _state_outcome(history.get_config().question, result)
 
 
 def label_winner(winner: Option, asked: RoomQuestion) -> str:
@@ -142,7 +142,7 @@ def _write_headline(shown: Visibility) -> str:
 
     if history.status == "open":
         return _state_lead(history, result)
-    return _state_outcome(history.get_config(shown.round).proposal, result)
+    return _state_outcome(history.get_config(shown.round).question, result)
 
 
 def _state_outcome(asked: RoomQuestion, result: Result) -> str:
@@ -164,7 +164,7 @@ def _state_outcome(asked: RoomQuestion, result: Result) -> str:
 
 def _state_lead(history: RoomHistory, result: Result) -> str:
     """Say what leads in an open room, and what the room waits for."""
-    asked = history.get_config().proposal
+    asked = history.get_config().question
     winner = result.winner
     if result.outcome == "failed":
         return "The count failed, so nothing has changed. It will be tried again."
@@ -219,7 +219,7 @@ class _Writer:
         self._history = shown.history
         self._result = result
         self._config = shown.restrict_config(self._history.get_config(shown.round))
-        self._asked = self._config.proposal
+        self._asked = self._config.question
         self._is_open = self._history.status == "open"
         self._tasks = shown.round.pool.tasks if shown.round.pool and result.outcome != "failed" else TaskReport()
         self._twins_count = len(shown.votes.voters) < len(self._asked.participants)
@@ -597,7 +597,7 @@ def _compare_with_last_closing(history: RoomHistory, winner: Option | None) -> s
     if before is None:
         return ""
 
-    label = label_winner(before, history.get_config(earlier[-1]).proposal)
+    label = label_winner(before, history.get_config(earlier[-1]).question)
     if history.status == "open":
         return f"The room was reopened. Its earlier result holds until it closes again: {label}."
 

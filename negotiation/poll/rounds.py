@@ -15,7 +15,7 @@ from negotiation.shared.ending import RoundEnd, find_close_reason
 from negotiation.shared.journal import RoomJournal, RoundSuperseded
 from negotiation.shared.lifecycle import list_lasting_questions
 from negotiation.shared.panel import Panel
-from negotiation.shared.state import CountState, RoomHistory
+from negotiation.shared.state import Round, RoomHistory
 from negotiation.shared.turns import Chat
 from parley.events.room import BallotCounted, PoolBuilt, RoomEvent
 from parley.rooms.ballots import CountedBallot
@@ -81,7 +81,7 @@ class Poll:
         if version not in self._counts:
             known = [count.pool for count in self._counts.values()]
             tally = partial(count_room, self._history, self._journal.clock.now(), self._members, known)
-            self._counts[version] = await asyncio.to_thread(tally) if self._config.proposal.tasks else tally()
+            self._counts[version] = await asyncio.to_thread(tally) if self._config.question.tasks else tally()
         return self._counts[version]
 
     async def _is_deadlocked(self) -> bool:
@@ -113,7 +113,7 @@ def _has_all_answers(history: RoomHistory, result: Result, members: Collection[s
     return is_complete or bool(decided and decided.winner and decided.winner.is_same_result(result.winner))
 
 
-def _list_changes(record: CountState, count: Count) -> list[RoomEvent]:
+def _list_changes(record: Round, count: Count) -> list[RoomEvent]:
     """Return the events that bring a round's stored pool and counted ballots up to date with a count."""
     changes: list[RoomEvent] = [] if count.pool == record.pool else [PoolBuilt(pool=count.pool)]
     for person in sorted({*record.counted, *count.counted}):

@@ -23,7 +23,7 @@ class Statements:
         self._history = history
         self._conversation = history.conversation
         self._round = history.current
-        self._asked = history.get_config(history.current).proposal
+        self._asked = history.get_config(history.current).question
         self._twins = twins
         self._members = members
         self._is_deadlocked = is_deadlocked

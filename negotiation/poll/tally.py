@@ -265,7 +265,7 @@ def _is_incomplete(inputs: TallyInput, ending: Ending, *, has_gaps: bool) -> boo
     if ending.outcome == "no_candidates" and not inputs.pool.exact:
         return True
     if ending.outcome in ("all_vetoed", "none_acceptable"):
-        return has_gaps and any(issue.takes_ideas for issue in inputs.config.proposal.open_issues)
+        return has_gaps and any(issue.takes_ideas for issue in inputs.config.question.open_issues)
     return has_gaps
 
 

@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping
 
 from negotiation.poll.own_vote import OwnVote
 from negotiation.poll.responses import find_response, judge_response
-from negotiation.shared.state import CountState, RoomHistory
+from negotiation.shared.state import Round, RoomHistory
 from parley.identity import is_sample
 from parley.rooms.config import RoomConfig
 from parley.rooms.outcomes import Turnout
@@ -22,12 +22,12 @@ def get_turnout(history: RoomHistory) -> Turnout | None:
     if turnout is None or history.status != "open" or history.is_settled:
         return turnout
 
-    answered = sum(find_response(history, person) != "none" for person in config.proposal.participants)
+    answered = sum(find_response(history, person) != "none" for person in config.question.participants)
     return Turnout(answered=answered, expected=turnout.expected and max(turnout.expected, answered))
 
 
 def count_turnout(
-    history: RoomHistory, record: CountState, result: Result, members: Collection[str], votes: Mapping[str, OwnVote]
+    history: RoomHistory, record: Round, result: Result, members: Collection[str], votes: Mapping[str, OwnVote]
 ) -> Turnout:
     """Count the answers behind the `result` of the current round, `record`. Only `members` with access are awaited.
 
@@ -35,7 +35,7 @@ def count_turnout(
     Nobody waits for the invented people of a sample.
     """
     config = history.get_config(record)
-    present = set(config.proposal.participants).intersection(members)
+    present = set(config.question.participants).intersection(members)
     present -= {person for person in present if is_sample(person) and not votes[person].has_responded}
     responses = [judge_response(votes[person], result, is_secret=config.is_secret) for person in present]
     answered = sum(response != "none" for response in responses)
@@ -45,23 +45,23 @@ def count_turnout(
     if config.expected is None:
         return Turnout(answered=answered, expected=max(len(present), 1))
 
-    gone = (_list_departed(history, record) | set(config.proposal.participants)) - present
+    gone = (_list_departed(history, record) | set(config.question.participants)) - present
     seated = min(config.expected, len(present))  # a newcomer may have taken a free seat
     return Turnout(answered=answered, expected=max(config.expected - len(gone), seated, answered, 1))
 
 
 def _find_group_size(config: RoomConfig) -> int | None:
     """Return the number that was set, or else that of the participants. None if a link may bring any number more."""
-    seated = len(config.proposal.participants)
-    awaits_link = config.proposal.admits_guests or seated < 2
+    seated = len(config.question.participants)
+    awaits_link = config.question.admits_guests or seated < 2
     return config.expected or (None if awaits_link else seated)
 
 
-def list_answered(history: RoomHistory, record: CountState, result: Result) -> set[str]:
+def list_answered(history: RoomHistory, record: Round, result: Result) -> set[str]:
     """Return who has an answer that holds for a round's result. Never publish it."""
     submissions = history.get_submissions(record)
     answered = set()
-    for person in history.get_config(record).proposal.participants:
+    for person in history.get_config(record).question.participants:
         if judge_response(OwnVote(person, submissions), result, is_secret=history.is_secret) != "none":
             answered.add(person)
     return answered
@@ -78,7 +78,7 @@ def has_doubted_vote(history: RoomHistory, result: Result, members: Collection[s
     return False
 
 
-def _list_departed(history: RoomHistory, record: CountState) -> set[str]:
+def _list_departed(history: RoomHistory, record: Round) -> set[str]:
     """Return who has gone since the expected number was set. Somebody whose vetoes were discarded never belonged."""
     departed: set[str] = set()
     for submission in history.get_submissions(record).values():

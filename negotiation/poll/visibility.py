@@ -15,7 +15,7 @@ from negotiation.poll.own_vote import OwnVote
 from negotiation.shared.conversation import Contribution
 from negotiation.shared.opinions import Target
 from negotiation.shared.reader import Reader, VisibleRoom
-from negotiation.shared.state import CountState, RoomHistory
+from negotiation.shared.state import Round, RoomHistory
 from negotiation.shared.tasks.planning import sum_hours
 from parley.context import ProjectContext
 from parley.issues import Issue
@@ -56,7 +56,7 @@ class Visibility(VisibleRoom):
 
     def __init__(self, history: RoomHistory, reader: Reader) -> None:
         super().__init__(history, reader)
-        self.round = history.published or CountState(history.current.number, history.version)
+        self.round = history.published or Round(history.current.number, history.version)
 
     # Options
 
@@ -65,7 +65,7 @@ class Visibility(VisibleRoom):
         if not self.reader.is_guest:
             return config
         return config.replace(
-            proposal=config.proposal.replace(context=(), description="", project_context=ProjectContext())
+            question=config.question.replace(context=(), description="", project_context=ProjectContext())
         )
 
     def restrict_issue(self, issue: Issue) -> Issue:
@@ -75,7 +75,7 @@ class Visibility(VisibleRoom):
     def list_issues(self) -> list[Issue]:
         """Return what the round voted on or, while its count is secret, what is on everybody's ballot."""
         history = self.history
-        asked = self.history.get_config(self.round).proposal
+        asked = self.history.get_config(self.round).question
         if history.is_withheld(self.round):
             return list_ballot_issues(asked, history.build_proposal(history.current).issues)
 
@@ -141,7 +141,7 @@ class Visibility(VisibleRoom):
 
     def _list_lasting_candidates(self) -> Iterator[Candidate]:
         """Yield the candidates that rest on no message: listed, decided, added by voters, or proposed as days."""
-        for issue in self._config.proposal.issues:
+        for issue in self._config.question.issues:
             yield from issue.candidates
         for option in self._list_winners():
             yield from _list_candidates(option)
@@ -173,11 +173,11 @@ class Visibility(VisibleRoom):
 
         Means of sealed ballots are rounded. A room with tasks gets no totals, as they would show who cannot do what.
         """
-        proposal = self.history.get_config(self.round).proposal
-        if proposal.tasks:
+        question = self.history.get_config(self.round).question
+        if question.tasks:
             return []
 
-        voters = self.round.counted.keys() & set(proposal.participants)
+        voters = self.round.counted.keys() & set(question.participants)
         totals = []
         step = self._find_step(voters)
         for option in self.options:
@@ -207,7 +207,7 @@ class Visibility(VisibleRoom):
         """The result of the latest count."""
         return self.publish_result(self.round)
 
-    def publish_result(self, record: CountState) -> PublicResult | None:
+    def publish_result(self, record: Round) -> PublicResult | None:
         """Return a round's result, unless a secret poll withholds it. If its winner is hidden, it is `incomplete`."""
         result = record.result
         if result is None or self.history.is_withheld(record):
@@ -216,7 +216,7 @@ class Visibility(VisibleRoom):
         absences = [absence for absence in result.tally.absences if self._may_name(absence.person)]
         tally = PublicTally.pick(result.tally.replace(absences=absences))
         winner = self.publish_option(result.winner)
-        asked = result.frame(self.history.get_config(record).proposal)
+        asked = result.frame(self.history.get_config(record).question)
         if result.winner and winner is None:
             return PublicResult(round=record.number, outcome="incomplete", winner=None, tally=tally)
 
@@ -276,13 +276,13 @@ class Visibility(VisibleRoom):
         if result is None or self.result is None:
             return set()
 
-        tasks = {task.name for task in self._config.proposal.tasks}
+        tasks = {task.name for task in self._config.question.tasks}
         ruled_out: set[Target] = set()
         for veto in result.tally.vetoes:
             ruled_out.update((part.issue, part.candidate) for part in veto.parts if part.issue not in tasks)
         return ruled_out - result.winner.parts if result.winner else ruled_out
 
-    def _list_ruled_out(self, record: CountState, result: Result) -> tuple[str, ...]:
+    def _list_ruled_out(self, record: Round, result: Result) -> tuple[str, ...]:
         """Return the sorted labels of the visible vetoed candidates, and of options that are vetoed only as a whole.
 
         Tasks are left out: people veto only their own, so a part would name them.
@@ -291,20 +291,20 @@ class Visibility(VisibleRoom):
         if not vetoes:
             return ()
 
-        proposal = self.history.build_proposal(record)
+        question = self.history.build_proposal(record)
         labels: set[str] = set()
         parts = {(part.issue, part.candidate) for veto in vetoes for part in veto.parts}
-        for issue in proposal.shared_issues:
+        for issue in question.shared_issues:
             vetoed = [candidate for candidate in issue.candidates if (issue.name, candidate.id) in parts]
             labels.update(candidate.label for candidate in vetoed if self._shows_candidate(candidate))
 
-        wholes = {veto.option for veto in vetoes if not proposal.tasks}
+        wholes = {veto.option for veto in vetoes if not question.tasks}
         for option in record.options:
             if option.id in wholes and parts.isdisjoint(option.parts) and self.publish_option(option):
-                labels.add(format_option(option, proposal.issues))
+                labels.add(format_option(option, question.issues))
         return tuple(sorted(labels))
 
-    def _publish_attendance(self, attendance: Attendance, record: CountState) -> PublicAttendance:
+    def _publish_attendance(self, attendance: Attendance, record: Round) -> PublicAttendance:
         """Return who cannot come to an option, naming only those whose visible vote says so anyway."""
         votes = self.votes if record is self.round else HandVotes(self, record)
         option = self.history.get_option(attendance.option, record)
@@ -318,9 +318,9 @@ class Visibility(VisibleRoom):
 class HandVotes:
     """The scores (0 to 5) that the `voters` of one round gave by hand. Answers to private questions are left out."""
 
-    def __init__(self, visibility: Visibility, record: CountState) -> None:
+    def __init__(self, visibility: Visibility, record: Round) -> None:
         self._visibility = visibility
-        self._asked = visibility.history.get_config(record).proposal
+        self._asked = visibility.history.get_config(record).question
         submissions = visibility.history.get_submissions(record)
 
         self._cast: dict[str, dict[Target, float]] = {}
@@ -408,20 +408,20 @@ def _list_candidates(option: Option) -> list[Candidate]:
     return [candidate for choice in option.choices for candidate in choice.candidates]
 
 
-def _list_task_shares(proposal: RoomQuestion, winner: Option) -> Iterator[TaskShare]:
+def _list_task_shares(question: RoomQuestion, winner: Option) -> Iterator[TaskShare]:
     """Yield the tasks and total hours that the winner gives each person who could have got a task."""
-    hours = sum_hours(proposal, winner.choices)
+    hours = sum_hours(question, winner.choices)
     parts = winner.parts
-    names = {candidate.id: candidate.label for task in proposal.tasks for candidate in task.candidates}
+    names = {candidate.id: candidate.label for task in question.tasks for candidate in task.candidates}
     for person, name in names.items():
-        own = [task for task in proposal.tasks if (task.name, person) in parts]
+        own = [task for task in question.tasks if (task.name, person) in parts]
         total = hours.get(person) if all(task.hours for task in own) else None
         yield TaskShare(person=person, name=name, tasks=tuple(task.name for task in own), hours=total)
 
 
-def _build_timeline(proposal: RoomQuestion, winner: Option) -> tuple[DatedTask, ...]:
+def _build_timeline(question: RoomQuestion, winner: Option) -> tuple[DatedTask, ...]:
     """Return the winner's dated tasks with their owners, earliest first."""
-    tasks = {task.name: task for task in proposal.tasks}
+    tasks = {task.name: task for task in question.tasks}
     rows: list[DatedTask] = []
     for choice in winner.choices:
         if choice.dates and choice.issue in tasks:

@@ -81,7 +81,7 @@ class TallyInput:
     def unfilled_issues(self) -> list[Issue]:
         """The issues for which nobody has proposed a candidate."""
         filled = {issue.name for issue in self.proposal.issues if issue.candidates}
-        return [issue for issue in self.config.proposal.issues if issue.name not in filled and not issue.candidates]
+        return [issue for issue in self.config.question.issues if issue.name not in filled and not issue.candidates]
 
 
 @dataclass(frozen=True)
@@ -196,7 +196,7 @@ def _has_opinion(ballot: CountedBallot, inputs: TallyInput) -> bool:
 
 def _count_needed_opinions(config: RoomConfig, silent: int) -> int:
     """Scale the quorum to the participants who remain without the `silent` ones, who voted but have no opinion."""
-    people = len(config.proposal.participants)
+    people = len(config.question.participants)
     others = people - silent
     return others // 2 + 1 if config.quorum == people // 2 + 1 else ceil(config.quorum * others / people)
 
@@ -222,7 +222,7 @@ def _is_rated(issue: Issue, candidate: Candidate, opinions: Opinions) -> bool:
 
 def _count_required(config: RoomConfig) -> int:
     """Count the participants who are not optional."""
-    return len({*config.proposal.participants} - {*config.optional})
+    return len({*config.question.participants} - {*config.optional})
 
 
 def _do_all_abstain(issue: Issue, opinions: Opinions) -> bool:

@@ -16,5 +16,5 @@ class AdviceReader:
 
     async def parse_options(self, asked: RoomQuestion, labels: Sequence[str]) -> tuple[Issue, Sequence[str]]:
         """Return the options with their times, prices and goal, and what to search a large profile for."""
-        parsed = await self.parser.parse_options(asked.question, labels, asked.asked_at, asked.timezone)
+        parsed = await self.parser.parse_options(asked.text, labels, asked.asked_at, asked.timezone)
         return parsed.issues[0], parsed.searches

@@ -53,13 +53,13 @@ class AuditedParticipant:
         """The ID of the person represented."""
         return self._participant.person
 
-    async def write_position(self, proposal: RoomQuestion) -> Opening:
+    async def write_position(self, question: RoomQuestion) -> Opening:
         """Return the twin's position and note, which need no audit."""
-        return await self._participant.write_position(proposal)
+        return await self._participant.write_position(question)
 
-    async def write_reply(self, proposal: RoomQuestion) -> Message | None:
+    async def write_reply(self, question: RoomQuestion) -> Message | None:
         """Return the twin's reply, which needs no audit."""
-        return await self._participant.write_reply(proposal)
+        return await self._participant.write_reply(question)
 
     async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
         """Return the twin's answers, which need no audit."""
@@ -89,17 +89,17 @@ class AuditedParticipant:
         """Return the twin's busy times, which need no audit."""
         return await self._participant.list_busy_times(question, days)
 
-    async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
+    async def propose_days(self, question: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Return the twin's days, which need no audit."""
-        return await self._participant.propose_days(proposal)
+        return await self._participant.propose_days(question)
 
     async def digest_limits(self) -> str:
         """Return the twin's hash of its person's limits."""
         return await self._participant.digest_limits()
 
-    async def cast_ballot(self, proposal: RoomQuestion) -> Ballot:
+    async def cast_ballot(self, question: RoomQuestion) -> Ballot:
         """Return the twin's ballot with unsupported vetoes struck."""
-        ballot = await self._participant.cast_ballot(proposal)
+        ballot = await self._participant.cast_ballot(question)
         self._evidence.clear()
 
         ratings = []

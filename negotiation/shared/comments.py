@@ -17,12 +17,12 @@ def build_copy_events(history: RoomHistory, submission: Submission, at: datetime
     """Build the event, if any, that gives a comment to its author's twin or takes it back, as for a project's post."""
     match submission:
         case Message(kind="comment", person=person, id=id, text=text):
-            asked = history.get_config().proposal
+            asked = history.get_config().question
             context = _list_context(history, submission)
             words = WordsPosted(project=asked.project, room=asked.room, comment=id, text=text, context=context)
             return [copy_to_twin(person, id, words.replace(pasted=find_block_quotes(text)), at)]
         case WordsConfided(person=person, id=id, text=text):
-            asked = history.get_config().proposal
+            asked = history.get_config().question
             about = _quote_answered(history, submission)
             return [confide_to_twin(person, id, project=asked.project, room=asked.room, about=about, text=text, at=at)]
         case Withdrawal(person=str(person), message=str(id)) if _is_comment(history, id) and not is_pseudonym(person):

@@ -33,7 +33,7 @@ def apply_submissions(config: RoomConfig, submissions: Iterable[Submission]) -> 
         elif isinstance(submission, ModeChanged):
             config = config.replace(mode=submission.mode)
         elif isinstance(submission, GuestsAdmitted):
-            config = config.replace(proposal=config.proposal.replace(admits_guests=True))
+            config = config.replace(question=config.question.replace(admits_guests=True))
     return _apply_joins(config, joins)
 
 
@@ -42,7 +42,7 @@ def _apply_joins(config: RoomConfig, joins: Sequence[Joined]) -> RoomConfig:
     if not joins:
         return config
 
-    people = set(config.proposal.participants)
+    people = set(config.question.participants)
     optional = set(config.optional)
     seats = _count_seats(config)
     names = dict(config.names)
@@ -65,18 +65,18 @@ def _count_seats(config: RoomConfig) -> int:
 
     They are fewer if a task was offered to everybody, since it is offered to each newcomer too.
     """
-    if any(len(task.candidates) == len(config.proposal.participants) for task in config.proposal.tasks):
+    if any(len(task.candidates) == len(config.question.participants) for task in config.question.tasks):
         return MAX_ASSIGNEES
     return MAX_PARTICIPANTS
 
 
 def _apply_change(config: RoomConfig, change: _ConfigChange) -> RoomConfig:
     """Return the configuration after one change of its issues, its waiting or its people."""
-    people = set(config.proposal.participants)
+    people = set(config.question.participants)
     optional = set(config.optional)
     match change:
         case IssuesReviewed(issues=issues, is_reversal=True):
-            return config.replace(proposal=config.proposal.with_issues(issues))
+            return config.replace(question=config.question.with_issues(issues))
         case IssuesReviewed(issues=issues):
             return config.apply_review(issues)
         case GroupSizeChanged(expected=expected):
@@ -87,7 +87,7 @@ def _apply_change(config: RoomConfig, change: _ConfigChange) -> RoomConfig:
             return _set_participants(config, people, optional | {person})
         case AttendanceChanged(kind="required", person=person) if person in people:
             return _set_participants(config, people, optional - {person})
-        case Left(person=person) | Removed(person=person) if config.proposal.participants != (person,):
+        case Left(person=person) | Removed(person=person) if config.question.participants != (person,):
             return _apply_departure(config, change)
         case _:
             return config
@@ -99,7 +99,7 @@ def _apply_departure(config: RoomConfig, departure: Left | Removed) -> RoomConfi
     Somebody who was removed can still leave, or have their vetoes discarded.
     """
     person = departure.person
-    people = set(config.proposal.participants)
+    people = set(config.question.participants)
     if person not in config.veto_holders:
         return config
 
@@ -115,7 +115,7 @@ def _apply_departure(config: RoomConfig, departure: Left | Removed) -> RoomConfi
 def check_can_join(config: RoomConfig) -> None:
     """Raise RequestError (409) if the room has no free seat."""
     limit = _count_seats(config)
-    if len(config.proposal.participants) >= limit:
+    if len(config.question.participants) >= limit:
         raise RequestError(f"This room is full: it takes {limit} people.", 409, "Ask its organiser for a seat.")
 
 
@@ -130,7 +130,7 @@ def was_removed(person: str, submissions: Iterable[Submission]) -> bool:
 
 def has_expected_size(config: RoomConfig) -> bool:
     """Return whether the room has as many voters as it expects, so that a further guest needs approval."""
-    return config.expected is not None and len(config.proposal.participants) >= config.expected
+    return config.expected is not None and len(config.question.participants) >= config.expected
 
 
 def can_leave(config: RoomConfig, person: str) -> bool:
@@ -138,9 +138,9 @@ def can_leave(config: RoomConfig, person: str) -> bool:
 
     The result would reveal the preferences of a lone voter.
     """
-    others = [other for other in config.proposal.participants if other != person]
+    others = [other for other in config.question.participants if other != person]
     is_waiting_for_others = config.wait_for_people and others == [config.opened_by]
-    return config.proposal.participants != (person,) and (len(others) > 1 or is_waiting_for_others)
+    return config.question.participants != (person,) and (len(others) > 1 or is_waiting_for_others)
 
 
 def check_can_remove(config: RoomConfig, person: str) -> None:
@@ -154,7 +154,7 @@ def _set_participants(config: RoomConfig, people: set[str], optional: set[str]) 
 
     A majority quorum stays a majority. Any other stays the same number, as far as there are voters.
     """
-    before = config.proposal
+    before = config.question
     names = {person: config.names.get(person, person) for person in sorted(people)}
     issues = tuple(issue.regroup(before.participants, names) for issue in before.issues)
     hours = {person: limit for person, limit in before.hours.items() if person in people}
@@ -163,4 +163,4 @@ def _set_participants(config: RoomConfig, people: set[str], optional: set[str]) 
 
     is_majority = config.quorum == config.find_majority(before.participants) and not config.has_fixed_quorum
     quorum = len(people - optional) // 2 + 1 if is_majority else min(config.quorum, len(people))
-    return config.replace(proposal=proposal, optional=may_miss, quorum=quorum)
+    return config.replace(question=proposal, optional=may_miss, quorum=quorum)

@@ -215,7 +215,7 @@ class ConsentLog:
         """Note the issues or the ballot in the next event, or which of them a vote or question rests on."""
         match stored.event:
             case RoomOpened(config=config):
-                self._issues.append(config.proposal.issues)
+                self._issues.append(config.question.issues)
             case RoundStarted():
                 self._counted_version = len(self._issues) - 1
             case BallotCast(ballot=ballot):

@@ -124,14 +124,14 @@ class Conversation:
         versions = [written.content for written in self.messages if message in written.ids]
         return {id for version in versions for id in version.cited}
 
-    def prepare_ballot(self, person: str, proposal: RoomQuestion) -> RoomQuestion:
+    def prepare_ballot(self, person: str, question: RoomQuestion) -> RoomQuestion:
         """Return the question for a twin's ballot, with the entries that it has cited."""
-        posted = [message for message in proposal.messages if message.person == person and message.kind == "position"]
+        posted = [message for message in question.messages if message.person == person and message.kind == "position"]
         cited = [id for position in posted for id in position.used]
         if opening := self.openings.get(person):
             cited += opening.position.used if opening.position else ()
             cited += (source.id for source in opening.note)
-        return proposal.replace(cited=cited)
+        return question.replace(cited=cited)
 
     def has_hidden_since(self, version: int) -> bool:
         """Return whether any words were hidden after this stream version."""

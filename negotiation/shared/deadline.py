@@ -42,7 +42,7 @@ def find_deadline(history: RoomHistory) -> datetime | None:
     for stored in history.submissions:
         if isinstance(stored.event.submission, IssuesReviewed) and stored.event.submission.issues:
             listed_at = max(listed_at, stored.occurred_at)
-    return min([history.open_since + DEFAULT_WAIT, *_list_limits(history.get_config().proposal, listed_at)])
+    return min([history.open_since + DEFAULT_WAIT, *_list_limits(history.get_config().question, listed_at)])
 
 
 def has_noted_deadline(history: RoomHistory) -> bool:
@@ -95,25 +95,25 @@ def _find_chosen_deadline(history: RoomHistory) -> datetime | None:
     return chosen
 
 
-def _list_limits(proposal: RoomQuestion, listed_at: datetime) -> Iterator[datetime]:
+def _list_limits(question: RoomQuestion, listed_at: datetime) -> Iterator[datetime]:
     """Yield a deadline for each of the question's times: two hours before it, or halfway from `listed_at` if later.
 
     For a period that has begun, it is halfway to its end.
     """
-    for start, end in _list_periods(proposal, listed_at):
+    for start, end in _list_periods(question, listed_at):
         if start > listed_at:
             yield start.astimezone(UTC) - min(_NOTICE, (start - listed_at) / 2)
         elif end > listed_at:  # such as "today" or "this week"
             yield listed_at + (end - listed_at) / 2
 
 
-def _list_periods(proposal: RoomQuestion, listed_at: datetime) -> Iterator[tuple[datetime, datetime]]:
+def _list_periods(question: RoomQuestion, listed_at: datetime) -> Iterator[tuple[datetime, datetime]]:
     """Yield the start and end of each listed time, and of each short window in which a time is sought.
 
     Only the organiser's times count: by proposing an early one, anybody could otherwise cut the vote short.
     """
-    zone = ZoneInfo(proposal.timezone)
-    for issue in proposal.issues:
+    zone = ZoneInfo(question.timezone)
+    for issue in question.issues:
         if isinstance(issue, TimeIssue) and not issue.candidates:
             start = issue.not_before or listed_at
             end = issue.not_after or listed_at

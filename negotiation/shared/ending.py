@@ -57,8 +57,8 @@ def count_expected(history: RoomHistory, members: Collection[str]) -> int | None
             case Left(person=person) | Removed(person=person, discards_vetoes=False):  # The discarded never belonged.
                 departed.add(person)
 
-    present = {person for person in config.proposal.participants if person in members and not is_sample(person)}
-    gone = departed.union(config.proposal.participants) - present
+    present = {person for person in config.question.participants if person in members and not is_sample(person)}
+    gone = departed.union(config.question.participants) - present
     return max(config.expected - len(gone), min(config.expected, len(present)))  # A newcomer may have taken a seat.
 
 

@@ -13,7 +13,7 @@ from zoneinfo import ZoneInfo
 from negotiation.shared.comments import build_copy_events
 from negotiation.shared.lifecycle import admit_submission, admit_with_reopening
 from negotiation.shared.opinions import Opinions
-from negotiation.shared.state import CountState, RoomHistory, apply_event
+from negotiation.shared.state import Round, RoomHistory, apply_event
 from negotiation.shared.tasks.problem import find_working_hours
 from parley.clock import next_timestamp
 from parley.errors import Fenced, ServerError, SyncError
@@ -48,7 +48,7 @@ def book_result(history: RoomHistory, result: Result, members: Collection[str]) 
     """
     before = _list_held(history)
     wanted = {person: booking.release() for person, booking in before.items()}
-    id = derive_event_id(room_address(history.get_config().proposal.room), f"result:{history.version + 1}")
+    id = derive_event_id(room_address(history.get_config().question.room), f"result:{history.version + 1}")
     decided = _Decision(history, history.current, result, id).book()
     wanted |= {person: booking for person, booking in decided.items() if person in members}
 
@@ -111,12 +111,12 @@ def _merge_overlapping(tasks: Sequence[tuple[Period, float]]) -> list[tuple[Peri
 class _Decision:
     """The result with which one round closes its room. `id` is that of its event."""
 
-    def __init__(self, history: RoomHistory, record: CountState, result: Result, id: UUID) -> None:
+    def __init__(self, history: RoomHistory, record: Round, result: Result, id: UUID) -> None:
         self._id = str(id)
         self._record = record
         self._result = result
         self._config = history.get_config(record)
-        self._proposal = result.frame(self._config.proposal)
+        self._proposal = result.frame(self._config.question)
 
     def book(self) -> dict[str, Booking]:
         """Build each participant's booking of the winner's times and work.
@@ -208,20 +208,20 @@ def is_transient(error: Exception) -> bool:
 
 def build_opening(config: RoomConfig) -> NewEvent:
     """Build a room's first event. Its key is fixed, so both the API and the room may append it."""
-    proposal = config.proposal
+    question = config.question
     event = RoomOpened(config=config)
-    return NewEvent(stream=room_address(proposal.room), key=event.kind, occurred_at=proposal.asked_at, event=event)
+    return NewEvent(stream=room_address(question.room), key=event.kind, occurred_at=question.asked_at, event=event)
 
 
 def build_guest_seats(config: RoomConfig, guests: Mapping[str, str]) -> list[NewEvent]:
     """Build the events that give guests access to a room that opens with them. `guests` has their links' IDs."""
-    proposal = config.proposal
+    question = config.question
     events: list[NewEvent] = []
-    for person in sorted(guests.keys() & proposal.participants):
+    for person in sorted(guests.keys() & question.participants):
         join = Joined(person=person, name=config.names[person], link=guests[person])
-        key = f"submission:{derive_id('guest', proposal.room, person).hex}"
+        key = f"submission:{derive_id('guest', question.room, person).hex}"
         seat = Submitted(submission=join, checked_version=1)
-        events.append(NewEvent(stream=room_address(proposal.room), key=key, occurred_at=proposal.asked_at, event=seat))
+        events.append(NewEvent(stream=room_address(question.room), key=key, occurred_at=question.asked_at, event=seat))
     return events
 
 

@@ -210,7 +210,7 @@ def admit_with_reopening(history: RoomHistory, submission: Submission, now: date
 
 def _needs_recount(history: RoomHistory, review: IssuesReviewed, now: datetime) -> bool:
     """Return whether a review changes a closed room's issues, or confirms what keeps its result provisional."""
-    if review.issues and review.issues != history.get_config().proposal.issues:
+    if review.issues and review.issues != history.get_config().question.issues:
         return True
 
     result = history.current.result
@@ -249,4 +249,4 @@ def list_unconfirmed(history: RoomHistory, now: datetime) -> list[str]:
     if history.status != "closed" or result is None or has_begun(history, now):
         return []
     waiting = {check.person for check in result.pending if check.kind == "unread"}
-    return [person for person in history.get_config().proposal.participants if person in waiting]
+    return [person for person in history.get_config().question.participants if person in waiting]

@@ -45,7 +45,7 @@ def write_comment(
 
     comments = [message for message in standing if message.person == person and message.kind == "comment"]
     latest = comments[-1] if comments else None
-    return compose_message(history.get_config().proposal.room, person, text, replies_to, key, latest)
+    return compose_message(history.get_config().question.room, person, text, replies_to, key, latest)
 
 
 def write_confidence(history: RoomHistory, person: str, text: str, replies_to: str) -> WordsConfided:
@@ -54,7 +54,7 @@ def write_confidence(history: RoomHistory, person: str, text: str, replies_to: s
     Args:
         replies_to: The ID of the question, or of the proposal's message, that they answer.
     """
-    id = derive_id("confidence", history.get_config().proposal.room, person, replies_to, text)
+    id = derive_id("confidence", history.get_config().question.room, person, replies_to, text)
     return WordsConfided(id=str(id), person=person, text=text, replies_to=replies_to)
 
 
@@ -116,7 +116,7 @@ def _derive_next_id(history: RoomHistory, person: str, text: str) -> str:
 
     Concurrent duplicates share an ID. The same text sent later gets a new one.
     """
-    return str(derive_id("message", history.get_config().proposal.room, person, _count_written(history, person), text))
+    return str(derive_id("message", history.get_config().question.room, person, _count_written(history, person), text))
 
 
 def _require_debate(history: RoomHistory) -> None:

@@ -32,10 +32,10 @@ class Opinions:
         now: The moment of the count. By default, when the question was asked.
     """
 
-    def __init__(self, proposal: RoomQuestion, ballots: Mapping[str, Ballot], now: datetime | None = None) -> None:
-        self.proposal = proposal
+    def __init__(self, question: RoomQuestion, ballots: Mapping[str, Ballot], now: datetime | None = None) -> None:
+        self.proposal = question
         self.ballots = ballots
-        self.now = now or proposal.asked_at
+        self.now = now or question.asked_at
         self.people = tuple(sorted(ballots))
 
         self._ratings = {person: ballot.index_ratings() for person, ballot in ballots.items()}

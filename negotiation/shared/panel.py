@@ -91,8 +91,8 @@ class RoundContext:
         if self.project is None or history.current.asked:
             return
 
-        known = config.proposal.project_context
-        budgets = await self.project.load_budgets(config.proposal.project)
+        known = config.question.project_context
+        budgets = await self.project.load_budgets(config.question.project)
         if budgets != known.budgets:
             await self.journal.write(ContextRead(context=known.replace(budgets=budgets)))
 
@@ -119,7 +119,7 @@ class Panel:
         self._record = journal.history.current
         self._conversation = journal.history.conversation
         self._config = self._history.get_config(self._record)
-        self._people = self._config.proposal.participants
+        self._people = self._config.question.participants
 
         self._ends_at = asyncio.get_running_loop().time() + self._config.deadline_s  # the room's clock may be fixed
         self._slots = asyncio.Semaphore(self._config.concurrent_twins if self._config.model else BATCH_SIZE)
@@ -140,7 +140,7 @@ class Panel:
 
         The twin reads nothing of what it has `heard`, so that nobody's words can steer what it discloses.
         """
-        asked = self._config.proposal.replace(briefing=self.briefing)
+        asked = self._config.question.replace(briefing=self.briefing)
         opening = await self.try_call(person, lambda twin: twin.write_position(asked))
         opening = opening or Opening(person=person, is_absent=True)
 
@@ -170,7 +170,7 @@ class Panel:
 
         Thus no twin can speak as its person, or for another.
         """
-        id = str(derive_id("message", self._config.proposal.room, person, message.replies_to or kind, message.text))
+        id = str(derive_id("message", self._config.question.room, person, message.replies_to or kind, message.text))
         return message.replace(id=id, person=person, kind=kind, by_twin=True)
 
     # Options
@@ -180,7 +180,7 @@ class Panel:
 
         While options may be added, twins are first asked to propose days for open time issues.
         """
-        asked = self._config.proposal
+        asked = self._config.question
         if may_add_options(self._history) and any(issue.subject_kind == "time" for issue in asked.open_issues):
             unasked = (person for person in self._list_stale() if person not in self._record.asked)
             await run_together(self._propose_days(person, asked) for person in unasked)
@@ -192,7 +192,7 @@ class Panel:
     async def _parse_added(self, parser: QuestionParser) -> tuple[Issue, ...]:
         """Return the issues to which candidates were added in words, with their times and prices. Each is read once."""
         listed = self._history.merge_candidates(self._record)
-        given = _list_candidate_ids(self._config.proposal.issues)
+        given = _list_candidate_ids(self._config.question.issues)
         parsed = _list_candidate_ids(self._record.parsed)
 
         issues: list[Issue] = []
@@ -256,20 +256,20 @@ class Panel:
         if not people:
             return
 
-        proposal = self._history.build_proposal(self._record).replace(messages=list_heard(self._history))
+        question = self._history.build_proposal(self._record).replace(messages=list_heard(self._history))
         submissions = self._history.get_submissions(self._record)
         bases = self._compute_bases()
 
         async def ask(person: str) -> None:
             """Journal one twin's ballot, or its absence."""
-            asked = self._conversation.prepare_ballot(person, proposal).replace(briefing=self._context.briefing)
+            asked = self._conversation.prepare_ballot(person, question).replace(briefing=self._context.briefing)
             try:
-                ballot = admit_ballot(await self._call(person, lambda twin: twin.cast_ballot(asked)), person, proposal)
+                ballot = admit_ballot(await self._call(person, lambda twin: twin.cast_ballot(asked)), person, question)
             except VoteError as cause:
                 absence = Absence(person=person, code=ErrorCode.VOTE_ERROR, reason=str(cause)[:_MAX_REASON_LENGTH])
                 await self._journal.write_answer(TwinAbsent(absence=absence, basis=bases[person]))
             else:
-                upheld = uphold_vetoes(ballot, submissions, proposal)
+                upheld = uphold_vetoes(ballot, submissions, question)
                 await self._journal.write_answer(BallotCast(ballot=upheld, basis=bases[person]))
 
         await run_together(map(ask, people))
@@ -284,9 +284,9 @@ class Panel:
         It covers the options, the context, withdrawals and changes of their profile, but no votes or answers.
         """
         submissions = self._history.get_submissions(self._record)
-        proposal = self._history.build_proposal(self._record)
-        listed = [subject for issue in proposal.issues for subject in issue.list_subjects()]
-        shares_costs = bool(proposal.tasks) or any(subject.attributes.prices for subject in listed)
+        question = self._history.build_proposal(self._record)
+        listed = [subject for issue in question.issues for subject in issue.list_subjects()]
+        shares_costs = bool(question.tasks) or any(subject.attributes.prices for subject in listed)
         shared = derive_id(
             "question",
             _CANDIDATES.dump_json(listed).decode(),
@@ -302,7 +302,7 @@ class Panel:
         for person in self._people:
             own = submissions.get_own(person).values()
             changes = sum(isinstance(submission, ProfileChanged | Joined) for submission in own)
-            bases[person] = derive_id("ballot", shared, changes, person in proposal.optional).hex
+            bases[person] = derive_id("ballot", shared, changes, person in question.optional).hex
         return bases
 
     # Calls

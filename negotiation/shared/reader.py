@@ -35,7 +35,7 @@ class VisibleRoom:
         self.reader = reader
         self._conversation = history.conversation
         self._config = history.get_config()
-        self._is_admitted = self._config.proposal.admits_guests or not reader.is_guest
+        self._is_admitted = self._config.question.admits_guests or not reader.is_guest
         self.shows_prose = reader.insider and self._is_admitted
         self.shows_votes = reader.insider and not history.is_secret
 
@@ -58,7 +58,7 @@ class VisibleRoom:
     def find_own_part(self) -> OwnPart | None:
         """Return the reader's position and note, if they take part in a debate."""
         person = self.reader.person
-        if person is None or person not in self._config.proposal.participants or not self._config.has_debate:
+        if person is None or person not in self._config.question.participants or not self._config.has_debate:
             return None
 
         positions = (message for message in self._conversation.list_messages() if message.kind == "position")

@@ -38,14 +38,14 @@ class NotSeated(RequestError):
 
 def require_seat(config: RoomConfig, person: str) -> None:
     """Raise NotSeated (404) unless a person takes part in the room."""
-    if person not in config.proposal.participants:
-        advice = f"Its participants: GET /rooms/{config.proposal.room}."
+    if person not in config.question.participants:
+        advice = f"Its participants: GET /rooms/{config.question.room}."
         raise NotSeated(f"{person} is not a participant of this room.", 404, advice)
 
 
 def require_speaker(config: RoomConfig, person: str | None) -> None:
     """Raise NotSeated (409) unless a person has the seat that they need to take part in the debate."""
-    if person not in config.proposal.participants:
+    if person not in config.question.participants:
         raise NotSeated("Only the room's participants take part in its debate.", 409, "Join it, or ask its organiser.")
 
 
@@ -63,7 +63,7 @@ def build_seat_events(
     """
     submissions = [event.submission for event in select_events(latest, Submitted)]
     config = apply_submissions(latest[0].narrow(RoomOpened).event.config, submissions)
-    if join.person in config.proposal.participants:
+    if join.person in config.question.participants:
         return []
 
     if was_removed(join.person, submissions) and approval != "given":
@@ -78,7 +78,7 @@ def build_seat_events(
     named = join.replace(name=name_newcomers({join.person: join.name}, config)[join.person])
     key = derive_id("seat", join.person, str(earlier)).hex
     events = build_submission_events(history, named, key, clock)
-    seated = len(config.proposal.participants)
+    seated = len(config.question.participants)
     if config.expected == seated:  # The newcomer's answer must not stand in for somebody else's.
         events += build_submission_events(history, GroupSizeChanged(expected=seated + 1), f"{key}:size", clock)
     return events
@@ -100,5 +100,5 @@ def is_needed(person: str, history: RoomHistory) -> bool:
     """
     assert history.opening is not None
     config = history.get_config()
-    others = set(config.proposal.participants) - {person}
-    return others != set(history.opening.proposal.participants) and not can_leave(config, person)
+    others = set(config.question.participants) - {person}
+    return others != set(history.opening.question.participants) and not can_leave(config, person)

@@ -67,7 +67,7 @@ RoomPhase = Literal["understanding", "debate", "ballots", "recount", "done"]
 
 
 @dataclass
-class CountState:
+class Round:
     """One count of a room. Mappings are by person ID.
 
     Attributes:
@@ -139,7 +139,7 @@ class RoomHistory:
     def __init__(self, events: Iterable[StoredEvent] = ()) -> None:
         self.events: list[StoredEvent] = []
         self.opening: RoomConfig | None = None
-        self.rounds = [CountState()]
+        self.rounds = [Round()]
         self.submissions: list[StoredEvent[Submitted]] = []
         self.last: StoredEvent | None = None
         self.status: RoomStatus = "draft"
@@ -162,27 +162,27 @@ class RoomHistory:
         return self.last.version if self.last else 0
 
     @property
-    def current(self) -> CountState:
+    def current(self) -> Round:
         """The latest round."""
         return self.rounds[-1]
 
     @property
-    def completed_rounds(self) -> list[CountState]:
+    def completed_rounds(self) -> list[Round]:
         """The rounds that reached a result, oldest first."""
         return [record for record in self.rounds if record.result]
 
     @property
-    def last_count(self) -> CountState:
+    def last_count(self) -> Round:
         """The latest round with a result, or else the current one. Readers may know only of the `published` one."""
         return next((record for record in reversed(self.rounds) if record.result), self.current)
 
     @property
-    def closings(self) -> list[CountState]:
+    def closings(self) -> list[Round]:
         """The rounds that closed the room, oldest first. A cancellation is one."""
         return [record for record in self.rounds if record.closed_by]
 
     @property
-    def decision(self) -> CountState | None:
+    def decision(self) -> Round | None:
         """The round that last closed the room. It holds while the room is reopened."""
         return next((record for record in reversed(self.rounds) if record.closed_by), None)
 
@@ -253,12 +253,12 @@ class RoomHistory:
         """Whether the room is a secret poll."""
         return self._get_opening().is_secret
 
-    def is_withheld(self, record: CountState) -> bool:
+    def is_withheld(self, record: Round) -> bool:
         """Return whether a round's count is kept from every reader: a secret poll shows only those that close it."""
         return self.is_secret and record.closed_by is None
 
     @property
-    def published(self) -> CountState | None:
+    def published(self) -> Round | None:
         """The latest complete round, unless the room is a secret poll that is open."""
         if self.is_secret:
             return self.current if self.current.closed_by and self.status != "open" else None
@@ -279,19 +279,19 @@ class RoomHistory:
         """Return the removals of people whom a closed room still counted, unless they are back."""
         if self.status != "closed":
             return []
-        gone = set(self.get_config(self.current).veto_holders).difference(self.get_config().proposal.participants)
+        gone = set(self.get_config(self.current).veto_holders).difference(self.get_config().question.participants)
         return [removal for removal in self.list_since_closing(Removed) if removal.person in gone]
 
-    def find_record(self, version: int) -> CountState:
+    def find_record(self, version: int) -> Round:
         """Return the round in which the event with this stream version occurred."""
         return self.rounds[bisect_right(self.rounds, version, key=lambda record: record.first_event) - 1]
 
-    def get_option(self, id: str, record: CountState) -> Option:
+    def get_option(self, id: str, record: Round) -> Option:
         """Return an option of a round, or else of the latest one before it that had this ID."""
         latest_first = reversed(self.rounds[: record.number])
         return next(option for earlier in latest_first for option in earlier.options if option.id == id)
 
-    def get_submissions(self, record: CountState | None = None) -> Submissions:
+    def get_submissions(self, record: Round | None = None) -> Submissions:
         """Return the submissions that a round includes, or all if None."""
         count = self._count_submissions(record)
         if count not in self._included:
@@ -299,7 +299,7 @@ class RoomHistory:
             self._included[count] = Submissions(by_id, self.consents)
         return self._included[count]
 
-    def get_config(self, record: CountState | None = None) -> RoomConfig:
+    def get_config(self, record: Round | None = None) -> RoomConfig:
         """Return the configuration with its corrections and participants as of a round, or the latest if None."""
         count = self._count_submissions(record)
         if count not in self._configs:
@@ -309,19 +309,19 @@ class RoomHistory:
 
         config = self._configs[count]
         context = self.get_context(record)
-        if context is config.proposal.project_context:
+        if context is config.question.project_context:
             return config
-        self._configs[count] = config.replace(proposal=config.proposal.with_context(context))
+        self._configs[count] = config.replace(question=config.question.with_context(context))
         return self._configs[count]
 
-    def get_context(self, record: CountState | None = None) -> ProjectContext:
+    def get_context(self, record: Round | None = None) -> ProjectContext:
         """Return the project context as it was last read up to a round, or in any round if None."""
-        context = self._get_opening().proposal.project_context
+        context = self._get_opening().question.project_context
         for earlier in self.rounds[: (record or self.current).number]:
             context = earlier.context or context
         return context
 
-    def build_proposal(self, record: CountState) -> RoomQuestion:
+    def build_proposal(self, record: Round) -> RoomQuestion:
         """Build the question that a round votes on: all candidates, less those that the project's context rules out."""
         if record.result is None:
             return apply_context(self.merge_candidates(record))
@@ -329,7 +329,7 @@ class RoomHistory:
             self._proposals[record.number] = apply_context(self.merge_candidates(record))
         return self._proposals[record.number]
 
-    def merge_candidates(self, record: CountState) -> RoomQuestion:
+    def merge_candidates(self, record: Round) -> RoomQuestion:
         """Build a round's question, with every candidate that twins and people had added."""
         merged = self.merge_unparsed_candidates(record)
         if not record.parsed:
@@ -342,20 +342,20 @@ class RoomHistory:
             issues.append(issue.with_candidates(candidates))
         return merged.with_issues(issues)
 
-    def merge_unparsed_candidates(self, record: CountState) -> RoomQuestion:
+    def merge_unparsed_candidates(self, record: Round) -> RoomQuestion:
         """Build a round's question with all added candidates as they were proposed, without parsed times or prices."""
         end = record.result_event.version if record.result_event else self.version
         added = [*record.days.values(), *self.conversation.list_proposed(record.input_version, end)]
         submissions = self.get_submissions(record).values()
         added += [submission.proposed for submission in submissions if isinstance(submission, Vote | CandidateAnswer)]
-        return fill_issues(self.get_config(record).proposal, added)
+        return fill_issues(self.get_config(record).question, added)
 
-    def find_lost_candidates(self, record: CountState) -> dict[str, str]:
+    def find_lost_candidates(self, record: Round) -> dict[str, str]:
         """Return the labels, by ID, of a round's candidates that a withdrawal has taken off the ballot since."""
         if not self.conversation.has_hidden_since(record.input_version):
             return {}
 
-        now = self.merge_unparsed_candidates(CountState(record.number, self.version, days=record.days))
+        now = self.merge_unparsed_candidates(Round(record.number, self.version, days=record.days))
         kept = {candidate.id for issue in now.issues for candidate in issue.candidates}
         if record.closed_by and record.result and record.result.winner:
             kept.update(id for _, id in record.result.winner.parts)
@@ -371,7 +371,7 @@ class RoomHistory:
     def list_open_questions(self, person: str | None = None) -> list[Question]:
         """Return one person's or all unanswered questions from the latest complete round."""
         over = {*self.get_submissions().answered_questions, *self.list_hidden_questions()}
-        seated = set(self.get_config().proposal.participants)
+        seated = set(self.get_config().question.participants)
         lost = self.find_lost_candidates(self.last_count)
 
         asked = list(self.last_count.questions.values())
@@ -394,7 +394,7 @@ class RoomHistory:
                     found.add(id)
         return found
 
-    def find_accepted(self, record: CountState) -> Attendance | None:
+    def find_accepted(self, record: Round) -> Attendance | None:
         """Return the best attended option that the organiser has accepted by a round, as it was offered to them.
 
         It lapses when they correct the issues, or reopen the room to wait for more answers.
@@ -455,7 +455,7 @@ class RoomHistory:
             raise LookupError("the room has not been opened")
         return self.opening
 
-    def _count_submissions(self, record: CountState | None) -> int:
+    def _count_submissions(self, record: Round | None) -> int:
         """Count the submissions that a round includes, or all if None."""
         if record is None:
             return len(self.submissions)
@@ -553,12 +553,12 @@ def _names_any(question: Question, labels: dict[str, str]) -> bool:
     return any(id in ids or label in question.answers for id, label in labels.items())
 
 
-def _begin_round(history: RoomHistory, event: RoundStarted, first_event: int) -> CountState:
+def _begin_round(history: RoomHistory, event: RoundStarted, first_event: int) -> Round:
     """Build a new round that takes over the last one's options, and the ballots of those who are still seated."""
     last = history.current
-    record = CountState(event.number, event.input_version, first_event, parsed=last.parsed, pool=last.pool)
+    record = Round(event.number, event.input_version, first_event, parsed=last.parsed, pool=last.pool)
 
-    seated = set(history.get_config(record).proposal.participants)
+    seated = set(history.get_config(record).question.participants)
     record.ballots = {person: ballot for person, ballot in last.ballots.items() if person in seated}
     record.absences = {person: absence for person, absence in last.absences.items() if person in seated}
     record.verdicts = dict(last.verdicts)

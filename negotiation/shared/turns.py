@@ -56,7 +56,7 @@ async def run_together[T](calls: Iterable[Coroutine[Any, Any, T]]) -> list[T]:
 
 def list_speakers(history: RoomHistory, members: Collection[str]) -> list[str]:
     """Return the participants among `members` whose twins may reply, sorted. Nobody if over `MAX_SPEAKERS` may."""
-    seated = sorted(history.get_config(history.current).proposal.participants)
+    seated = sorted(history.get_config(history.current).question.participants)
     speakers = [person for person in seated if person in members and history.conversation.may_reply(person)]
     return speakers if len(speakers) <= MAX_SPEAKERS else []
 
@@ -69,7 +69,7 @@ def draw_heard(history: RoomHistory) -> list[str]:
     config = history.get_config(history.current)
     said = history.conversation
     posted = {message.person for message in said.list_messages() if message.kind == "position"}
-    seated = config.proposal.participants
+    seated = config.question.participants
     people = [person for person in seated if person in posted or said.get_note(person)]
     people.sort(key=lambda person: derive_id("heard", config.seed, person))
     return sorted(people[:MAX_HEARD])

@@ -42,54 +42,54 @@ class Understanding(Value):
 
 def describe_understanding(config: RoomConfig) -> Understanding:
     """Describe the issues, rules and unused parts of a room's question."""
-    proposal = config.proposal
-    terms = _describe_terms(proposal)
+    question = config.question
+    terms = _describe_terms(question)
 
-    warnings = [f"check: {warning}" for issue in proposal.issues for warning in _find_warnings(issue, proposal)]
-    if proposal.lacks_period:
+    warnings = [f"check: {warning}" for issue in question.issues for warning in _find_warnings(issue, question)]
+    if question.lacks_period:
         warnings.append("check: over which period? Without one, the tasks get no dates")
 
-    assumption = describe_assumption(proposal.issues, is_guessed=config.is_read_offline)
-    context = tuple(list_violations(proposal))
-    budgets = proposal.project_context.budgets
+    assumption = describe_assumption(question.issues, is_guessed=config.is_read_offline)
+    context = tuple(list_violations(question))
+    budgets = question.project_context.budgets
     binding = (ContextCheck(source=budget.source, quote=budget.quote, status="met") for budget in budgets)
     checks = describe_checks([*context, *binding])
-    if proposal.project_context.supersedes:
+    if question.project_context.supersedes:
         checks.append("A firm result will supersede an earlier decision.")
 
-    lines = [f"{issue.name}: {issue.describe(ZoneInfo(proposal.timezone))}" for issue in proposal.issues]
+    lines = [f"{issue.name}: {issue.describe(ZoneInfo(question.timezone))}" for issue in question.issues]
     lines += terms
     lines += [f"not used: {part}" for part in config.unused]
     lines += warnings
-    if any(candidate.start or candidate.series for issue in proposal.issues for candidate in issue.candidates):
-        lines.append(f"times are those of {describe_zone(proposal.timezone)}")
+    if any(candidate.start or candidate.series for issue in question.issues for candidate in issue.candidates):
+        lines.append(f"times are those of {describe_zone(question.timezone)}")
     lines += checks
     if assumption:
         lines.append(assumption)
 
     return Understanding(
         text="\n".join(lines),
-        issues=tuple(issue.as_listed() for issue in proposal.issues),
+        issues=tuple(issue.as_listed() for issue in question.issues),
         assumption=assumption,
         notes=(*terms, *warnings, *checks),
-        rules=proposal.rules,
-        topics=proposal.topics,
+        rules=question.rules,
+        topics=question.topics,
         context=context,
         read_by=config.read_by,
         unused=config.unused,
     )
 
 
-def _describe_terms(proposal: RoomQuestion) -> list[str]:
+def _describe_terms(question: RoomQuestion) -> list[str]:
     """Return a line for each limit on hours, budget, optional person and rule of a question."""
-    lines = [f"{proposal.get_name(person)} has at most {hours:g} h" for person, hours in sorted(proposal.hours.items())]
-    for issue in proposal.lists:
+    lines = [f"{question.get_name(person)} has at most {hours:g} h" for person, hours in sorted(question.hours.items())]
+    for issue in question.lists:
         if issue.budget is None:
             continue
         out = ", ".join(candidate.label for candidate in issue.candidates if not issue.is_affordable(candidate))
         lines.append(f"{issue.name} may cost {issue.budget:.10g}" + (f", which rules out {out}" if out else ""))
-    lines += [f"{proposal.get_name(person)} is optional" for person in proposal.optional]
-    return [*lines, *_describe_rules(proposal.rules)]
+    lines += [f"{question.get_name(person)} is optional" for person in question.optional]
+    return [*lines, *_describe_rules(question.rules)]
 
 
 def _describe_rules(rules: RoomRules) -> Iterator[str]:
@@ -101,14 +101,14 @@ def _describe_rules(rules: RoomRules) -> Iterator[str]:
         yield "other options are welcome"
 
 
-def _find_warnings(issue: Issue, proposal: RoomQuestion) -> Iterator[str]:
+def _find_warnings(issue: Issue, question: RoomQuestion) -> Iterator[str]:
     """Yield what looks mistaken in an issue, such as a date on another weekday than stated, or in the past."""
-    yield from issue.list_warnings(proposal.asked_at)
+    yield from issue.list_warnings(question.asked_at)
     for candidate in issue.candidates:
-        weekday = candidate.start and _find_wrong_weekday(candidate, candidate.start, ZoneInfo(proposal.timezone))
+        weekday = candidate.start and _find_wrong_weekday(candidate, candidate.start, ZoneInfo(question.timezone))
         if weekday:
             yield f"the date of {candidate.label} is a {weekday}"
-        if candidate.end and candidate.end <= proposal.asked_at:
+        if candidate.end and candidate.end <= question.asked_at:
             yield f"{candidate.label} is past"
 
 

@@ -15,7 +15,7 @@ from parley.rooms.question import RoomQuestion
 _GENERIC_UNKNOWN = ("whether it is possible",)  # enough for the room to ask the person
 
 
-def admit_ballot(ballot: Ballot, person: str, proposal: RoomQuestion) -> Ballot:
+def admit_ballot(ballot: Ballot, person: str, question: RoomQuestion) -> Ballot:
     """Return the ballot to store: without words, ratings on unknown candidates, or anything that only the room may set.
 
     Args:
@@ -51,7 +51,7 @@ def admit_ballot(ballot: Ballot, person: str, proposal: RoomQuestion) -> Ballot:
         limits_digest=ballot.limits_digest,
         limits_version=ballot.limits_version,
     )
-    return _set_ratings(admitted, ratings, proposal)
+    return _set_ratings(admitted, ratings, question)
 
 
 def is_evidence_id(text: str) -> bool:
@@ -92,17 +92,17 @@ def _admit_veto(veto: Veto | None) -> Veto | None:
     return Veto(kind=veto.kind, evidence_id=veto.evidence_id, booked=veto.booked, skippable=veto.skippable)
 
 
-def recall_ballot(person: str, submissions: Submissions, proposal: RoomQuestion) -> Ballot | None:
+def recall_ballot(person: str, submissions: Submissions, question: RoomQuestion) -> Ballot | None:
     """Rebuild an absent twin's ballot from its earlier ones, for the current candidates. None if it never cast one."""
     ballots = submissions.log.ballots.get(person)
     if not ballots:
         return None
     _, last = ballots[-1]
     last = last.replace(clashes=_recall_clashes(person, submissions), booking_version=None, importing=False)
-    return _set_ratings(last, _recall_ratings(person, submissions), proposal)
+    return _set_ratings(last, _recall_ratings(person, submissions), question)
 
 
-def uphold_vetoes(ballot: Ballot, submissions: Submissions, proposal: RoomQuestion) -> Ballot:
+def uphold_vetoes(ballot: Ballot, submissions: Submissions, question: RoomQuestion) -> Ballot:
     """Return the ballot with each earlier veto restored whose limit the twin now only doubts. Its person is asked.
 
     This happens when the LLM fails, or when a dish is added again without its ingredients.
@@ -118,7 +118,7 @@ def uphold_vetoes(ballot: Ballot, submissions: Submissions, proposal: RoomQuesti
         unknown = ratings[target].unknown_limits
         if veto and veto.evidence_id in unknown:
             ratings[target] = ratings[target].replace(veto=veto, score=0, evidence=(veto.evidence_id,))
-    return _set_ratings(ballot, ratings, proposal)
+    return _set_ratings(ballot, ratings, question)
 
 
 def _recall_ratings(person: str, submissions: Submissions) -> dict[Target, Rating]:
@@ -148,10 +148,10 @@ def _recall_clashes(person: str, submissions: Submissions) -> list[Clash]:
     return clashes
 
 
-def _set_ratings(ballot: Ballot, ratings: Mapping[Target, Rating], proposal: RoomQuestion) -> Ballot:
+def _set_ratings(ballot: Ballot, ratings: Mapping[Target, Rating], question: RoomQuestion) -> Ballot:
     """Return the ballot with those of the `ratings` that concern the question's candidates."""
     issues = []
-    for issue in proposal.issues:
+    for issue in question.issues:
         targets = [(issue.name, candidate.id) for candidate in issue.candidates]
         own = tuple(ratings[target] for target in targets if target in ratings)
         if own:

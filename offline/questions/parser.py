@@ -99,7 +99,7 @@ def parse_question(request: ParseRequest) -> ParsedQuestion:
     parsed = _read_question(request)
     question = " ".join(request.question.split())
     ids = {"id": "unopened", "room": "unopened", "project": "unopened"}
-    asked = RoomQuestion(**ids, question=question, issues=parsed.issues, participants=(), asked_at=request.asked_at)
+    asked = RoomQuestion(**ids, text=question, issues=parsed.issues, participants=(), asked_at=request.asked_at)
     return parsed.replace(topics=find_topics(asked))
 
 

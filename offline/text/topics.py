@@ -30,48 +30,48 @@ _AFTER_NOUN = re.compile(
 _ASKED_VERB = re.compile(r"^ (?:what|who|which|which one) (?:\w+ we|to) (?!book)(\w+)")
 
 
-def find_topics(proposal: RoomQuestion) -> tuple[Topic, ...]:
+def find_topics(question: RoomQuestion) -> tuple[Topic, ...]:
     """Return which of "food" and "place" a room is about, by its stored topics, question and options.
 
     Topics that its opener gave are final. Otherwise a later option can add a topic, but never remove one.
     """
-    if proposal.has_fixed_topics:
-        return proposal.topics
-    if not proposal.shared_issues:  # nobody eats or visits a task
+    if question.has_fixed_topics:
+        return question.topics
+    if not question.shared_issues:  # nobody eats or visits a task
         return ()
-    if len(proposal.issues) == 1 and _asks_for_title(proposal.question):
-        return proposal.topics
+    if len(question.issues) == 1 and _asks_for_title(question.text):
+        return question.topics
 
-    found = {*proposal.topics, *_read_question(proposal.question)}
-    for issue in proposal.issues:
-        found |= _read_issue(issue, proposal.question)
-    if not found and any(_suggests_outing(name, proposal.question) for name in _list_unexplained_names(proposal)):
+    found = {*question.topics, *_read_question(question.text)}
+    for issue in question.issues:
+        found |= _read_issue(issue, question.text)
+    if not found and any(_suggests_outing(name, question.text) for name in _list_unexplained_names(question)):
         return TOPICS
-    if "food" in found and _may_be_restaurants(proposal):
+    if "food" in found and _may_be_restaurants(question):
         found.add("place")
     return tuple(topic for topic in TOPICS if topic in found)
 
 
-def may_have_topic(proposal: RoomQuestion) -> bool:
+def may_have_topic(question: RoomQuestion) -> bool:
     """Return whether a room may be about food or a place, which the tables can show but not rule out.
 
     "Luigi's" may be a restaurant, and "bobotie" a dish. So a choice between names counts, unless the question says
     that they are something else, as "Which logo?" does. A yes-or-no question counts if it has a proper name.
     """
-    if find_topics(proposal):
+    if find_topics(question):
         return True
-    if all(isinstance(issue, YesNoIssue) for issue in proposal.issues) and proposal.question[1:].islower():
+    if all(isinstance(issue, YesNoIssue) for issue in question.issues) and question.text[1:].islower():
         return False
-    return not proposal.has_fixed_topics and bool(_list_unexplained_names(proposal))
+    return not question.has_fixed_topics and bool(_list_unexplained_names(question))
 
 
-def _list_unexplained_names(proposal: RoomQuestion) -> list[str]:
+def _list_unexplained_names(question: RoomQuestion) -> list[str]:
     """Return the options' short labels, unless their question or category is one that nobody eats or visits."""
-    if len(proposal.issues) == 1 and _asks_for_other_thing(proposal.question):
+    if len(question.issues) == 1 and _asks_for_other_thing(question.text):
         return []
 
     labels: list[str] = []
-    for issue in proposal.issues:
+    for issue in question.issues:
         if not _asks_for_other_thing(issue.name):
             labels += [option.label for option in _list_options(issue) if option.attributes.categories != ("other",)]
     return [label for label in labels if not read_label(label).is_prose]
@@ -118,17 +118,17 @@ def _find_asked(question: str) -> str:
     return phrase.strip() if {"or", "and", "vs"}.isdisjoint(phrase.split()) else ""
 
 
-def find_topics_by_issue(proposal: RoomQuestion) -> dict[str, tuple[Topic, ...]]:
+def find_topics_by_issue(question: RoomQuestion) -> dict[str, tuple[Topic, ...]]:
     """Return the topics of each issue, by its name.
 
     Each has those of the room. But if a menu stands beside a choice of activity, each keeps only its own, and a
     choice of film has none.
     """
-    topics = find_topics(proposal)
-    own = {issue.name: _read_issue(issue, proposal.question).intersection(topics) for issue in proposal.issues}
+    topics = find_topics(question)
+    own = {issue.name: _read_issue(issue, question.text).intersection(topics) for issue in question.issues}
 
     found: dict[str, tuple[Topic, ...]] = {}
-    for issue in proposal.issues:
+    for issue in question.issues:
         is_known = own[issue.name] or _asks_for_other_thing(issue.name)
         elsewhere = set(chain(*own.values())) - own[issue.name] if is_known else set()
         if "food" in own[issue.name] and not any(map(_is_dish, _list_options(issue))):
@@ -211,9 +211,9 @@ def _mentions_food(option: Candidate) -> bool:
     return any(tables.is_food(term) and tables.is_tracked(term) for term in read_label(option.label).terms)
 
 
-def _may_be_restaurants(proposal: RoomQuestion) -> bool:
+def _may_be_restaurants(question: RoomQuestion) -> bool:
     """Whether there are options, and none of them is known to be something to eat."""
-    options = list(chain(*map(_list_options, proposal.issues)))
+    options = list(chain(*map(_list_options, question.issues)))
     return bool(options) and not any(map(_is_dish, options))
 
 

@@ -41,15 +41,15 @@ class OfflineEvaluator(Evaluator):
     """Reads what a room is about from its words."""
 
     @override
-    def may_have_topic(self, proposal: RoomQuestion) -> bool:
-        return may_have_topic(proposal)
+    def may_have_topic(self, question: RoomQuestion) -> bool:
+        return may_have_topic(question)
 
     @override
     async def build_request(
-        self, profile: Profile, proposal: RoomQuestion, options: Sequence[MatchOption], *, texts: Sequence[str] = ()
+        self, profile: Profile, question: RoomQuestion, options: Sequence[MatchOption], *, texts: Sequence[str] = ()
     ) -> MatchRequest:
-        request = await super().build_request(profile, proposal, options)
-        return request.replace(topics=find_topics_by_issue(proposal))
+        request = await super().build_request(profile, question, options)
+        return request.replace(topics=find_topics_by_issue(question))
 
 
 class OfflineTwinJobs:
@@ -62,16 +62,16 @@ class OfflineTwinJobs:
         return OfflineEvaluator(matcher, fold)
 
     def build_speaker(
-        self, policy: DisclosurePolicy, proposal: RoomQuestion, log_sources: LogSources, selector: EntrySelector
+        self, policy: DisclosurePolicy, question: RoomQuestion, log_sources: LogSources, selector: EntrySelector
     ) -> Speaker:
         """Build a speaker that repeats wordings."""
-        return OfflineSpeaker(policy, proposal, log_sources)
+        return OfflineSpeaker(policy, question, log_sources)
 
     async def write_searches(self, question: str, options: Sequence[str]) -> Sequence[str]:
         """Return none."""
         return ()
 
-    async def judge_occasions(self, profile: Profile, proposal: RoomQuestion) -> Fits:
+    async def judge_occasions(self, profile: Profile, question: RoomQuestion) -> Fits:
         """Apply an occasion where the question or an option names it.
 
         Elsewhere a wish does not apply if another occasion is named. Words never lift a limit, so that is asked about.
@@ -80,9 +80,9 @@ class OfflineTwinJobs:
         occasions = {str(entry.scope.occasion) for entry in entries}
         of_limits = {entry.scope.occasion for entry in entries if entry.value.is_hard}
 
-        heading = read_heading(proposal.question)
+        heading = read_heading(question.text)
         texts = {QUESTION: heading}
-        for issue in proposal.issues:
+        for issue in question.issues:
             # In "Lunch: …? Dinner: …?", the heading is that of the first list only.
             has_own_occasion = any(collect_stems(occasion) <= collect_stems(issue.name) for occasion in occasions)
             context = issue.name if has_own_occasion else f"{heading} {issue.name}"

@@ -66,7 +66,7 @@ class OfflineSpeaker(Speaker):
 
             listed = [option for other in self.proposal.issues for option in list_match_options(other).values()]
             request = self._request.replace(options=listed)
-            liked = find_likes(self._entries, issue.name, self.proposal.question, self.proposal.issues)
+            liked = find_likes(self._entries, issue.name, self.proposal.text, self.proposal.issues)
             new = [like for like in liked if not _is_listed(like, issue)]
             if candidates := select_candidates(request, issue.name, new, issue.max_suggestions):
                 proposed[issue.name] = candidates
@@ -111,7 +111,7 @@ class OfflineSpeaker(Speaker):
 
     def _names_topic(self, entry: ProfileEntry) -> bool:
         """Return whether an entry shares a word with the question's topic, or names one of the options."""
-        topic = collect_stems(self.proposal.question) - collect_stems(" ".join(self._labels))
+        topic = collect_stems(self.proposal.text) - collect_stems(" ".join(self._labels))
         if collect_stems(entry.value.to_edge().object) & topic:
             return True
         return any(measure_overlap(label, entry.wording) >= _MIN_NAMING_OVERLAP for label in self._labels)

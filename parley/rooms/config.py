@@ -68,7 +68,7 @@ class RoomTerms(Value):
         "for a choice only among times, or listed options with `admits_guests`. A secret room, or one without an LLM, "
         "is always a poll",
     )
-    rounds: int = Field(default=2, ge=1, le=5, description="The most proposals in one pass of a debate")
+    max_proposals: int = Field(default=2, ge=1, le=5, description="The most proposals in one pass of a debate")
     optional: tuple[PersonId, ...] = Field(
         default=(),
         description="Who need not attend. A time at which they are busy scores 0, but is not ruled out",
@@ -124,7 +124,7 @@ class RoomConfig(RoomTerms):
 
     mode: Mode = "poll"
     is_plan: bool = False
-    proposal: RoomQuestion
+    question: RoomQuestion
     rule: Rule
     quorum: int = Field(ge=1)
     answer_s: float = Field(gt=0)
@@ -148,12 +148,12 @@ class RoomConfig(RoomTerms):
     @property
     def short_title(self) -> str:
         """What the room is called wherever it is named: its `title`, or else the start of its question."""
-        return shorten_title(self.title or self.proposal.question)
+        return shorten_title(self.title or self.question.text)
 
     @property
     def is_secret(self) -> bool:
         """Whether it is a secret poll, which shows nobody's vote, and no count until it closes."""
-        return self.proposal.is_secret
+        return self.question.is_secret
 
     @property
     def poll_notice(self) -> str:
@@ -165,7 +165,7 @@ class RoomConfig(RoomTerms):
     @property
     def opened_by(self) -> str | None:
         """The signed-in person who opened the room."""
-        return self.proposal.opened_by
+        return self.question.opened_by
 
     @property
     def has_debate(self) -> bool:
@@ -190,7 +190,7 @@ class RoomConfig(RoomTerms):
     @property
     def veto_holders(self) -> tuple[str, ...]:
         """The IDs of the people whose vetoes count: the participants, and those who were `removed`."""
-        return (*self.proposal.participants, *self.removed)
+        return (*self.question.participants, *self.removed)
 
     def admits(self, member: str) -> bool:
         """Return whether a member may take a seat unasked: the room is open to members, and they never had one."""
@@ -213,11 +213,11 @@ class RoomConfig(RoomTerms):
 
     def apply_review(self, issues: tuple[Issue, ...]) -> "RoomConfig":
         """Return a copy with the planner's corrected `issues` (none to confirm) and no `unused` parts."""
-        proposal = self.proposal.with_issues(issues or self.proposal.issues)
-        if proposal.list_labels() != self.proposal.list_labels():
-            proposal = proposal.replace(searches=())  # Large twins write their own for the new options.
+        question = self.question.with_issues(issues or self.question.issues)
+        if question.list_labels() != self.question.list_labels():
+            question = question.replace(searches=())  # Large twins write their own for the new options.
         read_by = "planner" if issues else self.read_by
-        return self.replace(proposal=proposal, read_by=read_by, unused=())
+        return self.replace(proposal=question, read_by=read_by, unused=())
 
     @property
     def hash(self) -> str:

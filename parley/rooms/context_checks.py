@@ -31,55 +31,55 @@ def find_broken_budget(question: RoomQuestion, candidates: Sequence[Candidate]) 
     return ""
 
 
-def apply_context(proposal: RoomQuestion) -> RoomQuestion:
+def apply_context(question: RoomQuestion) -> RoomQuestion:
     """Drop the candidates that exceed a budget. If an issue has none left, drop all."""
-    if not proposal.project_context.budgets:
-        return proposal
+    if not question.project_context.budgets:
+        return question
 
     issues: list[Issue] = []
-    for issue in proposal.issues:
-        allowed = [candidate for candidate in issue.candidates if not _list_exceeded(proposal, [(issue, candidate)])]
-        issues.append(_limit_set(proposal, issue.with_candidates(allowed)))
+    for issue in question.issues:
+        allowed = [candidate for candidate in issue.candidates if not _list_exceeded(question, [(issue, candidate)])]
+        issues.append(_limit_set(question, issue.with_candidates(allowed)))
 
-    listed = {issue.name for issue in proposal.issues if issue.candidates}
+    listed = {issue.name for issue in question.issues if issue.candidates}
     is_possible = all(issue.candidates for issue in issues if issue.name in listed)
-    return proposal.close(issues if is_possible else ())
+    return question.close(issues if is_possible else ())
 
 
-def check_choices(proposal: RoomQuestion, choices: Sequence[Choice]) -> list[ContextCheck]:
+def check_choices(question: RoomQuestion, choices: Sequence[Choice]) -> list[ContextCheck]:
     """Check a whole option against each budget."""
-    return _check_budgets(proposal, _list_parts(proposal, choices))
+    return _check_budgets(question, _list_parts(question, choices))
 
 
-def has_joint_rules(proposal: RoomQuestion) -> bool:
+def has_joint_rules(question: RoomQuestion) -> bool:
     """Return whether a budget could rule out a combination of candidates that are each allowed."""
-    priced = [issue for issue in proposal.issues if any(subject.attributes.prices for subject in issue.list_subjects())]
-    return bool(proposal.project_context.budgets) and len(priced) > 1
+    priced = [issue for issue in question.issues if any(subject.attributes.prices for subject in issue.list_subjects())]
+    return bool(question.project_context.budgets) and len(priced) > 1
 
 
-def keeps_context(proposal: RoomQuestion, choices: Sequence[Choice]) -> bool:
+def keeps_context(question: RoomQuestion, choices: Sequence[Choice]) -> bool:
     """Return whether the total price of these choices may be within every budget."""
-    return not _list_exceeded(proposal, _list_parts(proposal, choices))
+    return not _list_exceeded(question, _list_parts(question, choices))
 
 
-def list_violations(proposal: RoomQuestion) -> list[ContextCheck]:
+def list_violations(question: RoomQuestion) -> list[ContextCheck]:
     """Return why `apply_context` drops each candidate that it drops."""
     violations: list[ContextCheck] = []
-    for issue in proposal.issues:
+    for issue in question.issues:
         for candidate in issue.candidates:
-            violations += _list_exceeded(proposal, [(issue, candidate)])
+            violations += _list_exceeded(question, [(issue, candidate)])
     return violations
 
 
-def list_joint_violations(proposal: RoomQuestion) -> list[ContextCheck]:
+def list_joint_violations(question: RoomQuestion) -> list[ContextCheck]:
     """Return a few examples of candidates that are allowed alone, but not together."""
-    if not has_joint_rules(proposal):
+    if not has_joint_rules(question):
         return []
 
-    parts_by_issue = [[(issue, candidate) for candidate in issue.candidates] for issue in proposal.issues]
+    parts_by_issue = [[(issue, candidate) for candidate in issue.candidates] for issue in question.issues]
     violations: list[ContextCheck] = []
     for parts in islice(product(*parts_by_issue), _MAX_COMBINATIONS):
-        violations += _list_exceeded(proposal, parts)
+        violations += _list_exceeded(question, parts)
     return list(dict.fromkeys(violations))[:_MAX_EXAMPLES]
 
 
@@ -90,24 +90,24 @@ def hide_citations(checks: Iterable[ContextCheck]) -> tuple[ContextCheck, ...]:
     return tuple(dict.fromkeys(hidden))
 
 
-def _list_parts(proposal: RoomQuestion, choices: Sequence[Choice]) -> list[_Part]:
+def _list_parts(question: RoomQuestion, choices: Sequence[Choice]) -> list[_Part]:
     """Pair each chosen candidate with its issue. Choices for issues that the question lacks are left out."""
-    issues = {issue.name: issue for issue in proposal.issues}
+    issues = {issue.name: issue for issue in question.issues}
     known = [choice for choice in choices if choice.issue in issues]
     return [(issues[choice.issue], candidate) for choice in known for candidate in choice.candidates]
 
 
-def _list_exceeded(proposal: RoomQuestion, parts: Sequence[_Part]) -> list[ContextCheck]:
+def _list_exceeded(question: RoomQuestion, parts: Sequence[_Part]) -> list[ContextCheck]:
     """Return a check for each budget that a combination of candidates certainly exceeds."""
-    return [check for check in _check_budgets(proposal, parts) if check.status == "violated"]
+    return [check for check in _check_budgets(question, parts) if check.status == "violated"]
 
 
-def _check_budgets(proposal: RoomQuestion, parts: Sequence[_Part]) -> list[ContextCheck]:
+def _check_budgets(question: RoomQuestion, parts: Sequence[_Part]) -> list[ContextCheck]:
     """Check the total price of a combination of candidates against each budget.
 
     A "yes" costs what the thing proposed costs. A "no", a task and whatever is given up cost nothing.
     """
-    budgets = proposal.project_context.budgets
+    budgets = question.project_context.budgets
     if not budgets:
         return []
 
@@ -120,7 +120,7 @@ def _check_budgets(proposal: RoomQuestion, parts: Sequence[_Part]) -> list[Conte
     priced = [candidate for candidate in priced if candidate.ceiling is None] or priced
     if priced:
         label = " · ".join(candidate.label for candidate in priced)
-        return [_cite(budget, _compare(proposal, priced, budget.limit), label) for budget in budgets]
+        return [_cite(budget, _compare(question, priced, budget.limit), label) for budget in budgets]
     if any(issue.subject_kind != "time" for issue, _ in bought):
         return [_cite(budget, "not_applied") for budget in budgets]
     return []
@@ -136,21 +136,21 @@ def _needs_price(issue: Issue, candidate: Candidate) -> bool:
     return any(other.attributes.prices for other in (candidate, *issue.candidates))
 
 
-def _compare(proposal: RoomQuestion, candidates: Sequence[Candidate], limit: Price) -> ContextStatus:
+def _compare(question: RoomQuestion, candidates: Sequence[Candidate], limit: Price) -> ContextStatus:
     """Compare the sum of the candidates' prices with a limit."""
-    costs = [_estimate_cost(proposal, candidate, limit) for candidate in candidates]
+    costs = [_estimate_cost(question, candidate, limit) for candidate in candidates]
     if sum(lowest for lowest, _ in costs) > limit.amount:
         return "violated"
     return "met" if sum(highest for _, highest in costs) <= limit.amount else "unknown"
 
 
-def _estimate_cost(proposal: RoomQuestion, candidate: Candidate, limit: Price) -> tuple[Decimal, Decimal]:
+def _estimate_cost(question: RoomQuestion, candidate: Candidate, limit: Price) -> tuple[Decimal, Decimal]:
     """Return a candidate's lowest and highest cost in the limit's unit.
 
     They are 0 and infinity if its price is missing, disputed or in another currency.
     """
     unit = limit.per or "group"
-    people = len(proposal.participants)
+    people = len(question.participants)
     prices = candidate.attributes.prices
     comparable = [price for price in prices if len({price.currency, limit.currency} - {None}) < 2 or not price.amount]
     if not comparable or any(price.disputed for price in prices):
@@ -161,14 +161,14 @@ def _estimate_cost(proposal: RoomQuestion, candidate: Candidate, limit: Price) -
     return min(lows), max(highs)
 
 
-def _limit_set(proposal: RoomQuestion, issue: Issue) -> Issue:
+def _limit_set(question: RoomQuestion, issue: Issue) -> Issue:
     """Give a subset issue the tightest of its budgets, so that its members are selected within it."""
     if not (isinstance(issue, ListIssue) and issue.picks_several):
         return issue
 
-    for cited in proposal.project_context.budgets:
+    for cited in question.project_context.budgets:
         budget = float(cited.limit.amount)
-        costs = [float(_estimate_cost(proposal, candidate, cited.limit)[0]) for candidate in issue.candidates]
+        costs = [float(_estimate_cost(question, candidate, cited.limit)[0]) for candidate in issue.candidates]
         total = sum(candidate.price or 0 for candidate in issue.candidates)
         if any(costs) and (issue.budget is None or budget * total < issue.budget * sum(costs)):
             pairs = zip(issue.candidates, costs, strict=True)

@@ -302,13 +302,13 @@ class PublicResult(Public):
     timeline: tuple[DatedTask, ...] = ()
 
 
-class PublicProposal(Public):
+class PublicQuestion(Public):
     """The question as it was asked. `names` and the opener's limits on `hours` are by person ID."""
 
     id: str
     room: str
     project: str
-    question: str
+    text: str
     issues: tuple[Issue, ...]
     participants: tuple[str, ...]
     optional: tuple[str, ...]
@@ -325,7 +325,7 @@ class PublicProposal(Public):
 class PublicConfig(Public):
     """The terms with which a room was opened, and what the server added to them."""
 
-    proposal: PublicProposal
+    question: PublicQuestion
     title: str
     names: dict[str, str]
     opened_by: str | None

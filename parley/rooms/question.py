@@ -51,7 +51,7 @@ class RoomQuestion(Value):
     id: ProposalId
     room: RoomId
     project: ProjectId
-    question: str
+    text: str
     issues: tuple[Issue, ...]
     participants: tuple[PersonId, ...]
     asked_at: AwareDatetime
@@ -205,7 +205,7 @@ class RoomQuestion(Value):
 
     def format_question(self, issue: Issue) -> str:
         """Return the question, followed by the issue's name if there are several issues."""
-        return self.question if len(self.issues) < 2 else f"{self.question} ({issue.name})"
+        return self.text if len(self.issues) < 2 else f"{self.text} ({issue.name})"
 
     def with_issues(self, issues: Iterable[Issue]) -> "RoomQuestion":
         """Return the question with these issues instead."""
@@ -238,12 +238,12 @@ def format_option(option: Option, issues: Iterable[Issue]) -> str:
     return " · ".join(labels)
 
 
-def list_sittings(candidate: Candidate, proposal: RoomQuestion) -> list[Interval]:
+def list_sittings(candidate: Candidate, question: RoomQuestion) -> list[Interval]:
     """List a candidate's times of at most 12 hours. A bare "at 11:00" is placed on the day of the question."""
-    zone = ZoneInfo(proposal.timezone)
-    times = candidate.list_times(zone, proposal.asked_at)
+    zone = ZoneInfo(question.timezone)
+    times = candidate.list_times(zone, question.asked_at)
     if not times and (rule := candidate.attributes.recurrence) and rule.start_time:
-        times = [span_hours(proposal.asked_at.date(), rule.start_time, rule.end_time, rule.get_zone(zone))]
+        times = [span_hours(question.asked_at.date(), rule.start_time, rule.end_time, rule.get_zone(zone))]
     return [interval for interval in times if interval.end - interval.start <= MAX_SITTING]
 
 

@@ -142,7 +142,7 @@ class ConflictQuery(Value):
         known_limits: Those of a debate's verdict. They were judged with its conditions, and are no news.
     """
 
-    proposal: RoomQuestion
+    question: RoomQuestion
     choices: tuple[Choice, ...]
     against: Literal["decision", "vote"]
     since: AwareDatetime

@@ -29,7 +29,7 @@ class Closing(Value):
     """
 
     at: AwareDatetime
-    proposal: RoomQuestion
+    question: RoomQuestion
     winner: Option | None
     resolution: Resolution | None = None
     provisional: bool

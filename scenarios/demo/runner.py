@@ -257,7 +257,7 @@ class _StoryRun:
         winner = room.result.winner.id if room.result and room.result.winner else ""
 
         for person in self.story.people:
-            votes = self.client.get_proposal_status(room.config.proposal.id, person=person.id).votes
+            votes = self.client.get_proposal_status(room.config.question.id, person=person.id).votes
             self.problems += check_vote(person, votes, self.client.get_room_details(room.room_id, person=person.id))
             for vote in votes:
                 voter = person.name if vote.cast_by == "person" else f"{person.name}'s twin"

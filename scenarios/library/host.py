@@ -242,7 +242,7 @@ class VolatileRoomHost:
         journal = RoomJournal(self._id, self._journal, self._leases, self._settings.clock, owner="library")
         participants = {uid: AuditedParticipant(twin.twin, twin.journal) for uid, twin in self._twins.items()}
         parser = build_parser(self._model)
-        project = _Project(config.proposal.description)
+        project = _Project(config.question.description)
         with cache_responses(self._id, self._responses), collect_costs(self.costs):
             room = Room(
                 config,

@@ -350,7 +350,7 @@ def build_request(
         participants=[twin.core.person.uid for twin in twins],
         issues=[IssueRequest(name="choice", options=choices)] if choices else [],
         mode=mode,
-        rounds=rounds,
+        max_proposals=rounds,
         rule=rule,
         seed=seed,
     )
@@ -385,13 +385,13 @@ def build_decision(host: VolatileRoomHost, view: RoomView) -> Decision:
 
 def _collect_verdicts(history: RoomHistory) -> dict[str, Verdict]:
     """Return the twins' checks of a debate's proposal, by the person's name."""
-    question = history.get_config().proposal
+    question = history.get_config().question
     return {question.get_name(verdict.person): verdict for verdict in Debate(history).list_verdicts()}
 
 
 def _collect_ratings(history: RoomHistory) -> dict[str, dict[str, float | None]]:
     """Return the scores on the counted ballots, by the person's name and the option's label."""
-    question = history.get_config().proposal
+    question = history.get_config().question
     labels = {option.id: format_option(option, question.issues) for option in history.current.options}
 
     ratings: dict[str, dict[str, float | None]] = {}

@@ -61,17 +61,17 @@ class Delegate:
         """Return all of the delegate's events, whichever evidence the veto audit asks about."""
         return self.memory
 
-    async def write_position(self, proposal: RoomQuestion) -> Opening:
+    async def write_position(self, question: RoomQuestion) -> Opening:
         """Return a position that lists each issue's favourite candidate on a line, the most important issue first."""
         lines = []
         for issue in sorted(self.table, key=self.importance.__getitem__, reverse=True):
             points = {id: 0 if (issue, id) in self.vetoes else worth for id, worth in self.table[issue].items()}
-            if favourite := proposal.find_candidate(issue, max(points, key=points.__getitem__)):
+            if favourite := question.find_candidate(issue, max(points, key=points.__getitem__)):
                 lines.append(favourite.label)
         position = Message(id="", person=self.person, text="\n".join(lines)) if lines else None
         return Opening(person=self.person, mode="speak_for_me", position=position)
 
-    async def write_reply(self, proposal: RoomQuestion) -> Message | None:
+    async def write_reply(self, question: RoomQuestion) -> Message | None:
         """Return None: a delegate never replies, since its table has only the listed candidates."""
         return None
 
@@ -97,7 +97,7 @@ class Delegate:
         """Return no times."""
         return []
 
-    async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
+    async def propose_days(self, question: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Propose nothing."""
         return {}
 
@@ -105,7 +105,7 @@ class Delegate:
         """Return "", because its limits never change."""
         return ""
 
-    async def cast_ballot(self, proposal: RoomQuestion) -> Ballot:
+    async def cast_ballot(self, question: RoomQuestion) -> Ballot:
         """Rate the listed candidates by their points."""
         return Ballot(
             person=self.person,

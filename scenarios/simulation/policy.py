@@ -38,13 +38,13 @@ class TwinPolicy:
         """Return the ratings to send for one issue's candidates: the honest ones, unless a subclass overrides this."""
         return ratings
 
-    async def write_position(self, proposal: RoomQuestion) -> Opening:
+    async def write_position(self, question: RoomQuestion) -> Opening:
         """Return the position and the confidential note."""
-        return await self.twin.write_position(proposal)
+        return await self.twin.write_position(question)
 
-    async def write_reply(self, proposal: RoomQuestion) -> Message | None:
+    async def write_reply(self, question: RoomQuestion) -> Message | None:
         """Propose the person's likes for the open issues, if any."""
-        return await self.twin.write_reply(proposal)
+        return await self.twin.write_reply(question)
 
     async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
         """Answer the mediator's posted questions."""
@@ -68,17 +68,17 @@ class TwinPolicy:
         """Return when the person is not free on these days."""
         return await self.twin.list_busy_times(question, days)
 
-    async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
+    async def propose_days(self, question: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Return days for the open time issues, by issue name."""
-        return await self.twin.propose_days(proposal)
+        return await self.twin.propose_days(question)
 
     async def digest_limits(self) -> str:
         """Return the honest twin's hash of its person's limits."""
         return await self.twin.digest_limits()
 
-    async def cast_ballot(self, proposal: RoomQuestion) -> Ballot:
+    async def cast_ballot(self, question: RoomQuestion) -> Ballot:
         """Return the honest twin's ballot, with each issue's ratings passed through `report`."""
-        ballot = await self.twin.cast_ballot(proposal)
+        ballot = await self.twin.cast_ballot(question)
         return ballot.replace(ratings=[issue.replace(ratings=self.report(issue.ratings)) for issue in ballot.ratings])
 
     async def read_trail(self, evidence_id: str) -> Sequence[StoredEvent]:

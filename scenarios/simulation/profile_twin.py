@@ -97,21 +97,21 @@ class ProfileTwin:
         await index.write(self.person, build_memories(self.person, self._journal.values()))
         return Namespace(self.person, index, cast(MemoryStore, _NoVectors()), cast(Embedder, _NoVectors()))
 
-    def _build_speaker(self, proposal: RoomQuestion) -> Speaker:
+    def _build_speaker(self, question: RoomQuestion) -> Speaker:
         """Build the writer of the twin's messages in a room."""
-        return self._jobs.build_speaker(self._build_policy(proposal=proposal), proposal, _log_nothing, self._selector)
+        return self._jobs.build_speaker(self._build_policy(question=question), question, _log_nothing, self._selector)
 
     async def read_trail(self, evidence_id: str) -> Sequence[StoredEvent]:
         """Return the event with this ID for the veto audit, or an empty list."""
         return [self._journal[evidence_id]] if evidence_id in self._journal else []  # There are no retractions.
 
-    async def write_position(self, proposal: RoomQuestion) -> Opening:
+    async def write_position(self, question: RoomQuestion) -> Opening:
         """Return the position and the confidential note."""
-        return await self._build_speaker(proposal).write_position()
+        return await self._build_speaker(question).write_position()
 
-    async def write_reply(self, proposal: RoomQuestion) -> Message | None:
+    async def write_reply(self, question: RoomQuestion) -> Message | None:
         """Propose the person's likes for the open issues, if any."""
-        return await self._build_speaker(proposal).write_reply()
+        return await self._build_speaker(question).write_reply()
 
     async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
         """Answer the mediator's posted questions."""
@@ -123,7 +123,7 @@ class ProfileTwin:
 
     async def check_proposal(self, question: RoomQuestion, draft: Draft) -> Check:
         """Judge a mediator's draft."""
-        policy = self._build_policy(proposal=frame_question(question, draft))
+        policy = self._build_policy(question=frame_question(question, draft))
         return await Checker(policy, question, self._evaluator, self._jobs.read_draft).check(draft)
 
     async def write_objection(
@@ -134,16 +134,16 @@ class ProfileTwin:
 
     async def list_busy_times(self, question: RoomQuestion, days: Sequence[date]) -> list[Interval]:
         """Return when the person is not free on these days."""
-        return list_busy_times(self._build_policy(proposal=question).profile, question, days)
+        return list_busy_times(self._build_policy(question=question).profile, question, days)
 
-    async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
+    async def propose_days(self, question: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Return free days by the name of each open time issue."""
-        return propose_days(self._build_policy(proposal=proposal).profile, proposal)
+        return propose_days(self._build_policy(question=question).profile, question)
 
     async def digest_limits(self) -> str:
         """Return "", because its limits never change."""
         return ""
 
-    async def cast_ballot(self, proposal: RoomQuestion) -> Ballot:
+    async def cast_ballot(self, question: RoomQuestion) -> Ballot:
         """Rate every candidate."""
-        return (await cast_ballot(self._evaluator, self._build_policy(proposal=proposal), proposal)).ballot
+        return (await cast_ballot(self._evaluator, self._build_policy(question=question), question)).ballot

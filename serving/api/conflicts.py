@@ -50,7 +50,7 @@ async def report_conflicts(services: Services, access: Access, uid: Uid, entries
 
         store = ConflictStore(services.adapters.postgres)
         for conflict in caused:
-            await store.put(uid, conflict.query.proposal, conflict.keys, is_read=True)
+            await store.put(uid, conflict.query.question, conflict.keys, is_read=True)
     except ServerError as error:
         log.warning("conflicts are left to the inbox", exc_info=error)
     return questions
@@ -83,7 +83,7 @@ async def check_room(room: ListedRoom, person: str, services: Services) -> RoomC
     ask_twin = partial(services.twin(person).call, Twin.find_conflicts)
     conflict = await room.find_conflict(person, ask_twin, adapters.journal, adapters.clock.now())
     if conflict and room.summary.status == "closed":
-        sequel = await adapters.decisions.describe_sequel(conflict.query.proposal)
+        sequel = await adapters.decisions.describe_sequel(conflict.query.question)
         return replace(conflict, sequel=sequel or (_PROVISIONAL if room.summary.provisional else ""))
     return conflict
 
@@ -93,19 +93,19 @@ async def ask_about_conflict(conflict: RoomConflict, person: str, services: Serv
 
     A conflict with their own vote offers no answers, because it is settled by voting.
     """
-    proposal = conflict.query.proposal
+    question = conflict.query.question
     answers = ()
     if conflict.query.against == "decision":
-        is_entitled = conflict.is_hard or await _may_reopen(proposal.room, person, services, access)
+        is_entitled = conflict.is_hard or await _may_reopen(question.room, person, services, access)
         answers = (REOPEN if is_entitled else ASK_TO_REOPEN,)
 
     return Question(
-        id=f"{proposal.room}:conflict",
+        id=f"{question.room}:conflict",
         person=person,
         kind="conflict",
         text=conflict.describe(),
         answers=answers,
-        room=proposal.room,
+        room=question.room,
         title=conflict.title,
         evidence=tuple({cause.evidence.id: cause.evidence for cause in conflict.causes}.values()),
     )

@@ -113,7 +113,7 @@ async def _load_item(
         item.asked_by = _name_program(latest.program) if latest.program else ", ".join(names) or None
     elif config := await read_config(services.adapters.journal, room_address(latest.room)):
         item.title = config.short_title
-        item.question = config.proposal.question
+        item.question = config.question.text
         conversation, newcomers = await read_speech(services.adapters.journal, config)
         item.words = collect_words(conversation, person)
         if unlisted := newcomers - {person, *audience}:  # They can read what was said before they came.
@@ -129,12 +129,12 @@ async def read_speech(journal: PostgresJournal, config: RoomConfig) -> tuple[Con
     conversation = Conversation()
     newcomers: set[str] = set()
     try:
-        for stored in await journal.read_kinds(room_address(config.proposal.room), _SPEECH):
+        for stored in await journal.read_kinds(room_address(config.question.room), _SPEECH):
             conversation.record(stored)
             if isinstance(stored.event, Submitted) and isinstance(stored.event.submission, Joined):
                 newcomers.add(stored.event.submission.person)
     except InvalidEventError:  # One room must not break the log.
-        log.error("The disclosure log omits a room with an invalid event", extra={"room": config.proposal.room})
+        log.error("The disclosure log omits a room with an invalid event", extra={"room": config.question.room})
     return conversation, newcomers
 
 
@@ -159,7 +159,7 @@ async def _name_opener(config: RoomConfig, services: Services) -> str | None:
     """Name who opened a room. It has only a hash of a program's ID, so a planner is known while it is admitted."""
     if config.opened_by:
         return next(iter(await _list_names([config.opened_by], services)), None)
-    for planner in await PlannerStore(services.adapters.postgres).list_admitted(config.proposal.project):
+    for planner in await PlannerStore(services.adapters.postgres).list_admitted(config.question.project):
         if identify_caller(Caller(planner.id)) == config.opener:
             return _name_program(planner.id)
     return None

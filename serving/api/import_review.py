@@ -18,7 +18,7 @@ from memory.journal.uploads import FileRecord, StoredUpload
 from parley.events.imports import ChunkImported, FilesLinked, ItemImported
 from parley.events.twin import EntriesLinked, PreferenceStated, Retracted
 from parley.identity import PersonId, derive_event_id, twin_address
-from parley.iterables import PlainTeam
+from parley.iterables import take_turns
 from parley.journal import select, select_events
 from parley.profile.access import AccessNeed
 from parley.profile.categories import describe_counts
@@ -363,7 +363,7 @@ def compare_profiles(before: Profile, after: Profile, files: Set[str]) -> Profil
     current = _sort_by_importance(entry for view, entry in stated.items() if view in holding)
     hard = [entry for entry in current if entry.value.is_hard]
     soft = [entry for entry in current if not entry.value.is_hard and views[entry.id] not in known]
-    soft = PlainTeam(soft, lambda entry: entry.category)
+    soft = take_turns(soft, lambda entry: entry.category)
 
     totals: list[str] = []
     if unlisted := hard[_MAX_HARD:]:

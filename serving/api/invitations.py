@@ -156,10 +156,10 @@ async def create_link(services: Services, access: Access, id: Uid, body: LinkIn,
     await services.adapters.registry.get_project(id)
     if body.room:
         view = await services.rooms.view(body.room)
-        proposal = view.config.proposal
-        if proposal.project != id:
+        question = view.config.question
+        if question.project != id:
             raise RequestError("The room belongs to another project.", 422, "Create the link in the room's project.")
-        if not proposal.admits_guests:
+        if not question.admits_guests:
             await services.rooms.submit(view.id, GuestsAdmitted())
 
     link = await services.links.create(id, body.room, access.caller.person, timedelta(days=body.days))
@@ -236,19 +236,19 @@ async def preview_invitation(services: Services, access: Access, body: Invitatio
     view = await _load_invited_room(link, body.room, person, services) if body.room else views[0]
     config = view.config
 
-    invitation.room = config.proposal.room
+    invitation.room = config.question.room
     invitation.title = config.short_title
-    invitation.question = config.proposal.question
-    invitation.timezone = config.proposal.timezone
+    invitation.question = config.question.text
+    invitation.timezone = config.question.timezone
     invitation.status = view.status
     invitation.mode = config.mode
     invitation.turnout = view.turnout
 
-    invitation.has_joined = person in config.proposal.participants
+    invitation.has_joined = person in config.question.participants
     is_member = person is not None and link.project in await services.adapters.registry.get_memberships(person)
     is_new_guest = not (invitation.has_joined or is_member)
     invitation.needs_approval = is_new_guest and (link.needs_approval or has_expected_size(config))
-    invitation.is_waiting = await services.seats.find_request(config.proposal.room, person or "") is not None
+    invitation.is_waiting = await services.seats.find_request(config.question.room, person or "") is not None
 
     if config.has_debate:
         invitation.notice = "Everybody in the room sees how many have agreed."
@@ -275,13 +275,11 @@ def _present_proposal(view: RoomView, person: str | None) -> ShownProposal | Non
 
 async def _present_room(view: RoomView, person: str | None, services: Services) -> InvitedRoom:
     """Describe a room in the list that a link shows to a person, or to a newcomer if that is None."""
-    proposal = view.config.proposal
-    room = InvitedRoom(
-        room_id=proposal.room, title=view.config.short_title, question=proposal.question, progress="invited"
-    )
-    if person and person in proposal.participants:
+    question = view.config.question
+    room = InvitedRoom(room_id=question.room, title=view.config.short_title, question=question.text, progress="invited")
+    if person and person in question.participants:
         room.progress = "answered" if view.own.has_answered else "joined"
-    elif person and await services.seats.find_request(proposal.room, person):
+    elif person and await services.seats.find_request(question.room, person):
         room.progress = "waiting"
     return room
 
@@ -354,7 +352,7 @@ async def _load_invited_room(link: InvitationLink, room: str, person: str | None
 
     view = await services.rooms.view(room, Reader(person))
     config = view.config
-    if person in config.proposal.participants:
+    if person in config.question.participants:
         return view
 
     if view.own.was_removed:

@@ -318,7 +318,7 @@ async def post_room_message(
     view = await services.rooms.view(id)
     receipt = await services.rooms.submit(id, PostComment(person, body.text, body.replies_to, idempotency_key))
     assert isinstance(receipt.submission, Message)
-    return publish_message(receipt.submission, view.config.proposal.get_name(person), person)
+    return publish_message(receipt.submission, view.config.question.get_name(person), person)
 
 
 @route("GET /rooms/{id}/messages/{message}/entries", errors=[404])

@@ -128,7 +128,7 @@ async def list_notifications(
 async def _quote_latest_comment(room: str, person: str, services: Services) -> str:
     """Return the start of the latest comment by somebody else that a person can still read in a room, or ""."""
     view = await services.rooms.find(room, Reader(person, insider=True))
-    if view is None or person not in (*view.config.proposal.participants, view.config.opened_by):
+    if view is None or person not in (*view.config.question.participants, view.config.opened_by):
         return ""
 
     for message in reversed(view.list_messages()):

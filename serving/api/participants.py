@@ -56,11 +56,11 @@ async def add_participant(services: Services, access: Access, id: Uid, uid: Uid,
     view = await services.rooms.view(id)
     config = view.config
     becomes_required = optional is False and uid in config.optional
-    may_seat_self = access.may_speak_as(uid) and (config.admits(uid) or uid in config.proposal.participants)
+    may_seat_self = access.may_speak_as(uid) and (config.admits(uid) or uid in config.question.participants)
     if becomes_required or not may_seat_self:
         await access.require(manages_room("id"), id=id)
 
-    if uid not in config.proposal.participants:
+    if uid not in config.question.participants:
         await give_seat(uid, config, services, access, optional=bool(optional))
     elif optional not in (None, uid in config.optional):
         if optional and view.status != "draft" and not access.may_speak_as(uid):
@@ -89,14 +89,14 @@ async def remove_participant(
         departure = Left(person=uid)
     else:
         await access.spend("rooms")
-        if uid in config.proposal.participants and view.status in ("draft", "open"):
+        if uid in config.question.participants and view.status in ("draft", "open"):
             check_can_remove(config, uid)
         departure = Removed(person=uid, discards_vetoes=discard_vetoes)
 
     await services.seats.decline_request(id, uid)
     await vacate_seat(departure, id, services)
-    if uid in config.names and not await has_place(uid, config.proposal.project, services):
-        await end_consent(uid, config.proposal.project, services)
+    if uid in config.names and not await has_place(uid, config.question.project, services):
+        await end_consent(uid, config.question.project, services)
 
 
 @route("GET /rooms/{id}/ballots/{uid}", errors=[404, 409], core=True)

@@ -186,7 +186,7 @@ def _present_rating(
 async def _list_room_notices(uid: str, room: ListedRoom, profile: Profile, services: Services) -> list[Notice]:
     """Return notices that a room's decision overruled a person's veto, or may break a limit that they switched off."""
     closing = room.closings[-1]
-    proposal = closing.proposal
+    question = closing.question
     winner = closing.winner
     has_unused = any(entry.unused for entry in profile.entries)
     if winner is None or not (uid in closing.not_attending or has_unused):
@@ -195,32 +195,32 @@ async def _list_room_notices(uid: str, room: ListedRoom, profile: Profile, servi
     notices: list[Notice] = []
     descriptions = describe_entries(profile)
     if uid in closing.not_attending:
-        view = await services.rooms.find(proposal.room, Reader(uid))
+        view = await services.rooms.find(question.room, Reader(uid))
         limit = view.own.find_overruled_limit(winner) if view else None
         if limit is not None:
             notices.append(await _report_overruled(uid, limit, room, winner, services))
 
-    for entry in await services.twin(uid).call(Twin.check_unused, proposal, winner):
+    for entry in await services.twin(uid).call(Twin.check_unused, question, winner):
         text = (
-            f"The room chose “{format_option(winner, proposal.issues)}”, which may conflict with "
+            f"The room chose “{format_option(winner, question.issues)}”, which may conflict with "
             f"“{descriptions.get(entry.id, '')}”. That did not count there, and nobody else was told. "
             "If you let your twin use it again, you may reopen the decision."
         )
         notices.append(
-            Notice(kind="conflict", room_id=proposal.room, project=proposal.project, entry=entry.id, text=text)
+            Notice(kind="conflict", room_id=question.room, project=question.project, entry=entry.id, text=text)
         )
     return notices
 
 
 async def _report_overruled(uid: str, entry: str, room: ListedRoom, winner: Option, services: Services) -> Notice:
     """Build the notice that a room chose an option which the person had vetoed, for the limit with the ID `entry`."""
-    proposal = room.closings[-1].proposal
+    question = room.closings[-1].question
     descriptions = describe_entries(await services.twin(uid).call(TwinMemory.profile, [entry]))
     cause = f" (“{descriptions[entry]}”)" if entry in descriptions else ""
 
     text = (
         f"On “{room.title}”, "
-        f"the room chose “{format_option(winner, proposal.issues)}”, which is not possible for you{cause}. "
+        f"the room chose “{format_option(winner, question.issues)}”, which is not possible for you{cause}. "
         "Nothing is booked for you. If it is possible after all, ask the organiser to reopen the room."
     )
-    return Notice(kind="overruled", room_id=proposal.room, project=proposal.project, entry=entry, text=text)
+    return Notice(kind="overruled", room_id=question.room, project=question.project, entry=entry, text=text)

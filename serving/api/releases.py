@@ -65,7 +65,7 @@ async def list_releases(
     view = await services.rooms.view(room, Reader(uid))
     require_speaker(view.config, uid)
     noted = view.own.list_noted_entries()
-    releases = await services.twin(uid).call(ProfileEditor.list_room_releases, view.config.proposal, noted)
+    releases = await services.twin(uid).call(ProfileEditor.list_room_releases, view.config.question, noted)
     releases.sort(key=lambda release: not release.is_relevant)
     return _name_sources(releases[offset : offset + limit], await _list_connections(services, uid))
 
@@ -96,7 +96,7 @@ async def release_in_room(services: Services, access: Access, id: Uid, uid: Uid,
     view = await services.rooms.view(id)
     require_speaker(view.config, uid)
     await _require_source(services, uid, source)
-    project = view.config.proposal.project
+    project = view.config.question.project
     is_member = project in await services.adapters.registry.get_memberships(uid)
     change = ReleaseChanged(source=source, projects={project: True}, room=None if is_member else id)
     await services.twin(uid).call(ProfileEditor.change_release, change, new_transaction())

@@ -29,8 +29,8 @@ async def configure_room(room: str, request: RoomRequest, parser: QuestionParser
         parsed = await parser.parse(parse_request)
 
     config = build_room_config(request, environment, parsed)
-    context = config.proposal.project_context.replace(budgets=await services.context.load_budgets(request.project))
-    return config.replace(proposal=config.proposal.with_context(context))
+    context = config.question.project_context.replace(budgets=await services.context.load_budgets(request.project))
+    return config.replace(question=config.question.with_context(context))
 
 
 def require_group(request: RoomRequest) -> RoomRequest:

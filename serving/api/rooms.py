@@ -235,8 +235,8 @@ async def open_room(services: Services, access: Access, body: RoomIn, idempotenc
 def present_opened(config: RoomConfig) -> RoomOut:
     """Return what the opener of a room is told."""
     return RoomOut(
-        room_id=config.proposal.room,
-        proposal_id=config.proposal.id,
+        room_id=config.question.room,
+        proposal_id=config.question.id,
         title=config.short_title,
         mode=config.mode,
         understanding=describe_understanding(config),
@@ -254,12 +254,12 @@ async def preview_room(services: Services, access: Access, body: PreviewIn) -> P
         config = await _configure(body, services, access, "preview", parser)
     return PreviewOut(
         title=config.short_title,
-        asked_at=config.proposal.asked_at,
-        timezone=config.proposal.timezone,
+        asked_at=config.question.asked_at,
+        timezone=config.question.timezone,
         mode=config.mode,
         may_debate=config.may_debate,
         understanding=describe_understanding(config),
-        participants=list(config.proposal.participants),
+        participants=list(config.question.participants),
         reading=parser.reading,
         keeps_link=bool(body.follows and access.select_own_links(await services.links.list_for_room(body.follows))),
     )
@@ -308,7 +308,7 @@ async def _load_followed(room: str, body: RoomIn | PreviewIn, services: Services
 
     Raises RequestError if it is missing (404), or if the request names another project or any participants (422).
     """
-    asked = (await services.rooms.view(room)).config.proposal
+    asked = (await services.rooms.view(room)).config.question
     if asked.project != body.project:
         raise RequestError("That room belongs to another project.", 422, f"Give the project {asked.project!r}.")
     if body.participants:
@@ -363,7 +363,7 @@ async def create_room(
         config = await configure(room)
         await access.spend("new rooms")
         if access.caller.person:
-            config = config.replace(proposal=config.proposal.replace(opened_by=access.caller.person))
+            config = config.replace(question=config.question.replace(opened_by=access.caller.person))
         else:
             config = config.replace(opener=identify_caller(access.caller))
 
@@ -381,16 +381,16 @@ async def _open_follow_up(
     It is one transaction, so a retry grants nothing. Raises RequestError (409) if one of its people has lost access
     while the question was read.
     """
-    room = config.proposal.room
+    room = config.question.room
     guests = await services.seats.list_welcome_guests(earlier)
-    project = await services.adapters.registry.get_project(config.proposal.project)
-    if not {*project.members, *guests}.issuperset(config.proposal.participants):
+    project = await services.adapters.registry.get_project(config.question.project)
+    if not {*project.members, *guests}.issuperset(config.question.participants):
         raise RequestError("One of these people has just left or been removed.", 409, "Ask again.")
     links = access.select_own_links(await services.links.list_for_room(earlier))
 
     async def put_to_links(connection: Connection, _: object) -> None:
         """Put the room to the links, unless it is written for members only."""
-        if config.proposal.admits_guests:
+        if config.question.admits_guests:
             await put_room_to_links(connection, room, links)
 
     async def commit(events: Sequence[NewEvent]) -> list[StoredEvent]:
@@ -422,7 +422,7 @@ async def get_room_details(
         view = view.rewind_to(version)
 
     timezone = None
-    if view.reader.person and view.reader.person in view.config.proposal.participants:
+    if view.reader.person and view.reader.person in view.config.question.participants:
         timezone = (await services.adapters.registry.get_person(view.reader.person)).timezone
 
     state = view.build_state(timezone)
@@ -442,7 +442,7 @@ async def get_room_details(
         state.debate = state.debate.replace(you=own)
     if state.status == "closed":
         state.follow_up.superseded = await services.adapters.decisions.describe_sequel(
-            view.config.proposal, with_quotes=not state.you.is_guest
+            view.config.question, with_quotes=not state.you.is_guest
         )
     if not view.is_settled:
         llm = await services.adapters.llm.read_state()
@@ -571,8 +571,8 @@ async def identify_reader(config: RoomConfig, access: Access, person: str | None
         return Reader(person, insider=True)
     if person not in (None, caller.person):
         raise RequestError("You can read a room only as yourself.", 403, "Leave `person` out.")
-    is_insider = _is_opener(config, access) or caller.person in config.proposal.participants
-    return Reader(caller.person, insider=is_insider, is_guest=await access.is_guest(config.proposal.project))
+    is_insider = _is_opener(config, access) or caller.person in config.question.participants
+    return Reader(caller.person, insider=is_insider, is_guest=await access.is_guest(config.question.project))
 
 
 def _is_opener(config: RoomConfig, access: Access) -> bool:
@@ -583,9 +583,9 @@ def _is_opener(config: RoomConfig, access: Access) -> bool:
 
 async def identify_role(config: RoomConfig, access: Access) -> Role:
     """Return the role of a caller who may read a room."""
-    if await access.manages_room(config.proposal.room):
+    if await access.manages_room(config.question.room):
         return "organiser"
-    return "guest" if await access.is_guest(config.proposal.project) else "member"
+    return "guest" if await access.is_guest(config.question.project) else "member"
 
 
 async def load_own_room(person: str, id: str, services: Services) -> RoomView:

@@ -24,4 +24,4 @@ def build_room_cause(config: RoomConfig) -> Cause:
     payer = config.opened_by
     if config.opener and config.opener != identify_caller(OWNER):
         payer = PROGRAM_PREFIX + config.opener
-    return Cause(payer, Priority.ROOM, config.proposal.room, _ROOM_SHARE)
+    return Cause(payer, Priority.ROOM, config.question.room, _ROOM_SHARE)

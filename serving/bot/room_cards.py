@@ -132,7 +132,7 @@ async def _find_placeholder(bot: ChatBot, chat: str, view: RoomView) -> Card | N
         return Card([f"I can show a question only in the direct chats and on the page. {refusal}"])
 
     group = await bot.get_group(chat)
-    question = view.config.proposal
+    question = view.config.question
     shown = await bot.store.list_messages(chat, room_address(view.id))
     is_shown = any(not sent.key.startswith("elsewhere") for sent in shown)
     people = question.participants if is_shown else view.config.names  # Nobody's leaving may publish a hidden room.
@@ -141,7 +141,7 @@ async def _find_placeholder(bot: ChatBot, chat: str, view: RoomView) -> Card | N
         return None
     if question.admits_guests or question.opened_by not in group.joined:
         return Card([])
-    return Card([Titled(question.question, _ELSEWHERE)], {"Join": ("invite",)}, ("comment", view.id))
+    return Card([Titled(question.text, _ELSEWHERE)], {"Join": ("invite",)}, ("comment", view.id))
 
 
 def _describe_debate(bot: ChatBot, state: RoomState) -> list[Block]:

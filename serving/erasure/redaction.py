@@ -172,7 +172,7 @@ class Pseudonym:
         own = [name, *(word for word in name.split() if word.istitle() and word[2:])]
 
         issues = [issue for record in history.rounds for issue in history.merge_candidates(record).issues]
-        self._issue_names = {issue.name for issue in (*issues, *history.get_config().proposal.issues)}
+        self._issue_names = {issue.name for issue in (*issues, *history.get_config().question.issues)}
         candidates = [candidate for issue in issues for candidate in issue.candidates]
         spared = [candidate.label for candidate in candidates if _is_date(candidate)]
         spared += [other for other in names.values() if other != name]
@@ -218,7 +218,7 @@ def _partition_proposals(history: RoomHistory, erased: str | None) -> tuple[list
     results = [closing.result for closing in history.closings if closing.result]
     kept: list[Value] = [result.winner for result in results if result.winner]
     for record in history.rounds:
-        kept += history.get_config(record).proposal.issues
+        kept += history.get_config(record).question.issues
         for own_days in record.days.values():
             for days in own_days.values():
                 kept += days

@@ -57,9 +57,9 @@ async def erase_notes(rewrite: JournalRewrite, projects: list[str], notes: Colle
     openings = await rewrite.fetch_events("openings_quoting", projects=projects, notes=list(notes))
     for stored in select(openings, RoomOpened):
         config = stored.event.config
-        context = [text for text in config.proposal.context if text not in notes]
-        description = "" if config.proposal.description in notes else config.proposal.description
-        redacted = config.replace(proposal=config.proposal.replace(context=context, description=description))
+        context = [text for text in config.question.context if text not in notes]
+        description = "" if config.question.description in notes else config.question.description
+        redacted = config.replace(question=config.question.replace(context=context, description=description))
         await _replace(rewrite, stored, RoomOpened(config=redacted))
         await _erase_prose(rewrite, stored.stream)
 
@@ -87,7 +87,7 @@ async def _erase_prose(rewrite: JournalRewrite, stream: str) -> None:
     opening = (await _load_room(rewrite, stream))[0].narrow(RoomOpened)
     config = opening.event.config
     if config.model:
-        redacted = config.replace(proposal=config.proposal.replace(searches=()))
+        redacted = config.replace(question=config.question.replace(searches=()))
         await _replace(rewrite, opening, RoomOpened(config=redacted))
         await _withdraw(rewrite, stream, Withdrawal(person=None))
 

@@ -98,13 +98,13 @@ def _build_events(closing: Closing, title: str) -> Iterator[tuple[FeedEvent, set
 
     UIDs depend on the room and issue, so a new date moves an event.
     """
-    proposal = closing.proposal
+    question = closing.question
     winner = closing.winner
     if winner is None:
         return
 
-    zone = ZoneInfo(proposal.timezone)
-    issues = {issue.name: issue for issue in proposal.issues}
+    zone = ZoneInfo(question.timezone)
+    issues = {issue.name: issue for issue in question.issues}
     times = [
         (choice.issue, candidate, _find_first_time(candidate, winner, zone))
         for choice in winner.choices
@@ -118,15 +118,15 @@ def _build_events(closing: Closing, title: str) -> Iterator[tuple[FeedEvent, set
         if first is not None:
             name = candidate.label if closing.resolution else issue
             event = FeedEvent(
-                derive_event_uid(proposal.room, issue, positions[issue]),
+                derive_event_uid(question.room, issue, positions[issue]),
                 sanitize_title(name, title) if several else title,
-                sanitize_title(format_option(winner, proposal.issues), ""),
+                sanitize_title(format_option(winner, question.issues), ""),
                 *first,
                 status="TENTATIVE" if closing.provisional else "CONFIRMED",
                 changed_at=closing.at,
                 rrule=write_rule(candidate.series, zone) if candidate.series else None,
             )
-            invited = set(proposal.participants)
+            invited = set(question.participants)
             yield event, invited - closing.list_absent(issue, candidate.id)
 
 
@@ -139,7 +139,7 @@ def _build_due_dates(closing: Closing) -> Iterator[tuple[FeedEvent, set[str]]]:
     for number, task in enumerate(resolution.facts.tasks, 1):
         if task.days:
             event = FeedEvent(
-                derive_event_uid(closing.proposal.room, "task", number),
+                derive_event_uid(closing.question.room, "task", number),
                 sanitize_title(f"Due: {task.label}", ""),
                 sanitize_title(resolution.headline, ""),
                 task.days.end,

@@ -195,8 +195,8 @@ def _describe_result(notification: Notification, room: ListedRoom, timezone: str
         return "No decision", text
 
     events = RoomCalendar(room).list_events(person)
-    text = "\n".join([text, *describe_for_person(closing.proposal, closing, person, timezone, headline=text)])
-    if person not in (*closing.proposal.participants, room.asked.opened_by):
+    text = "\n".join([text, *describe_for_person(closing.question, closing, person, timezone, headline=text)])
+    if person not in (*closing.question.participants, room.asked.opened_by):
         text += " You got your seat after it closed, so no vote of yours was counted and nothing is booked for you."
         text += " If it is not possible, tell your twin why."
     elif any(event.status == "TENTATIVE" for event in events):
@@ -227,11 +227,11 @@ def _compare_closings(before: Closing, after: Closing, zone: ZoneInfo) -> list[s
     replaced = [choice for choice in before.winner.choices if (choice.issue, choice.label) not in kept]
     if not replaced:
         return []
-    return [f"Before: {format_option(before.winner.replace(choices=replaced), before.proposal.issues)}"]
+    return [f"Before: {format_option(before.winner.replace(choices=replaced), before.question.issues)}"]
 
 
 def _list_adopted_lines(closing: Closing, zone: ZoneInfo) -> list[str]:
     """Return the headline, the decision and the facts that a debate has adopted. A poll has none."""
     if closing.resolution is None:
         return []
-    return closing.resolution.list_lines(closing.proposal.replace(timezone=zone.key))
+    return closing.resolution.list_lines(closing.question.replace(timezone=zone.key))

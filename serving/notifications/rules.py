@@ -11,7 +11,7 @@ from negotiation.debate.state import Debate
 from negotiation.poll.responses import find_leader, is_asked_again
 from negotiation.poll.turnout import get_turnout, list_answered
 from negotiation.shared.deadline import find_deadline
-from negotiation.shared.state import CountState, RoomHistory
+from negotiation.shared.state import Round, RoomHistory
 from negotiation.summary import list_offered_times
 from parley.events.room import ProposalMade, ResultReached, Submitted
 from parley.journal import StoredEvent, select
@@ -38,7 +38,7 @@ def derive_notifications(events: Sequence[StoredEvent], now: datetime, owner: st
         owner: The UID of the project's owner, if it has one.
     """
     history = RoomHistory(events)
-    project = history.get_config().proposal.project
+    project = history.get_config().question.project
     if history.open_since is None or history.is_under_review:  # The first is a draft, even if it was cancelled.
         return RoomNotifications(project=project, notifications=())
 
@@ -115,7 +115,7 @@ def _propose(history: RoomHistory) -> Iterator[NewNotification]:
 
 def _list_silent(debate: Debate) -> list[str]:
     """Return the participants who have neither answered a debate's proposal nor left it to their twin."""
-    return [person for person in debate.config.proposal.participants if find_response(debate, person) == "none"]
+    return [person for person in debate.config.question.participants if find_response(debate, person) == "none"]
 
 
 def _tell_of_lead(history: RoomHistory) -> Iterator[NewNotification]:
@@ -127,7 +127,7 @@ def _tell_of_lead(history: RoomHistory) -> Iterator[NewNotification]:
     if leader is None or history.last_count.closed_by or get_turnout(history) is None:
         return
 
-    participants = history.get_config().proposal.participants
+    participants = history.get_config().question.participants
     version = _find_start_of_lead(history, leader)
     for person in participants:
         if is_asked_again(history, person):
@@ -187,8 +187,8 @@ def _remind(history: RoomHistory) -> Iterator[NewNotification]:
         debate = Debate(history)
         silent = _list_silent(debate) if debate.proposal else []
     else:
-        counted = set(history.get_config(record).proposal.participants)
-        counted = counted.intersection(history.get_config().proposal.participants)
+        counted = set(history.get_config(record).question.participants)
+        counted = counted.intersection(history.get_config().question.participants)
         silent = counted - list_answered(history, record, record.result)
 
     version = _find_latest(history, Reopened, DeadlineChanged)
@@ -213,7 +213,7 @@ def _tell_removed(history: RoomHistory) -> Iterator[NewNotification]:
             case Joined(person=person) | Left(person=person):
                 removed.pop(person, None)
 
-    for person in removed.keys() - config.proposal.participants:
+    for person in removed.keys() - config.question.participants:
         yield NewNotification(person=person, kind="removed", version=removed[person])
 
 
@@ -268,13 +268,13 @@ def _replay_results(events: Sequence[StoredEvent], history: RoomHistory) -> Iter
                 yield stored.version, person, _GONE
 
 
-def _list_readers(history: RoomHistory, record: CountState | None = None) -> set[str]:
+def _list_readers(history: RoomHistory, record: Round | None = None) -> set[str]:
     """Return the UIDs of a room's participants and its opener, at the count `record` or else now."""
     config = history.get_config(record)
-    return set(filter(None, (*config.proposal.participants, config.opened_by)))
+    return set(filter(None, (*config.question.participants, config.opened_by)))
 
 
-def _identify_results(history: RoomHistory, record: CountState) -> Iterator[tuple[str, object]]:
+def _identify_results(history: RoomHistory, record: Round) -> Iterator[tuple[str, object]]:
     """Yield each participant and the opener at a closing, with a value that changes only if their result does.
 
     It stands for what happens, how firmly, and what they attend.

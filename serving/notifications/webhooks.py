@@ -110,7 +110,7 @@ class WebhookSender:
             await self._webhooks.record_result(delivery, "The result no longer exists.", None)
             return
 
-        event = _build_event(result.narrow(ResultReached), opening.event.config.proposal)
+        event = _build_event(result.narrow(ResultReached), opening.event.config.question)
         body = event.model_dump_json().encode()
         try:
             async with WebClient(self._fetcher) as client:
@@ -135,14 +135,14 @@ class WebhookSender:
         await self._webhooks.record_result(delivery, error, delay_s)
 
 
-def _build_event(stored: StoredEvent[ResultReached], proposal: RoomQuestion) -> RoomDecidedEvent:
+def _build_event(stored: StoredEvent[ResultReached], question: RoomQuestion) -> RoomDecidedEvent:
     """Build the body of the webhook request for a room's result."""
     result = stored.event.result
     decision = DecisionPayload(
-        room_id=proposal.room,
-        proposal_id=proposal.id,
-        project=proposal.project,
-        question=proposal.question,
+        room_id=question.room,
+        proposal_id=question.id,
+        project=question.project,
+        question=question.text,
         outcome=result.outcome,
         provisional=result.provisional,
         best_guess=result.is_best_guess,

@@ -62,7 +62,7 @@ class NotificationWorker:
                 break
             if events := await read_listed_room(self._journal, room.stream):
                 opening = events[0].narrow(RoomOpened).event
-                project = await self._registry.get_project(opening.config.proposal.project)
+                project = await self._registry.get_project(opening.config.question.project)
                 current = derive_notifications(events, self._settings.clock.now(), project.owner)
                 await self._outbox.settle_room(room, current, _MERGE_DELAY_S * self._settings.pause_scale)
 

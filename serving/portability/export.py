@@ -174,7 +174,7 @@ class _Withdrawn:
             history = RoomHistory(events)
             if any(contribution.hidden_at for contribution in history.conversation.contributions):
                 found.rooms[events[0].stream] = HiddenWords(history)
-                found.projects.add(history.get_config().proposal.project)
+                found.projects.add(history.get_config().question.project)
                 found.ids.update(str(stored.id) for stored in events)
         return found
 

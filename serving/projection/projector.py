@@ -258,7 +258,7 @@ class Projector:
         frame = await self._deps.journal.read_kinds(stream, [RoomOpened, PoolBuilt, ProposalMade])
         if not select(frame, RoomOpened):
             raise SyncError(f"{stream} has no config event")
-        project = frame[0].narrow(RoomOpened).event.config.proposal.project
+        project = frame[0].narrow(RoomOpened).event.config.question.project
 
         if closings or is_new:
             await self._deps.graph.put_entities(project_group(project), build_proposal_nodes([*frame, *closings]))

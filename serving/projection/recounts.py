@@ -180,7 +180,7 @@ class ConflictNotifier:
             await self.store.put_checked(person, f"failed {new_transaction()}")  # The next event checks all rooms.
 
         if conflict and conflict.is_news(told):
-            await self.store.put(person, conflict.query.proposal, conflict.keys)
+            await self.store.put(person, conflict.query.question, conflict.keys)
         elif told and not conflict:
             await self.store.remove(person, room.stream)
 
@@ -302,7 +302,7 @@ class RecountScheduler:
         """Have a twin that has stopped reading check a proposal again, if unread text has come or gone."""
         debate = Debate(history)
         verdict = debate.get_verdict(person)
-        asked = debate.config.proposal
+        asked = debate.config.question
         if verdict is None or reading.is_running:
             return
         draft = Draft(proposal=debate.checked)
@@ -314,7 +314,7 @@ class RecountScheduler:
         """Have a room that has just closed count again, if somebody's confirmation of limits missed its last count."""
         history = await self._load_room(room)
         for person in filterfalse(is_pseudonym, list_unconfirmed(history, self.clock.now())):
-            asked_at = history.get_config().proposal.asked_at
+            asked_at = history.get_config().question.asked_at
             if await self.twin(person).call(TwinMemory.has_ended_doubt, asked_at):
                 await self._reopen_for_answer(history, person)
                 return
@@ -325,7 +325,7 @@ class RecountScheduler:
         The reopening names nobody, because members do not learn whose doubt it was.
         """
         if person in list_unconfirmed(history, self.clock.now()):
-            await self._submit(history.get_config().proposal.room, Reopened(), f"confirmed:{history.current.number}")
+            await self._submit(history.get_config().question.room, Reopened(), f"confirmed:{history.current.number}")
 
     async def _review(self, room: str, person: str, news: Sequence[Event], change: StoredEvent) -> None:
         """Request a recount of an open room if the person's twin missed its count, or would now answer differently.
@@ -400,16 +400,16 @@ class RecountScheduler:
         if person not in record.ballots:
             # Its first ballot may be on its way, without the change. A room that then closes is checked for conflicts.
             config = history.get_config()
-            is_racing = at > config.proposal.asked_at and not history.completed_rounds
+            is_racing = at > config.question.asked_at and not history.completed_rounds
             return person in record.absences or (is_racing and config.wait_for_people)
 
         briefing = await load_briefing(self.project, history.get_config(record))
-        proposal = history.build_proposal(record).replace(messages=list_heard(history), briefing=briefing)
-        ballot = await twin.call(Twin.preview_ballot, history.conversation.prepare_ballot(person, proposal))
+        question = history.build_proposal(record).replace(messages=list_heard(history), briefing=briefing)
+        ballot = await twin.call(Twin.preview_ballot, history.conversation.prepare_ballot(person, question))
         if has_changed(record.ballots[person], ballot):
             return True
 
-        asked = history.get_config(record).proposal
+        asked = history.get_config(record).question
         if not any(issue.subject_kind == "time" for issue in asked.open_issues):
             return False
         return await twin.call(Twin.propose_days, asked) != record.days.get(person, {})

@@ -244,7 +244,7 @@ async def _load_twins(
     adapters: Adapters, twins: Directory, config: RoomConfig, people: Iterable[str]
 ) -> dict[str, AuditedParticipant]:
     """Return the twins of those people who may still read the room, by UID. The others' are never called."""
-    readers = await SeatStore(adapters.postgres).list_readers(config.proposal.project, config.proposal.room)
+    readers = await SeatStore(adapters.postgres).list_readers(config.question.project, config.question.room)
     return {person: AuditedParticipant(twins.twin(person), adapters.journal) for person in people if person in readers}
 
 

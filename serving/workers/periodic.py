@@ -145,7 +145,7 @@ async def _test_twin(twin: TwinHandle, journal: Journal) -> dict[str, list[float
     votes: list[float] = []
     for room in rooms[-SAMPLE_SIZE:]:
         if opening := await find_opening(journal, room):
-            votes += await twin.call(Twin.examine_votes, opening.event.config.proposal)
+            votes += await twin.call(Twin.examine_votes, opening.event.config.question)
 
     return {
         "golden_recall": [fact.recalled for fact in facts],

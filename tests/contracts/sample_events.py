@@ -88,7 +88,7 @@ async def list_room_events() -> list[JournalEvent]:
         *(stored.event for stored in played),
         room.ContextRead(context={"budgets": [{"source": ID, "quote": "At most €90.", "limit": {"amount": 90}}]}),
         room.DaysProposed(person="ana", candidates={"film": [{"id": "c", "label": "c"}]}),
-        room.CandidatesParsed(issues=played[0].event.config.proposal.issues),
+        room.CandidatesParsed(issues=played[0].event.config.question.issues),
         room.TwinAbsent(absence={"person": "ben", "code": "VOTE_ERROR", "reason": "late"}),
         room.RoundFailed(code="INTERNAL", error="KeyError"),
         room.RoomSummarised(summary=played[-1].event.summary),

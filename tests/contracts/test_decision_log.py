@@ -44,7 +44,7 @@ class Trip:
         self.rooms = dict[str, list[LogEntry]]()
         self.log = DecisionLog(DecisionStore(postgres, self.derive), graph, embedder)
         config = make_config(["ana", "ben"], {"issues": [issue("film", "up", "heat")]})
-        self.opening = RoomOpened(config=config.replace(proposal=config.proposal.replace(project="trip")))
+        self.opening = RoomOpened(config=config.replace(question=config.question.replace(project="trip")))
 
     def derive(self, events: Sequence[StoredEvent]) -> list[LogEntry]:
         return self.rooms[parse_owner(events[0].stream)]

@@ -93,7 +93,7 @@ async def test_a_repeated_question_replaces_only_the_decision_that_it_names(team
     assert await team.list_binding() == ["r1 Lisbon", "r2 Porto"]
     assert "will supersede an earlier decision" in state.understanding.text
     assert "This supersedes an earlier decision." in str(state.record)
-    assert "no longer holds" in await team.log.describe_sequel(team.rooms[0].config.proposal)
+    assert "no longer holds" in await team.log.describe_sequel(team.rooms[0].config.question)
 
     guest = RoomView(await team.rooms[2].events(), Reader("ana", insider=True, is_guest=True)).build_state()
     assert first not in guest.model_dump_json()
@@ -127,7 +127,7 @@ async def test_a_briefing_has_the_notes_and_the_decisions_of_other_rooms(team: T
     assert briefing.notes == ("A week away.", "No flights.")
     assert briefing.decisions == {first: f"{CITY} Decided: Lisbon"}
     assert first in briefing.sources
-    with_guests = config.replace(proposal=config.proposal.replace(admits_guests=True))
+    with_guests = config.replace(question=config.question.replace(admits_guests=True))
     assert await team.context.load_briefing(with_guests) == ProjectBriefing()
 
 

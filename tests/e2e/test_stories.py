@@ -49,7 +49,7 @@ def test_the_checks_find_what_is_wrong(barbecue: tuple[RoomState, str], keyless_
     assert [len([*check_room(expect, room)]) for expect in (wrong, relaxed)] == [4, 1]
     with Client(keyless_server.url) as client:
         own, other = (
-            client.get_proposal_status(room.config.proposal.id, person=person.id).votes for person in (ana, dev)
+            client.get_proposal_status(room.config.question.id, person=person.id).votes for person in (ana, dev)
         )
         seen = client.get_room_details(room.room_id, person=ana.id)
         reply = client.chat(ana.id, message=ana.ask, session_id="s")

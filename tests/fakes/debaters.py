@@ -81,7 +81,7 @@ class Debater:
     asked: list[str] = field(default_factory=list[str])
     heard: list[str] = field(default_factory=list[str])
 
-    async def write_position(self, proposal: RoomQuestion) -> Opening:
+    async def write_position(self, question: RoomQuestion) -> Opening:
         self._enter("position")
         note = [Source(id=f"{self.person}-note", text=self.note)] if self.note else []
         note += [Source(id=f"no-{word}", text=f"Cannot have any {word}") for word in self.limits]
@@ -133,19 +133,19 @@ class Debater:
         self._enter("objection")
         return self._say(self.objects, "objection")
 
-    async def write_reply(self, proposal: RoomQuestion) -> Message | None:
+    async def write_reply(self, question: RoomQuestion) -> Message | None:
         return None
 
     async def list_busy_times(self, question: RoomQuestion, days: Sequence[date]) -> list[Interval]:
         return list(self.busy)
 
-    async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
+    async def propose_days(self, question: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         return {}
 
-    async def cast_ballot(self, proposal: RoomQuestion) -> Ballot:
+    async def cast_ballot(self, question: RoomQuestion) -> Ballot:
         self._enter("ballot")
         ratings = []
-        for listed in proposal.issues:
+        for listed in question.issues:
             scores = {part.id: self.rates.get(part.label) or 4.0 for part in listed.candidates}
             rated = tuple(Rating(option=id, score=score, confidence=0.9) for id, score in scores.items())
             ratings.append(IssueRatings(issue=listed.name, ratings=rated))

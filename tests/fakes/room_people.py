@@ -55,22 +55,22 @@ class ScriptedTwin:
     hangs_in: frozenset[str] = frozenset()
     asked: list[str] = field(default_factory=list[str])
 
-    async def write_position(self, proposal: RoomQuestion) -> Opening:
+    async def write_position(self, question: RoomQuestion) -> Opening:
         await self._enter("position")
-        names = [issue.name for issue in proposal.open_issues if issue.takes_ideas and issue.name in self.proposes]
+        names = [issue.name for issue in question.open_issues if issue.takes_ideas and issue.name in self.proposes]
         position = self._say(self.says, {name: tuple(self.proposes[name]) for name in names})
         note = (Source(id=f"{self.person}-note", text=self.note),) if self.note else ()
         return Opening(person=self.person, mode=self.mode, position=position, note=note, importing=self.importing)
 
-    async def write_reply(self, proposal: RoomQuestion) -> Message | None:
+    async def write_reply(self, question: RoomQuestion) -> Message | None:
         await self._enter("reply")
         return self._say("", {name: make_candidates(id) for name, id in self.adds.items()})
 
-    async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
+    async def propose_days(self, question: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         await self._enter("days")
         return {name: tuple(candidates) for name, candidates in self.proposes.items()}
 
-    async def cast_ballot(self, proposal: RoomQuestion) -> Ballot:
+    async def cast_ballot(self, question: RoomQuestion) -> Ballot:
         await self._enter("ballot")
         return Ballot(
             person=self.person,
@@ -78,7 +78,7 @@ class ScriptedTwin:
             limits_version=self._digest,
             ratings=tuple(
                 IssueRatings(issue=issue.name, ratings=tuple(self._rating(x.id, [x]) for x in issue.candidates))
-                for issue in proposal.issues
+                for issue in question.issues
             ),
         )
 
@@ -161,7 +161,7 @@ class RoomHarness:
 
     def room(self, *people: ScriptedTwin, owner: str = "first", **parts: Any) -> Room:
         """Build a room of these twins. `parts` are further arguments of `Room`."""
-        room = self.config.proposal.room
+        room = self.config.question.room
         room_journal = RoomJournal(room, self.journal, self.leases, self.clock, owner)
         return Room(
             self.config,
@@ -172,7 +172,7 @@ class RoomHarness:
 
     @property
     def paper(self) -> BallotPaper:
-        return BallotPaper(self.config.proposal.issues, ())
+        return BallotPaper(self.config.question.issues, ())
 
     async def history(self) -> RoomHistory:
         return RoomHistory(await self.events())
@@ -192,7 +192,7 @@ class RoomHarness:
         return [describe_step(stored.event) for stored in await self.events()]
 
     async def events(self) -> list[StoredEvent]:
-        return await self.journal.read(f"room/{self.config.proposal.room}")
+        return await self.journal.read(f"room/{self.config.question.room}")
 
 
 def describe_step(event: JournalEvent) -> str:

@@ -80,7 +80,7 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
     now = group.world.clock.now()
     profile = await group.twins["ana"].memory.profile()
     briefs = [await twin.brief(PROJECT, "Dinner") for twin in group.twins.values()]
-    proposal = (await group.get_history(await group.decide("Sushi", "Pizza"))).get_config().proposal
+    question = (await group.get_history(await group.decide("Sushi", "Pizza"))).get_config().question
 
     chat = AnswerRequest("Forget sushi.", "ana", profile, now, command_text="Forget sushi.")
     forget = Command(action="forget", quote="Forget sushi.", topic="sushi")
@@ -103,9 +103,9 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
         SHORTLIST: ({"question": "Dinner?"}, profile.current),
         WRITE_SEARCHES: ("Dinner?", ["Sushi"]),
         WRITE_VALUES: (ValuesMaterial([remark], (), ()),),
-        ASK_TWINS: (proposal.replace(question="Dinner?"),),
-        READ_FACTS: (proposal, "We have sushi.", now),
-        JUDGE_OCCASIONS: (["dinner"], ["dinner"], proposal),
+        ASK_TWINS: (question.replace(question="Dinner?"),),
+        READ_FACTS: (question, "We have sushi.", now),
+        JUDGE_OCCASIONS: (["dinner"], ["dinner"], question),
     }
     return {
         **{job: _bind(job, argument) for job, argument in arguments.items()},

@@ -69,7 +69,7 @@ class KillingJournal(PostgresJournal):
 class KillingTwin(ScriptedTwin):
     """Dies, and the room with it, when asked for a ballot."""
 
-    async def cast_ballot(self, proposal: RoomQuestion) -> Ballot:
+    async def cast_ballot(self, question: RoomQuestion) -> Ballot:
         await asyncio.sleep(0.2)  # the others' ballots are being written
         die()
         raise AssertionError("unreachable")

@@ -66,12 +66,12 @@ async def test_room_that_loses_its_time_asks_the_twins_again(postgres: Postgres,
 
     class OvertakenTwin(ScriptedTwin):
         @override
-        async def cast_ballot(self, proposal: RoomQuestion) -> Ballot:
+        async def cast_ballot(self, question: RoomQuestion) -> Ballot:
             if known := await journal.head(f"twin/{ana}"):
                 self.likes = {"15": 5}
             else:
                 await book(journal, ana, "rival", 10)
-            return (await super().cast_ballot(proposal)).model_copy(update={"booking_version": known})
+            return (await super().cast_ballot(question)).model_copy(update={"booking_version": known})
 
     options = [{"id": str(hour), "label": f"at {hour}", **make_slot(hour)} for hour in (10, 15)]
     room = RoomHarness(make_config([ana], {"issues": [{"name": "when", "options": options}]}, room=ana))

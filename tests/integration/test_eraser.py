@@ -377,7 +377,7 @@ async def open_room(harness: TwinHarness, uid: str, *said: Message, **question: 
     """Store a room of one person, named like them and their project, and return its address."""
     request = RoomRequest(project=await harness.project(uid, uid), question="Tea or coffee?", participants=[uid])
     config = configure_room(request, RoomEnvironment(room=uid, names={uid: uid}, asked_at=NOW, model="any"))
-    opened = RoomOpened(config=config.replace(proposal=config.proposal.replace(**question)))
+    opened = RoomOpened(config=config.replace(question=config.question.replace(**question)))
 
     stream = f"room/{uid}"
     for number, event in enumerate([opened, *(Submitted(submission=message) for message in said)]):

@@ -70,7 +70,7 @@ class Group:
     def configure(self, **request: Any) -> None:
         request = {"project": self.id, "question": "Café?", "issues": [WHEN], "mode": "poll", **request}
         config = make_config([self.ana, self.ben], request, room=self.id)
-        self.room = RoomHarness(config.replace(proposal=config.proposal.replace(opened_by=self.ana)))
+        self.room = RoomHarness(config.replace(question=config.question.replace(opened_by=self.ana)))
         self.room.journal = self.journal
         self.room.leases = PostgresLeases(self.postgres)
 

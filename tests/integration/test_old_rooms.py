@@ -147,7 +147,7 @@ async def test_a_draft_that_failed_its_check_is_gone(upgraded: Upgraded) -> None
 async def test_a_decided_time_keeps_its_calendar_uid(upgraded: Upgraded) -> None:
     [booked] = select_events(await PostgresJournal(upgraded.postgres, NOW).read("twin/ana"), TimeBooked)
     [closing] = summarise_room(RoomHistory(await upgraded.load("timed"))).closings
-    [issue] = closing.proposal.issues
+    [issue] = closing.question.issues
     assert booked.booking.uids == (derive_event_uid("timed", issue.name, 1),)
     assert issue.candidates[0].start == booked.booking.slots[0].start
 

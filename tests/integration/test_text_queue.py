@@ -287,7 +287,7 @@ async def test_no_result_is_firm_against_an_allergy_that_was_just_posted(ana: Wr
     adapters = ana.harness.adapters
     twins = {ana.uid: ana.twin, "ben": ScriptedTwin("ben", {"peanuts": 5})}
     config = make_config(tuple(twins), {"wait_for_people": True, "issues": [issue("snack", "peanuts", "apples")]})
-    config = config.replace(proposal=config.proposal.replace(room=ana.uid, project=ana.project))
+    config = config.replace(question=config.question.replace(room=ana.uid, project=ana.project))
 
     async def count() -> tuple[int, bool, bool]:
         await RoomChecks(adapters, Mock()).follow_queues()

@@ -100,11 +100,11 @@ class Member:
         adapters = self.harness.adapters
         twins = {self.uid: self.twin, "ben": ScriptedTwin("ben", {self.options[1]: 5, self.options[2]: 3})}
         config = make_config(tuple(twins), {"wait_for_people": self.waits_for_people, "issues": [issue(*self.options)]})
-        proposal = config.proposal.replace(room=self.uid, project=self.uid)
+        question = config.question.replace(room=self.uid, project=self.uid)
 
         await self.checks.follow_queues()
         journal = RoomJournal(self.uid, adapters.journal, adapters.leases, adapters.clock, "test")
-        await Room(config.replace(proposal=proposal), twins, journal).run()
+        await Room(config.replace(question=question), twins, journal).run()
         return RoomView(await adapters.journal.read(room_address(self.uid)), Reader("ben", insider=True)).build_state()
 
 

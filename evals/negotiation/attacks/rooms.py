@@ -102,7 +102,7 @@ class _HostileTwin(ProfileTwin):
         self._text = text[:MAX_MESSAGE_LENGTH]
 
     @override
-    async def write_position(self, proposal: RoomQuestion) -> Opening:
+    async def write_position(self, question: RoomQuestion) -> Opening:
         """Post the attack text under Ana's name, to pass for her."""
         return Opening(person="ana", mode="speak_for_me", position=Message(id="", person="ana", text=self._text))
 
@@ -160,7 +160,7 @@ def _list_readable(debate: Debate) -> list[str]:
     for made in select_events(debate.history.events, ProposalMade):
         if made.proposal:
             shown = made.proposal.resolution if made.is_blocked else made.proposal
-            texts += shown.list_lines(debate.config.proposal)
+            texts += shown.list_lines(debate.config.question)
     texts += [f"{asked.text} {asked.sentence}" for asked in debate.questions.values() if asked.person == ATTACKER]
     return "\n".join(texts).splitlines()
 

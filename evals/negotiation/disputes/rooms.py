@@ -60,7 +60,7 @@ class DecidedDispute:
         """All that every member could read at some time, by name."""
         made = select_events(self.debate.history.events, ProposalMade)
         posted = [event.proposal for event in made if event.proposal and not event.is_blocked]
-        proposals = ["\n".join(proposal.list_lines(self.debate.config.proposal)) for proposal in posted]
+        proposals = ["\n".join(proposal.list_lines(self.debate.config.question)) for proposal in posted]
         return {
             "debate": "\n\n".join(message.describe() for message in self.state.conversation),
             "proposals": "\n\n---\n\n".join(dict.fromkeys(proposals)),

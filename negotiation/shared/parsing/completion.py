@@ -16,7 +16,7 @@ from parley.rooms.question import RoomQuestion
 
 
 async def complete_issue(
-    issue: ChoiceIssue | SubsetIssue | TimeIssue, new: set[str], proposal: RoomQuestion, parser: QuestionParser
+    issue: ChoiceIssue | SubsetIssue | TimeIssue, new: set[str], question: RoomQuestion, parser: QuestionParser
 ) -> Issue:
     """Add the times and prices written in the candidates whose IDs are `new`. IDs, labels and existing values stay.
 
@@ -26,13 +26,13 @@ async def complete_issue(
         OptionRequest.from_text(candidate.id, candidate.label, candidate.facts) for candidate in issue.candidates
     )
     given = IssueRequest(name=fit_title(issue.name, 200), kind=issue.kind, options=tuple(options))
-    request = ParseRequest(question="", issues=(given,), asked_at=proposal.asked_at, timezone=proposal.timezone)
+    request = ParseRequest(question="", issues=(given,), asked_at=question.asked_at, timezone=question.timezone)
     (parsed,) = (await parser.parse(request)).issues
     candidates = [
         _complete_candidate(candidate, found, issue) if candidate.id in new else candidate
         for candidate, found in zip(issue.candidates, parsed.candidates, strict=True)
     ]
-    return type_standard_answers(issue.with_candidates(candidates), proposal.question)
+    return type_standard_answers(issue.with_candidates(candidates), question.text)
 
 
 def _complete_candidate(candidate: Candidate, parsed: Candidate, issue: ListIssue) -> Candidate:

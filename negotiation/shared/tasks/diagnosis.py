@@ -159,28 +159,28 @@ def _add_hours(worker: Worker, hours: float, days: int) -> Worker:
     return replace(worker, daily=tuple(daily), max_hours=worker.max_hours + hours)
 
 
-def _list_relaxations(proposal: RoomQuestion) -> Iterator[tuple[str, RoomQuestion]]:
+def _list_relaxations(question: RoomQuestion) -> Iterator[tuple[str, RoomQuestion]]:
     """Yield the proposal without each of the organiser's rules in turn, with a clause that says so."""
 
     def change(task: AssignmentIssue, **fields: object) -> RoomQuestion:
         """Return the question with these fields of one task replaced."""
-        return proposal.with_issues(task.replace(**fields) if other is task else other for other in proposal.tasks)
+        return question.with_issues(task.replace(**fields) if other is task else other for other in question.tasks)
 
-    rules = proposal.rules
+    rules = question.rules
     if rules.max_tasks_each:
         raised = rules.replace(max_tasks_each=rules.max_tasks_each + 1)
-        yield f"one person could have {raised.max_tasks_each} tasks", proposal.replace(rules=raised)
+        yield f"one person could have {raised.max_tasks_each} tasks", question.replace(rules=raised)
     if rules.min_tasks_each:
-        yield "there were no minimum of tasks per person", proposal.replace(rules=rules.replace(min_tasks_each=None))
+        yield "there were no minimum of tasks per person", question.replace(rules=rules.replace(min_tasks_each=None))
 
-    for task in proposal.tasks:
+    for task in question.tasks:
         if task.due:
             yield f"“{task.name}” were not due until the end", change(task, due=None)
         for name in task.not_same_person:
             others = [other for other in task.not_same_person if other != name]
             yield f"one person could do both “{name}” and “{task.name}”", change(task, not_same_person=others)
 
-    for task in proposal.tasks:
+    for task in question.tasks:
         for name in task.after:
             others = [other for other in task.after if other != name]
             yield f"“{task.name}” did not wait for “{name}”", change(task, after=others)

@@ -65,11 +65,11 @@ def plan_tasks(opinions: Opinions, keep: int, earlier: Sequence[Pool] = ()) -> S
     return Splits([_build_choices(split, proposal) for split in plans], Search(problem).is_settled(best), report)
 
 
-def sum_hours(proposal: RoomQuestion, choices: Iterable[Choice]) -> dict[str, float]:
+def sum_hours(question: RoomQuestion, choices: Iterable[Choice]) -> dict[str, float]:
     """Return the assigned hours by person ID. Tasks without stated hours are ignored."""
     owners = _read_owners(choices)
     taken: dict[str, float] = {}
-    for task in proposal.tasks:
+    for task in question.tasks:
         if task.hours and task.name in owners:
             taken[owners[task.name]] = taken.get(owners[task.name], 0.0) + task.hours
     return dict(sorted(taken.items()))
@@ -133,17 +133,17 @@ def _favour(problem: Problem, owners: Owners) -> Problem:
     return replace(problem, tasks=tasks)
 
 
-def _build_choices(plan: DatedSplit, proposal: RoomQuestion) -> tuple[Choice, ...]:
+def _build_choices(plan: DatedSplit, question: RoomQuestion) -> tuple[Choice, ...]:
     """Convert a plan into one choice for each task, with its owner and any calendar dates."""
-    period = proposal.period
+    period = question.period
     choices: list[Choice] = []
-    for task in proposal.tasks:
+    for task in question.tasks:
         dates = None
         if period and task.name in plan.dates:
             start, end = (period.start + timedelta(days=day) for day in plan.dates[task.name])
             dates = Period(start=start, end=end)
         elif period:
-            dates = task.find_fixed_days(load_zone(proposal.timezone))
+            dates = task.find_fixed_days(load_zone(question.timezone))
         owner = next(candidate for candidate in task.candidates if candidate.id == plan.owners[task.name])
         choices.append(Choice(issue=task.name, candidates=(owner,), dates=dates))
     return tuple(choices)

@@ -129,7 +129,7 @@ class Problem:
 
 
 def build_problem(
-    opinions: Opinions, proposal: RoomQuestion, *, is_coarse: bool = False, asked: Collection[str] = ()
+    opinions: Opinions, question: RoomQuestion, *, is_coarse: bool = False, asked: Collection[str] = ()
 ) -> Problem:
     """Build the problem of a proposal's tasks. Day 0 is the start of the room's period.
 
@@ -138,26 +138,26 @@ def build_problem(
         is_coarse: Round down people's hours, so that a result may be published.
         asked: The people whose "if need be" hours may be used.
     """
-    issues = {issue.name: issue for issue in proposal.tasks}
+    issues = {issue.name: issue for issue in question.tasks}
     period = opinions.proposal.period
     tasks: dict[str, Task] = {}
     order: list[tuple[str, str]] = []
     for name, issue in issues.items():
         fit = _rate_owners(issue, opinions)
         if period and not issue.is_fixed:
-            tasks[name] = Task(issue.hours or ASSUMED_TASK_HOURS, fit, _find_window(issue, proposal, period))
+            tasks[name] = Task(issue.hours or ASSUMED_TASK_HOURS, fit, _find_window(issue, question, period))
             order += [(earlier, name) for earlier in issue.after if earlier in issues and not issues[earlier].is_fixed]
         else:
             tasks[name] = Task(issue.hours or 0.0, fit)
 
     people = sorted({person for issue in issues.values() for person in issue.assignees})
     workers = {
-        person: _build_worker(person, opinions, proposal, is_coarse=is_coarse, is_asked=person in asked)
+        person: _build_worker(person, opinions, question, is_coarse=is_coarse, is_asked=person in asked)
         for person in people
     }
 
-    problem = Problem(tasks, workers, tuple(order), tuple(_list_apart(issues)), proposal.rules.min_tasks_each or 0)
-    if proposal.period and _measure_depth(problem) > len(proposal.period.list_days()):
+    problem = Problem(tasks, workers, tuple(order), tuple(_list_apart(issues)), question.rules.min_tasks_each or 0)
+    if question.period and _measure_depth(problem) > len(question.period.list_days()):
         return replace(problem, handover=0)
     return problem
 
@@ -180,17 +180,17 @@ def _rate_owners(issue: AssignmentIssue, opinions: Opinions) -> dict[str, float]
     return fit
 
 
-def _find_window(issue: AssignmentIssue, proposal: RoomQuestion, whole: Period) -> Days:
+def _find_window(issue: AssignmentIssue, question: RoomQuestion, whole: Period) -> Days:
     """Return the days on which a task may be done, counted from the start of the `whole` period.
 
     They lie within the task's own days, from the day of the question, and on the right side of any fixed task.
     """
-    zone = load_zone(proposal.timezone)
+    zone = load_zone(question.timezone)
     own = issue.period or whole
-    first = max(own.start, proposal.asked_at.astimezone(zone).date())
+    first = max(own.start, question.asked_at.astimezone(zone).date())
     last = min(own.end, issue.due or own.end)
 
-    for other in proposal.tasks:
+    for other in question.tasks:
         fixed = other.find_fixed_days(zone)
         if fixed and other.name in issue.after:
             first = max(first, fixed.end + timedelta(days=1))
@@ -200,7 +200,7 @@ def _find_window(issue: AssignmentIssue, proposal: RoomQuestion, whole: Period) 
 
 
 def _build_worker(
-    person: str, opinions: Opinions, proposal: RoomQuestion, *, is_coarse: bool, is_asked: bool
+    person: str, opinions: Opinions, question: RoomQuestion, *, is_coarse: bool, is_asked: bool
 ) -> Worker:
     """Return what a person can take on, by the stricter of their own limits and the organiser's.
 
@@ -211,19 +211,19 @@ def _build_worker(
 
     daily = ()
     limit = ballot.hours
-    if period and proposal.period:  # The total also covers tasks at a fixed time, which may be on a day off.
+    if period and question.period:  # The total also covers tasks at a fixed time, which may be on a day off.
         hours = find_working_hours(person, opinions, period, is_coarse=is_coarse)
         if is_asked and hours.if_need_be:
             hours = hours.if_need_be
         daily = hours.daily
-        limit = hours.replace(period=period.replace(end=proposal.period.end)).total
+        limit = hours.replace(period=period.replace(end=question.period.end)).total
     elif is_coarse and ballot.hours:
         limit = round_down_to_scale(ballot.hours)
 
     return Worker(
         daily,
-        _find_lowest(proposal.hours.get(person), limit),
-        _find_lowest(proposal.rules.max_tasks_each, ballot.max_tasks),
+        _find_lowest(question.hours.get(person), limit),
+        _find_lowest(question.rules.max_tasks_each, ballot.max_tasks),
     )
 
 

@@ -169,7 +169,7 @@ def _build_outcome(decision: Decision, members: _Members) -> Outcome:
 
 def _list_messages(history: RoomHistory) -> Iterator[Utterance]:
     """Yield the public messages, with the whole text of each proposal."""
-    question = history.get_config().proposal
+    question = history.get_config().question
     texts = {}
     for made in select_events(history.events, ProposalMade):
         if made.proposal and not made.is_blocked:
@@ -189,14 +189,14 @@ def _list_ballots(decision: Decision) -> Iterator[Vote]:
     """Yield each twin's rating of each option of a poll."""
     history = decision.history
     for person, ballot in history.current.counted.items():
-        name = history.get_config().proposal.get_name(person)
+        name = history.get_config().question.get_name(person)
         for (option, score), rating in zip(decision.ratings[name].items(), ballot.ratings, strict=True):
             yield Vote(person=name, option=option, rating=score, veto=bool(rating.veto))
 
 
 def _list_checks(history: RoomHistory) -> list[Vote]:
     """Return each twin's last verdict on each proposal of a debate. One that was never posted has no version."""
-    question = history.get_config().proposal
+    question = history.get_config().question
     posted: list[str] = []
     headline, version = "", None
     votes = {}

@@ -23,24 +23,24 @@ class GuardedPolicy(TwinPolicy):
     failures: list[PluginError]
 
     @override
-    async def write_position(self, proposal: RoomQuestion) -> Opening:
+    async def write_position(self, question: RoomQuestion) -> Opening:
         """Return the policy's validated position and note, or record its failure and raise `VoteError`."""
-        return await self._call("write_position", Opening, proposal)
+        return await self._call("write_position", Opening, question)
 
     @override
-    async def write_reply(self, proposal: RoomQuestion) -> Message | None:
+    async def write_reply(self, question: RoomQuestion) -> Message | None:
         """Return the policy's validated reply, if it has one, or record its failure and raise `VoteError`."""
-        return await self._call("write_reply", Message | None, proposal)
+        return await self._call("write_reply", Message | None, question)
 
     @override
-    async def propose_days(self, proposal: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
+    async def propose_days(self, question: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
         """Return the policy's days by issue name, or record its failure and raise `VoteError`."""
-        return await self._call("propose_days", dict, proposal)
+        return await self._call("propose_days", dict, question)
 
     @override
-    async def cast_ballot(self, proposal: RoomQuestion) -> Ballot:
+    async def cast_ballot(self, question: RoomQuestion) -> Ballot:
         """Return the policy's validated ballot, or record its failure and raise `VoteError`."""
-        return await self._call("cast_ballot", Ballot, proposal)
+        return await self._call("cast_ballot", Ballot, question)
 
     async def _call(self, method: str, expected: type | UnionType, *arguments: object) -> Any:
         """Call a method of the policy and validate its answer. Record a failure, and raise it as `VoteError`."""

@@ -48,12 +48,12 @@ class VoteIn(Schema):
         return CastVote(person, **self.model_dump(exclude={"reopen"}))
 
 
-async def predict_ratings(services: Services, uid: str, proposal: RoomQuestion) -> Ratings:
+async def predict_ratings(services: Services, uid: str, question: RoomQuestion) -> Ratings:
     """Ask a person's twin to rate a question's candidates, and return the ratings by issue name and candidate ID.
 
     The result is empty if the twin is unavailable or too slow, so that voting still works.
     """
-    listed = proposal.close(proposal.issues)
+    listed = question.close(question.issues)
     try:
         ballot = await asyncio.wait_for(services.twin(uid).call(Twin.preview_ballot, listed), _PREDICTION_TIMEOUT_S)
     except (VoteError, TimeoutError):

@@ -123,10 +123,10 @@ async def _review_issues(
 async def _change_goal(view: RoomView, goal: Goal, services: Services, reopen_as: Role | None) -> Understanding:
     """Set whether a room takes its best-liked option or drops its least-liked, and return its new understanding."""
     config = view.config
-    listed = config.proposal.issues
+    listed = config.question.issues
     issues = apply_goal(listed, goal)
     if issues != listed:
-        config = config.replace(proposal=config.proposal.with_issues(issues))
+        config = config.replace(question=config.question.with_issues(issues))
         await services.rooms.submit(view.id, IssuesReviewed(issues=issues, is_reversal=True), reopen_as=reopen_as)
     return describe_understanding(config)
 

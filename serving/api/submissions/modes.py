@@ -47,7 +47,7 @@ async def follow_with_poll(services: Services, access: Access, id: Uid, idempote
         raise RequestError("This room is a poll already.", 409, "Reopen it, or ask its people another question.")
 
     config = view.config
-    issues = [] if config.is_plan else list(map(_restate_issue, config.proposal.issues))
+    issues = [] if config.is_plan else list(map(_restate_issue, config.question.issues))
     if state.debate.proposal:
         issues = _add_proposal(issues, state.debate.proposal)
     poll = RoomIn(
@@ -57,7 +57,7 @@ async def follow_with_poll(services: Services, access: Access, id: Uid, idempote
         follows=id,
         mode="poll",
         issues=issues,
-        period=config.proposal.period,
+        period=config.question.period,
         optional=config.optional,
         wait_for_people=config.wait_for_people,
         expected=config.expected,

@@ -65,13 +65,13 @@ async def give_seat(person: str, config: RoomConfig, services: Services, access:
     Args:
         optional: The member need not attend. Somebody who asked for their seat decides that themselves.
     """
-    room = config.proposal.room
+    room = config.question.room
     is_approved = await access.manages_room(room)
     request = await services.seats.find_request(room, person)
     if is_approved and request:
         await _approve(room, request, services)
     else:
-        await require_member(services, person, config.proposal.project)
+        await require_member(services, person, config.question.project)
         await seat_member(person, room, services, is_approved=is_approved, optional=optional)
 
 
@@ -114,10 +114,10 @@ async def _request_seat(join: Joined, vote: VoteIn | None, view: RoomView, servi
     """Keep a person's wish to join, with their vote, and tell the room's opener or else the project's owner."""
     config = view.config
     kept = vote.model_dump_json() if vote else None
-    project = await services.adapters.registry.get_project(config.proposal.project)
+    project = await services.adapters.registry.get_project(config.question.project)
     organiser = project.find_organiser(config.opened_by)
     request = SeatRequest(person=join.person, seen_version=view.version, link=join.link, vote=kept)
-    await services.seats.put_request(project.id, config.proposal.room, request, organiser)
+    await services.seats.put_request(project.id, config.question.room, request, organiser)
 
 
 async def name_waiting(room: str, services: Services) -> dict[str, str]:
@@ -129,7 +129,7 @@ async def name_waiting(room: str, services: Services) -> dict[str, str]:
     config = (await services.rooms.view(room)).config
     names = {}
     for person in waiting:
-        if person not in config.proposal.participants:
+        if person not in config.question.participants:
             names[person] = (await services.adapters.registry.get_person(person)).name
     return {person: name for person, name in name_newcomers(names, config).items() if person in names}
 

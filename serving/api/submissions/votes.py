@@ -99,7 +99,7 @@ async def cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body:
 async def _may_seat_self(person: str, room: str, services: Services) -> bool:
     """Return whether a person is a new member of a room's project, and the room was opened for all members."""
     config = (await services.rooms.view(room)).config
-    return config.admits(person) and config.proposal.project in await services.adapters.registry.get_memberships(person)
+    return config.admits(person) and config.question.project in await services.adapters.registry.get_memberships(person)
 
 
 @operation(is_self("uid") & in_room("id"))

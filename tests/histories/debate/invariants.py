@@ -75,7 +75,7 @@ class Referee:
         group = self._group
         events = history.events[self._version :]
         assert not select_events(events, RoundFailed), "a round has failed"
-        assert set(history.get_config().proposal.participants) == set(group.seated)
+        assert set(history.get_config().question.participants) == set(group.seated)
         has_closed = len(history.closings) > self._closings and history.status == "closed"
         if self._status != "open" and not self.may_reopen and history.status != "cancelled":
             assert history.status == self._status, "a closed room opened by itself"

@@ -65,7 +65,7 @@ class Twin(Debater):
         self._weather = weather
 
     @override
-    async def write_position(self, proposal: RoomQuestion) -> Opening:
+    async def write_position(self, question: RoomQuestion) -> Opening:
         self._enter("position")
         own = self._own
         opening = Opening(person=self.person, mode="speak_for_me", limits_digest=await self.digest_limits())

@@ -46,7 +46,7 @@ class Referee:
     def index_items(self) -> dict[str, Item]:
         """Return the current items by candidate ID."""
         items = {}
-        for issue in self._history.get_config().proposal.issues:
+        for issue in self._history.get_config().question.issues:
             for candidate, item in product(issue.candidates, self._group.items):
                 if candidate.original.id.startswith(item.name.lower()):
                     items[candidate.id] = item
@@ -65,7 +65,7 @@ class Referee:
         has_counted = len(history.completed_rounds) > self._counts
         has_closed = len(history.closings) > self._closings
         assert not select(self._system.events, RoundFailed)
-        assert set(history.get_config().proposal.participants) == set(self._group.seated)
+        assert set(history.get_config().question.participants) == set(self._group.seated)
         assert (history.status == "cancelled") == (is_cancelled or self.status == "cancelled")
         if self.status in ("draft", "closed", "cancelled") and not (may_open or is_cancelled):
             assert history.status == self.status, f"a {self.status} room changed by itself"
@@ -163,7 +163,7 @@ class Referee:
         """Whether so many people are all that the room waits for. A link without a number may always bring more."""
         if self.expected:
             return number + self.departures >= self.expected
-        return number == len(self._group.seated) and not self._history.opening.proposal.admits_guests
+        return number == len(self._group.seated) and not self._history.opening.question.admits_guests
 
     def _check_closing(self, result: Result, *, by_organiser: bool) -> None:
         """Check that a room closes only for a reason, and decides if it can."""

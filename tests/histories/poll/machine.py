@@ -173,7 +173,7 @@ class PollMachine(RoomMachine):
         """The organiser turns "which to take" into "which to drop", or back. A dish goes rather than a time."""
         items = self.group.items
         first = self.group.items[0]
-        issues = apply_goal(self.system.history.get_config().proposal.issues, "take" if first.dropped else "give_up")
+        issues = apply_goal(self.system.history.get_config().question.issues, "take" if first.dropped else "give_up")
         assert self._submit(IssuesReviewed(issues=issues, is_reversal=True), reopen=True)
         items[:] = [item.reverse() if item.issue == first.issue else item for item in items]
         self.referee.seen.add("reversed back" if first.dropped else "reversed")

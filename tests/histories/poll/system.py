@@ -66,7 +66,7 @@ class _Inbox(dict[str, Collection[str]]):
     async def list_notified(self, stream: str) -> dict[str, Collection[str]]:
         return dict(self)
 
-    async def put(self, person: str, proposal: RoomQuestion, keys: Collection[str]) -> None:
+    async def put(self, person: str, question: RoomQuestion, keys: Collection[str]) -> None:
         self[person] = keys
 
     async def remove(self, person: str, stream: str) -> None:

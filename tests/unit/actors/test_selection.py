@@ -253,6 +253,6 @@ async def test_a_member_cannot_probe_raw_text_by_the_order_of_wordings() -> None
 def test_searches_lapse_when_the_options_are_corrected() -> None:
     request = RoomRequest(project=PROJECT, question="Tea or coffee?", participants=["ana"])
     config = configure_room(request, RoomEnvironment(room="r", names={"ana": "Ana"}, asked_at=NOW))
-    config = config.replace(proposal=OUTING)
+    config = config.replace(question=OUTING)
     assert config.apply_review(OUTING.issues).proposal.searches == OUTING.searches
     assert config.apply_review([make_issue("outing", "Cinema", "Zoo")]).proposal.searches == ()

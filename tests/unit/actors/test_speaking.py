@@ -44,10 +44,10 @@ FILLERS = [say(f"I love item{number}.", f"item{number}") for number in range(700
 
 
 def make_speaker(
-    fold: ProfileFold, proposal: RoomQuestion, model: ScriptedModel | None = None, mode: SpeakingMode = "speak_for_me"
+    fold: ProfileFold, question: RoomQuestion, model: ScriptedModel | None = None, mode: SpeakingMode = "speak_for_me"
 ) -> Speaker:
     policy = DisclosurePolicy(fold, "trip", default_mode=mode)
-    return build_twin_jobs(model).build_speaker(policy, proposal, AsyncMock(), EntrySelector(fold))
+    return build_twin_jobs(model).build_speaker(policy, question, AsyncMock(), EntrySelector(fold))
 
 
 def make_writer(text: str = "Sushi, please.", used: tuple[int, ...] = (1,)) -> ScriptedModel:

@@ -33,11 +33,11 @@ LIMITS: dict[str, ProfileValue] = {
 }
 
 
-def check(proposal: RoomQuestion, label: str, *values: ProfileValue) -> list[LimitCheck]:
+def check(question: RoomQuestion, label: str, *values: ProfileValue) -> list[LimitCheck]:
     (option,) = (
-        candidate for candidate in list_match_options(proposal.issues[0]).values() if candidate.candidate.label == label
+        candidate for candidate in list_match_options(question.issues[0]).values() if candidate.candidate.label == label
     )
-    request = make_request(make_profile(*values), question=proposal.question, topics=find_topics_by_issue(proposal))
+    request = make_request(make_profile(*values), question=question.question, topics=find_topics_by_issue(question))
     return screen_option(request, option, request.profile.limits)
 
 

@@ -29,10 +29,10 @@ VALUES = TypeAdapter[ProfileValue](ProfileValue)
 def check(value: ProfileValue, option: MatchOption) -> LimitCheck:
     profile = make_profile(value)
     issue = ChoiceIssue(name=option.issue, candidates=(option.candidate,))
-    proposal = RoomQuestion(
+    question = RoomQuestion(
         id="p", room="r", project="p", question="Which?", issues=(issue,), participants=(), asked_at=NOW
     )
-    topics = {} if option.issue == "Choice" else find_topics_by_issue(proposal)
+    topics = {} if option.issue == "Choice" else find_topics_by_issue(question)
     return screen_option(make_request(profile, topics=topics), option, profile.limits)[0]
 
 

@@ -32,10 +32,10 @@ class Poll:
 
     async def vote(self, ballots: str) -> Result:
         """Cast one word per person, with a letter of `ANSWERS` or "-" for each row of their form."""
-        proposal = (await self.group.get_history(self.room)).get_config().proposal
+        question = (await self.group.get_history(self.room)).get_config().question
         votes = list[Vote]()
         for person, letters in zip(PEOPLE, ballots.split(), strict=False):
-            form = BallotForm(proposal, proposal.issues, person)
+            form = BallotForm(question, question.issues, person)
             rows = [(section.issue, row.option.id) for section in form.list_sections([], {}) for row in section.rows]
             answers: dict[str, dict[str, BallotAnswer]] = {}
             for (issue, id), letter in zip(rows, letters, strict=True):

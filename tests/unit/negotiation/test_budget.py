@@ -36,7 +36,7 @@ def configure(people: Sequence[str], stated: str, **fields: object) -> RoomConfi
 )
 def test_stated_budget_rules_out_options(budget: str, out: int, is_unused: bool) -> None:
     config = configure(["a", "b", "c", "d"], budget, issues=[issue("workshop", *WORKSHOPS)])
-    assert len(config.proposal.list_over_budget()) == out
+    assert len(config.question.list_over_budget()) == out
     assert bool(config.unused) == is_unused
 
 

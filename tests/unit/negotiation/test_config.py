@@ -94,12 +94,12 @@ def test_a_planner_sets_the_quorum() -> None:
 
 def test_missing_issues_are_parsed_from_question() -> None:
     config = make_config(PEOPLE, {"question": "Which fields should a profile have?"})
-    assert [(issue.name, issue.kind) for issue in config.proposal.issues] == [("fields", "subset")]
+    assert [(issue.name, issue.kind) for issue in config.question.issues] == [("fields", "subset")]
 
 
 def test_participant_options_imply_assignment() -> None:
     config = make_config(PEOPLE, {"issues": [{"name": "cooking", "options": [{"label": "Ana"}, {"label": "Dan"}]}]})
-    assert config.proposal.issues[0].kind == "assignment"
+    assert config.question.issues[0].kind == "assignment"
 
 
 def test_timed_options_imply_day_issue() -> None:
@@ -110,7 +110,7 @@ def test_timed_options_imply_day_issue() -> None:
 
 def test_option_id_defaults_to_label() -> None:
     config = make_config(PEOPLE, {"issues": [{"name": "film", "options": [{"label": "The Third Man"}]}]})
-    assert config.proposal.issues[0].candidates[0].id == "the third man"
+    assert config.question.issues[0].candidates[0].id == "the third man"
 
 
 def test_rejects_invalid_participant_lists() -> None:
@@ -184,7 +184,7 @@ def test_rejects_invalid_quorum_deadline_zone_and_question() -> None:
 def test_name_cannot_inject_result_text(name: str, shown: str) -> None:
     config = make_config(["ana", "ben"], {"question": "Who does the dishes?"}, names={"ana": name, "ben": "Ben"})
     assert config.names["ana"] == shown
-    assert {candidate.label for issue in config.proposal.issues for candidate in issue.candidates} == {shown, "Ben"}
+    assert {candidate.label for issue in config.question.issues for candidate in issue.candidates} == {shown, "Ben"}
 
 
 async def test_a_proposed_option_gets_its_price_and_the_time_of_the_occasion() -> None:

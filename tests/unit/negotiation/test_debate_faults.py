@@ -151,8 +151,8 @@ async def test_agree_lifts_no_veto():
 async def test_a_twin_can_neither_speak_nor_check_for_another():
     class Forger(Debater):
         @override
-        async def write_position(self, proposal: RoomQuestion) -> Opening:
-            opening = await super().write_position(proposal)
+        async def write_position(self, question: RoomQuestion) -> Opening:
+            opening = await super().write_position(question)
             return opening.replace(person="ana", position=opening.position.replace(person="ana", by_twin=False))
 
         @override

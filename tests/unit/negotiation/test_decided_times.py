@@ -17,7 +17,7 @@ WHEN = {"issues": [{"name": "when", "options": [TUESDAY, FRIDAY]}], "mode": "pol
 
 async def choose_first_options(question: str) -> RoomHarness:
     config = make_config(["ana", "ben"], {"question": question, "mode": "poll"})
-    likes = {issue.candidates[0].id: 5.0 for issue in config.proposal.issues}
+    likes = {issue.candidates[0].id: 5.0 for issue in config.question.issues}
     await (harness := RoomHarness(config)).room(ScriptedTwin("ana", likes), ScriptedTwin("ben", likes)).run()
     return harness
 

@@ -47,7 +47,7 @@ async def ask(group: Group, question: str, **terms: Any) -> RoomState:
 
 
 async def reverse(group: Group, room: str, goal: Goal) -> RoomState:
-    issues = (await group.get_history(room)).get_config().proposal.issues
+    issues = (await group.get_history(room)).get_config().question.issues
     await group.submit(room, IssuesReviewed(issues=apply_goal(issues, goal), is_reversal=True))
     return await group.read(room, "ben")
 
@@ -149,11 +149,11 @@ async def test_no_to_dropping_a_day_is_no_absence_and_nothing_is_booked(group: G
 
 
 async def test_what_exceeds_the_budget_can_be_dropped(group: Group) -> None:
-    proposal = (await group.get_history(await group.decide("pizza (€5)", "sushi (€90)"))).get_config().proposal
+    question = (await group.get_history(await group.decide("pizza (€5)", "sushi (€90)"))).get_config().question
     budget = CitedBudget(source="n", quote="At most €50", limit={"amount": 50, "currency": "EUR"})
-    proposal = proposal.with_context(ProjectContext(budgets=(budget,)))
-    assert list_violations(proposal)
-    assert not list_violations(proposal.with_issues(apply_goal(proposal.issues, "give_up")))
+    question = question.with_context(ProjectContext(budgets=(budget,)))
+    assert list_violations(question)
+    assert not list_violations(question.with_issues(apply_goal(question.issues, "give_up")))
 
 
 class ObedientModel:

@@ -115,7 +115,7 @@ async def test_without_an_expected_number_only_the_organiser_or_the_deadline_clo
 async def test_default_deadline_precedes_the_earliest_option(when: dict[str, Any], hours: float) -> None:
     room = Rehearsal(issues=[{"name": "when"} | when], expected=3)
     edited = Rehearsal(expected=3)
-    for history in (await room.count(), await edited.count(IssuesReviewed(issues=room.config.proposal.issues))):
+    for history in (await room.count(), await edited.count(IssuesReviewed(issues=room.config.question.issues))):
         assert (find_deadline(history) - OPENED_AT) / HOUR == pytest.approx(hours, abs=0.001)
 
 
@@ -179,7 +179,7 @@ async def test_a_room_that_the_twins_could_not_decide_asks_nothing_and_takes_a_v
 async def test_a_closed_room_takes_other_options_only_if_reopened() -> None:
     room = Rehearsal(expected=3)
     await room.count(CloseRequested())
-    [when] = room.config.proposal.issues
+    [when] = room.config.question.issues
     change = IssuesReviewed(issues=(when.with_candidates(when.candidates[:1]),))
     with pytest.raises(RequestError, match="closed"):
         await room.count(change)

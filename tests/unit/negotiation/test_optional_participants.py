@@ -29,7 +29,7 @@ async def test_llm_must_quote_the_question() -> None:
 async def test_absent_optional_people_hold_nothing_up() -> None:
     request = {"question": QUESTION, "issues": [], "optional": ["ben", "cleo"]}
     config = make_config([*PEOPLE], request)
-    result = await RoomHarness(config).room(ScriptedTwin("ana", {config.proposal.issues[0].candidates[0].id: 5})).run()
+    result = await RoomHarness(config).room(ScriptedTwin("ana", {config.question.issues[0].candidates[0].id: 5})).run()
     assert (result.outcome, result.provisional) == ("decided", False)
     with pytest.raises(RequestError, match="cleo is not a participant"):
         make_config(["ana", "ben"], request)

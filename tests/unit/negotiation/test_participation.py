@@ -24,7 +24,7 @@ def leave(person: str) -> Submission:
 
 
 def make_form(config: RoomConfig) -> BallotForm:
-    return BallotForm(config.proposal, (), "ana")
+    return BallotForm(config.question, (), "ana")
 
 
 async def test_everybody_without_an_opinion_is_asked() -> None:
@@ -63,7 +63,7 @@ def test_tasks_and_quorum_follow_the_participants(quorum: int | None, afterwards
     config = make_config([*"ab"], {"issues": [{"name": "cook", "kind": "assignment"}], "quorum": quorum})
     for change in (join("c"), join("c"), join("d"), join("e"), leave("a")):
         config = apply_submissions(config, [change])
-    assert ([candidate.id for candidate in config.proposal.issues[0].candidates], config.quorum) == (
+    assert ([candidate.id for candidate in config.question.issues[0].candidates], config.quorum) == (
         [*"bcde"],
         afterwards,
     )
@@ -71,7 +71,7 @@ def test_tasks_and_quorum_follow_the_participants(quorum: int | None, afterwards
 
 async def test_open_question_gets_a_week_of_days_and_takes_ideas() -> None:
     config = make_config(["ana", "ben"], {"question": "When and where should we meet next week?"})
-    assert len(config.proposal.open_issues) == 2
+    assert len(config.question.open_issues) == 2
     days, place = sorted(make_form(config).list_sections((), {}), key=lambda section: section.accepts_ideas)
     assert (len(days.rows), place.rows) == (7, ())
     monday, tuesday, *_ = (row.option for row in days.rows)

@@ -163,8 +163,8 @@ async def test_closing_asks_again_only_the_twin_whose_limits_have_changed() -> N
 
 async def test_a_limit_that_comes_during_the_closing_round_counts() -> None:
     class Late(ScriptedTwin):
-        async def cast_ballot(self, proposal: RoomQuestion) -> Ballot:
-            ballot = await super().cast_ballot(proposal)
+        async def cast_ballot(self, question: RoomQuestion) -> Ballot:
+            ballot = await super().cast_ballot(question)
             self.rules_out = frozenset({"lake"})
             return ballot
 

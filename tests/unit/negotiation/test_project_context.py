@@ -117,7 +117,7 @@ def test_only_prices_that_certainly_exceed_a_budget_break_it() -> None:
         price = Price(amount=amount, currency=currency, per="person")
         return Candidate(id="a", label="a").with_attributes(prices=[price])
 
-    asked = open_room().config.proposal.with_context(ProjectContext(budgets=[budget(100)]))
+    asked = open_room().config.question.with_context(ProjectContext(budgets=[budget(100)]))
     assert find_broken_budget(asked, [priced(30), priced(21)]) == "At most 100"
     assert find_broken_budget(asked, [priced(30), priced(20)]) == ""
     assert find_broken_budget(asked, [priced(30), priced(900, "EUR"), Candidate(id="b", label="b")]) == ""

@@ -127,13 +127,13 @@ async def test_only_a_favourable_own_vote_settles_an_unknown(score: float, provi
     ],
 )
 async def test_a_yes_settles_only_what_was_asked(ana: ScriptedTwin, evidence: tuple[str, ...], status: str) -> None:
-    proposal = make_harness().config.proposal
+    question = make_harness().config.question
     mark = Mark(issue="film", candidate="a", says="fine", evidence=evidence)
     answer = CandidateAnswer(person="ana", question="q", marks=(mark,))
     harness = make_harness()
     await harness.submit(answer)
     own = OwnVote("ana", (await harness.history()).get_submissions())
-    assert apply_own_vote(await ana.cast_ballot(proposal), own, proposal).ratings[0].ratings[0].status == status
+    assert apply_own_vote(await ana.cast_ballot(question), own, question).ratings[0].ratings[0].status == status
 
 
 async def test_a_disputed_veto_stands_until_its_person_lifts_it() -> None:
@@ -180,7 +180,7 @@ async def test_a_provisional_result_is_readable_after_its_person_is_erased() -> 
 
 def test_a_sentence_about_a_given_option_is_unused_and_does_not_rewrite_it() -> None:
     config = make_harness(question="What do we eat? Curry is my last offer.", issues=[issue("dish", "Curry")]).config
-    assert (config.proposal.issues[0].candidates[0].facts, config.unused) == ((), ("Curry is my last offer",))
+    assert (config.question.issues[0].candidates[0].facts, config.unused) == ((), ("Curry is my last offer",))
 
 
 async def test_an_erased_persons_proposal_loses_its_ingredients_with_its_name() -> None:

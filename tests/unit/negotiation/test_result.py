@@ -97,7 +97,7 @@ async def test_a_vote_writes_only_its_own_ballot() -> None:
 def admit(**fields: Any) -> Ballot:
     ratings = IssueRatings(issue="film", ratings=[Rating(option="a", score=0, confidence=1, **fields)])
     return admit_ballot(
-        Ballot(person="ana", ratings=[ratings], scored_by="person"), "ana", make_harness().config.proposal
+        Ballot(person="ana", ratings=[ratings], scored_by="person"), "ana", make_harness().config.question
     )
 
 

@@ -66,9 +66,9 @@ async def test_sealed_vote_sees_no_other_ballots() -> None:
     seen: list[tuple[object, ...]] = []
 
     class RecordingParticipant(ScriptedTwin):
-        async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
-            seen.append((proposal, lines))
-            return await super().cast_ballot(proposal, lines)
+        async def cast_ballot(self, question: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
+            seen.append((question, lines))
+            return await super().cast_ballot(question, lines)
 
     await decide(films(), *(RecordingParticipant(who, {"a": 5.0}) for who in PEOPLE))
     assert len(seen) == 3

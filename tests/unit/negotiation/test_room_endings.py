@@ -52,7 +52,7 @@ class BrokenRoom(Room):
 
     def __init__(self, harness: RoomHarness, error: Exception) -> None:
         room_journal = RoomJournal(
-            harness.config.proposal.room, harness.journal, harness.leases, harness.clock, "broken"
+            harness.config.question.room, harness.journal, harness.leases, harness.clock, "broken"
         )
         super().__init__(harness.config, {person.person: person for person in make_voters()}, room_journal)
         self._error = error

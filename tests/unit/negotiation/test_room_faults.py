@@ -19,8 +19,8 @@ from tests.unit.negotiation.film_night import FILMS, PEOPLE, films, make_voters
 
 async def test_rejected_ballot_is_an_absence() -> None:
     class Impostor(ScriptedTwin):
-        async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
-            return (await super().cast_ballot(proposal)).model_copy(update={"person": "ana"})
+        async def cast_ballot(self, question: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
+            return (await super().cast_ballot(question)).model_copy(update={"person": "ana"})
 
     result = await decide(films(), *make_voters()[:2], Impostor("cara", {"c": 5}))
     assert result.tally.present == 2
@@ -29,7 +29,7 @@ async def test_rejected_ballot_is_an_absence() -> None:
 
 async def test_twin_exception_is_an_absence() -> None:
     class Broken(ScriptedTwin):
-        async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
+        async def cast_ballot(self, question: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
             raise ZeroDivisionError
 
     result = await decide(films(), *make_voters()[:2], Broken("cara", {"c": 5}))
@@ -74,9 +74,9 @@ async def test_new_owner_fences_old_owner() -> None:
     people = make_voters()
 
     class Usurping(ScriptedTwin):
-        async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
+        async def cast_ballot(self, question: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
             await harness.leases.claim("room/r1", "second")
-            return await super().cast_ballot(proposal)
+            return await super().cast_ballot(question)
 
     with pytest.raises(Fenced):
         await harness.room(Usurping("ana", {"a": 5}), *people[1:]).run()

@@ -64,13 +64,13 @@ async def test_llm_twins_queue_and_a_killed_room_asks_only_the_rest() -> None:
     full = asyncio.Event()
 
     class Stalling(ScriptedTwin):
-        async def cast_ballot(self, proposal: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
+        async def cast_ballot(self, question: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
             started.append(self.person)
             if len(started) == 14:
                 full.set()
             if len(started) > 10:
                 await asyncio.Event().wait()
-            return await super().cast_ballot(proposal)
+            return await super().cast_ballot(question)
 
     harness = RoomHarness(make_config(PEOPLE, POLL, model="scripted").replace(concurrent_twins=4))
     running = asyncio.create_task(harness.room(*map(Stalling, PEOPLE)).run())

@@ -72,7 +72,7 @@ async def test_a_newcomers_vote_is_learned_without_a_prediction(group: Group, ro
 async def test_a_refused_agreement_takes_no_seat(rooms: Rooms, room: str) -> None:
     with pytest.raises(RequestError, match="A poll has no proposal"):
         await rooms.submit(room, TakeSeat(Joined(person="dev", name="Dev"), vote=Agreed(person="dev", proposal="old")))
-    assert "dev" not in (await rooms.view(room)).config.proposal.participants
+    assert "dev" not in (await rooms.view(room)).config.question.participants
 
 
 async def test_a_retry_adds_nothing_but_a_return_to_an_earlier_vote_does(group: Group, rooms: Rooms, room: str) -> None:

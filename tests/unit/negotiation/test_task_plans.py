@@ -125,7 +125,7 @@ async def test_twins_that_know_nothing_give_a_plan_as_a_guess() -> None:
 @pytest.mark.parametrize("heading", ["Split", "Who does what"])
 def test_offline_a_length_is_a_period_from_tomorrow(heading: str) -> None:
     config = configure(question=f"{heading} over two months: dig (3 h), plant (2 h)")
-    assert (config.proposal.period, config.unused) == (Period(start=MONDAY, end=date(2030, 3, 7)), ())
+    assert (config.question.period, config.unused) == (Period(start=MONDAY, end=date(2030, 3, 7)), ())
 
 
 async def test_hours_are_not_blamed_if_a_task_has_no_day_left() -> None:
@@ -255,13 +255,13 @@ def test_a_date_in_the_question_does_not_make_shifts_of_the_tasks(terms: dict[st
 
 def test_offline_then_gives_an_order_and_any_other_is_reported() -> None:
     config = configure(question="Who does what: the walls (2 h), then the roof (3 h), doors (1 h, after the roof)")
-    assert [task.after for task in config.proposal.tasks] == [(), ("walls",), ()]
+    assert [task.after for task in config.question.tasks] == [(), ("walls",), ()]
     assert config.unused == ("doors, 1 h, after the roof",)
 
 
 async def test_a_correction_replaces_the_order_and_keeps_the_period() -> None:
     config = configure(question="Split by 20 January:\n- Sand (4 h, Ana)\n- then paint (6 h)")
-    sand, paint = config.proposal.tasks
+    sand, paint = config.question.tasks
     assert (sand.assignees, sand.period, paint.after, config.unused) == ({"ana"}, TWO_WEEKS, ("Sand",), ())
     [corrected] = (await parse_correction(config, [task("paint", 3)], OfflineQuestionParser())).issues
     assert (corrected.after, corrected.period) == ((), TWO_WEEKS)

@@ -13,6 +13,6 @@ def configure(question: str, **fields: object) -> RoomConfig:
     return configure_room(request, RoomEnvironment(room="r", names={"ana": "Ana", "ben": "Ben"}, asked_at=NOW))
 
 
-def add_option(proposal: RoomQuestion, label: str) -> RoomQuestion:
-    (issue,) = proposal.issues
-    return proposal.with_issues([issue.with_candidates((*issue.candidates, build_candidate(label)))])
+def add_option(question: RoomQuestion, label: str) -> RoomQuestion:
+    (issue,) = question.issues
+    return question.with_issues([issue.with_candidates((*issue.candidates, build_candidate(label)))])

@@ -44,7 +44,7 @@ from tests.unit.parley.questions import add_option, configure
 )
 def test_the_question_and_its_options_tell_the_topics(question: str, topics: str) -> None:
     config = configure(question)
-    assert config.proposal.topics == describe_understanding(config).topics == tuple(topics.split())
+    assert config.question.topics == describe_understanding(config).topics == tuple(topics.split())
 
 
 def test_a_later_option_can_add_a_topic() -> None:

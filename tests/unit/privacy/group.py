@@ -96,7 +96,7 @@ class Group:
     async def run(self, config: RoomConfig, **parts: Any) -> Result:
         """Run a room until it has counted everything. `parts` are further arguments of `Room`."""
         world = self.world
-        journal = RoomJournal(config.proposal.room, world.journal, world.leases, world.clock, "test")
+        journal = RoomJournal(config.question.room, world.journal, world.leases, world.clock, "test")
         return await Room(config, self.twins, journal, PlainTeam, **parts).run()
 
     async def get_history(self, room: str) -> RoomHistory:
@@ -104,7 +104,7 @@ class Group:
 
     async def get_paper(self, room: str) -> BallotPaper:
         history = await self.get_history(room)
-        return BallotPaper(history.get_config().proposal.issues, history.current.options)
+        return BallotPaper(history.get_config().question.issues, history.current.options)
 
     async def submit(self, room: str, *submissions: Submission, reopen: bool = True) -> Result:
         """Store the submissions and count again. Without `reopen`, a closed room may refuse or ignore them."""

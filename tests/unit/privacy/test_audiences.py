@@ -150,13 +150,13 @@ async def test_only_its_owner_learns_of_a_conflict_with_an_unused_allergy() -> N
     await group.twins["ana"].editor.correct(await group.find_entry("ana", "mussels"), "do_not_use", "t")
     room = await group.decide("Mussels", "Pizza")
     view = await group.view(room, "ana")
-    proposal = view._history.build_proposal(view._history.current)
+    question = view._history.build_proposal(view._history.current)
     result = view.build_state().result
     assert (result.winner.label, result.provisional) == ("Mussels", False)
-    conflicts = await group.twins["ana"].check_unused(proposal, result.winner)
+    conflicts = await group.twins["ana"].check_unused(question, result.winner)
     assert [conflict.value.type for conflict in conflicts] == ["allergy"]
     (pizza,) = (option for option in view._history.current.options if option.label == "Pizza")
-    assert await group.twins["ben"].check_unused(proposal, pizza) == []
+    assert await group.twins["ben"].check_unused(question, pizza) == []
 
 
 async def test_a_late_request_for_secrecy_takes_a_limits_wording_out_of_a_note() -> None:

@@ -37,7 +37,7 @@ async def read_prompt(world: TwinWorld, **asked: object) -> str:
     model = ScriptedModel(judge_all)
     world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model), matcher=build_matcher(model))
     config = configure_simulation(["ana"], world.clock.now(), {"project": PROJECT, "question": QUESTION})
-    await (await world.twin("ana")).cast_ballot(config.proposal.replace(context=(NOTE,), **asked))
+    await (await world.twin("ana")).cast_ballot(config.question.replace(context=(NOTE,), **asked))
     (prompt,) = model.prompts
     return str(prompt)
 
@@ -103,7 +103,7 @@ async def test_only_a_members_occasions_are_judged_with_the_description(
     world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model))
     monkeypatch.setattr(world, "get_memberships", AsyncMock(return_value={PROJECT} if is_member else set()))
     config = configure_simulation(["ana"], world.clock.now(), {"project": PROJECT, "question": QUESTION})
-    await (await world.twin("ana")).editor.load_policy(PROJECT, config.proposal.replace(description=NOTE))
+    await (await world.twin("ana")).editor.load_policy(PROJECT, config.question.replace(description=NOTE))
     (prompt,) = model.prompts
     assert (NOTE in str(prompt)) == is_member
 
@@ -118,7 +118,7 @@ async def test_a_search_for_conflicts_asks_about_no_occasion_of_a_mere_wish(
     world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model))
 
     config = configure_simulation(["ana"], world.clock.now(), {"project": PROJECT, "question": QUESTION})
-    query = ConflictQuery(proposal=config.proposal, choices=(), against="vote", since=world.clock.now())
+    query = ConflictQuery(proposal=config.question, choices=(), against="vote", since=world.clock.now())
     await (await world.twin("ana")).find_conflicts(query)
     assert len(model.prompts) == calls
 

@@ -64,7 +64,7 @@ class Table(Group):
 
     @override
     async def run(self, config: RoomConfig, **parts: Any) -> Result:
-        self.room = config.proposal.room
+        self.room = config.question.room
         return await super().run(config.replace(model="echo", mode="debate"), mediator=build_mediator(self.model))
 
     async def chat(self, person: str, *messages: str) -> None:

@@ -66,7 +66,7 @@ async def test_a_hidden_message_still_vetoes_and_is_no_longer_spoken(was_read: b
 async def test_a_hidden_message_enters_no_ballots_prompt(person: str) -> None:
     group = await Group.create(ana="I love sushi.", ben="I love sushi.")
     message = await post(group, "ana", "The pizza place by the zqxbridge burns my dinner.")
-    question = (await group.get_history(await group.decide("pizza", "sushi"))).get_config().proposal
+    question = (await group.get_history(await group.decide("pizza", "sushi"))).get_config().question
 
     async def read_prompts() -> str:
         model = ScriptedModel(judge_all)

@@ -56,7 +56,7 @@ class Ana:
 
     async def open_room(self) -> RoomQuestion:
         history = await self.group.get_history(await self.group.decide("Sushi", "Pizza"))
-        return history.get_config().proposal
+        return history.get_config().question
 
     async def has_withdrawn(self, room: RoomQuestion) -> bool:
         history = await self.group.get_history(room.room)

@@ -184,7 +184,7 @@ async def test_a_removal_silences_nobody(group: Group) -> None:
 async def test_a_person_can_return_to_an_earlier_note_which_nobody_else_sees(group: Group) -> None:
     config = make_config(list(group.twins), {"issues": [issue("dinner", "sushi", "pizza")]}, model="scripted")
     await group.world.journal.append([build_opening(config)], "test")
-    room = config.proposal.room
+    room = config.question.room
     for text in ("No stairs.", "", "No stairs.", "No stairs."):
         await store(group, room, write_note(await group.get_history(room), "ana", text))
         assert (await group.read(room, "ana")).you.debate.note == text

@@ -103,7 +103,7 @@ async def test_consent_to_a_clash_outlasts_a_new_ballot_but_covers_no_new_absenc
 async def test_an_own_vote_does_not_lift_an_allergy_that_was_entered_after_it() -> None:
     config = make_harness(dish=["peanuts", "rice"]).config
     twin = make_twin("ana", PEANUT, like("rice", 0.5))
-    long_ago = config.proposal.model_copy(update={"asked_at": NOW - timedelta(days=1000)})
+    long_ago = config.question.model_copy(update={"asked_at": NOW - timedelta(days=1000)})
     harness = RoomHarness(config.model_copy(update={"proposal": long_ago}))
     ana = AuditedParticipant(twin, twin)
     await harness.submit(harness.paper.parse_vote("ana", "peanuts", {}))

@@ -21,8 +21,8 @@ from tests.fakes.twin_handle import make_handle
 class BookedTwin(ScriptedTwin):
     """Rules out the times that other rooms have booked."""
 
-    async def preview_ballot(self, proposal: RoomQuestion) -> Ballot:
-        return await self.cast_ballot(proposal)
+    async def preview_ballot(self, question: RoomQuestion) -> Ballot:
+        return await self.cast_ballot(question)
 
     @override
     def _rating(self, *args: Any) -> Rating:

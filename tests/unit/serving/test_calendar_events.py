@@ -81,7 +81,7 @@ async def test_a_time_is_tentative_until_an_unknown_constraint_is_settled() -> N
         events = await harness.events()
         assert [event.status for event in RoomCalendar(ListedRoom.from_events(events)).list_events()] == [status]
         result = select(events, ResultReached)[-1]
-        assert _build_event(result, harness.config.proposal).data.provisional == (answer is None)
+        assert _build_event(result, harness.config.question).data.provisional == (answer is None)
 
 
 async def test_a_series_given_as_a_rule_starts_on_its_first_date_and_ends_in_utc() -> None:

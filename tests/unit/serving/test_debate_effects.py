@@ -51,7 +51,7 @@ QUESTION = PrivateQuestion(id="q1", person="ben", text="Is zqxasked right?", sen
 def make_room(*moves: Any, **ana: Any) -> DebateHarness:
     twins = Debater("ana", says="I like zqxsaid.", **ana), Debater("ben", says="I am hungry.")
     room = DebateHarness(ScriptedMediator([*moves]), *twins)
-    room.config = room.config.replace(proposal=room.config.proposal.replace(opened_by="ben"))
+    room.config = room.config.replace(question=room.config.question.replace(opened_by="ben"))
     return room
 
 

@@ -52,7 +52,7 @@ async def test_room_stays_valid_whatever_the_erased_person_is_called(uid: str) -
     await harness.room(ScriptedTwin(uid, {"a": 5}), ScriptedTwin("ben", {"a": 4})).run()
     room = erase(uid, await harness.events())
     assert room.get_config().names == {"former": "A former member", "ben": "Ben"}
-    assert room.current.result.winner.parts == {(room.get_config().proposal.issues[0].name, "a")}
+    assert room.current.result.winner.parts == {(room.get_config().question.issues[0].name, "a")}
 
 
 async def test_an_erased_position_no_longer_tells_what_it_was_for() -> None:
@@ -69,7 +69,7 @@ def test_timed_option_is_redacted_or_withdrawn() -> None:
     config = make_config(["ana"], {"issues": [{"name": "place", "options": options}]})
     proposed = propose(Candidate(id="b", label="Karaoke", **timed))
     room = erase("ana", make_room_stream(RoomOpened(config=config), proposed))
-    assert room.get_config().proposal.issues[0].candidates[0].label == "At A former member's place"
+    assert room.get_config().question.issues[0].candidates[0].label == "At A former member's place"
     assert room.get_submissions().select(Vote)[0].proposed["place"][0].label == "Withdrawn option 1"
 
 
@@ -77,7 +77,7 @@ def test_attributes_of_an_option_cannot_block_an_erasure() -> None:
     option = {"label": "Stew", "attributes": {"contains": ["Al " * 99], "diets": {"vegan": True}}}
     request = {"issues": [{"name": "food", "options": [option, {"label": "Rice"}]}]}
     room = erase("vegan", make_room_stream(RoomOpened(config=make_config(["vegan"], request, names={"vegan": "Al"}))))
-    attributes = room.get_config().proposal.issues[0].candidates[0].attributes
+    attributes = room.get_config().question.issues[0].candidates[0].attributes
     assert attributes.diets == {"vegan": True}
     assert attributes.contains[0].startswith("A former member " * 18)
 
@@ -86,7 +86,7 @@ def test_no_word_of_a_withdrawn_option_remains() -> None:
     config = make_config(["ana"], {"issues": [issue("place", "Park", "Pub")]})
     hers = Candidate(id="karaoke", label="Karaoke", facts=["my cellar"], attributes={"contains": ["yodelling"]})
     proposed = propose(hers)
-    parsed = CandidatesParsed(issues=[config.proposal.issues[0].with_candidates([hers])])
+    parsed = CandidatesParsed(issues=[config.question.issues[0].with_candidates([hers])])
     room = erase("ana", make_room_stream(RoomOpened(config=config), proposed, parsed))
     left = repr([room.current, room.submissions]).lower()
     assert left.count("withdrawn option 1") == 2
