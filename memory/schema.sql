@@ -110,7 +110,6 @@ CREATE INDEX event_project_reasoning ON event (COALESCE(payload ->> 'project', p
     '{recommendation,request,project}'), ordinal) WHERE kind IN ('explained', 'recommended');
 CREATE INDEX event_erased ON event (stream, version) WHERE kind = 'erased';
 CREATE INDEX event_awaiting_erasure ON event (stream) WHERE (payload -> 'awaits_erasure') = 'true';
-CREATE INDEX event_importing ON event (stream) WHERE kind = 'ballot' AND payload @@ '($.*."importing" == true)';
 CREATE INDEX event_booking ON event (stream, version) WHERE kind = 'time_booked';
 CREATE INDEX event_kind ON event (stream, kind, file_of(payload));
 CREATE INDEX event_imported_text ON event (stream, version) WHERE kind IN ('chunk_imported', 'item_imported');
@@ -124,13 +123,13 @@ CREATE TRIGGER count_erased AFTER UPDATE OF kind ON event FOR EACH ROW WHEN (old
     'message_sent', 'message_answered')) EXECUTE FUNCTION count_sources();
 CREATE TRIGGER count_new AFTER INSERT ON event FOR EACH ROW WHEN (new.kind IN ('document_imported', 'message_sent',
     'message_answered')) EXECUTE FUNCTION count_sources();
-CREATE TRIGGER index_room AFTER INSERT ON event FOR EACH ROW WHEN ((new.kind IN ('opened', 'submission', 'supersession',
-    'result', 'summary')) OR new.kind = 'ballot' AND (new.payload #> '{ballot,importing}') = 'true') EXECUTE FUNCTION
-    index_room();
+CREATE TRIGGER index_room AFTER INSERT ON event FOR EACH ROW WHEN (new.kind IN ('opened', 'submission', 'result',
+    'summary')) EXECUTE FUNCTION index_room();
 CREATE TRIGGER index_terms AFTER INSERT ON event FOR EACH ROW WHEN (new.kind IN ('note_added', 'passage_shared',
     'message_posted')) EXECUTE FUNCTION index_terms();
 CREATE TRIGGER mark_importing_room AFTER INSERT ON event FOR EACH ROW WHEN (new.kind = 'position' AND (new.payload #>
-    '{opening,importing}') = 'true') EXECUTE FUNCTION mark_importing_room();
+    '{opening,importing}') = 'true' OR new.kind = 'verdicts' AND (new.payload #> '{check,is_reading}') = 'true') EXECUTE
+    FUNCTION mark_importing_room();
 CREATE TRIGGER notify_of_message AFTER INSERT ON event FOR EACH ROW WHEN (new.kind = 'message_posted' OR new.kind =
     'submission' AND (new.payload #>> '{submission,kind}') = 'comment' AND NOT is_under_review(new.stream)) EXECUTE
     FUNCTION notify_of_message();
@@ -265,9 +264,9 @@ CREATE TABLE upload (
     -- A newer file replaces an earlier one without a question: see ingestion/replacements/.
     is_watched       boolean NOT NULL DEFAULT false,
     PRIMARY KEY (id),
+    CHECK (reading IN ('ask', 'running', 'paused', 'stopped')),
     FOREIGN KEY (person) REFERENCES person(uid),
-    FOREIGN KEY (project) REFERENCES project(id),
-    CHECK (reading IN ('ask', 'running', 'paused', 'stopped'))
+    FOREIGN KEY (project) REFERENCES project(id)
 );
 CREATE INDEX upload_person ON upload (person, uploaded_at);
 CREATE INDEX upload_transaction ON upload (person, transaction_id);
@@ -665,7 +664,6 @@ CREATE TABLE room (
     opened_at        timestamptz NOT NULL,
     -- The hash of the program or local owner that opened it.
     opener           text,
-    is_plan          boolean NOT NULL,
     status           text NOT NULL,
     -- `draft`, `open`, and from its first closing on `completed`, `cancelled` or `failed`, even if it is reopened.
     stage            text NOT NULL,
@@ -697,7 +695,6 @@ CREATE TABLE room (
 );
 CREATE INDEX room_project ON room (project, opened_at DESC, stream);
 CREATE INDEX room_proposal ON room (proposal);
-CREATE INDEX room_plan ON room (project, opened_at DESC, stream) WHERE is_plan;
 CREATE INDEX room_open ON room (project) WHERE status = 'open';
 CREATE INDEX room_stage ON room (project, stage_at, stream) INCLUDE (stage);
 CREATE INDEX room_importing ON room (stream) WHERE met_import AND status = 'open';
@@ -781,11 +778,11 @@ CREATE TABLE invitation_link (
     transaction_id   text NOT NULL,
     role             text NOT NULL,
     PRIMARY KEY (id),
+    CHECK (role IN ('member', 'guest')),
     UNIQUE (secret),
     FOREIGN KEY (project) REFERENCES project(id) ON DELETE CASCADE,
     FOREIGN KEY (person) REFERENCES person(uid) ON DELETE CASCADE,
-    FOREIGN KEY (project, person) REFERENCES project_member(project, person) ON DELETE CASCADE,
-    CHECK (role IN ('member', 'guest'))
+    FOREIGN KEY (project, person) REFERENCES project_member(project, person) ON DELETE CASCADE
 );
 CREATE INDEX invitation_link_project ON invitation_link (project, expires_at);
 CREATE INDEX invitation_link_person_idx ON invitation_link (person);
@@ -1211,17 +1208,6 @@ FROM decision d;
 
 -- FUNCTIONS
 
--- What an event refers to, so that an erasure finds it without reading the others:
---   ID                    any journal ID anywhere in it, so that future kinds of events are covered
---   file/HASH, import/ID  the file that it comes from, and the transaction that imported it
---   author/UID            who contributed it to a project
---   person/UID            whom the input of a room may name, and who heard a disclosure
---   note/MD5              a project's note that a room was opened with
---   room/ID               the room that a twin's event is about
---   advice/UID            whom a recommendation is for
---   twin/UID/ID           the room in which a twin explains its ballot
---   twin/UID/KEY          the event of the earlier one of two linked files
---   twin/UID/MD5          the key of a value that a statement supersedes
 CREATE FUNCTION list_refs(stream text, kind text, transaction_id text, payload jsonb) RETURNS text[]
 LANGUAGE plpgsql IMMUTABLE AS $$
 DECLARE
@@ -1234,10 +1220,6 @@ BEGIN
     IF stream ^@ 'project/' THEN
         refs := refs || ('author/' || coalesce(payload ->> 'person', payload ->> 'by', payload #>> '{message,person}'));
     ELSIF kind NOT IN ('chunk_imported', 'item_imported', 'entities_found', 'appointment_imported', 'calendar_covered') THEN
-        -- A room that was only checked against a decision has nothing of it.
-        IF kind IN ('project_context', 'result', 'summary') THEN
-            payload := payload #- '{context,checked}' #- '{summary,proposal,project_context,checked}';
-        END IF;
         refs := refs || ARRAY(
             SELECT DISTINCT id[1] FROM regexp_matches(payload::text, '[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}', 'g') AS id);
     END IF;
@@ -1245,7 +1227,7 @@ BEGIN
         refs := refs || ARRAY(
             SELECT 'person/' || (uid #>> '{}') FROM jsonb_path_query(payload, 'strict $.** ? (@ like_regex "^[a-z0-9_-]+$")') AS uid
             WHERE length(uid #>> '{}') <= 64
-            UNION SELECT 'note/' || md5(jsonb_array_elements_text(payload #> '{config,proposal,context}')));
+            UNION SELECT 'note/' || md5(jsonb_array_elements_text(payload #> '{config,question,context}')));
     ELSIF kind = 'disclosed' THEN
         refs := refs || ('room/' || (payload #>> '{record,room}'))
                      || ARRAY(SELECT 'person/' || jsonb_array_elements_text(payload #> '{record,audience}'));
@@ -1265,6 +1247,51 @@ BEGIN
             SELECT stream || '/' || md5(split_part(jsonb_path_query(payload, '$.**.supersedes[*]') #>> '{}', '|', 1)));
     END IF;
     RETURN nullif(array_remove(refs, NULL), '{}');
+END $$;
+
+-- The person whose own words a text is, if any.
+CREATE FUNCTION author_of(payload jsonb) RETURNS text LANGUAGE sql IMMUTABLE
+RETURN CASE WHEN payload -> 'speaker' = payload -> 'person' THEN payload ->> 'person'
+            WHEN payload -> 'is_description' IS DISTINCT FROM 'true' THEN payload ->> 'by' END;
+
+-- Finds an item's events when the item changes.
+CREATE FUNCTION item_of(payload jsonb) RETURNS text LANGUAGE sql IMMUTABLE
+RETURN coalesce(payload #>> '{revision,item}', payload ->> 'item');
+
+-- Finds the events of one stream about one room, choice, message or stated value.
+CREATE FUNCTION subject_of(stream text, kind text, payload jsonb) RETURNS text LANGUAGE sql IMMUTABLE
+RETURN stream || ' ' || CASE kind
+    WHEN 'explained' THEN payload ->> 'room'
+    WHEN 'choice_made' THEN split_part(payload #>> '{decision,subject}', '#', 1)
+    WHEN 'preference_stated' THEN md5(payload #>> '{statement,value}')
+    WHEN 'message_withdrawn' THEN payload ->> 'message'
+    WHEN 'question_raised' THEN payload ->> 'message' END;
+
+-- A twin's address, unless the event has no field in which `SentenceRedactor` blanks a sentence.
+CREATE FUNCTION words_of(stream text, kind text) RETURNS text LANGUAGE sql IMMUTABLE
+RETURN CASE WHEN stream ^@ 'twin/'
+    AND kind NOT IN ('explained', 'disclosed', 'disclosure_withdrawn', 'extraction_finished', 'retracted', 'erased') THEN stream END;
+
+-- The uploaded file that an event comes from.
+CREATE FUNCTION file_of(payload jsonb) RETURNS text LANGUAGE sql IMMUTABLE
+RETURN coalesce(payload ->> 'sha256', payload #>> '{statement,span,document}', payload #>> '{busy,span,document}');
+
+-- The names by which an import finds the earlier events that bear on it (memory/journal/file_queries.py).
+CREATE FUNCTION list_marks(stream text, kind text, payload jsonb) RETURNS text[] LANGUAGE plpgsql IMMUTABLE COST 10000 AS $$
+BEGIN
+    RETURN ARRAY(
+        SELECT stream || '/topic/' || md5(split_part(topic, '|', 1))
+        FROM jsonb_array_elements_text((payload #> '{statement,supersedes}') || (payload -> 'topic')) AS topic
+        UNION ALL SELECT stream || '/sentence/' || jsonb_array_elements_text(payload #> '{statement,sentences}')
+        -- Every import looks for the sentences that are hidden. It finds other corrections by their sentence or topic.
+        UNION ALL SELECT stream || '/hidden' WHERE payload -> 'silenced' <> '[]' OR payload -> 'undoes' <> 'null'
+            OR (kind = 'corrected' OR payload #> '{statement,correction}' <> 'null') AND payload @? '$.** ? (@.change == "not_me"
+                || exists(@.span.document) && (@.private == true || @.valid_until != null || !exists(@.sentences[0])))'
+        UNION ALL SELECT stream || '/item/' || md5(jsonb_array_elements_text(payload -> 'items'))
+        UNION ALL SELECT stream || '/link/' || (payload ->> 'sha256') WHERE kind = 'files_linked' OR payload -> 'item' <> 'null'
+        UNION ALL SELECT stream || '/link/' || (payload ->> 'earlier') WHERE kind = 'files_linked'
+        UNION ALL SELECT stream || '/link/answered' WHERE payload -> 'replaces' <> 'null'
+        UNION ALL SELECT 'ruling/' || jsonb_array_elements_text((payload -> 'ids') || coalesce(payload -> 'restores', '[]')));
 END $$;
 
 CREATE FUNCTION count_sources() RETURNS trigger LANGUAGE plpgsql AS $$
@@ -1304,11 +1331,6 @@ RETURN to_tsvector('english', regexp_replace(regexp_replace(
                    '[\u0300-\u036f]|n[''\u2019]t\M|(?<=\w)[''\u2019]\w\w?\M', '', 'g'),
     '([\u3040-\u30ff\u3400-\u9fff])|[[:punct:]\u200b-\u200f\u2066-\u2069\ufe0f]', ' \1 ', 'g'),
     '\mdon\M', 'dons', 'g'));
-
--- The person whose own words a text is, if any.
-CREATE FUNCTION author_of(payload jsonb) RETURNS text LANGUAGE sql IMMUTABLE
-RETURN CASE WHEN payload -> 'speaker' = payload -> 'person' THEN payload ->> 'person'
-            WHEN payload -> 'is_description' IS DISTINCT FROM 'true' THEN payload ->> 'by' END;
 
 CREATE FUNCTION index_terms() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
@@ -1403,10 +1425,6 @@ BEGIN
     RETURN NULL;
 END $$;
 
--- Finds an item's events when the item changes.
-CREATE FUNCTION item_of(payload jsonb) RETURNS text LANGUAGE sql IMMUTABLE
-RETURN coalesce(payload #>> '{revision,item}', payload ->> 'item');
-
 CREATE FUNCTION track_notes() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
     IF TG_OP = 'INSERT' THEN
@@ -1420,7 +1438,6 @@ BEGIN
     RETURN NULL;
 END $$;
 
--- Only rooms make decisions.
 CREATE FUNCTION queue_decisions() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
     changed event := CASE TG_OP WHEN 'INSERT' THEN NEW ELSE OLD END;
@@ -1431,7 +1448,7 @@ BEGIN
     END IF;
     INSERT INTO decision_backlog (project, source, transaction_id)
     SELECT project, changed.stream, changed.transaction_id
-    FROM jsonb_extract_path_text(opening, 'config', 'proposal', 'project') AS project WHERE project IS NOT NULL;
+    FROM jsonb_extract_path_text(opening, 'config', 'question', 'project') AS project WHERE project IS NOT NULL;
     RETURN NULL;
 END $$;
 
@@ -1446,26 +1463,12 @@ BEGIN
     RETURN NULL;
 END $$;
 
--- Finds the events of one stream about one room, choice, message or stated value.
-CREATE FUNCTION subject_of(stream text, kind text, payload jsonb) RETURNS text LANGUAGE sql IMMUTABLE
-RETURN stream || ' ' || CASE kind
-    WHEN 'explained' THEN payload ->> 'room'
-    WHEN 'choice_made' THEN split_part(payload #>> '{decision,subject}', '#', 1)
-    WHEN 'preference_stated' THEN md5(payload #>> '{statement,value}')
-    WHEN 'message_withdrawn' THEN payload ->> 'message'
-    WHEN 'question_raised' THEN payload ->> 'message' END;
-
 -- One look-up for each name, whatever the planner's statistics and the caller's conditions are.
 CREATE FUNCTION referring_to(VARIADIC names text[]) RETURNS SETOF event LANGUAGE sql STABLE ROWS 10
 SET enable_seqscan = off SET jit = off AS $$
     SELECT DISTINCT ON (e.id) e.*
     FROM unnest(names) AS name, LATERAL (SELECT * FROM event WHERE refs @> ARRAY[name] OFFSET 0) AS e
 $$;
-
--- A twin's address, unless the event has no field in which `SentenceRedactor` blanks a sentence.
-CREATE FUNCTION words_of(stream text, kind text) RETURNS text LANGUAGE sql IMMUTABLE
-RETURN CASE WHEN stream ^@ 'twin/'
-    AND kind NOT IN ('explained', 'disclosed', 'disclosure_withdrawn', 'extraction_finished', 'retracted', 'erased') THEN stream END;
 
 CREATE FUNCTION mark_of(name text) RETURNS text LANGUAGE sql STABLE
 RETURN encode(sha256(convert_to(name, 'UTF8')), 'hex');
@@ -1508,17 +1511,17 @@ END $$;
 CREATE FUNCTION heading_of(config jsonb) RETURNS text LANGUAGE sql STABLE
 RETURN (
     SELECT jsonb_object_agg(key, value) || jsonb_build_object('title', config -> 'title')
-    FROM jsonb_each(config -> 'proposal') WHERE key IN ('id', 'room', 'project', 'question', 'asked_at', 'opened_by')
+    FROM jsonb_each(config -> 'question') WHERE key IN ('id', 'room', 'project', 'text', 'asked_at', 'opened_by')
 )::text;
 
 CREATE FUNCTION index_opening(e event) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
-    given jsonb := e.payload #> '{config,proposal}';
+    given jsonb := e.payload #> '{config,question}';
     first_status text := CASE WHEN e.payload #> '{config,confirm}' = 'true' THEN 'draft' ELSE 'open' END;
 BEGIN
-    INSERT INTO room (stream, project, proposal, opened_at, is_plan, status, stage, stage_at, input_version,
+    INSERT INTO room (stream, project, proposal, opened_at, status, stage, stage_at, input_version,
                       evidence_id, evidence_at, opener, asked, transaction_id)
-    VALUES (e.stream, given ->> 'project', given ->> 'id', e.recorded_at, given @? '$.issues[*].plan.items',
+    VALUES (e.stream, given ->> 'project', given ->> 'id', e.recorded_at,
             first_status, first_status, e.occurred_at, e.version,
             e.id, e.occurred_at, e.payload #>> '{config,opener}', heading_of(e.payload -> 'config'), e.transaction_id);
     INSERT INTO room_participant (stream, person, is_current, is_opener, project, opened_at, transaction_id)
@@ -1580,7 +1583,7 @@ CREATE FUNCTION index_seats(address text) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
     r room := (SELECT room FROM room WHERE stream = address);
     summary jsonb := r.summary;
-    asks_all boolean := r.status <> 'closed' OR summary -> 'precedents' <> '[]' OR summary -> 'best_attended' <> '[]';
+    asks_all boolean := r.status <> 'closed' OR summary -> 'best_attended' <> '[]';
     people text[] := ARRAY(
         SELECT person FROM room_participant WHERE stream = address AND asks_all AND (is_current OR is_opener)
         UNION SELECT q ->> 'person' FROM jsonb_array_elements(r.questions::jsonb) q WHERE summary -> 'questions' ? (q ->> 'id'));
@@ -1594,10 +1597,9 @@ CREATE FUNCTION index_room() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
     CASE NEW.kind
         WHEN 'opened' THEN PERFORM index_opening(NEW);
-        WHEN 'submission', 'supersession' THEN PERFORM index_input(NEW);
+        WHEN 'submission' THEN PERFORM index_input(NEW);
         WHEN 'result' THEN PERFORM index_result(NEW); PERFORM index_summary(NEW);
         WHEN 'summary' THEN PERFORM index_summary(NEW);
-        WHEN 'ballot' THEN UPDATE room SET met_import = true WHERE stream = NEW.stream;
     END CASE;
     IF NEW.kind IN ('opened', 'summary') OR NEW.payload ->> 'closed_by' IS NOT NULL
        OR NEW.payload #>> '{submission,kind}' IN ('understanding', 'reopen', 'cancel', 'join', 'leave', 'remove') THEN
@@ -1639,7 +1641,6 @@ BEGIN ATOMIC
       AND (project IN (SELECT project FROM project_member WHERE person = reader) OR may_read_room(reader, project, stream));
 END;
 
--- Runs in the submission's transaction, so a guest has access exactly as long as they have a seat.
 CREATE FUNCTION track_seats() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
     change jsonb := NEW.payload -> 'submission';
@@ -1651,7 +1652,7 @@ BEGIN
     DELETE FROM link_seat WHERE (stream, person) = (NEW.stream, change ->> 'person');
     IF change ->> 'link' IS NOT NULL THEN
         INSERT INTO link_seat (stream, person, project, link, transaction_id)
-        SELECT stream, change ->> 'person', payload #>> '{config,proposal,project}', change ->> 'link', NEW.transaction_id
+        SELECT stream, change ->> 'person', payload #>> '{config,question,project}', change ->> 'link', NEW.transaction_id
         FROM event WHERE stream = NEW.stream AND kind = 'opened';
         UPDATE link_seat SET is_turned_away = false
         WHERE is_turned_away AND (person, link) = (change ->> 'person', change ->> 'link');
@@ -1756,28 +1757,6 @@ BEGIN
         RAISE exclusion_violation USING CONSTRAINT = 'refuse_crossed_closing';
     END IF;
     RETURN NULL;
-END $$;
-
--- The uploaded file that an event comes from.
-CREATE FUNCTION file_of(payload jsonb) RETURNS text LANGUAGE sql IMMUTABLE
-RETURN coalesce(payload ->> 'sha256', payload #>> '{statement,span,document}', payload #>> '{busy,span,document}');
-
--- The names by which an import finds the earlier events that bear on it (memory/journal/file_queries.py).
-CREATE FUNCTION list_marks(stream text, kind text, payload jsonb) RETURNS text[] LANGUAGE plpgsql IMMUTABLE COST 10000 AS $$
-BEGIN
-    RETURN ARRAY(
-        SELECT stream || '/topic/' || md5(split_part(topic, '|', 1))
-        FROM jsonb_array_elements_text((payload #> '{statement,supersedes}') || (payload -> 'topic')) AS topic
-        UNION ALL SELECT stream || '/sentence/' || jsonb_array_elements_text(payload #> '{statement,sentences}')
-        -- Every import looks for the sentences that are hidden. It finds other corrections by their sentence or topic.
-        UNION ALL SELECT stream || '/hidden' WHERE payload -> 'silenced' <> '[]' OR payload -> 'undoes' <> 'null'
-            OR (kind = 'corrected' OR payload #> '{statement,correction}' <> 'null') AND payload @? '$.** ? (@.change == "not_me"
-                || exists(@.span.document) && (@.private == true || @.valid_until != null || !exists(@.sentences[0])))'
-        UNION ALL SELECT stream || '/item/' || md5(jsonb_array_elements_text(payload -> 'items'))
-        UNION ALL SELECT stream || '/link/' || (payload ->> 'sha256') WHERE kind = 'files_linked' OR payload -> 'item' <> 'null'
-        UNION ALL SELECT stream || '/link/' || (payload ->> 'earlier') WHERE kind = 'files_linked'
-        UNION ALL SELECT stream || '/link/answered' WHERE payload -> 'replaces' <> 'null'
-        UNION ALL SELECT 'ruling/' || jsonb_array_elements_text((payload -> 'ids') || coalesce(payload -> 'restores', '[]')));
 END $$;
 
 -- One look-up for each mark, whatever the planner's statistics are.

@@ -77,8 +77,8 @@ class DocumentItems:
     def note_stored(self, stored: Sequence[StoredEvent]) -> None:
         """Remember which items the journal holds as the uploader's own and which as other people's.
 
-        An answer or a new alias may have changed that since, which affects how a new revision ranks. An item that 0.4.0
-        has marked as confidential stays so, even if it was edited.
+        An answer or a new alias may have changed that since, which affects how a new revision ranks. An item that was
+        marked as confidential stays so, even if it was edited.
         """
         for item in select_events(stored, ItemImported):
             if item.confidential:

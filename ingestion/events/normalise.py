@@ -42,7 +42,6 @@ def build_document_events(
         media_type=document.media_type,
         size=upload.size,
         is_dated=document.dated is not None,
-        deferred=True,
         connection=upload.connection,
         is_watched=upload.is_watched,
     )

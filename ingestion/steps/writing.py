@@ -91,16 +91,15 @@ class FileWriter:
     async def append_chunks(self, document: DocumentImported) -> None:
         """Journal the chunks of a continuous text, queue the uploader's own for extraction, and share what is public.
 
-        The stored `document` tells which quotes are private, and whether 0.4.0 has read it already without an LLM.
+        The stored `document` tells which quotes are private.
         """
         is_own = bool(self._plan.document_texts)
         is_calendar = self._file.document.calendar is not None
-        is_queued = is_own and (document.deferred or not is_calendar)
-        is_held_back = is_own and document.deferred and not is_calendar  # A calendar's notes are never shared anyway.
+        is_held_back = is_own and not is_calendar  # A calendar's notes are never shared anyway.
 
         for batch in batched(self._file.chunks, _CHUNKS_PER_COMMIT):
             chunks = [self._prepare_chunk(chunk, document, is_held_back=is_held_back) for chunk in batch]
-            known = await self._commit_chunks(chunks, document, is_queued=is_queued)
+            known = await self._commit_chunks(chunks, is_queued=is_own)
             if is_held_back:
                 await self._sharer.share_read_chunks(known)
             else:
@@ -141,7 +140,7 @@ class FileWriter:
             return build_event(upload.person, f"linked:{upload.sha256}:{earlier}", upload.uploaded_at, link)
 
         project = None if self._file.document.calendar else upload.project  # A calendar's notes are never shared.
-        repetition = FilesRepeated(sha256=earlier, files=(earlier,), project=project)
+        repetition = FilesRepeated(sha256=earlier, project=project)
         return build_event(upload.person, f"repeated:{self._job.upload}:{earlier}", upload.uploaded_at, repetition)
 
     def _build_document_statements(self) -> list[NewEvent[PreferenceStated]]:
@@ -162,9 +161,7 @@ class FileWriter:
         chunk = mark_private(chunk, document.private_quotes)
         return chunk.replace(event=chunk.event.replace(deferred=is_held_back))
 
-    async def _commit_chunks(
-        self, chunks: Sequence[NewEvent[ChunkImported]], document: DocumentImported, *, is_queued: bool
-    ) -> list[StoredEvent]:
+    async def _commit_chunks(self, chunks: Sequence[NewEvent[ChunkImported]], *, is_queued: bool) -> list[StoredEvent]:
         """Journal chunks, queue the new ones if the text `is_queued`, and return those that were stored before."""
         person = self._job.person
         known: list[StoredEvent] = []
@@ -180,7 +177,7 @@ class FileWriter:
             if is_queued:
                 new = [chunk for chunk in select(events, ChunkImported) if chunk not in known]
                 sizes = {str(chunk.id): size for chunk in new if (size := measure_chunk(chunk.event))}
-                await self._queue.add(connection, sizes, "waiting" if document.deferred else "offline")
+                await self._queue.add(connection, sizes, "waiting")
 
         await self._journal.transact(self._file.stream, note_known, self._job.transaction_id, queue_new)
         return known

@@ -10,14 +10,13 @@ from functools import partial
 from typing import IO, Any, Self
 from zipfile import ZIP_DEFLATED, ZipFile
 
-from pydantic import BaseModel, Field, JsonValue, field_validator
+from pydantic import BaseModel, Field, JsonValue
 
 from actors.hosting.directory import TwinHandle
 from actors.twin_memory import TwinMemory
 from memory.erasure.export import RowsByTable, export_rows, export_shared_events
 from memory.erasure.references import blank_answer
 from memory.files.originals import OriginalStore
-from memory.journal.file_queries import FileAuthors
 from memory.journal.text_queue import TextState
 from memory.journal.uploads import FileState, ReadingState
 from negotiation.shared.state import RoomHistory
@@ -40,7 +39,7 @@ MANIFEST = "parley.json"
 JOURNAL = "journal.jsonl"
 
 
-FORMAT = 4
+FORMAT = 5
 """The version of the archive's layout and events."""
 
 _RENDERED_KINDS = (MessageSent, MessageAnswered, ResultRemembered)
@@ -72,12 +71,6 @@ class ExportedFile(BaseModel):
     own_names: list[str] | None = None
     answered_at: datetime | None = None
 
-    @field_validator("speakers")
-    @classmethod
-    def _drop_removed_fields(cls, speakers: dict[str, JsonValue] | None) -> dict[str, JsonValue] | None:
-        """Leave out how the file was parsed, which exports had up to 0.4.0."""
-        return speakers and {name: value for name, value in speakers.items() if name in FileAuthors.model_fields}
-
 
 class ExportedUpload(BaseModel):
     """One upload. `connection` names the connected source that produced it, if any."""
@@ -100,14 +93,12 @@ class Manifest(ManifestHeader):
 
     Attributes:
         text_queue: By event version, the state of each text that no LLM has read.
-        backlog: Only in an older export: by event version, who read each message of a large import.
     """
 
     at: datetime
     person: Person
     uploads: list[ExportedUpload]
     text_queue: dict[int, TextState] = {}
-    backlog: dict[int, str] = Field({}, exclude=True)
 
 
 async def write_export(adapters: Adapters, twin: TwinHandle, uid: str, file: IO[bytes]) -> None:
@@ -263,7 +254,7 @@ As of {manifest.at:%d %B %Y, %H:%M %Z}. It includes your confidential entries, s
 - `files/`: your uploads and the files from connected sources ({sum(len(upload.files) for upload in manifest.uploads)})
 - `records/`: your projects, sources, uploads and receipts. Credentials are omitted
 - `{JOURNAL}`: all that your twin has learned, one event per line. Its memories and graph are built from these
-- `elsewhere.jsonl`: your ballots, verdicts, words and private questions in rooms, your notes and messages to projects
+- `elsewhere.jsonl`: your verdicts, marks, words and private questions in rooms, your notes and messages to projects
 - `{MANIFEST}`, `texts/`: for another Parley, which can import this zip:
 
       curl -F file=@parley-{manifest.person.uid}.zip $URL/people/{manifest.person.uid}/import"""

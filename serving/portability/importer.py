@@ -28,18 +28,15 @@ from memory.postgres import Connection
 from parley.errors import RequestError
 from parley.events.base import Erased, Event, ProjectScoped
 from parley.events.chat import MessageSent
-from parley.events.imports import ChunkImported, DocumentImported, ItemImported
-from parley.events.older import convert_file_event
+from parley.events.imports import ChunkImported, ItemImported
 from parley.events.twin import (
     ChoiceMade,
     ConsentChanged,
-    Corrected,
     Disclosed,
     DisclosureWithdrawn,
     Explained,
     Forgotten,
     LimitsConfirmed,
-    PreferenceStated,
     Recommended,
     ReleaseChanged,
     TimeBooked,
@@ -49,14 +46,9 @@ from parley.events.twin import (
 from parley.identity import derive_event_id, derive_id, new_transaction, twin_address
 from parley.journal import StoredEvent, select
 from parley.profile.sources import identify_source
+from parley.upgrade import upgrade_event
 from serving.composition import Adapters
 from serving.portability.export import FORMAT, JOURNAL, MANIFEST, ExportedUpload, Manifest, ManifestHeader
-from serving.portability.older_exports import (
-    convert_stored_event,
-    drop_removed_fields,
-    find_text_state,
-    rename_tags,
-)
 
 _MB = 1024 * 1024
 _MAX_EVENT_BYTES = 4 * _MB
@@ -72,8 +64,9 @@ _LOCAL_KINDS = {
 """Events that are left out, because a project of the same name here has other members and rooms."""
 _ARCHIVE_ERRORS = (BadZipFile, zlib.error, EOFError, RuntimeError, ValueError, LookupError, TypeError, AttributeError)
 
-_FORMAT_0_2 = 2
-"""The `format` in the manifest of an export of version 0.2.0."""
+_UPGRADED_FORMAT = 4
+"""The `format` in the manifest of an export of version 0.5.0."""
+_IF_OLDER = "If it was made before 0.5.0, import it with 0.5.0 first, and export it again there."
 
 
 class ExportImporter:
@@ -93,14 +86,13 @@ class ExportImporter:
         try:
             self._archive = ZipFile(file)
             self.manifest = _parse_manifest(self._read_member(MANIFEST, _MAX_MANIFEST_BYTES))
-            self._connections = {upload.transaction_id: upload.connection for upload in self.manifest.uploads}
             self._sources = self._map_sources()
             self._check_size()
             self._map_ids()
             for events in batched(self._convert_events(), _BATCH_SIZE):
                 _validate_events(uid, events)
         except (*_ARCHIVE_ERRORS, OverflowError) as cause:
-            advice = "Send the zip of GET /people/{uid}/export as it is."
+            advice = "Send the zip of GET /people/{uid}/export as it is. " + _IF_OLDER
             raise RequestError(
                 f"The file is not a valid Parley export ({type(cause).__name__}).", 422, advice
             ) from cause
@@ -145,8 +137,6 @@ class ExportImporter:
         sizes: defaultdict[TextState, dict[str, int]] = defaultdict(dict)
         for text in texts:
             state = self.manifest.text_queue.get(text.version)
-            if self.manifest.format == _FORMAT_0_2:
-                state = find_text_state(text.event, self.manifest.backlog.get(text.version))
             if state and text.key not in known:
                 sizes[_IMPORTED_STATES.get(state, state)][str(text.id)] = len(text.event.text) + _MARKUP_CHARS
 
@@ -238,14 +228,10 @@ class ExportImporter:
                         f"The export has more than {_MAX_EVENTS} events.", 413, "Upload its files instead."
                     )
 
-                stored = from_json(line if self.manifest.format == FORMAT else rename_tags(line))
+                stored = from_json(line)
                 if stored["event"]["kind"] in _LOCAL_KINDS:
                     continue
-                stored["event"] = convert_file_event(stored["event"])
-                if self.manifest.format == FORMAT:
-                    yield StoredEvent.model_validate_json(drop_removed_fields(to_json(stored)))
-                elif converted := convert_stored_event(stored):
-                    yield converted
+                yield StoredEvent.model_validate_json(line) if self.manifest.format == FORMAT else upgrade_event(stored)
 
     def _convert_events(self) -> Iterator[StoredEvent]:
         """Yield the exported events as they will be stored here: with local IDs, in the person's stream."""
@@ -273,10 +259,6 @@ class ExportImporter:
                 return event.replace(project=None, room=None, context=(), needs_extraction=is_waiting)
             case LimitsConfirmed():
                 return event.replace(sources=[self._sources.get(source, source) for source in event.sources])
-            case Corrected():
-                return event.replace(released_to=())
-            case PreferenceStated() | DocumentImported():  # Before 0.4.0, only its upload named its connection.
-                return event.replace(project=None, connection=self._connections.get(stored.transaction_id))
             case ProjectScoped():
                 return event.replace(project=None)
             case _:
@@ -286,11 +268,11 @@ class ExportImporter:
 def _parse_manifest(data: bytes) -> Manifest:
     """Parse an export's manifest. Raises RequestError (422) if this version cannot read its format."""
     version = ManifestHeader.model_validate_json(data).format
-    if version not in (_FORMAT_0_2, FORMAT):
+    if version not in (_UPGRADED_FORMAT, FORMAT):
         raise RequestError(
-            f"The export has format {version}, and this Parley reads only {_FORMAT_0_2} and {FORMAT}.",
+            f"The export has format {version}, and this Parley reads only {_UPGRADED_FORMAT} and {FORMAT}.",
             422,
-            "Unpack it and upload what is in `files/`. Its `profile.md` lists the entries from chats and forms.",
+            f"{_IF_OLDER} Or unpack it, and upload what is in `files/`.",
         )
     return Manifest.model_validate_json(data)
 

@@ -1,33 +1,22 @@
-"""Put events into a database as an earlier version stored them, and upgrade it.
+"""Put events into a database as a released version stored them."""
 
-`rooms-0.4.0.json.gz` has the rooms that the saved states lack, as 0.4.0 wrote them with scripted twins and a scripted
-mediator. `tests/integration/test_old_rooms.py` says what happened in each.
-"""
-
-import gzip
-import json
 from collections import Counter
-from collections.abc import Iterable
-from pathlib import Path
+from collections.abc import Collection, Iterable
 from typing import Any
 
 import psycopg
 from psycopg.types.json import Jsonb
 
 from memory.postgres import MIGRATIONS
+from memory.stored_format import BASELINE, LAST_OF_BASELINE
 from parley.identity import derive_event_id
 from tests.fakes.events import AT
 
-_ROOMS = Path(__file__).with_name("rooms-0.4.0.json.gz")
 _INSERT = """
 INSERT INTO event VALUES (
     %(stream)s, %(version)s, %(id)s, %(kind)s, %(key)s,
     %(occurred_at)s, %(recorded_at)s, %(transaction_id)s, %(payload)s
 )"""
-
-
-def read_old_rooms() -> list[dict[str, Any]]:
-    return json.loads(gzip.decompress(_ROOMS.read_bytes()))
 
 
 def place_samples(events: Iterable[dict[str, Any]]) -> list[dict[str, Any]]:
@@ -44,11 +33,11 @@ def place_samples(events: Iterable[dict[str, Any]]) -> list[dict[str, Any]]:
     return placed
 
 
-def store_old_events(conninfo: str, migrations: Iterable[str], events: Iterable[dict[str, Any]]) -> None:
-    """Apply the named migrations to an empty database, and insert events in the JSON form of `StoredEvent`."""
+def store_old_events(conninfo: str, migrations: Collection[str], events: Iterable[dict[str, Any]]) -> None:
+    """Apply a release's migrations to an empty database, and insert events in the JSON form of `StoredEvent`."""
     with psycopg.connect(conninfo) as connection:
         connection.execute("CREATE TABLE migration (name text PRIMARY KEY, transaction_id text NOT NULL)")
-        for name in migrations:
+        for name in [BASELINE] if LAST_OF_BASELINE in migrations else migrations:
             connection.execute((MIGRATIONS / name).read_bytes())
             connection.execute("INSERT INTO migration VALUES (%s, '')", [name])
 

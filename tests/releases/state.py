@@ -26,7 +26,7 @@ class Release(BaseModel):
     """What a version says about its saved state.
 
     Attributes:
-        rooms: The IDs of its "open" and its "closed" poll.
+        rooms: The IDs of its "open" and its "closed" poll, and of any further rooms.
         debate: The ID of its open debate, if it was saved with an LLM.
         observed: What `observe` returned.
         migrations: The checksum of each migration, by name.

@@ -1,2 +1,0 @@
--- No query uses it.
-DROP INDEX event_answer;
