@@ -1,7 +1,5 @@
 """Project context: the budgets that code enforces, and the prose that the mediator and the twins read."""
 
-from collections import defaultdict
-from collections.abc import Iterable
 from typing import Literal
 
 from pydantic import Field
@@ -76,54 +74,3 @@ class ProjectBriefing(Value):
     decisions: dict[str, str] = Field(default_factory=dict)
     protected: tuple[str, ...] = ()
     sources: tuple[str, ...] = ()
-
-
-ContextStatus = Literal["violated", "unknown", "met", "not_applied"]
-
-
-class ContextCheck(ContextCitation):
-    """What a budget means for the option `label`.
-
-    `unknown`: it may rule the option out. `not_applied`: it seems relevant, but had no effect; there is no label.
-    """
-
-    status: ContextStatus
-    label: str = ""
-
-
-_SENTENCES: dict[ContextStatus, str] = {
-    "unknown": "Check {labels} against the project's context: {quotes}.",
-    "violated": "The project's context rules out {labels}: {quotes}.",
-    "met": "Project context applied: {quotes}.",
-    "not_applied": "Project context that could not be applied: {quotes}.",
-}
-
-
-def describe_checks(checks: Iterable[ContextCheck]) -> list[str]:
-    """Return sentences that quote what the project's context means for the options.
-
-    Possible conflicts come first, then options ruled out, context that was applied, and context that was not.
-    """
-    checks = list(checks)
-    sentences: list[str] = []
-    cited: set[str] = set()
-    for status, template in _SENTENCES.items():
-        quotes_by_label: dict[str, dict[str, None]] = defaultdict(dict)  # the values are ordered sets
-        for check in checks:
-            if check.status != status:
-                continue
-            quote = f"“{check.quote}”" + (f" ({check.source_file})" if check.source_file else "")
-            if "{labels}" in template:
-                quotes_by_label[check.label][quote] = None
-            elif quote not in cited:
-                quotes_by_label[""][quote] = None
-            cited.add(quote)
-
-        labels_by_quotes: dict[str, list[str]] = defaultdict(list)
-        for label, quotes in quotes_by_label.items():
-            labels_by_quotes[" and ".join(quotes)].append(label)
-
-        for joined_quotes, labels in labels_by_quotes.items():
-            sentence = template.format(labels=", ".join(labels), quotes=joined_quotes)
-            sentences.append(sentence.removesuffix(".") if sentence.endswith(".”.") else sentence)
-    return sentences

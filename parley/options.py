@@ -1,279 +1,243 @@
-"""The answers to a question: an option has one choice per issue, and a choice holds candidates."""
+"""An option is a text with its facts: all that a debate, a poll or a recommendation ever decides on."""
 
-from collections.abc import Iterable
+from collections.abc import Callable, Sequence
 from datetime import datetime, time, timedelta
-from decimal import Decimal
-from typing import Literal, Self
+from typing import Literal
 from zoneinfo import ZoneInfo
 
-from pydantic import AwareDatetime, Field
+from pydantic import Field
 
-from parley.attributes import OptionAttributes, Price, PriceUnit
-from parley.identity import derive_id
+from parley.attributes import Phrase, Price
+from parley.description import describe_recurrence, format_period
+from parley.identity import PersonId, derive_id
 from parley.records import Value
-from parley.schedule import Interval, Period, Recurrence, list_occurrences
+from parley.schedule import Interval, Period, Recurrence, Timestamp, list_occurrences
 
+MAX_RATING = 5.0
 NO_OPINION = 2.5
-"""The middle of the scale from 0 to 5 on which candidates and options are scored."""
+"""The middle of the scale from 0 to 5 on which options are rated. A poll counts an unknown rating as this."""
 
-EVEN_ODDS = 0.5
-"""The confidence of a score that rests on nothing."""
-
-REFUSED_BELOW = 1.0
-"""A lower score means "no". From here to `NO_OPINION`, it is a dislike that the person can live with."""
-
-MAX_PROPOSAL_LENGTH = 1200
-
-
-MAX_SHIFT = timedelta(days=4)
-"""The owner of work that is dated for no longer than this has to be free then. Longer work only has to fit."""
-
-SubjectKind = Literal["option", "time", "task"]
-"""What a twin is asked to judge, which decides the parts of a profile that apply."""
-
-Goal = Literal["take", "give_up"]
-"""What happens to the option that wins: "Which shall we order?" takes it, and "Which shall we drop?" gives it up."""
+MAX_OPTIONS = 64
+"""The most options on one list."""
 
 MAX_FIXED_PERIOD = timedelta(days=27)
 """Anything longer, such as "July", is a period in which the exact days are still to be chosen."""
 
-WHOLE_DAY = timedelta(hours=20)
-_UNIT_DAYS: dict[PriceUnit | None, int] = {"night": 1, "day": 1, "week": 7, "month": 30, "year": 365}
+type GetName = Callable[[str], str]
 
 
-class Candidate(Value):
-    """One possible answer to an issue.
+class Meeting(Value):
+    """Hours that people must attend, from `start` until `end`. A mere day runs from midnight to midnight.
 
     Attributes:
-        text: Its full wording, if the `label` is only a title.
-        start: The start of its time range [start, end), if it has one.
-        facts: Details beyond the label, such as "outdoors" or "from €55".
-        price: The amount that counts towards a budget.
-        ceiling: The limit on the total price, if this candidate is itself a budget to choose.
-        fallback: It is a second choice, all else being equal.
-        given_up: The option as it was listed, if this candidate stands for dropping it.
-        owner: The ID of the person who does the work, if it is a twin's advice to them.
-        hours: How long that work takes in all.
+        repeats: An RFC 5545 rule, such as `FREQ=WEEKLY;BYDAY=TU`, if this is the first of a series.
+        people: Who must attend. Empty for everybody.
     """
 
-    id: str = Field(min_length=1, max_length=128)
-    label: str = Field(min_length=1, max_length=300)
-    text: str = Field(default="", max_length=MAX_PROPOSAL_LENGTH, exclude_if=lambda text: not text)
-    start: AwareDatetime | None = None
-    end: AwareDatetime | None = None
-    facts: tuple[str, ...] = ()
-    price: float | None = None
-    ceiling: float | None = None
-    fallback: bool = False
-    attributes: OptionAttributes = OptionAttributes()
-    given_up: "Candidate | None" = Field(default=None, exclude_if=lambda option: option is None)
-    owner: str | None = Field(default=None, exclude_if=lambda owner: owner is None)
-    hours: float | None = Field(default=None, exclude_if=lambda hours: hours is None)
+    label: Phrase
+    start: Timestamp
+    end: Timestamp
+    repeats: str = ""
+    people: tuple[PersonId, ...] = ()
 
-    @property
-    def original(self) -> "Candidate":
-        """The option as it was listed, whether this candidate takes it or gives it up."""
-        return self.given_up or self
-
-    def give_up(self, label: str) -> "Candidate":
-        """Return the answer that drops this option, under a `label` that says so.
-
-        It has its own ID and label, and no time, price or ingredients, so that no vote, booking or sentence can
-        mistake it for the option itself. An abstention stays as it is.
-        """
-        if not self.is_choice:
-            return self
-        return Candidate(
-            id=derive_id("give_up", self.id).hex,
-            label=label,
-            facts=self.facts,
-            attributes=OptionAttributes(categories=("other",)),
-            given_up=self,
-        )
-
-    @property
-    def description(self) -> str:
-        """The label, wording and facts as one text, which preferences and limits are matched against."""
-        return ", ".join(filter(None, (self.label, self.text, *self.facts)))
-
-    @property
-    def words(self) -> str:
-        """The description, and what it is said to contain."""
-        return ", ".join([self.description, *self.attributes.contains])
-
-    @property
-    def fingerprint(self) -> str:
-        """A hash of the description that ignores case and punctuation and is stable across rooms."""
-        letters = "".join(filter(str.isalnum, self.description.casefold()))
-        return derive_id("candidate", letters or self.description).hex
-
-    @property
-    def series(self) -> Recurrence | None:
-        """Its recurrence if that has dates, unlike a mere "in the evening"."""
-        recurrence = self.attributes.recurrence
-        return recurrence if recurrence and recurrence.first_day and not self.start else None
-
-    @property
-    def is_choice(self) -> bool:
-        """Whether it is something to choose, unlike an abstention or "none of these"."""
-        return self.attributes.stands_for is None
-
-    @property
-    def timing(self) -> tuple[datetime | None, datetime | None, Recurrence | None]:
-        """Its start, end and series, which are equal for candidates at the same time."""
-        return self.start, self.end, self.series
-
-    @property
-    def has_hours(self) -> bool:
-        """Whether it is work of a stated size."""
-        return bool(self.hours)
-
-    @property
-    def is_dated(self) -> bool:
-        """Whether it has a start and an end, or is a series with a first day."""
-        return bool(self.start and self.end) or self.series is not None
-
-    def needs_presence(self, person: str) -> bool:
-        """Return whether the person must be free at its time: not for others' work, or hours that they can spread."""
-        if self.owner != person:
-            return self.owner is None
-        is_long = self.start and self.end and self.end - self.start > MAX_SHIFT
-        return not (is_long and self.has_hours)
-
-    def is_only_a_time(self, kind: SubjectKind) -> bool:
-        """Return whether its only category is time, or it has none and its issue's `kind` is "time"."""
-        categories = set(self.attributes.categories)
-        return categories == {"time"} or (kind == "time" and not categories)
-
-    def with_attributes(self, **changes: object) -> Self:
-        """Return the candidate with these fields of its `attributes` changed."""
-        return self.replace(attributes=self.attributes.replace(**changes))
+    def find_series(self, zone: ZoneInfo) -> Recurrence | None:
+        """Return its series in the room's `zone`, if it repeats. Raises ValueError if `repeats` is no valid rule."""
+        if not self.repeats:
+            return None
+        start = self.start.astimezone(zone)
+        end = self.end.astimezone(zone)
+        return Recurrence(rrule=self.repeats, first_day=start.date(), start_time=start.time(), end_time=end.time())
 
     def list_times(self, zone: ZoneInfo, after: datetime | None = None) -> list[Interval]:
         """Return its one time, or the occurrences of its series from `after` on. `zone` is the room's."""
-        if self.start and self.end and self.start < self.end:
-            return [Interval(start=self.start, end=self.end)]
-        return list_occurrences(self.series, after, zone) if self.series else []
+        series = self.find_series(zone)
+        return list_occurrences(series, after, zone) if series else [Interval(start=self.start, end=self.end)]
+
+    def describe_time(self, zone: ZoneInfo, viewer: ZoneInfo | None = None) -> str:
+        """Return its time or its series in words, on the clock of the `viewer`.
+
+        Whole days and a series stay in the room's `zone`, since they may land on other days elsewhere.
+        """
+        viewer = viewer or zone
+        is_whole_days = self.start.astimezone(zone).time() == self.end.astimezone(zone).time() == time.min
+        first = format_period(self.start, self.end, zone if is_whole_days else viewer)
+        series = self.find_series(zone)
+        if series is None:
+            return first
+        if viewer == zone or is_whole_days:
+            return describe_recurrence(series)
+        rule = describe_recurrence(series.model_copy(update={"timezone": zone.key, "first_day": None}))
+        return f"{rule}, first on {first} your time"
 
 
-class Choice(Value):
-    """The candidates chosen for one issue. Most kinds of issue choose exactly one.
+class Expense(Value):
+    """What people pay themselves. `people` is empty for everybody."""
+
+    label: Phrase
+    price: Price
+    people: tuple[PersonId, ...] = ()
+
+
+class Dish(Value):
+    """A dish of the menu, with the allergens and meats that it `contains`, in English."""
+
+    label: Phrase
+    contains: tuple[Phrase, ...] = Field(default=(), max_length=64)
+
+
+class Task(Value):
+    """Work that is done once, within its `days`.
 
     Attributes:
-        dates: The days within which a task is done. They are part of an option's `result_id`, and not of its `id`.
+        owner: None on a list of tasks, where each twin judges doing it and the solver then chooses.
+        after: The labels of the tasks that must be finished before it starts.
+        not_same_person: The labels of the tasks that somebody else must do.
     """
 
-    issue: str
-    candidates: tuple[Candidate, ...]
-    dates: Period | None = Field(default=None, exclude_if=lambda dates: dates is None)
+    label: Phrase
+    owner: PersonId | None = None
+    hours: float | None = Field(default=None, gt=0)
+    days: Period | None = None
+    after: tuple[Phrase, ...] = ()
+    not_same_person: tuple[Phrase, ...] = ()
 
-    @property
-    def label(self) -> str:
-        """The candidates' labels, separated by commas."""
-        return ", ".join([candidate.label for candidate in self.candidates])
+
+class Facts(Value):
+    """All that code knows of an option. Whatever is missing here is for the twins' LLM to judge."""
+
+    meetings: tuple[Meeting, ...] = ()
+    costs: tuple[Expense, ...] = ()
+    dishes: tuple[Dish, ...] = ()
+    tasks: tuple[Task, ...] = ()
+
+    def select(self, person: str) -> "Facts":
+        """Return the facts that ask something of one person, which a task without an owner may."""
+        return self.replace(
+            meetings=[meeting for meeting in self.meetings if person in (meeting.people or [person])],
+            costs=[cost for cost in self.costs if person in (cost.people or [person])],
+            tasks=[task for task in self.tasks if task.owner in (person, None)],
+        )
+
+    def describe(self, get_name: GetName, zone: ZoneInfo, viewer: ZoneInfo | None = None) -> list[str]:
+        """Return one line for each fact: meetings, costs, dishes and then tasks. See `Meeting.describe_time`."""
+        lines = []
+        for meeting in self.meetings:
+            when = meeting.describe_time(zone, viewer) + _name_people(meeting.people, get_name)
+            lines.append(f"{meeting.label}: {when}")
+        for cost in self.costs:
+            amount = cost.price.description + _name_people(cost.people, get_name)
+            lines.append(f"{cost.label}: {amount}")
+        for dish in self.dishes:
+            contents = f" (with {', '.join(dish.contains)})" if dish.contains else ""
+            lines.append(dish.label + contents)
+        for task in self.tasks:
+            owner = task.owner and get_name(task.owner)
+            details = [owner, task.hours and f"{task.hours:g} h", task.days and task.days.describe()]
+            described = ", ".join(str(detail) for detail in details if detail)
+            lines.append(f"{task.label}: {described}" if described else task.label)
+        return lines
 
 
 class Option(Value):
-    """A complete answer to a proposal: one choice per issue. Equal choices give an equal `id`.
+    """A text with its facts. Build one with `make_option`.
 
     Attributes:
-        wording: The text that a debate has adopted. Empty in a poll.
+        id: A hash of both, so an edited option is a new one. Only an erasure changes the rest and keeps the ID.
+        text: A `label` on one line, such as "Pizza". Further lines, as a proposal has, are Markdown.
     """
 
     id: str
-    choices: tuple[Choice, ...]
-    wording: str = Field(default="", exclude_if=lambda wording: not wording)
+    text: str = Field(min_length=1)
+    facts: Facts = Facts()
 
     @property
     def label(self) -> str:
-        """The headline of its wording, or else the choices' labels, such as "Friday · pizza, salad"."""
-        return self.wording.partition("\n")[0] or " · ".join([choice.label for choice in self.choices])
+        """Its first line, which is a proposal's headline."""
+        return self.text.partition("\n")[0]
 
     @property
-    def is_choice(self) -> bool:
-        """Whether no part of it is an abstention or "none of these"."""
-        return all(candidate.is_choice for choice in self.choices for candidate in choice.candidates)
+    def bare_label(self) -> str:
+        """Its label in lower case, without the number that makes it unique in its room: "yes" for "Yes (2)"."""
+        name, _, number = self.label.removesuffix(")").rpartition(" (")
+        return (name if name and number.isdecimal() else self.label).casefold()
 
     @property
-    def parts(self) -> frozenset[tuple[str, str]]:
-        """The issue name and the ID of each chosen candidate."""
-        return frozenset((choice.issue, candidate.id) for choice in self.choices for candidate in choice.candidates)
+    def details(self) -> str:
+        """Its text without the label."""
+        return self.text.partition("\n")[2].strip()
 
-    @property
-    def result_id(self) -> str:
-        """What identifies it as a result: its `id` or, if it has dated tasks, a hash of that and the dates.
+    def list_lines(self, get_name: GetName, zone: ZoneInfo, viewer: ZoneInfo | None = None) -> list[str]:
+        """Return the lines of its text, and then one for each fact. Verdicts number them from 1."""
+        return [*split_lines(self.text), *self.facts.describe(get_name, zone, viewer)]
 
-        The tasks' names are left out, because an erasure may rewrite them.
-        """
-        dates = [f"{choice.dates.start}/{choice.dates.end}" for choice in self.choices if choice.dates]
-        return derive_id("result", self.id, *dates).hex if dates else self.id
-
-    def is_same_result(self, other: "Option") -> bool:
-        """Return whether both have the same choices, and the same dates for their tasks."""
-        return self.result_id == other.result_id
-
-
-def derive_option_id(choices: Iterable[Choice]) -> str:
-    """Hash choices into an option ID that is independent of the order of choices and candidates."""
-    settled = []
-    for choice in choices:
-        ids = [candidate.id for candidate in choice.candidates]
-        settled.append(f"{choice.issue}={','.join(sorted(ids))}")
-    return derive_id("option", *sorted(settled)).hex
+    def has_begun(self, now: datetime, zone: ZoneInfo) -> bool:
+        """Return whether it is too late for a meeting: its hour has come, its days are over, or its series is."""
+        for meeting in self.facts.meetings:
+            times = meeting.list_times(zone, now)
+            has_hours = meeting.end - meeting.start < timedelta(hours=23)  # A day may lose an hour to summer time.
+            if not any(now < (time.start if has_hours else time.end) for time in times):
+                return True
+        return False
 
 
-def make_option(choices: Iterable[Choice]) -> Option:
-    """Build an option from one choice per issue, deriving its ID from them."""
-    settled = tuple(choices)
-    return Option(id=derive_option_id(settled), choices=settled)
+def make_option(text: str, facts: Facts | None = None) -> Option:
+    """Build an option, with the ID that follows from its text and facts."""
+    text = text.strip()
+    facts = facts or Facts()
+    return Option(
+        id=derive_id("option", text, facts.model_dump_json(exclude_defaults=True)).hex, text=text, facts=facts
+    )
 
 
-def convert_price(price: Price, unit: PriceUnit, candidate: Candidate, people: int) -> tuple[Decimal, Decimal]:
-    """Return the lowest and the highest amount that a price can come to in another unit.
+def join_options(options: Sequence[Option]) -> Option:
+    """Return what a room has adopted as one option, such as "Friday · Pizza", with all facts and each meeting once."""
+    if len(options) == 1:
+        return options[0]
 
-    Args:
-        unit: The unit to convert to, such as "person" or "group".
-        candidate: What the price is for. Its duration is used to convert prices per unit of time.
-        people: The size of the group, at least 1.
+    facts = Facts(
+        meetings=tuple(dict.fromkeys(meeting for option in options for meeting in option.facts.meetings)),
+        costs=tuple(cost for option in options for cost in option.facts.costs),
+        dishes=tuple(dish for option in options for dish in option.facts.dishes),
+        tasks=tuple(task for option in options for task in option.facts.tasks),
+    )
+    id = derive_id("options", *(option.id for option in options)).hex
+    return Option(id=id, text=" · ".join(option.label for option in options), facts=facts)
+
+
+ListKind = Literal["choice", "times", "tasks"]
+"""The options of `times` are nothing but days or hours. Each of `tasks` has one task, and all are shared out."""
+
+
+class OptionList(Value):
+    """One thing that a question asks, such as the day or the dish. A poll decides each list on its own.
+
+    Attributes:
+        options: If there are none, code lists days for `times`, and twins add what their people like to a `choice`.
+        picks: How many of the best options it takes.
+        takes_ideas: Twins and people may add options to the listed ones.
     """
-    wants_total = unit in ("person", "group")
-    is_total = price.per in ("person", "group", None)
-    if price.per == unit or not price.amount or (price.per is None and wants_total):
-        return price.amount, price.amount
 
-    amount = price.amount * (people if unit == "group" else 1) / (people if price.per == "group" else 1)
-    paid = _count_units(price.per, candidate, price.nights)
-    wanted = _count_units(unit, candidate, price.nights)
-    if paid and wanted:
-        return amount * paid / wanted, amount * paid / wanted
+    name: str = Field(min_length=1, max_length=200)
+    kind: ListKind = "choice"
+    options: tuple[Option, ...] = Field(default=(), max_length=MAX_OPTIONS)
+    picks: int = Field(default=1, ge=1, le=MAX_OPTIONS)
+    takes_ideas: bool = False
 
-    if price.per in _UNIT_DAYS and unit in _UNIT_DAYS:
-        amount = amount * _UNIT_DAYS[unit] / _UNIT_DAYS[price.per]
-        lowest = amount if _UNIT_DAYS[unit] <= _UNIT_DAYS[price.per] else price.amount
-        return lowest, amount
+    @property
+    def is_open(self) -> bool:
+        """Whether it lists nothing, or welcomes more."""
+        return self.takes_ideas or not self.options
 
-    lowest = amount if wants_total else Decimal(0)
-    highest = amount if is_total else Decimal("Infinity")
-    return lowest, highest
+    @property
+    def is_motion(self) -> bool:
+        """Whether its options are "Yes" and "No". The first has the facts of what is proposed, and the second none."""
+        return [option.bare_label for option in self.options] == ["yes", "no"]
 
 
-def _count_units(unit: PriceUnit | None, candidate: Candidate, nights: int | None) -> Decimal | None:
-    """Count how often a price per `unit` is paid for the candidate, or return None if its duration does not tell.
+def split_lines(text: str) -> list[str]:
+    """Return the lines of a text that are not blank."""
+    return [line for line in text.splitlines() if line.strip()]
 
-    `nights` is the length of stay that the price states, if any.
-    """
-    if unit in ("person", "group", None):
-        return Decimal(1)
-    if unit == "night" and nights:
-        return Decimal(nights)
-    if candidate.start is None or candidate.end is None:
-        return None
 
-    length = candidate.end - candidate.start
-    if length > MAX_FIXED_PERIOD:
-        return None
-    if unit == "hour":
-        return Decimal(str(length / timedelta(hours=1))) if timedelta() < length < WHOLE_DAY else None
-
-    days = (candidate.end.date() - candidate.start.date()).days + (candidate.end.time() != time())
-    return max(Decimal(1), Decimal(days - (unit == "night")) / _UNIT_DAYS[unit])
+def _name_people(people: tuple[str, ...], get_name: GetName) -> str:
+    return f", for {', '.join(map(get_name, people))}" if people else ""

@@ -1,7 +1,7 @@
 """Ports: the Protocols that adapters implement, and through which packages of one layer use each other."""
 
 from collections.abc import AsyncGenerator, Callable, Mapping, Sequence
-from datetime import UTC, date, datetime, timedelta
+from datetime import UTC, datetime, timedelta
 from typing import Any, NamedTuple, Protocol, runtime_checkable
 
 from pydantic import Field
@@ -10,14 +10,14 @@ from pydantic.alias_generators import to_snake
 from parley.events import JournalEvent
 from parley.identity import derive_id
 from parley.journal import NewEvent, StoredEvent
-from parley.options import Candidate
 from parley.records import Authorship, Entity, Fact, Fence, Memory, Value
-from parley.rooms.ballots import Ballot
+from parley.rooms.config import Mode
 from parley.rooms.debate import Message, Opening, Source
 from parley.rooms.lessons import Lesson
-from parley.rooms.proposals import Check, Draft, Proposal
+from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
-from parley.schedule import Interval
+from parley.rooms.verdicts import Draft, Response
+from parley.schedule import Interval, Period
 
 NO_EVENT = ""
 """The journal ID that selects entries without one in `MemoryStore.forget` and `FactGraph.retract`."""
@@ -55,7 +55,7 @@ class Journal(Protocol):
     async def read_room(self, stream: str) -> list[StoredEvent]:
         """Return the events that a room's present state needs, oldest first.
 
-        Of an earlier count that did not close it, the counted ballots, some questions and the summary may be missing.
+        Of an earlier count that did not close it, some questions and the summary may be missing.
         """
 
     async def head(self, stream: str) -> int:
@@ -356,17 +356,17 @@ class Learner(Protocol):
 
 
 class Participant(Protocol):
-    """The interface through which a room calls a twin. A `VoteError` is recorded as an `Absence`."""
+    """The interface through which a room calls a twin. A twin that raises `VoteError` is absent."""
 
     @property
     def person(self) -> str:
         """The ID of the person represented."""
 
-    async def write_position(self, question: RoomQuestion) -> Opening:
-        """Return the person's position and confidential note. The twin reads none of the debate for them."""
+    async def write_position(self, question: RoomQuestion, mode: Mode) -> Opening:
+        """Return the person's position and confidential note. The twin reads none of the debate for them.
 
-    async def write_reply(self, question: RoomQuestion) -> Message | None:
-        """Propose what the person likes for the question's open issues, if there is anything. No LLM is used."""
+        In a poll there is no note, and code words the position. It proposes what the person likes for open lists.
+        """
 
     async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
         """Answer those of the mediator's posted questions that the twin can. The room gives each answer its ID."""
@@ -374,22 +374,16 @@ class Participant(Protocol):
     async def answer_privately(self, question: RoomQuestion, asked: Sequence[str]) -> list[Source]:
         """Return the wordings that answer the mediator's private questions. The twin stores none of the questions."""
 
-    async def check_proposal(self, question: RoomQuestion, draft: Draft) -> Check:
-        """Judge a draft as a whole, and strike the lines that misstate or expose the person."""
+    async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+        """Give a verdict on each option of a draft, and strike the lines that misstate or expose the person."""
 
     async def write_objection(
         self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
     ) -> Message | None:
         """Object to a posted proposal in words, from those of these entries that the group may hear."""
 
-    async def list_busy_times(self, question: RoomQuestion, days: Sequence[date]) -> list[Interval]:
+    async def list_busy_times(self, question: RoomQuestion, period: Period) -> list[Interval]:
         """Return when the person is certainly not free on these days of the room's zone, without saying why."""
 
-    async def propose_days(self, question: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
-        """Return the days on which the person may be free, by the name of each open time issue."""
-
-    async def cast_ballot(self, question: RoomQuestion) -> Ballot:
-        """Rate every candidate."""
-
     async def digest_limits(self) -> str:
-        """Return a hash that changes with the person's hard limits. A ballot has it as `limits_version`."""
+        """Return a hash that changes with the person's hard limits. A check has it as `limits_version`."""

@@ -29,9 +29,7 @@ class MessageSent(_Turn):
         program: The name of the planner program that sent it, if any.
         pasted: The parts of `content` that are marked as quoted.
         needs_extraction: The twin extracts statements from it.
-        private: It has a credential, or that was never checked. Up to 0.4.0, word patterns set it too.
-        requests_secrecy: Up to 0.4.0: it asks to keep the previous message confidential or, if there is none, the next.
-        is_amendment: Up to 0.4.0: it corrects the previous message, and is as confidential as that.
+        private: It has a credential, or that was never checked.
         is_edit: It replaces an earlier version of itself.
         is_follow_up: Its sender also wrote the message before it in its session, on the same day.
         tool: Set if a button sent it. `content` is then the button's label.
@@ -45,8 +43,6 @@ class MessageSent(_Turn):
     pasted: tuple[ByteRange, ...] = ()
     needs_extraction: bool = False
     private: bool = True
-    requests_secrecy: bool = False
-    is_amendment: bool = False
     is_edit: bool = False
     is_follow_up: bool = False
     tool: ButtonCall | None = None

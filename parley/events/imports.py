@@ -67,8 +67,6 @@ class DocumentImported(FileEvent, ProjectScoped):
     Attributes:
         size: The file's size in bytes.
         is_dated: The event has the file's own date. Otherwise it has that of the upload.
-        deferred: Its text was left to the queue. Without an LLM, 0.4.0 read it at once.
-        is_understood: Nothing that the person may have written was left unread then.
         private_quotes: Where the private ones among the statements in the same commit were found.
         connection: The `kind/name` of the connection that fetched it.
         is_watched: It comes from a watched folder.
@@ -80,8 +78,6 @@ class DocumentImported(FileEvent, ProjectScoped):
     size: int
     is_dated: bool
     private_quotes: tuple[ByteRange, ...] = ()
-    deferred: bool = False
-    is_understood: bool = False
     connection: str | None = None
     is_watched: bool = False
     hides_limit: bool = False
@@ -175,7 +171,7 @@ class ItemImported(_TextImported):
         thread: The title of its conversation.
         listeners: How many other people write in that conversation, or 1 for a direct message within it.
         private: It is never shared.
-        confidential: Up to 0.4.0: a request for secrecy in its conversation covers it.
+        confidential: A request for secrecy in its conversation was found to cover it. Its later revisions inherit that.
         is_saved_mail: It is a mail to the person, in a file of its own. An LLM reads it for its facts.
     """
 
@@ -305,11 +301,10 @@ class FilesLinked(Event):
 
 
 class FilesRepeated(ProjectScoped):
-    """The file `sha256` was uploaded again. Up to 0.4.0, `files` also named the exports that it repeated in full."""
+    """The file `sha256` was uploaded again."""
 
     kind: Literal["files_repeated"] = "files_repeated"
     sha256: str
-    files: tuple[str, ...] = Field(min_length=1)
 
 
 ImportEvent = (

@@ -5,15 +5,14 @@ from typing import Literal
 from parley.context import ProjectContext
 from parley.errors import LlmFailure
 from parley.events.base import Event
-from parley.issues import Issue
-from parley.options import Candidate
-from parley.rooms.ballots import Absence, Ballot, CountedBallot
+from parley.options import Option
 from parley.rooms.config import CloseReason, RoomConfig
 from parley.rooms.debate import Message, Opening, Source
-from parley.rooms.proposals import PrivateQuestion, Proposal, Verdict
-from parley.rooms.results import Pool, Result
+from parley.rooms.proposals import PrivateQuestion, Proposal
+from parley.rooms.results import Result
 from parley.rooms.submissions import Submission
 from parley.rooms.summary import Summary
+from parley.rooms.verdicts import Check
 
 ActionStatus = Literal["accepted", "done"]
 PassOutcome = Literal["done", "awaits_answers", "awaits_text", LlmFailure]
@@ -62,37 +61,6 @@ class MessageWritten(Event):
     message: Message
 
 
-class DaysProposed(Event):
-    """The days on which a person may be free, by the name of each open time issue. Never published."""
-
-    kind: Literal["days"] = "days"
-    person: str
-    candidates: dict[str, tuple[Candidate, ...]]
-
-
-class CandidatesParsed(Event):
-    """The `issues` whose added candidates state times or prices, as the parser read them."""
-
-    kind: Literal["parsed"] = "parsed"
-    issues: tuple[Issue, ...]
-
-
-class BallotCast(Event):
-    """A twin's sealed ballot. It counts until `basis`, a hash of what the twin was asked, changes."""
-
-    kind: Literal["ballot"] = "ballot"
-    ballot: Ballot
-    basis: str = ""
-
-
-class TwinAbsent(Event):
-    """A twin cast no valid ballot in time. See `BallotCast` for the `basis`."""
-
-    kind: Literal["absence"] = "absence"
-    absence: Absence
-    basis: str = ""
-
-
 class NoteExtended(Event):
     """A twin has added entries to its note, in answer to a private question or to a proposal. Never published."""
 
@@ -113,11 +81,18 @@ class ProposalMade(Event):
     is_blocked: bool = False
 
 
-class VerdictGiven(Event):
-    """A twin's sealed verdict on the latest proposal."""
+class OptionsAdded(Event):
+    """Code has listed days for a poll's open dates, by the list's name. They replace those that it listed before."""
 
-    kind: Literal["verdict"] = "verdict"
-    verdict: Verdict
+    kind: Literal["options"] = "options"
+    options: dict[str, tuple[Option, ...]]
+
+
+class VerdictsGiven(Event):
+    """A twin's sealed verdicts on the latest proposal, or on all of a poll's options."""
+
+    kind: Literal["verdicts"] = "verdicts"
+    check: Check
 
 
 class PersonAsked(Event):
@@ -132,20 +107,6 @@ class PassEnded(Event):
 
     kind: Literal["pass_ended"] = "pass_ended"
     outcome: PassOutcome
-
-
-class PoolBuilt(Event):
-    """The options that are counted, if they differ from those of the last count."""
-
-    kind: Literal["pool"] = "pool"
-    pool: Pool
-
-
-class BallotCounted(Event):
-    """A person's ballot as it is counted, if that has changed. Without ratings, it no longer counts."""
-
-    kind: Literal["counted"] = "counted"
-    ballot: CountedBallot
 
 
 class RoundFailed(Event):
@@ -216,17 +177,12 @@ RoomEvent = (
     | PassStarted
     | PositionWritten
     | MessageWritten
-    | DaysProposed
-    | CandidatesParsed
-    | BallotCast
-    | TwinAbsent
     | NoteExtended
     | ProposalMade
-    | VerdictGiven
+    | OptionsAdded
+    | VerdictsGiven
     | PersonAsked
     | PassEnded
-    | PoolBuilt
-    | BallotCounted
     | RoundFailed
     | ResultReached
     | RoomSummarised

@@ -32,7 +32,7 @@ class PreferenceStated(ProjectScoped):
         copy_of: The entry from a file that it repeats without forgotten words. It is erased with that entry.
         connection: The `kind/name` of the connection that fetched its file.
         is_held: An LLM has imported it without seeing the profile, so it is not spoken until it is consolidated.
-        is_legacy: It was stated up to 0.4.0. What the rules of then have ended stays ended.
+        is_legacy: It was stored when undated texts ranked first, and imports ended limits. What ended then stays so.
     """
 
     kind: Literal["preference_stated"] = "preference_stated"
@@ -83,7 +83,7 @@ class ExtractionFinished(Event):
         source: That message, post or choice.
         statements: Their number. If they were cited, erasing one would erase this event and repeat the extraction.
         is_set_aside: Some or all of it could not be read. A redrive reads it again.
-        unread: The characters [start, end) of each sentence that was not understood. Up to 0.3.0, it was not stored.
+        unread: The characters [start, end) of each sentence that was not understood.
     """
 
     kind: Literal["extraction_finished"] = "extraction_finished"
@@ -91,13 +91,8 @@ class ExtractionFinished(Event):
     statements: int = Field(ge=0, le=10_000)
     cautions: tuple[Caution, ...] = ()
     is_set_aside: bool = False
-    unread: tuple[tuple[int, int], ...] | None = None
+    unread: tuple[tuple[int, int], ...] = ()
     cost: Cost = Cost()
-
-    @property
-    def may_be_unread(self) -> bool:
-        """Whether an earlier release read the text without an LLM, and did not say if it understood it."""
-        return self.unread is None and not (self.is_set_aside or self.cost.calls or self.cost.cached)
 
 
 class ChoiceMade(Event):
@@ -115,7 +110,6 @@ class Corrected(Event):
         ids: What was corrected.
         statements: The entries afterwards, by ID.
         decision: The choice afterwards.
-        released_to: In 0.3.0, giving an entry to the group released it. Only the migration sets these projects.
     """
 
     kind: Literal["corrected"] = "corrected"
@@ -123,7 +117,6 @@ class Corrected(Event):
     change: Change
     statements: dict[EventId, Statement] = Field(default_factory=dict)
     decision: OwnChoice | None = None
-    released_to: tuple[str, ...] = ()
 
 
 class EntriesLinked(Event):
@@ -304,10 +297,10 @@ class Recommended(Event):
 
 
 class Explained(Event):
-    """The twin cast a ballot in a room, for reasons that only its person may read.
+    """The twin judged options in a room, for reasons that only its person may read.
 
     Attributes:
-        explanations: By issue name, then by candidate ID.
+        explanations: The reason of each verdict, by the option's ID.
         messages: The IDs of the room's messages that it had read.
         posts: The same for the project's conversation.
     """
@@ -315,7 +308,7 @@ class Explained(Event):
     kind: Literal["explained"] = "explained"
     project: str
     room: str
-    explanations: dict[str, dict[str, str]]
+    explanations: dict[str, str]
     messages: tuple[str, ...] = ()
     posts: tuple[str, ...] = ()
 

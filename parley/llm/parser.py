@@ -146,7 +146,8 @@ class _Shaper:
 
             theirs = child["properties"].keys()
             too_high = [(key, value) for key, value in fields.items() if key in theirs - own]
-            too_deep = [(key, value) for key, value in _unwrap(inner, schema).items() if key in own - theirs - {name}]
+            strays = {key: value for key, value in inner.items() if key not in theirs and not _is_blank(value)}
+            too_deep = [(key, value) for key, value in _unwrap(strays, schema).items() if key in own - theirs - {name}]
             fields = merge_fields([*fields.items(), *too_deep])
             inner = merge_fields([*inner.items(), *too_high])
 

@@ -6,8 +6,7 @@ from zoneinfo import ZoneInfo
 from pydantic import Field
 
 from parley.attributes import AccessFeature
-from parley.options import Candidate
-from parley.profile.base import CheckContext, Edge, ExtractedClaim, Finding, Limit, label_choices, make_key
+from parley.profile.base import Edge, ExtractedClaim, Limit, label_choices, make_key
 
 ACCESS_LABELS: dict[AccessFeature, str] = {
     "step_free": "step-free access",
@@ -31,7 +30,6 @@ class AccessNeed(Limit, title="Access need"):
     """Something that a place or an activity must provide."""
 
     _disclosure: ClassVar = "access"
-    answer_scope: ClassVar = "option"
 
     type: Literal["access_need"] = "access_need"
     need: AccessFeature = Field(title="I need", json_schema_extra=label_choices(_FORM_LABELS))
@@ -42,12 +40,6 @@ class AccessNeed(Limit, title="Access need"):
         """The key under which a later entry replaces this one: there is one per access feature."""
         return make_key(self.type, self.need)
 
-    @property
-    @override
-    def binds_only_self(self) -> bool:
-        """Whether others may go ahead while the person stays out: true of every need but quiet."""
-        return self.need != "quiet"
-
     @override
     def describe(self, timezone: str = "UTC") -> str:
         """Describe the need, as in "Needs step-free access"."""
@@ -57,18 +49,6 @@ class AccessNeed(Limit, title="Access need"):
     def to_edge(self, timezone: str = "UTC") -> Edge:
         """Return a dealbreaker edge for the graph, in favour of the needed feature."""
         return Edge("dealbreaker", ACCESS_LABELS[self.need], 1)
-
-    @override
-    def check(self, candidate: Candidate, context: CheckContext) -> Finding | None:
-        """Return "violated" if the candidate is stated to lack the feature, and otherwise None."""
-        if candidate.attributes.access.get(self.need) is False:
-            return "violated"
-        return None
-
-    @override
-    def explain_conflict(self, *, certain: bool) -> str:
-        """Word the reason for a veto, certain or not: "needs step-free access"."""
-        return f"needs {ACCESS_LABELS[self.need]}"
 
 
 class Accessibility(ExtractedClaim):

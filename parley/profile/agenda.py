@@ -1,27 +1,26 @@
-"""Which of a person's time is free, blocked or doubtful, and what that leaves of a meeting, a day or a series.
+"""Which of a person's time is free, blocked or doubtful, and what that leaves of a meeting or a day.
 
 Nothing here reads text or looks at a second option.
 """
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import UTC, date, datetime, time, timedelta
 from itertools import chain
 from typing import Literal, NamedTuple, Self
 from zoneinfo import ZoneInfo
 
-from parley.attributes import LimitCheck, LimitStatus
-from parley.options import MAX_FIXED_PERIOD, WHOLE_DAY, Candidate
-from parley.profile.assessment import Assessment, build_calendar_check, build_check
-from parley.profile.base import Finding
+from parley.attributes import LimitStatus
+from parley.options import MAX_FIXED_PERIOD
 from parley.profile.calendars import CalendarSpan, KnownBusy
 from parley.profile.entries import Profile, ProfileEntry
-from parley.profile.estimates import Estimate, add_up, cite, quote_person
 from parley.profile.time import Availability
-from parley.schedule import MAX_SITTING, Interval, Recurrence, expand, list_occurrences, load_zone
+from parley.schedule import MAX_SITTING, Interval, Recurrence, expand, load_zone
 
 type Span = tuple[datetime, datetime]
 """A half-open range in UTC."""
+
+_WHOLE_DAY = timedelta(hours=20)
 
 _MIN_FREE_STRETCH = timedelta(hours=4)
 """A whole day is possible while one free stretch of this length is left."""
@@ -31,14 +30,6 @@ _MAX_ROUTINE_CONFLICT = timedelta(days=3, hours=1)
 
 _DEFAULT_DURATION = timedelta(hours=2)
 _HORIZON = timedelta(days=366)
-_SAMPLED_OCCURRENCES = 8
-
-_MAX_MISSED_SHARE = 0.2
-"""A person who would miss more of a series vetoes it until they say otherwise. For less, they are only asked."""
-
-_MAX_CITED_APPOINTMENTS = 8
-
-_TIME_WEIGHTS = {"preferred": 0.6, "avoided": -0.6, "available": 0.5, "only": 0.5}
 
 
 class Diary(NamedTuple):
@@ -50,14 +41,14 @@ class Diary(NamedTuple):
     calendars: Sequence[CalendarSpan] = ()
 
     @classmethod
-    def from_profile(cls, profile: Profile, candidate: str = "") -> Self:
+    def from_profile(cls, profile: Profile, option: str = "") -> Self:
         """Collect a profile's calendars and current availability entries.
 
-        Given a candidate's ID, drop the entries that it is exempt from, and clear the doubts settled for it.
+        Given an option's ID, drop the entries that it is exempt from, and clear the doubts settled for it.
         """
         timed = [entry for entry in profile.current if isinstance(entry.value, Availability)]
-        applying = [entry for entry in timed if candidate not in entry.exempt]
-        entries = [entry.replace(doubt=None) if candidate in entry.undoubted else entry for entry in applying]
+        applying = [entry for entry in timed if option not in entry.exempt]
+        entries = [entry.replace(doubt=None) if option in entry.undoubted else entry for entry in applying]
         return cls(load_zone(profile.timezone), entries, profile.busy, profile.calendars)
 
 
@@ -96,7 +87,7 @@ class FreeTime:
         if not value.is_hard:
             return
 
-        has_days = any(interval.end - interval.start >= WHOLE_DAY for interval in value.intervals)
+        has_days = any(interval.end - interval.start >= _WHOLE_DAY for interval in value.intervals)
         kind = "absence" if has_days and value.state == "unavailable" else "routine"
         blocked = [] if entry.doubt else self._find_taken_time(entry, value, certain=True)
         yield TimeBlock(entry.id, blocked, kind)
@@ -244,7 +235,7 @@ class TimeStatus(NamedTuple):
 
 def check_interval(profile: Profile, interval: Interval) -> TimeStatus:
     """Check whether the person is free in an interval. Midnight to midnight means their own whole days."""
-    agenda = _Agenda(Diary.from_profile(profile), interval.start, interval.end)
+    agenda = Agenda(Diary.from_profile(profile), interval.start, interval.end)
     statuses = agenda.check_conflicts()
     if violated := tuple(key for key, status in statuses.items() if status == "violated"):
         return TimeStatus("busy", violated)
@@ -261,7 +252,7 @@ def has_stated_hours(profile: Profile, interval: Interval) -> bool:
     """Return whether the person has said when they sleep, or that these very hours suit them."""
     if any(isinstance(entry.value, Availability) and entry.value.routine == "sleep" for entry in profile.current):
         return True
-    agenda = _Agenda(Diary.from_profile(profile)._replace(busy=()), interval.start, interval.end)
+    agenda = Agenda(Diary.from_profile(profile)._replace(busy=()), interval.start, interval.end)
     return any(
         value.state != "avoided"
         and all(recurrence.start_time and recurrence.end_time for recurrence in value.recurrences)
@@ -270,7 +261,7 @@ def has_stated_hours(profile: Profile, interval: Interval) -> bool:
     )
 
 
-class _Agenda:
+class Agenda:
     """One person's appointments and stated availability during one interval."""
 
     def __init__(self, diary: Diary, start: datetime, end: datetime) -> None:
@@ -327,7 +318,7 @@ class _Agenda:
             if value.state == "unavailable" or (self._length > _MAX_ROUTINE_CONFLICT and is_weekly(value)):
                 continue
             covered = self._time.list_times(entry, value)
-            needed = 0.5 if self._length < WHOLE_DAY or value.state == "avoided" else 0.2
+            needed = 0.5 if self._length < _WHOLE_DAY or value.state == "avoided" else 0.2
             if self.measure_share(covered) >= needed:
                 yield entry, value
 
@@ -337,7 +328,7 @@ class _Agenda:
 
     def _list_windows(self) -> list[Span]:
         """Return the hours that count: the whole interval if it is short, or else the waking hours of each day."""
-        if self._length < WHOLE_DAY:
+        if self._length < _WHOLE_DAY:
             return [self._span]
 
         first = self._span[0].astimezone(self._zone).date()
@@ -351,7 +342,7 @@ class _Agenda:
         has to leave enough days to choose from.
         """
         taken = [span for conflict in conflicts for span in conflict.spans]
-        if self._length < WHOLE_DAY:
+        if self._length < _WHOLE_DAY:
             return bool(taken)
 
         absences = [span for conflict in conflicts if conflict.kind == "absence" for span in conflict.spans]
@@ -381,7 +372,7 @@ class _Agenda:
 
     def _may_block(self, conflict: TimeBlock) -> bool:
         """Return whether a conflict may rule the interval out, depending on something unknown such as its hour."""
-        return self._length < WHOLE_DAY or conflict.evidence_id in self._unsure or self._takes_much(conflict)
+        return self._length < _WHOLE_DAY or conflict.evidence_id in self._unsure or self._takes_much(conflict)
 
     def _takes_much(self, conflict: TimeBlock) -> bool:
         """Return whether an appointment takes over half of the relevant hours, or another block at least four."""
@@ -399,164 +390,3 @@ class _Agenda:
                 yield from self._time.list_blocks(entry, value)
             elif entry.status == "confirmed" and self._length <= MAX_FIXED_PERIOD:
                 yield from (block._replace(certain=False) for block in self._time.list_blocks(entry, value))
-
-
-def assess_time(
-    profile: Profile, candidate: Candidate, asked_at: datetime, timezone: str, *, has_time: bool, is_bare: bool = True
-) -> Assessment:
-    """Assess a candidate's time by the person's calendar and all of their `Availability` entries.
-
-    Args:
-        asked_at: When the question was asked.
-        timezone: The IANA time zone of the candidate.
-        has_time: The candidate takes place at some time. If that is not typed, upcoming entries get no check.
-        is_bare: It is only a time. Otherwise being free is no opinion, since it says nothing about what happens then.
-    """
-    diary = Diary.from_profile(profile, candidate.id)
-    zone = load_zone(timezone)
-    limits = {entry.id: entry for entry in profile.limits if isinstance(entry.value, Availability)}
-    earliest = min(candidate.start or asked_at, asked_at)
-    diary = diary._replace(entries=[entry for entry in diary.entries if not _is_over(entry, earliest)])
-
-    occurrences = list_occurrences(candidate.series, asked_at, zone) if candidate.series else []
-    if occurrences:
-        return _assess_series(candidate, _build_agendas(diary, occurrences), limits, is_bare)
-
-    statuses: dict[str, LimitStatus] = dict.fromkeys(limits, "met")
-    parts: list[Estimate] = []
-    recurrence = candidate.attributes.recurrence
-    if candidate.start is not None:
-        agenda = _Agenda(diary, candidate.start, candidate.end or candidate.start)
-        statuses |= agenda.check_conflicts()
-        parts = _score_time(agenda, is_bare)
-    elif recurrence and (agendas := _sample_agendas(recurrence, diary, asked_at, zone)):
-        statuses |= _check_occurrences(agendas, any_day=recurrence.rrule == "FREQ=DAILY")
-        scores = Counter(score for agenda in agendas for score in _score_time(agenda, is_bare))
-        parts = [score for score in _score_time(agendas[0], is_bare) if scores[score] > 2 or "BY" in recurrence.rrule]
-    elif has_time:
-        for entry in diary.entries:
-            statuses.pop(entry.id, None)
-
-    checks = _build_checks(candidate, statuses, limits)
-    return Assessment(checks=checks, estimate=add_up(parts))
-
-
-def _build_checks(
-    candidate: Candidate, findings: Mapping[str, Finding], entries: Mapping[str, ProfileEntry]
-) -> tuple[LimitCheck, ...]:
-    """Turn findings by journal ID into checks: one for each entry, and one for each appointment in the way."""
-    checks = []
-    for key, finding in findings.items():
-        if key in entries:
-            checks.append(build_check(entries[key], candidate, finding))
-        elif finding != "met":
-            checks.append(build_calendar_check(key, candidate, finding))
-    return tuple(checks)
-
-
-def _build_agendas(diary: Diary, occurrences: Sequence[Interval]) -> list[_Agenda]:
-    """Build an agenda for each occurrence, with only the appointments near it: a calendar may hold thousands."""
-    timed = [(known.busy.start.toordinal() - 2, known.busy.end.toordinal() + 2, known) for known in diary.busy]
-    agendas = []
-    for occurrence in occurrences:
-        day = occurrence.start.toordinal()
-        near = tuple(known for first, last, known in timed if first <= day <= last)
-        agendas.append(_Agenda(diary._replace(busy=near), occurrence.start, occurrence.end))
-    return agendas
-
-
-def _assess_series(
-    candidate: Candidate, agendas: Sequence[_Agenda], entries: dict[str, ProfileEntry], is_bare: bool
-) -> Assessment:
-    """Check and score a series, given an agenda per occurrence and the person's time limits by ID.
-
-    Missing over a fifth of it is a violation, and less is unknown. Unless all dates are blocked, the person is asked.
-    `is_bare` means that the option is only a time, so being free counts in its favour.
-    """
-    results = [agenda.check_conflicts() for agenda in agendas]
-    missed = sum("violated" in result.values() for result in results) / len(results)
-    obstacles: dict[str, LimitStatus] = {}
-    for result in results:
-        for key, status in result.items():
-            if status != "met" and obstacles.get(key) != "violated":
-                obstacles[key] = status if missed > _MAX_MISSED_SHARE else "unknown"
-
-    appointments = [key for key in obstacles if key not in entries][:_MAX_CITED_APPOINTMENTS]
-    findings: dict[str, Finding] = {}
-    for key in (*entries, *appointments):
-        status = obstacles.get(key, "met")
-        findings[key] = "disputed" if status == "violated" and missed < 1 else status
-    checks = _build_checks(candidate, findings, entries)
-
-    if missed:
-        key = next(iter(obstacles))
-        reason = "would miss some of the dates"
-        scores = [cite(key, -min(1, 0.1 + 2 * missed), reason)]
-    else:
-        counts = Counter(score for agenda in agendas for score in _score_time(agenda, is_bare))
-        calendars = agendas[0].find_covering_calendars()  # few calendars reach to the end of a series
-        half = len(agendas) / 2
-        scores = [score for score, count in counts.items() if count >= half or score.evidence[0] in calendars]
-    return Assessment(checks=checks, estimate=add_up(scores))
-
-
-def _sample_agendas(recurrence: Recurrence, diary: Diary, asked_at: datetime, zone: ZoneInfo) -> list[_Agenda]:
-    """Build agendas for the next occurrences of an undated option. The calendar does not apply to those."""
-    tomorrow = datetime.combine(asked_at.astimezone(zone).date() + timedelta(days=1), time(), zone)
-    occurrences = expand(_drop_counting(recurrence), Interval(start=tomorrow, end=tomorrow + _HORIZON), zone) or []
-    stated = Diary(diary.zone, diary.entries)
-    return [
-        _Agenda(stated, occurrence.start.astimezone(zone), occurrence.end.astimezone(zone))
-        for occurrence in occurrences[:_SAMPLED_OCCURRENCES]
-    ]
-
-
-def _check_occurrences(agendas: Sequence[_Agenda], *, any_day: bool) -> dict[str, LimitStatus]:
-    """Return the status of each limit, by journal ID, that stands against a recurring option's occurrences.
-
-    It is violated if it blocks all of them. It is unknown if it may block half of them or, unless the option can be on
-    `any_day`, the next one.
-    """
-    results = [agenda.check_conflicts() for agenda in agendas]
-    statuses: dict[str, LimitStatus] = {}
-    for key in dict.fromkeys(key for result in results for key in result):
-        affected = [result.get(key, "met") != "met" for result in results]
-        if all(result.get(key) == "violated" for result in results):
-            statuses[key] = "violated"
-        elif sum(affected) * 2 >= len(affected) or (affected[0] and not any_day):
-            statuses[key] = "unknown"
-    return statuses
-
-
-def _score_time(agenda: _Agenda, is_bare: bool) -> list[Estimate]:
-    """Return estimates of how well a time suits the person, from their stated times and their calendar.
-
-    Being free only counts in favour if the option `is_bare`: a time and nothing else.
-    """
-    scores = []
-    for entry, value in agenda.find_covering_entries():
-        weight = _TIME_WEIGHTS[value.state]
-        if value.state in ("available", "only"):
-            weight = weight if is_bare else 0
-            reason = "is free then"
-        else:
-            reason = value.explain_score(weight)
-        scores.append(cite(entry.id, weight, reason, quote_person(entry.quote)))
-
-    if conflicts := [conflict for conflict in agenda.conflicts if conflict.certain]:
-        taken = agenda.measure_share(span for conflict in conflicts for span in conflict.spans)
-        scores.append(cite(conflicts[0].evidence_id, -0.6 * taken, "is busy for part of that time"))
-    elif calendars := agenda.find_covering_calendars():
-        scores.append(cite(calendars[0], 0.4 if is_bare else 0, "is free then"))
-    return scores
-
-
-def _is_over(entry: ProfileEntry, now: datetime) -> bool:
-    """Return whether an entry has expired, or is only about dates that are past."""
-    if entry.valid_until is not None and entry.valid_until <= now:
-        return True
-
-    value = entry.value
-    if not isinstance(value, Availability) or value.recurrences:
-        return False
-    return all(interval.end <= now for interval in value.intervals)

@@ -7,7 +7,7 @@ needs, rare fields are in `more`, and a quote is only a few words. Their docstri
 """
 
 from abc import abstractmethod
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from datetime import date
 from decimal import Decimal
 from functools import lru_cache
@@ -15,14 +15,11 @@ from typing import Annotated, Any, ClassVar, Literal, NamedTuple, Self, override
 
 from pydantic import AliasChoices, BeforeValidator, ConfigDict, Field, JsonValue
 
-from parley.attributes import LimitStatus
-from parley.options import Candidate
 from parley.records import Value
 from parley.schedule import SUPPORTED_YEARS
-from parley.text.quotation import quote_text
 
 Audience = Literal["self", "mediator", "group"]
-"""Who may hear an entry's wording, from the narrowest to the widest. Every entry counts in sealed ballots."""
+"""Who may hear an entry's wording, from the narrowest to the widest. Every entry counts in its twin's verdicts."""
 
 DisclosureCategory = Literal["food", "access", "time", "money", "work", "notes"]
 """`notes` is everything else, such as tastes and facts."""
@@ -31,15 +28,10 @@ LimitTopic = Literal["food", "access", "time", "money", "travel", "other"]
 Importance = Literal["low", "high"]
 EdgeKind = Literal["like", "dislike", "dealbreaker", "skill", "relation", "availability", "fact"]
 
-type Finding = LimitStatus | Literal["disputed"]
-"""The result of a check. `disputed` is a violation about which the person is asked, because it may be mistaken."""
 
 NOT_IN_FORM: dict[str, JsonValue] = {"x-hidden": True}
 LAST_IN_FORM: dict[str, JsonValue] = {"x-last": True}
-NOT_FREE = "is not free then"
-MAY_NOT_BE_FREE = "may not be free then"
 
-_MAX_QUOTED_CHARS = 120
 
 # An unknown field is ignored, which must not happen to this one under another name.
 _PRIVACY_MARKS = AliasChoices("private", "is_private", "privacy", "confidential", "secret", "sensitive")
@@ -62,18 +54,6 @@ class Edge(NamedTuple):
     def from_score(cls, kind: EdgeKind, target: str, score: float) -> Self:
         """Build the edge to `target` for a score from -1 to 1."""
         return cls(kind, target, (score > 0) - (score < 0), float(abs(score)))
-
-
-class CheckContext(NamedTuple):
-    """What a check knows beside the candidates.
-
-    Attributes:
-        group_size: How many people share a price for the group, at least 1.
-        task_hours: The effort of each task that a whole option gives the person, or 0 where it is not stated.
-    """
-
-    group_size: int
-    task_hours: Sequence[float] = ()
 
 
 class BaseValue(Value):
@@ -109,20 +89,9 @@ class BaseValue(Value):
         """Return its edge in the graph: by default a neutral fact with its description."""
         return Edge("fact", self.describe(timezone), 0, 0.5)
 
-    def explain_score(self, weight: float) -> str:
-        """Say, after the person's name, why it raises (`weight` above 0) or lowers the score of an option.
-
-        A value that has no words for that returns "".
-        """
-        return ""
-
 
 class Limit(BaseValue):
     """A value that can rule an option out."""
-
-    answer_scope: ClassVar[Literal["option", "terms", "occasion"]] = "terms"
-    """How far the person's answer about an option carries: to that `option` at any time and price, to the same
-    `terms`, or only to the same `occasion`."""
 
     @property
     @override
@@ -130,34 +99,10 @@ class Limit(BaseValue):
         """Whether a conflict with it rules an option out, which by default is true of a limit."""
         return True
 
-    @property
-    def binds_only_self(self) -> bool:
-        """Whether others may have what violates it, as long as the person can skip it. If not, it must not be there."""
-        return False
-
     @override
     def to_edge(self, timezone: str = "UTC") -> Edge:
         """Return a dealbreaker edge for the graph, with the limit's description."""
         return Edge("dealbreaker", self.describe(timezone), 1)
-
-    def check(self, candidate: Candidate, context: CheckContext) -> Finding | None:
-        """Check a candidate by its typed attributes. No LLM can overrule the result.
-
-        Returns:
-            None if they do not decide it. The matcher then judges the candidate's text.
-        """
-        return None
-
-    def check_together(self, parts: Sequence[Candidate], context: CheckContext) -> LimitStatus:
-        """Check what the `parts` of one option add up to, such as their total price. By default it is "met".
-
-        With any other result, the person is asked.
-        """
-        return "met"
-
-    def explain_conflict(self, *, certain: bool) -> str:
-        """Say, after the person's name, why an option is ruled out, or may be if that is not `certain`."""
-        return explain_unnamed_conflict(certain=certain)
 
 
 class HardOrSoftLimit(Limit):
@@ -197,23 +142,6 @@ def make_key(kind: str, *parts: str | None) -> str:
 def label_choices[T: str | float | None](labels: Mapping[T, str]) -> dict[str, JsonValue]:
     """Return the `json_schema_extra` that makes the form offer these values, in this order."""
     return {"x-choices": [[value, label] for value, label in labels.items()]}
-
-
-def explain_unnamed_conflict(*, certain: bool) -> str:
-    """Say that an option is ruled out, or may be if that is not `certain`, without naming the limit."""
-    return f"has a limit that {'rules' if certain else 'may rule'} it out"
-
-
-def ask_about_quote(candidate: Candidate, quote: str) -> str:
-    """Word the question of whether a candidate works for the person in spite of `quote`, which they wrote."""
-    return f"Does {quote_briefly(candidate.label)} work for you, given {quote_briefly(quote)}?"
-
-
-def quote_briefly(text: str) -> str:
-    """Put the start of an untrusted text in quotation marks."""
-    if len(text) > _MAX_QUOTED_CHARS:
-        text = f"{text[:_MAX_QUOTED_CHARS]}…"
-    return quote_text(text)
 
 
 class More(Value):

@@ -9,11 +9,9 @@ from zoneinfo import ZoneInfo
 from pydantic import AwareDatetime, ConfigDict, Field
 
 from parley.identity import derive_id
-from parley.options import Option
 from parley.records import Span, Value
-from parley.schedule import Interval, span_hours
+from parley.schedule import Interval
 
-_LONGEST_DAY = timedelta(hours=25)
 _RECENT = timedelta(days=60)
 _MAX_SERIES_AGE = timedelta(days=365)
 _MAX_YEARLY_OCCURRENCES = 2  # in the period for which a calendar is read
@@ -125,10 +123,10 @@ class Booking(Value):
         title: Shown only to the person.
         slots: Empty if the decision takes none of the person's time, or once that is released.
         uids: The iCalendar UIDs of the decision's events.
-        checked_version: `Ballot.booking_version`. The journal refuses what may clash with a later booking.
+        checked_version: `Check.booking_version`. The journal refuses what may clash with a later booking.
         work: The hours of the person's tasks on each day.
         decision: The ID of the decision.
-        replaces: The decisions whose work this one takes over. Before 0.5, they were named by their rooms.
+        replaces: The decisions whose work this one takes over.
     """
 
     model_config = ConfigDict(extra="ignore")  # an import skips bookings, so their fields must not fail it
@@ -152,26 +150,12 @@ class Booking(Value):
         return [Busy(start=slot.start, end=slot.end, all_day=slot.all_day, title=self.title) for slot in self.slots]
 
 
-def derive_event_uid(room: str, issue: str, number: int) -> str:
-    """Return the iCalendar UID of an issue's n-th decided time, from 1. It stays the same when the time moves."""
-    return str(derive_id("calendar", room, issue, number))
+def derive_event_uid(room: str, number: int) -> str:
+    """Return the iCalendar UID of a room's n-th decided meeting, from 1. It stays the same when the time moves."""
+    return str(derive_id("calendar", room, number))
 
 
-def build_slot(interval: Interval, option: Option, zone: ZoneInfo) -> Slot:
-    """Return one of an option's times as a slot. A day is narrowed to the hours that another of its issues chose.
-
-    Args:
-        zone: The room's time zone. An interval from midnight to midnight, there or in its own zone, is whole days.
-    """
-    slot = _make_slot(interval, zone)
-    rules = (candidate.attributes.recurrence for choice in option.choices for candidate in choice.candidates)
-    hours = next((rule for rule in rules if rule and rule.rrule == "FREQ=DAILY" and rule.start_time), None)
-    if hours is None or not slot.all_day or slot.end - slot.start > _LONGEST_DAY:
-        return slot
-    return _make_slot(span_hours(slot.start.date(), hours.start_time, hours.end_time, hours.get_zone(zone)), zone)
-
-
-def _make_slot(interval: Interval, zone: ZoneInfo) -> Slot:
+def build_slot(interval: Interval, zone: ZoneInfo) -> Slot:
     """Convert an interval to a slot: of whole days if it starts and ends at midnight, in its own zone or `zone`."""
     start = interval.start
     end = interval.end

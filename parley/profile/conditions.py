@@ -6,9 +6,8 @@ from zoneinfo import ZoneInfo
 from pydantic import Field
 
 from parley.attributes import Phrase
+from parley.description import capitalise
 from parley.profile.base import (
-    MAY_NOT_BE_FREE,
-    NOT_FREE,
     BaseValue,
     DisclosureCategory,
     Edge,
@@ -17,14 +16,10 @@ from parley.profile.base import (
     LimitTopic,
     make_key,
 )
-from parley.profile.description import capitalise
-from parley.profile.money import MAY_BE_TOO_EXPENSIVE, TOO_EXPENSIVE
 
 
 class Conditional(Limit, title="Condition"):
     """The `subject` ("the lake") is possible only if the `condition` ("somebody drives me") holds."""
-
-    answer_scope: ClassVar = "occasion"
 
     type: Literal["conditional"] = "conditional"
     subject: Phrase = Field(title="I can do", examples=["trips out of town"])
@@ -36,21 +31,10 @@ class Conditional(Limit, title="Condition"):
         """The key under which a later entry replaces this one: its activity or place, and its condition."""
         return make_key(self.type, self.subject, self.condition)
 
-    @property
-    @override
-    def binds_only_self(self) -> bool:
-        """Always true: others may go ahead while the person stays out."""
-        return True
-
     @override
     def describe(self, timezone: str = "UTC") -> str:
         """Describe it, as in "The lake only if somebody drives me"."""
         return f"{capitalise(self.subject)} only if {self.condition}"
-
-    @override
-    def explain_conflict(self, *, certain: bool) -> str:
-        """Word the reason for a veto, certain or not, without saying what the condition is."""
-        return "can do it only under a condition"
 
 
 class TextLimit(Limit, title="Another hard limit"):
@@ -81,12 +65,6 @@ class TextLimit(Limit, title="Another hard limit"):
         """The category of what it reveals: its topic, or "notes" for travel and other topics."""
         return "notes" if self.topic in ("travel", "other") else self.topic
 
-    @property
-    @override
-    def binds_only_self(self) -> bool:
-        """Whether others may go ahead while the person stays out, as `skippable` says."""
-        return self.skippable
-
     @override
     def describe(self, timezone: str = "UTC") -> str:
         """Return the limit's text, capitalised."""
@@ -96,20 +74,6 @@ class TextLimit(Limit, title="Another hard limit"):
     def to_edge(self, timezone: str = "UTC") -> Edge:
         """Return a dealbreaker edge for the graph, against what it excludes, or else against its text."""
         return Edge("dealbreaker", ", ".join(self.excludes) or self.describe(), -1)
-
-    @override
-    def explain_conflict(self, *, certain: bool) -> str:
-        """Word the reason for a veto without the limit's text: not free, too expensive, or what it excludes.
-
-        Otherwise it names no limit. Unless it lists exclusions, it says "may" if the conflict is not `certain`.
-        """
-        if self.topic == "time":
-            return NOT_FREE if certain else MAY_NOT_BE_FREE
-        if self.topic == "money":
-            return TOO_EXPENSIVE if certain else MAY_BE_TOO_EXPENSIVE
-        if self.excludes:
-            return f"rules out {', '.join(self.excludes)}"
-        return super().explain_conflict(certain=certain)
 
 
 class Offer(BaseValue, title="Help I can give"):

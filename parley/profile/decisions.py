@@ -4,7 +4,6 @@ from typing import Literal
 
 from pydantic import AwareDatetime, Field
 
-from parley.options import Goal
 from parley.records import Value
 
 CHOSEN_SCORE = 5.0
@@ -12,7 +11,7 @@ NOT_CHOSEN_SCORE = 1.5
 """The scores implied by picking one of several options."""
 
 WHOLE_PROPOSAL = "#"
-"""Ends the subject of an agreement to a debate's proposal, which is about no issue."""
+"""Ends the subject of an agreement to a debate's proposal, which is about no list."""
 
 USUAL_STRENGTH = 0.8
 """The strength of a choice that was never corrected."""
@@ -28,24 +27,19 @@ class RatedOption(Value):
     label: str
     score: float = Field(ge=0, le=5)
     expected: float | None = None
-    confidence: float = 0.0
 
 
 class LimitAnswer(Value):
     """What a person was asked when they said whether an option is possible for them.
 
     Attributes:
-        limits: The evidence IDs of the limits that were unknown.
-        option: A hash of the option's words.
-        terms: A hash of its time and price.
-        contents: Hashes of its stated ingredients and features.
+        limits: The journal IDs of the limits and appointments that it might break.
+        option: The option's ID, which covers its text and its facts.
         room: The room that asked, if any.
     """
 
     limits: tuple[str, ...]
     option: str
-    terms: str
-    contents: tuple[str, ...] = ()
     room: str = ""
 
 
@@ -53,13 +47,12 @@ class OwnChoice(Value):
     """A person's own choice, vote or answer.
 
     Attributes:
-        subject: A recommendation, a question or `room/<id>#<issue>`. The latest choice on a subject holds.
+        subject: A recommendation, a question or `room/<id>#<list>`. The latest choice on a subject holds.
         why: The person's reason.
         is_secret: It was cast in a secret poll, so it counts in other rooms only if the person allows that.
         is_agreement: They said yes to what led in a room, which need not be their favourite.
         strength: Its weight from 0 to 1, which corrections change.
         answer: Set if it says whether an option is possible, not whether it is liked.
-        goal: With `give_up`, its options are things to drop, so a high score shows no liking.
     """
 
     subject: str
@@ -73,7 +66,6 @@ class OwnChoice(Value):
     private: bool = False
     valid_until: AwareDatetime | None = None
     answer: LimitAnswer | None = None
-    goal: Goal = "take"
 
     @property
     def best(self) -> RatedOption:

@@ -292,9 +292,9 @@ class ProfileEntry(Statement):
             A hard limit has none.
         links: What other entries do to it through links.
         paused: The periods [start, end) in which another entry stands in for it, earliest first.
-        exempt: The IDs of the candidates to which it does not apply.
+        exempt: The IDs of the options to which it does not apply.
         doubt: Why it may not apply, so that it brings a question instead of a veto.
-        undoubted: The IDs of the candidates to which it applies in spite of that.
+        undoubted: The IDs of the options to which it applies in spite of that.
     """
 
     id: str
@@ -328,7 +328,7 @@ class ProfileEntry(Statement):
 
     @property
     def limit(self) -> Limit:
-        """The value of an entry in `Profile.limits` or `soft_limits`. Raises TypeError for other types."""
+        """The value of a hard or soft limit. Raises TypeError for other types."""
         if not isinstance(self.value, Limit):
             raise TypeError(f"{self.value.type} is not a limit")
         return self.value
@@ -406,11 +406,6 @@ class Profile(Value):
     def has_unread(self) -> bool:
         """Whether unread text may state a limit that the twin lacks, and the person has yet to say."""
         return bool(self.unread_sources)
-
-    @cached_property
-    def soft_limits(self) -> tuple[ProfileEntry, ...]:
-        """The current limits that lower the rating of an option that exceeds them, but never rule it out."""
-        return tuple(entry for entry in self.current if entry.value.is_soft_limit)
 
     @cached_property
     def precedents(self) -> dict[str, OwnChoice]:

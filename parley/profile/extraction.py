@@ -12,10 +12,8 @@ from parley.profile.entries import DatedBy, ProfileEntry, Statement
 from parley.profile.scope import Scope
 from parley.records import Value
 
-Caution = Literal[
-    "kept_strict", "unclear_author", "unknown_date", "extractor_error", "not_compared", "read_with_evidence", "replaced"
-]
-"""Why a text was read more narrowly than its author may expect. They are told. Only 0.4.0 wrote `extractor_error`."""
+Caution = Literal["kept_strict", "unclear_author", "unknown_date", "not_compared", "read_with_evidence", "replaced"]
+"""Why a text was read more narrowly than its author may expect. They are told."""
 
 
 class Author(Value):

@@ -6,9 +6,9 @@ from zoneinfo import ZoneInfo
 from pydantic import Field, model_validator
 
 from parley.attributes import Amount, Currency, Phrase, Price
+from parley.description import capitalise
 from parley.identity import derive_id
 from parley.profile.base import NOT_IN_FORM, BaseValue, Edge, ExtractedClaim, label_choices, make_key, parse_amount
-from parley.profile.description import capitalise
 from parley.profile.time import Availability, Repeat, parse_interval
 from parley.schedule import Interval, Recurrence
 
@@ -126,13 +126,6 @@ class Knowledge(BaseValue, title="Something I know about a place or thing"):
         if self.price is not None:
             parts.append(Price(amount=self.price, currency=self.currency, per="person").description)
         return ", ".join(filter(None, parts))
-
-    @override
-    def explain_score(self, weight: float) -> str:
-        """Word the reason for any score, as in "says that Lume has live jazz". Without a text, return ""."""
-        if self.text:
-            return f"says that {self.subject} {self.text}"
-        return super().explain_score(weight)
 
 
 class WorldFact(ExtractedClaim):

@@ -6,9 +6,8 @@ from zoneinfo import ZoneInfo
 from pydantic import Field, model_validator
 
 from parley.attributes import DietName, Phrase
-from parley.options import Candidate
-from parley.profile.base import CheckContext, Edge, ExtractedClaim, Finding, HardOrSoftLimit, label_choices, make_key
-from parley.profile.description import capitalise, join_phrases
+from parley.description import capitalise, join_phrases
+from parley.profile.base import Edge, ExtractedClaim, HardOrSoftLimit, label_choices, make_key
 
 _MUTUALLY_EXCLUSIVE_DIETS = ("vegetarian", "vegan", "pescatarian")
 _DIETS_OF_CONVICTION = (*_MUTUALLY_EXCLUSIVE_DIETS, "halal", "kosher", "alcohol_free")
@@ -29,7 +28,6 @@ class Allergy(HardOrSoftLimit):
     """An allergy or medical intolerance to one substance, such as "peanut", "gluten" or "cat"."""
 
     _disclosure: ClassVar = "food"
-    answer_scope: ClassVar = "option"
 
     type: Literal["allergy"] = "allergy"
     allergen: Phrase = Field(title="Allergic to")
@@ -48,26 +46,15 @@ class Allergy(HardOrSoftLimit):
         return f"Allergic to {self.allergen}"
 
     @override
-    def explain_score(self, weight: float) -> str:
-        """Word the reason for any score, as in "would rather avoid peanut"."""
-        return f"would rather avoid {self.allergen}"
-
-    @override
     def to_edge(self, timezone: str = "UTC") -> Edge:
         """Return a dealbreaker edge for the graph against the allergen, or a neutral fact if it is soft."""
         return self._build_edge(self.allergen, -1)
-
-    @override
-    def explain_conflict(self, *, certain: bool) -> str:
-        """Word the reason for a veto, certain or not: "is allergic to peanut"."""
-        return f"is allergic to {self.allergen}"
 
 
 class Diet(HardOrSoftLimit):
     """A named diet, foods that the person does not eat (`excludes`), or both."""
 
     _disclosure: ClassVar = "food"
-    answer_scope: ClassVar = "option"
 
     type: Literal["diet"] = "diet"
     name: DietName | None = Field(default=None, title="Diet", json_schema_extra=label_choices(_DIET_LABELS))
@@ -98,12 +85,6 @@ class Diet(HardOrSoftLimit):
         """
         return self.name in _DIETS_OF_CONVICTION and not self.excludes
 
-    @property
-    @override
-    def binds_only_self(self) -> bool:
-        """Always true: others may eat what the person does not."""
-        return True
-
     @override
     def describe(self, timezone: str = "UTC") -> str:
         """Describe it, as in "Vegan, no soy", with "Preferably" in front if it is soft."""
@@ -116,37 +97,11 @@ class Diet(HardOrSoftLimit):
         return f"Preferably {text}" if self.soft else capitalise(text)
 
     @override
-    def explain_score(self, weight: float) -> str:
-        """Word the reason for any score, as in "prefers a vegan diet"."""
-        return f"prefers a {self._name_diet()}"
-
-    @override
     def to_edge(self, timezone: str = "UTC") -> Edge:
         """Return a dealbreaker edge for the named diet, or else against the excluded foods. A soft diet is a fact."""
         if self.name:
             return self._build_edge(self.describe().lower(), 1)
         return self._build_edge(", ".join(self.excludes), -1)
-
-    @override
-    def check(self, candidate: Candidate, context: CheckContext) -> Finding | None:
-        """Return "violated" if the candidate is stated not to suit the named diet, and otherwise None."""
-        if self.name and candidate.attributes.diets.get(self.name) is False:
-            return "violated"
-        return None
-
-    @override
-    def explain_conflict(self, *, certain: bool) -> str:
-        """Word the reason for a veto, certain or not: "follows a vegan diet" or "does not eat pork"."""
-        if self.name is None:
-            return f"does not eat {', '.join(self.excludes)}"
-        if self.name == "alcohol_free" and not self.excludes:
-            return "does not drink alcohol"
-        return f"follows a {self._name_diet()}"
-
-    def _name_diet(self) -> str:
-        """Return a noun phrase such as "vegan diet" or "diet without pork"."""
-        name = f"{self.name.replace('_', '-')} diet" if self.name else "diet"
-        return f"{name} without {', '.join(self.excludes)}" if self.excludes else name
 
 
 class Food(ExtractedClaim):

@@ -2,9 +2,8 @@
 
 from calendar import SATURDAY
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import date, datetime, time, timedelta
-from itertools import product
 
 from pydantic import Field, NonNegativeFloat
 
@@ -31,8 +30,6 @@ FULL_DAY_HOURS = 8.0
 FEWEST_DAYS = {"day": 1, "week": 7, "month": 28}
 _HOUR = timedelta(hours=1)
 _MONTH = timedelta(days=31)
-_TOLERANCE_HOURS = 0.01
-_MAX_CITED_BLOCKS = 5
 
 type Daily = dict[date, float]
 """Hours by day."""
@@ -42,19 +39,15 @@ class WorkingHours(Value):
     """A person's hours over a period. They are as secret as the entries and calendars that they come from.
 
     Attributes:
-        daily: The hours on each day from the start of the period, which may go on beyond its end. 0 on a day off.
+        daily: The hours on each day of the period. 0 on a day off.
         limit: The most hours in all, if the person has stated that.
         assumed: Neither a capacity nor working hours cover some of the days.
-        evidence: The journal IDs of the capacities, and of what takes the most time.
-        if_need_be: The hours with doubtful time, if those differ. The person has to be asked before it is used.
     """
 
     period: Period
     daily: tuple[NonNegativeFloat, ...]
     limit: float | None = Field(default=None, ge=0)
     assumed: bool = False
-    evidence: tuple[str, ...] = ()
-    if_need_be: "WorkingHours | None" = None
 
     @property
     def total(self) -> float:
@@ -67,30 +60,14 @@ class WorkingHours(Value):
         daily = zip(self.period.list_days(), self.daily, strict=False)
         return {day: hours for day, hours in daily if days.start <= day <= days.end}
 
-    def is_exceeded(self, work: Sequence[tuple[Period, float]]) -> bool:
-        """Return whether some run of days holds more work than hours, given each task's dates and hours."""
-        daily = self.select(self.period)
-        total = self.total
-        for (first, _), (last, _) in product(work, repeat=2):
-            needed = sum(hours for dates, hours in work if first.start <= dates.start and dates.end <= last.end)
-            free = sum(hours for day, hours in daily.items() if first.start <= day <= last.end)
-            if needed > min(total, free) + _TOLERANCE_HOURS:
-                return True
-        return False
 
-
-def compute_working_hours(
-    profile: Profile, period: Period, extra_days: int = 0, *, may_pack: bool = False
-) -> WorkingHours:
+def compute_working_hours(profile: Profile, period: Period, *, may_pack: bool = False) -> WorkingHours:
     """Count the hours that a person has for new work, from their free working time and their limits on work.
 
     Args:
-        extra_days: How many days after the period to add, as if it were extended.
         may_pack: All of a week's or month's capacity may be spent in a period that is shorter than that.
     """
-    sure = _Workdays(profile, period, extra_days, is_sure=True).count(may_pack=may_pack)
-    most = _Workdays(profile, period, extra_days, is_sure=False).count(may_pack=may_pack)
-    return sure if (sure.daily, sure.limit) == (most.daily, most.limit) else sure.replace(if_need_be=most)
+    return _Workdays(profile, period).count(may_pack=may_pack)
 
 
 def spread_hours(amount: float, free: Mapping[date, float]) -> Daily:
@@ -103,15 +80,14 @@ def spread_hours(amount: float, free: Mapping[date, float]) -> Daily:
 
 
 class _Workdays:
-    """The days of a period, and of the months around it. If it `is_sure`, doubtful time counts as blocked."""
+    """The days of a period, and of the months around it. Doubtful time counts as blocked."""
 
-    def __init__(self, profile: Profile, period: Period, extra_days: int, *, is_sure: bool) -> None:
+    def __init__(self, profile: Profile, period: Period) -> None:
         diary = Diary.from_profile(profile)
-        self._asked = period.list_days(extra_days)
+        self._asked = period.list_days()
         self._profile = profile
         self._period = period
         self._zone = diary.zone
-        self._is_sure = is_sure
 
         day_count = len(self._asked) + 2 * _MONTH.days
         self._days = [period.start - _MONTH + timedelta(days=offset) for offset in range(day_count)]
@@ -121,7 +97,7 @@ class _Workdays:
 
         self._limits: list[tuple[ProfileEntry, Capacity]] = []
         for entry in profile.limits:
-            if isinstance(entry.value, Capacity) and entry.value.unit == "hours" and (is_sure or not entry.doubt):
+            if isinstance(entry.value, Capacity) and entry.value.unit == "hours":
                 self._limits.append((entry, entry.value))
 
         blocks = list(self._time.list_appointments())
@@ -129,7 +105,6 @@ class _Workdays:
         for entry, value in self._time.entries:
             group = routines if is_weekly(value) else blocks
             group.extend(self._time.list_blocks(entry, value))
-        self._blocks = [*blocks, *routines]
         self._absences = self._index(block for block in blocks if block.kind == "absence")
         self._appointments = self._index(block for block in blocks if block.kind != "absence")
         self._usual = self._find_usual_times(self._index(routines))
@@ -145,20 +120,17 @@ class _Workdays:
         free = {}
         daily = {}
         for day, length in lengths.items():
-            times = intersect(left[day], _take_first(self._usual[day], length)) if self._is_sure else left[day]
+            times = intersect(left[day], _take_first(self._usual[day], length))
             free[day] = min(length, sum_durations(times) / _HOUR)
             daily[day] = min(length, sum_durations(subtract(times, self._absences[day])) / _HOUR) - booked[day]
 
-        period = set(self._period.list_days())
+        period = set(self._asked)
         totals: list[float] = []
         limited: set[date] = set()
-        cited: list[str] = []
         for entry, limit in self._limits:
             held = self._select_held(entry, self._asked)
             spent = self._sum_booked(entry.scope.project)
             limited |= held
-            if held & period:
-                cited.append(entry.id)
 
             if limit.per == "total" and period <= held:
                 is_one_offer = entry.scope.project or entry.is_temporary
@@ -181,15 +153,12 @@ class _Workdays:
             daily=tuple(round(max(0.0, daily[day]), 8) for day in self._asked),
             limit=min(totals, default=None),
             assumed=not self._has_work_hours and any(daily[day] > 0 for day in period - limited),
-            evidence=(*cited, *self._cite_blocks()),
         )
 
     def _index(self, blocks: Iterable[TimeBlock]) -> defaultdict[date, list[Span]]:
         """List blocked time under each day whose work it may touch. A night shift belongs to its first day."""
         index: defaultdict[date, list[Span]] = defaultdict(list)
         for block in blocks:
-            if not (block.certain or self._is_sure):
-                continue
             for start, end in block.spans:
                 for day in range(start.toordinal() - 2, end.toordinal() + 2):
                     index[date.fromordinal(day)].append((start, end))
@@ -204,7 +173,7 @@ class _Workdays:
         named: list[Span] = []
         for entry, value in self._time.entries:
             sets_hours = value.state == "only" or _is_work_time(value)
-            if sets_hours and (self._is_sure or not entry.doubt):
+            if sets_hours:
                 assumed = subtract(assumed, self._time.find_validity(entry, value))
             if sets_hours or (value.state == "available" and not entry.doubt):
                 named += self._time.list_times(entry, value, widen=True)
@@ -264,24 +233,6 @@ class _Workdays:
                 for day, hours in booking.work.items():
                     booked[day] += hours
         return booked
-
-    def _cite_blocks(self) -> list[str]:
-        """Return the journal IDs of what takes the most of the period, doubtful time first."""
-        days = self._period.list_days()
-        edges: list[datetime] = []
-        for day in (days[0], days[-1]):
-            for span in (self._waking[day], *self._usual[day]):
-                edges += span
-        whole = (min(edges), max(edges))
-
-        taken: dict[str, tuple[bool, float]] = {}
-        for block in self._blocks:
-            if (block.certain or self._is_sure) and (spans := intersect([whole], block.spans)):
-                taken[block.evidence_id] = not block.certain, sum_durations(spans) / _HOUR
-        for id, booking in self._profile.plans.items():
-            if hours := sum(booking.work.get(day, 0) for day in days):
-                taken[id] = False, hours
-        return sorted(taken, key=lambda id: taken[id], reverse=True)[:_MAX_CITED_BLOCKS]
 
 
 def _is_work_time(value: Availability) -> bool:

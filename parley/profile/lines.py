@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from datetime import timedelta
 
-from parley.profile.description import format_day
+from parley.description import format_day
 from parley.profile.entries import Profile, ProfileEntry
 from parley.schedule import load_zone
 

@@ -99,20 +99,6 @@ class Preference(Leaning, title="Like or dislike"):
             return super().to_edge(timezone)
         return Edge.from_score("dislike" if self.score < 0 else "like", self._add_condition(self.subject), self.score)
 
-    @override
-    def explain_score(self, weight: float) -> str:
-        """Word the reason for a score, as in "likes tea", or return "" if the person is neutral.
-
-        A like that lowers a score (`weight` below 0) names its rival, if it has one: "prefers tea to coffee".
-        """
-        if self.over and self.score > 0 > weight:
-            return f"prefers {self.subject} to {self.over}"
-        if self.is_tolerance:
-            return self._add_condition(f"does not mind {self.subject}")
-        if self.score:
-            return self._add_condition(f"{'likes' if self.score > 0 else 'does not like'} {self.subject}")
-        return super().explain_score(weight)
-
 
 class Opinion(Leaning):
     """A claim, and the person's `agreement` with it from -1 to 1."""
@@ -139,14 +125,6 @@ class Opinion(Leaning):
         """Return a like or dislike edge to the claim for the graph, as strong as the agreement."""
         kind = "dislike" if self.agreement < 0 else "like"
         return Edge.from_score(kind, self._add_condition(self.statement), self.agreement)
-
-    @override
-    def explain_score(self, weight: float) -> str:
-        """Word the reason for any score: the person holds or rejects the view. Return "" if they are undecided."""
-        if self.agreement == 0:
-            return super().explain_score(weight)
-        verb = "holds" if self.agreement > 0 else "rejects"
-        return self._add_condition(f"{verb} the view: {self.statement.rstrip('.')}")
 
 
 class Attitude(ExtractedClaim):

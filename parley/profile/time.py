@@ -10,10 +10,9 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field, TypeAdapter, model_validator
 
+from parley.description import describe_interval, describe_recurrence, join_phrases
 from parley.identity import derive_id
 from parley.profile.base import (
-    MAY_NOT_BE_FREE,
-    NOT_FREE,
     NOT_IN_FORM,
     Edge,
     ExtractedClaim,
@@ -22,7 +21,6 @@ from parley.profile.base import (
     make_key,
     parse_day,
 )
-from parley.profile.description import describe_interval, describe_recurrence, join_phrases
 from parley.records import Value
 from parley.schedule import Interval, Recurrence, ZoneName
 
@@ -117,16 +115,6 @@ class Availability(Limit):
         """Return an availability edge to its times for the graph: negative if they are unavailable or avoided."""
         prefix = "only " if self.state == "only" else ""
         return Edge.from_score("availability", prefix + self.describe_times(timezone), _EDGE_SCORES[self.state])
-
-    @override
-    def explain_score(self, weight: float) -> str:
-        """Word the reason for a score: "likes that time" if `weight` is positive, else "would prefer another time"."""
-        return "likes that time" if weight > 0 else "would prefer another time"
-
-    @override
-    def explain_conflict(self, *, certain: bool) -> str:
-        """Word the reason for a veto: "is not free then", or "may not be free then" if it is not `certain`."""
-        return NOT_FREE if certain else MAY_NOT_BE_FREE
 
 
 class Repeat(Value):

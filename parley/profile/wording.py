@@ -3,10 +3,10 @@
 from datetime import timedelta
 from zoneinfo import ZoneInfo
 
+from parley.description import capitalise, format_day, join_phrases
 from parley.profile.access import ACCESS_LABELS, AccessNeed
 from parley.profile.base import BaseValue
 from parley.profile.conditions import Conditional, Offer, TextLimit
-from parley.profile.description import capitalise, format_day, join_phrases
 from parley.profile.entries import Statement
 from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit

@@ -1,14 +1,12 @@
 """How much work a person can take on, and what they are good at."""
 
-from collections.abc import Sequence
 from typing import ClassVar, Literal, override
 from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from parley.attributes import LimitStatus, Phrase
-from parley.options import Candidate
-from parley.profile.base import BaseValue, CheckContext, Edge, ExtractedClaim, Limit, label_choices, make_key
+from parley.attributes import Phrase
+from parley.profile.base import BaseValue, Edge, ExtractedClaim, Limit, label_choices, make_key
 
 SkillLevel = Literal["none", "beginner", "competent", "expert"]
 
@@ -21,7 +19,6 @@ class Capacity(Limit, title="Capacity for work"):
     """The most work that the person can take on."""
 
     _disclosure: ClassVar = "work"
-    answer_scope: ClassVar = "occasion"
 
     type: Literal["capacity"] = "capacity"
     amount: float = Field(ge=0, le=10_000, title="At most")
@@ -41,15 +38,6 @@ class Capacity(Limit, title="Capacity for work"):
         """Describe it, as in "Can take on at most 5 hours per week"."""
         unit = self.unit.removesuffix("s") if self.amount == 1 else self.unit
         return f"Can take on at most {self.amount:g} {unit} {_PERIODS[self.per].lower()}"
-
-    @override
-    def check_together(self, parts: Sequence[Candidate], context: CheckContext) -> LimitStatus:
-        """Return "unknown" if the person's tasks add up to more than a daily limit, and otherwise "met".
-
-        Tasks beyond a daily limit may be spread over several days. The room's solver keeps the other limits.
-        """
-        load = sum(context.task_hours) if self.unit == "hours" else len(context.task_hours)
-        return "unknown" if self.per == "day" and load > self.amount else "met"
 
 
 class Skill(BaseValue):
@@ -76,11 +64,6 @@ class Skill(BaseValue):
     def to_edge(self, timezone: str = "UTC") -> Edge:
         """Return a skill edge for the graph, which grows with the level and is negative for no skill."""
         return Edge.from_score("skill", self.name, _EDGE_SCORES[self.level])
-
-    @override
-    def explain_score(self, weight: float) -> str:
-        """Word the reason for any score, by the level: "is good at cooking" or "is new to cooking"."""
-        return f"{'is good at' if self.level in ('competent', 'expert') else 'is new to'} {self.name}"
 
 
 class Workload(ExtractedClaim):

@@ -11,13 +11,13 @@ from pydantic import AwareDatetime, Field
 
 from parley.errors import RequestError
 from parley.identity import PersonId, sanitize_title
-from parley.issues import Issue
+from parley.options import OptionList
 from parley.records import Value
 from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Rule
 
 ReadBy = Literal["planner", "rules", "model"]
-"""Who turned the question into issues. `rules` is the offline parser."""
+"""Who turned the question into lists. `rules` is the offline parser."""
 
 _NOT_HASHED = (
     "is_plan",
@@ -64,7 +64,7 @@ class RoomTerms(Value):
 
     mode: Mode | None = Field(
         default=None,
-        description="debate: twins negotiate one proposal. poll: ballots on listed options. Default: a debate, except "
+        description="debate: twins negotiate one proposal. poll: a vote on listed options. Default: a debate, except "
         "for a choice only among times, or listed options with `admits_guests`. A secret room, or one without an LLM, "
         "is always a poll",
     )
@@ -211,13 +211,12 @@ class RoomConfig(RoomTerms):
         """Whether word patterns have read the question, and judge its options."""
         return self.model is None
 
-    def apply_review(self, issues: tuple[Issue, ...]) -> "RoomConfig":
-        """Return a copy with the planner's corrected `issues` (none to confirm) and no `unused` parts."""
-        question = self.question.with_issues(issues or self.question.issues)
+    def apply_review(self, lists: tuple[OptionList, ...]) -> "RoomConfig":
+        """Return a copy with the organiser's corrected `lists` (none to confirm) and no `unused` parts."""
+        question = self.question.with_lists(lists or self.question.lists)
         if question.list_labels() != self.question.list_labels():
             question = question.replace(searches=())  # Large twins write their own for the new options.
-        read_by = "planner" if issues else self.read_by
-        return self.replace(proposal=question, read_by=read_by, unused=())
+        return self.replace(question=question, read_by="planner" if lists else self.read_by, unused=())
 
     @property
     def hash(self) -> str:
@@ -232,7 +231,7 @@ class RoomConfig(RoomTerms):
             mode="json",
             exclude={
                 **dict.fromkeys(_NOT_HASHED, True),
-                "proposal": {
+                "question": {
                     "id",
                     "room",
                     "asked_at",
@@ -241,12 +240,11 @@ class RoomConfig(RoomTerms):
                     "admits_guests",
                     "project_context",
                     "topics",
-                    "has_fixed_topics",
                     "searches",
                 },
             },
         )
-        terms["proposal"]["context"] = sorted(terms["proposal"]["context"])
+        terms["question"]["context"] = sorted(terms["question"]["context"])
 
         defaults = RoomTerms().model_dump(mode="json").items()  # Omitted, so that a new term changes no hash.
         return _sha256(dict(term for term in terms.items() if term not in defaults))

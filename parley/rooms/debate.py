@@ -8,7 +8,7 @@ from pydantic import Field
 
 from parley.errors import LlmFailure
 from parley.identity import PersonId
-from parley.options import Candidate
+from parley.options import Option
 from parley.records import Value
 
 MAX_MESSAGE_LENGTH = 4000
@@ -42,14 +42,6 @@ class Source(Value):
     is_open: bool = Field(default=False, exclude_if=lambda is_open: not is_open)
 
 
-class CandidateStance(Value):
-    """A message speaks for or against the candidate with this ID, in the issue with this name."""
-
-    issue: str
-    candidate: str
-    is_for: bool
-
-
 class Message(Value):
     """Words under a person's name.
 
@@ -58,9 +50,8 @@ class Message(Value):
         by_twin: The person's twin chose the words, or the mediator did.
         replies_to: The ID of the message that it answers.
         sources: The IDs of all entries and posts that its writer read. Never published.
-        used: Those of them that its words rest on. Never published, and empty in messages of 0.3.0.
-        proposed: The candidates that it adds to a room, by issue name.
-        stances: What its words say of the listed candidates, if code wrote them.
+        used: Those of them that its words rest on. Never published.
+        proposed: The options that it adds to a poll, by the list's name.
     """
 
     kind: MessageKind = "comment"
@@ -71,12 +62,11 @@ class Message(Value):
     replies_to: str | None = None
     sources: tuple[str, ...] = ()
     used: tuple[str, ...] = ()
-    proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)
-    stances: tuple[CandidateStance, ...] = Field(default=(), exclude_if=lambda stances: not stances)
+    proposed: Mapping[str, tuple[Option, ...]] = Field(default_factory=dict)
 
     @property
     def cited(self) -> tuple[str, ...]:
-        """The IDs of the entries and posts that it rests on. In 0.3.0, that was all that its writer read."""
+        """The IDs of the entries and posts that it rests on. If it names none, that is all that its writer read."""
         return self.used or self.sources
 
 

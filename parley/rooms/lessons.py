@@ -1,39 +1,38 @@
 """What a room passes on for twins to learn from. None of it is stored as it is."""
 
-from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from parley.options import Goal
-from parley.rooms.ballots import Rating
+from parley.options import Option
 from parley.rooms.question import RoomQuestion
-from parley.rooms.submissions import CandidateAnswer, Vote
+from parley.rooms.submissions import LimitAnswered, Vote
+from parley.rooms.verdicts import Check
 
 
 @dataclass(frozen=True)
 class VoteLesson:
-    """A person's own vote or answer, with what their twin needs to read it.
+    """A person's own vote, with what their twin needs to read it.
 
     Attributes:
-        proposal: The room's question, with the issues and their candidates.
-        expected: The ratings on the twin's ballot, by issue name and candidate ID. Empty if it has cast none.
+        question: The room's, with all options that are on its lists by now.
+        expected: The twin's verdicts on them. There are none if it has yet to judge.
         why: The person's reason.
         replaced: Their earlier vote, which this one ends.
     """
 
-    given: Vote | CandidateAnswer
-    proposal: RoomQuestion
-    expected: Mapping[tuple[str, str], Rating]
+    vote: Vote
+    question: RoomQuestion
+    expected: Check
     why: str = ""
     replaced: Vote | None = None
 
 
 @dataclass(frozen=True)
-class GoalLesson:
-    """Issues of a room have new `goals`, by name, so what its `voters` said about them would be misread."""
+class LimitLesson:
+    """A person has said whether a poll's `option` is possible for them."""
 
-    room: str
-    goals: Mapping[str, Goal]
-    voters: Sequence[str]
+    answer: LimitAnswered
+    question: RoomQuestion
+    option: Option
 
 
 @dataclass(frozen=True)
@@ -47,4 +46,4 @@ class AgreementLesson:
     wording: str
 
 
-type Lesson = VoteLesson | GoalLesson | AgreementLesson
+type Lesson = VoteLesson | LimitLesson | AgreementLesson

@@ -1,6 +1,5 @@
 """The outcomes of a room, and the parts of a result other than the winner."""
 
-from collections.abc import Mapping
 from typing import Literal
 
 from pydantic import Field
@@ -9,21 +8,20 @@ from parley.identity import PersonId
 from parley.records import Evidence, Value
 
 Outcome = Literal[
-    "decided", "decided_by_few", "tied", "no_opinion", "no_candidates", "all_vetoed", "none_acceptable",
+    "decided", "tied", "no_opinion", "no_options", "all_vetoed", "none_acceptable",
     "no_quorum", "incomplete", "failed", "cancelled",
 ]  # fmt: skip
-"""How a round ended. The first three outcomes have a winner.
+"""How a round, or one list of a poll, ended. The first two outcomes have a winner.
 
-`decided_by_few`: fewer than half had an opinion. `tied`: a random tie-break chose the winner.
-`none_acceptable`: no option is eligible. `all_vetoed`: somebody cannot have each eligible one.
-`incomplete`: there may be a winner, but the LLM or a twin gave no answer, text was unread, or a search was cut short.
-`failed`: the room stopped after server errors.
+`tied`: a random tie-break chose it. `none_acceptable`: each option is past, over budget or refused by most.
+`all_vetoed`: somebody cannot have each of the others. `incomplete`: there may be a winner, but the LLM gave no answer,
+or the solver's search was cut short. `failed`: the room stopped after server errors.
 """
 
 Awaited = Literal["llm", "text"]
 """`llm`: the LLM is unavailable. `text`: a participant's files or messages have yet to be read."""
 
-PersonResponse = Literal["none", "agreed", "objected", "agreed", "voted", "accepted", "delegated"]
+PersonResponse = Literal["none", "agreed", "objected", "voted", "accepted", "delegated"]
 """A person's answer, as far as it holds for what leads. `accepted`: their ballot looks right. `delegated`: they leave
 it to their twin."""
 
@@ -48,17 +46,14 @@ class Turnout(Value):
         return f"{share} {'has' if self.answered == 1 else 'have'} answered"
 
 
-PendingReason = Literal["limit", "import", "absent", "unrated", "unused", "context", "unread"]
+PendingReason = Literal["limit", "absent", "unused", "unread"]
 
 
 class PendingCheck(Value):
     """Why a result is provisional.
 
-    `limit`: the winner may violate a hard limit of `person`. `import`: as `unread`, in results up to 0.3.
-    `absent`: their twin did not answer. `unused`: a part of the question was not understood; it has no `person`.
-    `context`: the project's budget may rule out the winner; see `Result.context`.
-    `unread`: they have yet to confirm their limits.
-    `unrated`: their twin got no answer from the LLM, and has only checked typed limits.
+    `limit`: the winner may break a hard limit of `person`. `absent`: their twin, or its LLM, did not answer.
+    `unread`: they have yet to confirm their limits. `unused`: a part of the question was not understood.
     """
 
     kind: PendingReason
@@ -66,33 +61,20 @@ class PendingCheck(Value):
 
 
 QuestionKind = Literal[
-    "ballot", "opinion", "unknown", "private", "conflict", "seat", "attendance",
-    "speaker", "release", "limits", "changes",
+    "ballot", "unknown", "private", "conflict", "seat", "attendance", "speaker", "release", "limits", "changes",
 ]  # fmt: skip
-"""A room's count asks the first four. `serving/api/questions.py` adds the others."""
-
-
-class QuestionPart(Value):
-    """A candidate that a person is asked to confirm.
-
-    `evidence` holds limit IDs, or a `PendingReason`.
-    """
-
-    issue: str
-    candidate: str
-    label: str
-    evidence: tuple[str, ...]
+"""A room's count asks the first three. `serving/api/questions.py` adds the others."""
 
 
 class Question(Value):
-    """Whatever waits for a person. It takes one of its `answers`, or their own words if an `opinion` has none.
+    """Whatever waits for a person. It takes one of its `answers` or, if it is `private`, their own words.
 
-    `ballot`: they are asked to mark their ballot in the `room`. Its only answer leaves that to their twin.
-    `opinion`: which candidate of `issue` they want. `unknown`: whether `candidate` is all right for them, or
-    all of `parts` if there are any. If their twin is unsure of a veto, `disputed_evidence` is the ID that it cites.
-    `changes`: to which of `parts` they agree. It also takes their numbers, such as `1, 3`.
+    `ballot`: they are asked to mark the options in the `room`. Its only answer leaves that to their twin.
+    `unknown`: whether the `option` with this ID is possible for them, despite the `limits` with these IDs.
+    `changes`: to which of its `parts` they agree. It also takes their numbers, such as `1, 3`.
 
     Attributes:
+        is_veto: Their twin holds that the option is impossible, and does not merely doubt it.
         sentence: What the others would be told, if the mediator asks in `private` for permission.
         title: The question of its `room`, or the name of its file.
         evidence: The person's own words that it quotes. No room stores them.
@@ -104,18 +86,13 @@ class Question(Value):
     text: str
     answers: tuple[str, ...] = ()
     sentence: str = Field(default="", exclude_if=lambda text: not text)
-    issue: str = ""
-    candidate: str = ""
-    disputed_evidence: str = ""
-    parts: tuple[QuestionPart, ...] = ()
+    option: str = ""
+    limits: tuple[str, ...] = ()
+    is_veto: bool = False
+    parts: tuple[str, ...] = ()
     room: str | None = None
     title: str = ""
     evidence: tuple[Evidence, ...] = ()
-
-    @property
-    def is_binding(self) -> bool:
-        """Whether the answer settles what is possible, rather than what is liked."""
-        return self.kind == "unknown" and bool(self.parts)
 
     @property
     def is_about_limit(self) -> bool:
@@ -131,48 +108,9 @@ class Question(Value):
         return self.replace(id=f"{room}:{self.id}", room=room, title=title)
 
 
-class Member(Value):
-    """The result for one item of a `subset` issue.
-
-    Attributes:
-        status: `optional` means that it is offered to those who want it and required of nobody.
-        contested: Somebody is for it and somebody is against it.
-        scores: From 0 to 5, for the people who have an opinion.
-    """
-
-    issue: str
-    id: str
-    label: str
-    status: Literal["in", "optional", "out"]
-    contested: bool
-    scores: Mapping[PersonId, float]
-    vetoed_by: tuple[PersonId, ...] = ()
-
-
-IneligibleReason = Literal["past", "refused"]
-"""Its time has passed, or most people refuse it."""
-
-
-class Ineligible(Value):
-    """Something that cannot win under any voting rule: a candidate of `issue`, or a whole option if that is empty."""
-
-    issue: str
-    id: str
-    label: str
-    reason: IneligibleReason
-
-
 class Attendance(Value):
     """An option, by ID, that is possible without the required people who `cannot_come` at its time."""
 
     option: str
     label: str
     cannot_come: tuple[PersonId, ...]
-
-
-class MissedTime(Value):
-    """The `people` who stay away from one dated candidate of a winner."""
-
-    issue: str
-    candidate: str
-    people: tuple[PersonId, ...]

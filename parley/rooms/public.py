@@ -1,22 +1,21 @@
 """What readers get of a room. These types are built field by field, and a field that they lack stays private."""
 
 from collections.abc import Iterable
-from datetime import date, datetime
+from datetime import datetime
 from typing import Literal, Self
 
 from pydantic import ConfigDict
 
-from parley.attributes import RoomRules
-from parley.context import ContextCheck, ProjectContext
-from parley.errors import ErrorCode, LlmFailure
-from parley.issues import Issue
-from parley.options import Option
-from parley.profile.estimates import Basis
+from parley.attributes import Price, RoomRules
+from parley.context import ProjectContext
+from parley.errors import LlmFailure
+from parley.options import Option, OptionList
 from parley.records import Value
 from parley.rooms.config import CloseReason, Mode, ReadBy, RoomStatus
 from parley.rooms.debate import Message, MessageKind, SpeakingMode
-from parley.rooms.outcomes import IneligibleReason, Outcome, PendingReason, Question, Turnout
+from parley.rooms.outcomes import Outcome, PendingReason, Question, Turnout
 from parley.rooms.results import Rule
+from parley.schedule import Period
 
 SectionName = Literal[
     "decision", "reasons", "alternatives", "dissent", "positions", "open_points", "next_steps", "notes"
@@ -113,7 +112,7 @@ class DecisionRecord(Public):
     Attributes:
         byline: The date and the participants.
         headline: The result and how firm it is, or what leads.
-        count: One line on the ballots, if any.
+        count: One line on who took part, if any.
         sections: Those of a poll, in plain text.
         text: That of a debate, in Markdown.
     """
@@ -129,114 +128,11 @@ class DecisionRecord(Public):
     written_by: Literal["mediator", "planner", "code"] = "code"
 
 
-class PublicVeto(Public):
-    """Why the reader cannot accept an option."""
-
-    kind: Literal["dealbreaker", "calendar"]
-    evidence_id: str
-
-
-class PublicRating(Public):
-    """The reader's `score` (0 to 5, neutral at 2.5) for an option, which may violate the `unknown_limits`."""
-
-    option: str
-    score: float
-    confidence: float
-    basis: Basis
-    evidence: tuple[str, ...]
-    veto: PublicVeto | None
-    unknown_limits: tuple[str, ...]
-
-
-class PublicBallot(Public):
-    """The reader's ballot as it was counted. An `own` ballot includes their own vote or answer."""
-
-    person: str
-    ratings: tuple[PublicRating, ...]
-    own: bool
-
-
-class OptionTotal(Public):
-    """All ballots on one option. `mean_score` (0 to 5) is rounded to `step`, or None if it reveals one."""
-
-    option: str
-    ruled_out: bool
-    mean_score: float | None = None
-    step: float = 0
-
-
-class GridCell(Public):
-    """One person's `score` (0 to 5), and the `answer` of the ballot that it stands for, if any."""
-
-    score: float
-    answer: Literal["yes", "if_need_be", "no"] | None
-
-
-class GridRow(Public):
-    """One row of the ballot, with its `votes` by person ID.
-
-    If it is `ruled_out`, it is not possible for somebody, who is not named.
-    """
-
-    issue: str
-    option: str
-    label: str
-    votes: dict[str, GridCell]
-    yes: int
-    if_need_be: int
-    no: int
-    ruled_out: bool = False
-
-
-class VoteGrid(Public):
-    """Who answered what by hand, in a public poll."""
-
-    voters: tuple[str, ...]
-    rows: tuple[GridRow, ...]
-
-
-class PublicAbsence(Public):
-    """A twin's failure to cast a ballot."""
-
-    person: str
-    code: ErrorCode
-    reason: str
-
-
 class PublicPendingCheck(Public):
     """Why a result is provisional. A doubt has no `person`, unless that is the reader."""
 
     kind: PendingReason
     person: str | None
-
-
-class PublicIneligible(Public):
-    """A candidate of `issue` that cannot win, or a whole option if that is empty."""
-
-    issue: str
-    id: str
-    label: str
-    reason: IneligibleReason
-
-
-class PublicTally(Public):
-    """How the count was made: from `present` ballots, of which `quorum` are required."""
-
-    rule: Rule
-    absences: tuple[PublicAbsence, ...]
-    quorum: int
-    present: int
-    seed: int
-    config_hash: str
-
-
-class PublicMember(Public):
-    """The result for one item of a `subset` issue. An `optional` one is offered to those who want it."""
-
-    issue: str
-    id: str
-    label: str
-    status: Literal["in", "optional", "out"]
 
 
 class PublicAttendance(Public):
@@ -248,58 +144,31 @@ class PublicAttendance(Public):
     misses_others: bool
 
 
-class TaskShare(Public):
-    """One person's part of a task split. `hours` is None unless the effort of all their tasks is known."""
-
-    person: str
-    name: str
-    tasks: tuple[str, ...]
-    hours: float | None = None
-
-
-class DatedTask(Public):
-    """A task that `person` does from `start` to `end`, both included, once the tasks in `after` are finished."""
-
-    task: str
-    person: str
-    name: str
-    hours: float | None = None
-    start: date
-    end: date
-    after: tuple[str, ...] = ()
-
-
 class PublicResult(Public):
     """The result of one round, as typed values. The record has it in words.
 
     Attributes:
-        id: It identifies the winner, with the dates of its tasks. None without a winner.
+        winner: All that is adopted, as one option. A debate has none until it closes.
+        adopted: Its parts: in a poll, what each list picks, and each task with its owner.
         provisional: The winner may be impossible for somebody. `pending` says why, and never whose doubt it is.
-        best_guess: Plausible errors in the twins' guesses would change the winner.
+        best_guess: Unknown ratings could change the winner.
         questions: What the round asked the reader.
-        ruled_out: The labels of what is not possible for somebody.
-        best_attended: If no time suits everybody, what the organiser may accept. The winner is then `accepted`.
+        ruled_out: The labels of a poll's options that are not possible for somebody.
+        best_attended: If no time suits everybody, what the organiser may accept.
     """
 
     round: int
     outcome: Outcome
     winner: Option | None
-    tally: PublicTally
-    id: str | None = None
+    adopted: tuple[Option, ...] = ()
     turnout: Turnout | None = None
     provisional: bool = False
     best_guess: bool = False
     pending: tuple[PublicPendingCheck, ...] = ()
     llm_failure: LlmFailure | None = None
     questions: tuple[Question, ...] = ()
-    members: tuple[PublicMember, ...] = ()
     ruled_out: tuple[str, ...] = ()
-    ineligible: tuple[PublicIneligible, ...] = ()
     best_attended: tuple[PublicAttendance, ...] = ()
-    accepted: PublicAttendance | None = None
-    context: tuple[ContextCheck, ...] = ()
-    tasks: tuple[TaskShare, ...] = ()
-    timeline: tuple[DatedTask, ...] = ()
 
 
 class PublicQuestion(Public):
@@ -309,7 +178,9 @@ class PublicQuestion(Public):
     room: str
     project: str
     text: str
-    issues: tuple[Issue, ...]
+    lists: tuple[OptionList, ...]
+    period: Period | None
+    budget: Price | None
     participants: tuple[str, ...]
     optional: tuple[str, ...]
     asked_at: datetime

@@ -4,10 +4,10 @@ from typing import Literal
 
 from pydantic import Field
 
-from parley.rooms.facts import Facts
+from parley.options import Facts
 from parley.rooms.outcomes import Question
-from parley.rooms.proposals import LimitKind
 from parley.rooms.public import Public
+from parley.rooms.verdicts import LimitKind
 
 DebateResponse = Literal["none", "agreed", "objected", "delegated"]
 TwinView = Literal["for", "neutral", "against", "impossible", "unknown"]
@@ -58,7 +58,7 @@ class PublicDebate(Public):
 
     proposal: ShownProposal | None
     notice: str = Field(description="Why there is no proposal, or why it is not firm. Otherwise empty.")
-    has_failed: bool = Field(description="No proposal came about. The organiser can try again, or hold a poll.")
+    has_failed: bool = Field(description="No proposal came about. The organiser can try again.")
     is_under_review: bool = Field(description="It is a plan that has yet to be put to the people.")
     impossible: tuple[ImpossibleLine, ...] = Field(description="For the planner of a plan.")
     agreed: int = Field(description="How many have agreed in person. Their names would show whose veto it is.")

@@ -1,42 +1,36 @@
-"""What a room decides. A question has issues, each issue has candidates, and an option chooses among them."""
+"""What a room decides. A question has a text, and any lists of options that it names."""
 
-from collections.abc import Iterable
-from datetime import datetime, time, timedelta
+from collections.abc import Sequence
+from datetime import timedelta
 from zoneinfo import ZoneInfo
 
 from pydantic import AwareDatetime, Field
 
-from parley.attributes import TOPIC_BY_CATEGORY, TOPICS, RoomRules, Topic
+from parley.attributes import Price, RoomRules, Topic
 from parley.context import ProjectBriefing, ProjectContext
-from parley.identity import PersonId, ProjectId, ProposalId, RoomId, derive_id
-from parley.issues import Issue
-from parley.issues.assignment import ASSUMED_TASK_HOURS, AssignmentIssue
-from parley.issues.base import ListIssue
-from parley.options import Candidate, Choice, Option
+from parley.identity import PersonId, ProjectId, ProposalId, RoomId
+from parley.options import Option, OptionList
 from parley.records import Value
 from parley.rooms.debate import MEDIATOR, Message
-from parley.schedule import MAX_SITTING, Interval, Period, span_hours
+from parley.schedule import SERIES_HORIZON, Period
 
-_MAX_COMPARED_TASKS = 8
-
-NIGHT_EVIDENCE = str(derive_id("assumption", "night"))
-"""Stands in for a journal ID where a check rests only on the clock in the person's time zone."""
-
-AWAKE = (time(7), time(23))
-_MAX_OVERRUN = timedelta(hours=2)
+DEFAULT_PERIOD_DAYS = 56
+"""A question that involves time, and names no period, is about the next eight weeks."""
 
 
 class RoomQuestion(Value):
     """A room's question, as it is sent to every twin.
 
     Attributes:
+        lists: What it names to choose from. A poll has at least one, and a debate may have none.
+        period: If it involves time, the days within which that is to be found.
+        budget: The most that an option may cost, if the question says so.
         asked_at: When the room opened.
         context: The project's notes, oldest first, and then its title. All members may see them.
         description: What the project is about.
         project_context: The project's budgets, and the decisions that the room replaces.
-        briefing: For a ballot with an LLM, the project's current notes and standing decisions. Never stored.
-        topics: What it counted as being about when it opened. `list_topics` includes later options.
-        has_fixed_topics: The opener gave the topics, so later options add none.
+        briefing: For a verdict with an LLM, the project's current notes and standing decisions. Never stored.
+        topics: Whether it is about food or a place, so that a limit in unread text could matter.
         names: Display names by person ID.
         hours: The most hours of tasks that each person may be assigned.
         is_secret: It is put to a secret poll.
@@ -44,7 +38,7 @@ class RoomQuestion(Value):
         optional: The participants who need not attend.
         admits_guests: People outside the project may read the room, so nothing is written from what only members know.
         messages: The part of the conversation that the twin is given, oldest first. Never stored.
-        cited: For a ballot, the IDs of the entries that the twin's position and note rest on. Never stored.
+        cited: For a verdict, the IDs of the entries that the twin's position and note rest on. Never stored.
         searches: What the LLM that read the question would look for in a large profile.
     """
 
@@ -52,7 +46,9 @@ class RoomQuestion(Value):
     room: RoomId
     project: ProjectId
     text: str
-    issues: tuple[Issue, ...]
+    lists: tuple[OptionList, ...] = ()
+    period: Period | None = None
+    budget: Price | None = None
     participants: tuple[PersonId, ...]
     asked_at: AwareDatetime
     timezone: str = "UTC"
@@ -61,7 +57,6 @@ class RoomQuestion(Value):
     project_context: ProjectContext = ProjectContext()
     briefing: ProjectBriefing = Field(default=ProjectBriefing(), exclude=True)
     topics: tuple[Topic, ...] = ()
-    has_fixed_topics: bool = False
     names: dict[PersonId, str] = Field(default_factory=dict)
     hours: dict[PersonId, float] = Field(default_factory=dict)
     rules: RoomRules = RoomRules()
@@ -74,6 +69,24 @@ class RoomQuestion(Value):
     searches: tuple[str, ...] = Field(default=(), exclude_if=lambda searches: not searches)
 
     @property
+    def zone(self) -> ZoneInfo:
+        """The room's time zone."""
+        return ZoneInfo(self.timezone)
+
+    @property
+    def options(self) -> list[Option]:
+        """The options of all its lists, in order."""
+        return [option for listed in self.lists for option in listed.options]
+
+    def list_labels(self) -> list[str]:
+        """Return the labels of its options, except "Yes" and "No", which make no sense alone."""
+        return [option.label for listed in self.lists if not listed.is_motion for option in listed.options]
+
+    def list_lines(self, option: Option) -> list[str]:
+        """Return an option's lines with the room's names and times, as verdicts number them from 1."""
+        return option.list_lines(self.get_name, self.zone)
+
+    @property
     def background(self) -> tuple[str, ...]:
         """The project's description and budgets, for an LLM that writes for the room.
 
@@ -83,6 +96,27 @@ class RoomQuestion(Value):
             return ()
         budgets = (budget.quote for budget in self.project_context.budgets)
         return tuple(filter(None, (self.description, *budgets)))
+
+    def with_lists(self, lists: Sequence[OptionList], *, involves_time: bool = False) -> "RoomQuestion":
+        """Return a copy with these lists, and with a period that includes their days, up to a year.
+
+        If there are no days, it has the default period if it `involves_time`, as a list of times does.
+        """
+        question = self.replace(lists=lists)
+        ahead = timedelta(days=DEFAULT_PERIOD_DAYS)
+        days = [self.period.start, self.period.end] if self.period else []
+        for option in question.options:
+            for meeting in option.facts.meetings:
+                end = meeting.start + ahead if meeting.repeats else meeting.end - timedelta.resolution
+                days += [moment.astimezone(self.zone).date() for moment in (meeting.start, end)]
+            days += [day for task in option.facts.tasks if task.days for day in (task.days.start, task.days.end)]
+
+        if not days and (involves_time or any(listed.kind == "times" for listed in lists)):
+            today = self.asked_at.astimezone(self.zone).date()
+            days = [today + timedelta(days=1), today + ahead]
+        if not days:
+            return question
+        return question.replace(period=Period(start=min(days), end=min(max(days), min(days) + SERIES_HORIZON)))
 
     def with_context(self, context: ProjectContext) -> "RoomQuestion":
         """Return a copy with another project context."""
@@ -108,154 +142,3 @@ class RoomQuestion(Value):
                 name = f"{name}'s twin"
             heard.append({"from": name, "kind": message.kind, "text": message.text})
         return heard
-
-    def find_candidate(self, issue: str, candidate: str) -> Candidate | None:
-        """Return the candidate with this ID in the issue with this name, or None."""
-        issues = (named for named in self.issues if named.name == issue)
-        candidates = (listed for named in issues for listed in named.candidates)
-        return next((listed for listed in candidates if listed.id == candidate), None)
-
-    def list_labels(self) -> list[str]:
-        """Return the tasks, and the labels of the candidates that make sense alone, unlike "yes" or a person's name."""
-        labels = [candidate.label for issue in self.lists for candidate in issue.candidates]
-        return labels + [task.name for task in self.tasks]
-
-    def list_topics(self) -> tuple[Topic, ...]:
-        """Return its `topics` and, unless the opener gave those, the ones that the categories of its options add."""
-        if self.has_fixed_topics:
-            return self.topics
-
-        found: set[Topic | None] = set(self.topics)
-        for issue in self.shared_issues:
-            for subject in issue.list_subjects():
-                found.update(map(TOPIC_BY_CATEGORY.get, subject.attributes.categories))
-        return tuple(topic for topic in TOPICS if topic in found)
-
-    def list_parts(self, option: Option) -> list[tuple[Issue, Candidate]]:
-        """Return the candidates of an option, each with its issue."""
-        chosen = {choice.issue: choice.candidates for choice in option.choices}
-        return [(issue, candidate) for issue in self.issues for candidate in chosen.get(issue.name, ())]
-
-    @property
-    def tasks(self) -> tuple[AssignmentIssue, ...]:
-        """The issues that give work to one person. They are solved together."""
-        return tuple(issue for issue in self.issues if isinstance(issue, AssignmentIssue))
-
-    @property
-    def period(self) -> Period | None:
-        """The days over which its tasks are planned, if they get dates."""
-        periods = [task.period for task in self.tasks if task.period]
-        if not periods:
-            return None
-        return Period(start=min(period.start for period in periods), end=max(period.end for period in periods))
-
-    @property
-    def is_left_to_solver(self) -> bool:
-        """Whether its tasks get one plan and no vote between splits, because they have dates or are too many."""
-        return self.period is not None or len(self.tasks) > _MAX_COMPARED_TASKS
-
-    @property
-    def lacks_period(self) -> bool:
-        """Whether some task must follow another, but has neither a period nor a fixed time to show that order."""
-        return any(task.after and not (task.period or task.is_fixed) for task in self.tasks)
-
-    @property
-    def shared_issues(self) -> tuple[Issue, ...]:
-        """The issues other than tasks, whose result is the same for everybody."""
-        return tuple(issue for issue in self.issues if not isinstance(issue, AssignmentIssue))
-
-    @property
-    def lists(self) -> tuple[ListIssue, ...]:
-        """The issues whose candidates are judged one by one."""
-        return tuple(issue for issue in self.issues if isinstance(issue, ListIssue))
-
-    @property
-    def open_issues(self) -> tuple[Issue, ...]:
-        """The issues to which twins may add candidates."""
-        return tuple(issue for issue in self.issues if issue.is_open(self.rules))
-
-    @property
-    def counting_note(self) -> str:
-        """How the result comes about, if all issues say the same. Empty for a vote between whole options."""
-        notes = {issue.counting_note for issue in self.issues}
-        return notes.pop() if len(notes) == 1 else ""
-
-    def list_work(self, choices: Iterable[Choice], person: str) -> list[tuple[Period, float]]:
-        """Return the dates and hours of the person's tasks. One at a fixed time counts towards the whole period."""
-        chosen = {
-            choice.issue: choice.dates for choice in choices if choice.dates and choice.candidates[0].id == person
-        }
-
-        work = []
-        for task in self.tasks:
-            if task.name not in chosen:
-                continue
-            if not task.is_fixed:
-                work.append((chosen[task.name], task.hours or ASSUMED_TASK_HOURS))
-            elif task.hours and self.period:
-                work.append((self.period, task.hours))
-        return work
-
-    def list_over_budget(self) -> list[Candidate]:
-        """Return the candidates that cost more than the budget of their issue."""
-        over_budget: list[Candidate] = []
-        for issue in self.lists:
-            over_budget += (candidate for candidate in issue.candidates if not issue.is_affordable(candidate))
-        return over_budget
-
-    def format_question(self, issue: Issue) -> str:
-        """Return the question, followed by the issue's name if there are several issues."""
-        return self.text if len(self.issues) < 2 else f"{self.text} ({issue.name})"
-
-    def with_issues(self, issues: Iterable[Issue]) -> "RoomQuestion":
-        """Return the question with these issues instead."""
-        return self.replace(issues=tuple(issues))
-
-    def close(self, issues: Iterable[Issue]) -> "RoomQuestion":
-        """Return the question with those of `issues` that have candidates, and with no further ideas allowed."""
-        rules = self.rules.replace(other_options_welcome=False)
-        return self.replace(issues=tuple(issue for issue in issues if issue.candidates), rules=rules)
-
-    def may_miss(self, person: str, issue: Issue) -> bool:
-        """Return whether a time may win at which the person is not free: they are optional, and it is not a task."""
-        return person in self.optional and issue.subject_kind != "task"
-
-
-def format_option(option: Option, issues: Iterable[Issue]) -> str:
-    """Return an option's label with the names of its tasks: "website: Zoe · Adam keeps the books"."""
-    if option.wording:
-        return option.label
-
-    by_name = {issue.name: issue for issue in issues}
-    has_many_motions = sum(issue.kind == "yes_no" for issue in by_name.values()) > 1  # "yes · no" would say nothing.
-    labels: list[str] = []
-    for choice in option.choices:
-        issue = by_name.get(choice.issue)
-        if issue and issue.kind == "yes_no" and has_many_motions:
-            labels.append(f"{issue.name}: {choice.label}")
-        else:
-            labels.append(issue.describe_choice(choice) if issue else choice.label)
-    return " · ".join(labels)
-
-
-def list_sittings(candidate: Candidate, question: RoomQuestion) -> list[Interval]:
-    """List a candidate's times of at most 12 hours. A bare "at 11:00" is placed on the day of the question."""
-    zone = ZoneInfo(question.timezone)
-    times = candidate.list_times(zone, question.asked_at)
-    if not times and (rule := candidate.attributes.recurrence) and rule.start_time:
-        times = [span_hours(question.asked_at.date(), rule.start_time, rule.end_time, rule.get_zone(zone))]
-    return [interval for interval in times if interval.end - interval.start <= MAX_SITTING]
-
-
-def list_outside(hours: tuple[time, time], times: Iterable[Interval], zone: ZoneInfo) -> list[Interval]:
-    """Return the times that start outside these local hours, or run on for two hours or more after them."""
-
-    def is_inside(at: datetime) -> bool:
-        """Return whether a moment's local time of day is within `hours`."""
-        return hours[0] <= at.astimezone(zone).time() < hours[1]
-
-    def fits(interval: Interval) -> bool:
-        """Return whether an interval starts within `hours`, and ends less than two hours after them."""
-        return is_inside(interval.start) and is_inside(max(interval.start, interval.end - _MAX_OVERRUN))
-
-    return [interval for interval in times if not fits(interval)]

@@ -5,58 +5,36 @@ from typing import Annotated, ClassVar, Literal
 
 from pydantic import AwareDatetime, Field
 
-from parley.issues import Issue
-from parley.options import NO_OPINION, Candidate
+from parley.options import Option, OptionList
 from parley.records import Value
 from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, Withdrawal
 
-MAX_SCORE = 5.0
-
 
 class Mark(Value):
-    """A person's input on one candidate: `chosen` over the others, `scored`, `fine` or `impossible`.
+    """A person's own `rating`, from 0 to 5, of the `option` with this ID. It replaces their twin's verdict.
 
     Attributes:
-        evidence: What the person was asked about: limit IDs, or a `PendingReason`.
+        despite: The IDs of the limits that their twin then held against the option. One that it learns later counts.
     """
 
-    issue: str
-    candidate: str
-    says: Literal["chosen", "scored", "fine", "impossible"]
-    score: float = MAX_SCORE
-    evidence: tuple[str, ...] = ()
-
-    @property
-    def target(self) -> tuple[str, str]:
-        """The issue's name and the candidate's ID."""
-        return self.issue, self.candidate
-
-    @property
-    def is_rating(self) -> bool:
-        """Whether it says how much the person likes the candidate, rather than whether it is possible."""
-        return self.says in ("chosen", "scored")
-
-    @property
-    def is_in_favour(self) -> bool:
-        """Whether it chooses the candidate, or scores it above neutral."""
-        return self.says in ("chosen", "scored") and self.score > NO_OPINION
+    option: str
+    rating: float = Field(ge=0, le=5)
+    despite: tuple[str, ...] = ()
 
 
 class Vote(Value):
-    """A person's own vote. It replaces their earlier one.
+    """A person's own marks in a poll, which replace all their earlier ones.
 
     Attributes:
-        proposed: New candidates, by issue name.
-        version: How often the issues had been edited when it was cast. None: it is about the latest ones.
-        is_delayed: It waited for a seat. It ends no veto, because the twin may have learned of one meanwhile.
+        proposed: New options, by list.
+        accepted: The IDs of the options on which they let their twin's verdicts stand.
     """
 
     kind: Literal["vote"] = "vote"
     person: str
-    version: int | None = None
-    is_delayed: bool = False
     marks: tuple[Mark, ...] = ()
-    proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)
+    proposed: Mapping[str, tuple[Option, ...]] = Field(default_factory=dict)
+    accepted: tuple[str, ...] = ()
 
 
 class Agreed(Value):
@@ -109,28 +87,18 @@ class RoomAnswer(Value):
     question: str
 
 
-class CandidateAnswer(RoomAnswer):
-    """Which candidates are wanted or possible. `proposed` holds new ones, by issue name."""
-
-    about: Literal["candidates"] = "candidates"
-    marks: tuple[Mark, ...] = ()
-    proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)
-
-
-class BallotAccepted(RoomAnswer):
-    """The person leaves the ratings to their twin.
-
-    It counts as their answer, but is no vote: the ballot stays sealed, with all its vetoes and doubts.
-    "Looks right" holds for the options that the ballot showed, and "Leave it to my twin" for whatever leads.
+class LeftToTwin(RoomAnswer):
+    """The person lets their twin's verdicts stand, with all their vetoes and doubts. That counts as their answer.
 
     Attributes:
-        question: The ID of the request to mark their ballot that they declined, if any. That leaves it to their twin.
-        is_delegated: They said "Leave it to my twin", and so are not asked to mark their ballot.
+        question: The ID of the request to mark the options that they declined, if any.
+        options: For "Looks right", the IDs of those that they were shown. None for "Leave it to my twin", which holds
+            for any.
     """
 
-    about: Literal["ballot"] = "ballot"
+    about: Literal["twin"] = "twin"
     question: str = ""
-    is_delegated: bool = False
+    options: tuple[str, ...] | None = None
 
 
 class QuestionAnswered(RoomAnswer):
@@ -141,10 +109,10 @@ class QuestionAnswered(RoomAnswer):
 
 
 class LimitAnswered(RoomAnswer):
-    """Whether the `proposal` with this ID is possible for the person, despite the `limits` with these IDs."""
+    """Whether the `option` with this ID is possible for the person, despite the `limits` with these IDs."""
 
     about: Literal["limit"] = "limit"
-    proposal: str
+    option: str
     limits: tuple[str, ...]
     is_possible: bool
 
@@ -227,16 +195,11 @@ class GroupSizeChanged(_AboutRoom):
     expected: int | None
 
 
-class IssuesReviewed(_AboutRoom):
-    """The planner replaces the room's issues, or confirms them if `issues` is empty.
-
-    Attributes:
-        is_reversal: Only their goals change, which confirms nothing else about them.
-    """
+class ListsReviewed(_AboutRoom):
+    """The organiser replaces the room's lists, or confirms them if `lists` is empty."""
 
     kind: Literal["understanding"] = "understanding"
-    issues: tuple[Issue, ...] = ()
-    is_reversal: bool = False
+    lists: tuple[OptionList, ...] = ()
 
 
 class GuestsAdmitted(_AboutRoom):
@@ -263,13 +226,6 @@ class DeadlinePassed(_AboutRoom):
 
     kind: Literal["overdue"] = "overdue"
     closes_at: AwareDatetime
-
-
-class ModeChanged(_AboutRoom):
-    """The organiser turns a debate into a poll, or a poll into a debate."""
-
-    kind: Literal["mode"] = "mode"
-    mode: Literal["debate", "poll"]
 
 
 class PauseEnded(_AboutRoom):
@@ -318,7 +274,7 @@ type Submission = Annotated[
     | Objected
     | WordsConfided
     | PlanSubmitted
-    | Annotated[CandidateAnswer | BallotAccepted | QuestionAnswered | LimitAnswered, Field(discriminator="about")]
+    | Annotated[LeftToTwin | QuestionAnswered | LimitAnswered, Field(discriminator="about")]
     | Message
     | Withdrawal
     | NoteCorrected
@@ -330,11 +286,10 @@ type Submission = Annotated[
     | Removed
     | AttendanceChanged
     | GroupSizeChanged
-    | IssuesReviewed
+    | ListsReviewed
     | ContextChanged
     | DeadlineChanged
     | DeadlinePassed
-    | ModeChanged
     | PauseEnded
     | CountRetried
     | CloseRequested

@@ -2,11 +2,10 @@
 
 from pydantic import AwareDatetime, Field
 
-from parley.options import Choice, Option
+from parley.options import Facts, Meeting, Option, join_options
 from parley.records import Value
 from parley.rooms.config import CloseReason, RoomStatus
-from parley.rooms.outcomes import Attendance, Awaited, MissedTime, Outcome, Turnout
-from parley.rooms.proposals import Resolution
+from parley.rooms.outcomes import Attendance, Awaited, Outcome, Turnout
 from parley.rooms.question import RoomQuestion
 
 
@@ -21,42 +20,32 @@ class Closing(Value):
     """A result with which a room has closed.
 
     Attributes:
-        proposal: The question with the winner's candidates, and without the project's notes.
-        resolution: What a debate has adopted.
-        limits_digests: By person, that of the ballot that a poll counted.
-        known_limits: By person, those of the verdict that a debate counted.
+        question: Without the project's notes, and without the listed options that were not adopted.
+        absent: Who stays away from a meeting of the `winner`, by its number from 1.
+        known_limits: By person, those of the check that the room counted.
         departures: Those from then until the next closing.
     """
 
     at: AwareDatetime
     question: RoomQuestion
-    winner: Option | None
-    resolution: Resolution | None = None
+    adopted: tuple[Option, ...]
     provisional: bool
     is_best_guess: bool
-    not_attending: tuple[str, ...]
-    missed: tuple[MissedTime, ...]
-    limits_digests: dict[str, str | None]
+    absent: dict[int, tuple[str, ...]] = Field(default_factory=dict)
     known_limits: dict[str, tuple[str, ...]] = Field(default_factory=dict)
-    departures: tuple[Departure, ...]
+    departures: tuple[Departure, ...] = ()
 
-    def list_absent(self, issue: str, candidate: str) -> set[str]:
-        """Return who stays away from a part of the winner, given its issue's name and its ID."""
-        missed = (time.people for time in self.missed if (time.issue, time.candidate) == (issue, candidate))
-        return set(self.not_attending).union(*missed)
+    @property
+    def winner(self) -> Option | None:
+        """All that was adopted, as one option. None if nothing was."""
+        return join_options(self.adopted) if self.adopted else None
 
-    def list_attended(self, person: str) -> list[Choice]:
-        """Return the parts of the winner that a person takes part in."""
-        if self.winner is None:
-            return []
-
-        choices = []
-        for choice in self.winner.choices:
-            attended = tuple(
-                part for part in choice.candidates if person not in self.list_absent(choice.issue, part.id)
-            )
-            choices.append(choice.replace(candidates=attended))
-        return choices
+    def list_meetings(self, person: str) -> dict[int, Meeting]:
+        """Return the meetings that a person is to attend, by their number from 1."""
+        facts = self.winner.facts if self.winner else Facts()
+        own = facts.select(person).meetings
+        numbered = enumerate(facts.meetings, 1)
+        return {n: meeting for n, meeting in numbered if meeting in own and person not in self.absent.get(n, ())}
 
 
 class Standing(Value):
@@ -72,7 +61,7 @@ class Standing(Value):
         decision: The record's headline for the latest closing.
         voters: Who has an answer that holds for what leads. Never published.
         questions: The IDs of the result's unanswered questions.
-        unconfirmed: Whose ballot says that they have unread text to answer for. Never published.
+        unconfirmed: Whose twin says that they have unread text to answer for. Never published.
         work: By person, sentences on the work that what leads would give them. Each is only for its person.
         best_attended: The times that the organiser is asked to accept.
     """

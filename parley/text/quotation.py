@@ -56,7 +56,7 @@ def split_quotable(text: str) -> Iterator[str]:
 def split_runs(text: str) -> Iterator[str]:
     """Split a text at line breaks and Latin punctuation only. In other scripts, a run may have several sentences.
 
-    Up to version 0.3, the stored fingerprints were those of runs.
+    A stored fingerprint may be that of a whole run.
     """
     start = 0
     for boundary in _BOUNDARY.finditer(_mask_quotations(text)):
