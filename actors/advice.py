@@ -7,75 +7,131 @@ So whatever can add a limit or a price is known before an option is checked agai
 """
 
 import asyncio
+from collections.abc import Sequence
 from dataclasses import replace
+from itertools import batched
 
+from actors.advising.choices import clean_labels
 from actors.dependencies import TwinDependencies
+from actors.judging.judge import Judge
 from actors.profile.fold import drop_credential_entries
 from actors.profile.selection import select_for_question
-from actors.rating.evaluation import Evaluator
-from actors.rating.recommendation import add_parsed_options, build_candidates, build_proposal, rank_options
 from actors.twin_memory import TwinMemory
+from parley.context import ProjectContext
+from parley.identity import derive_id
+from parley.options import MAX_OPTIONS, Option, OptionList, make_option
 from parley.profile.entries import Profile
+from parley.rooms.budgets import find_broken_budget
 from parley.rooms.question import RoomQuestion
-from parley.rooms.recommendations import RecommendationRecord, RecommendationRequest, Suggestions
+from parley.rooms.recommendations import Advice, RecommendationRecord, RecommendationRequest, Suggestions
+from parley.rooms.verdicts import Check, Draft
+
+_MAX_NAME_CHARS = 200
 
 
 class Adviser:
     """Ranks or proposes options for one person. The twin commits the result. Its methods raise LlmError."""
 
-    def __init__(self, evaluator: Evaluator, memory: TwinMemory, dependencies: TwinDependencies) -> None:
-        self._evaluator = replace(evaluator, for_owner=True)
+    def __init__(self, judge: Judge, memory: TwinMemory, dependencies: TwinDependencies) -> None:
+        self._judge = replace(judge, for_owner=True)
         self._memory = memory
         self._jobs = dependencies.jobs
         self._reader = dependencies.request_reader
 
     async def recommend(self, given: RecommendationRequest) -> RecommendationRecord:
         """Rank the given options or, if there are none, those of the twin's own that nothing rules out."""
+        plain = [make_option(label) for label in clean_labels(given.options or ())]
         profile = await self._load_profile()
-        request, occasions, _ = await asyncio.gather(
-            self._find_options(given),
-            self._jobs.judge_occasions(profile, self._build_question(given)),
+        (request, options), occasions, _ = await asyncio.gather(
+            self._propose_options(given) if given.options is None else self._read_options(given, plain),
+            self._jobs.judge_occasions(profile, self._build_question(given, plain)),
             self._memory.read_ahead_of_queue(),
         )
 
+        # The occasions were judged before the options had their facts, and so their IDs.
+        ids = {before.id: after.id for before, after in zip(plain, options, strict=False)}
+        occasions = {name: {ids.get(id, id): fit for id, fit in fits.items()} for name, fits in occasions.items()}
+
         reading = await self._memory.check_reading()
-        question = self._build_question(request)
-        question = question.close(question.issues)
+        question = self._build_question(request, options)
         profile = select_for_question(await self._load_profile(), question, occasions)
-        advice = rank_options(request, await self._evaluator.evaluate(profile, question))
-        return RecommendationRecord(request=request, advice=advice, importing=reading.is_running)
+        check = await self._judge.check(profile, question, Draft(options=tuple(options)))
+        return RecommendationRecord(
+            request=request, advice=_rank(request, question, check), importing=reading.is_running
+        )
 
     async def suggest(self, request: RecommendationRequest) -> Suggestions:
         """Propose answers to an open question. Nothing has checked them yet."""
         question = self._build_question(request)
         profile = select_for_question(await self._load_profile(), question, {})
         profile = profile.replace(busy=[coming for coming in profile.busy if coming.busy.end > request.asked_at])
-        known = await self._evaluator.build_request(profile, question, ())
-        return await self._jobs.suggest(known)
+        return await self._jobs.suggest(await self._judge.build_request(profile, question, Draft()))
 
-    async def _find_options(self, request: RecommendationRequest) -> RecommendationRequest:
-        """Return the request with typed options: the given ones, or else proposals."""
-        if request.options is not None:
-            return await self._parse_options(request)
-
+    async def _propose_options(self, request: RecommendationRequest) -> tuple[RecommendationRequest, Sequence[Option]]:
+        """Return the request with the twin's suggestions, and their options."""
         searches = request.searches or await self._memory.selector.write_searches(request.context)
         request = request.replace(searches=searches)
-        return request.replace(suggested=await self.suggest(request))
+        suggested = await self.suggest(request)
+        return request.replace(suggested=suggested), suggested.options
 
-    async def _parse_options(self, request: RecommendationRequest) -> RecommendationRequest:
-        """Return the request with the times, prices, attributes and goal of its options, unless it has them."""
-        labels = [candidate.label for candidate in build_candidates(request.options or ())]
-        if self._reader is None or request.candidates or not labels:
-            return request
+    async def _read_options(
+        self, request: RecommendationRequest, plain: Sequence[Option]
+    ) -> tuple[RecommendationRequest, Sequence[Option]]:
+        """Return the request with what to search for, and its options with their facts."""
+        if self._reader is None or not plain:
+            return request, plain
 
-        issue, searches = await self._reader.parse_options(self._build_question(request), labels)
-        return add_parsed_options(request, issue).replace(searches=searches or request.searches)
+        labels = [option.label for option in plain]
+        options, searches = await self._reader.parse_options(self._build_question(request), labels)
+        return request.replace(searches=searches or request.searches), options
 
     async def _load_profile(self) -> Profile:
         """Return the person's current profile, without passwords and the like."""
         return drop_credential_entries(await self._memory.profile())
 
-    def _build_question(self, request: RecommendationRequest) -> RoomQuestion:
+    def _build_question(self, request: RecommendationRequest, options: Sequence[Option] = ()) -> RoomQuestion:
         """Express a request as the question of a room in which the person is alone."""
         profile = self._memory.fold.profile
-        return build_proposal(request, profile.person, profile.timezone)
+        name = request.context.strip()[:_MAX_NAME_CHARS] or "choice"
+        kind = "times" if request.options and _differ_only_in_time(options) else "choice"
+        id = derive_id("recommendation", request.id).hex
+        return RoomQuestion(
+            id=id,
+            room=id,
+            project=request.project or "none",
+            text=request.context,
+            lists=tuple(OptionList(name=name, kind=kind, options=part) for part in batched(options, MAX_OPTIONS)),
+            participants=(profile.person,),
+            asked_at=request.asked_at,
+            timezone=profile.timezone,
+            context=tuple(note.quote for note in request.notes),
+            searches=request.searches,
+        )
+
+
+def _differ_only_in_time(options: Sequence[Option]) -> bool:
+    """Return whether each option has a time of its own and no other facts, so that being free then speaks for it."""
+    timed = [option.facts for option in options if option.facts.meetings]
+    starts = {facts.meetings[0].start for facts in timed if not (facts.costs or facts.dishes or facts.tasks)}
+    return len(starts) == len(options) > 1
+
+
+def _rank(request: RecommendationRequest, question: RoomQuestion, check: Check) -> tuple[Advice, ...]:
+    """Return the advice on each option, best first. The twin's own proposals are left out if they are ruled out."""
+    shared = question.with_context(ProjectContext(budgets=request.budgets))
+    shared = shared.replace(participants=request.group or question.participants)
+
+    ranked: list[Advice] = []
+    for option in question.options:
+        quotes = request.suggested.notes.get(option.id, ())
+        advice = Advice(
+            option=option,
+            verdict=check.get_verdict(option.id),
+            broken_budget=find_broken_budget(shared, option),
+            notes=tuple(note for note in request.notes if any(note.quote.startswith(quote) for quote in quotes)),
+        )
+        if request.options is not None or not advice.is_ruled_out:
+            ranked.append(advice)
+
+    ranked.sort(key=lambda advice: (advice.is_ruled_out, -advice.verdict.counted_rating, bool(advice.verdict.doubts)))
+    return tuple(ranked)

@@ -1,4 +1,4 @@
-"""Have an LLM speak for a twin: its position and note, further options, answers to the mediator, and an objection.
+"""Have an LLM speak for a twin: its position and note, its likes, answers to the mediator, and an objection.
 
 As in `actors.speaking`, a prompt whose words others read holds only `group` wordings and the person's posts. A private
 answer is a choice among wordings. No answer is cached, because each is about other people's words.
@@ -10,26 +10,22 @@ from dataclasses import dataclass
 from functools import partial
 from typing import override
 
-from actors.matching.context import number_items
+from actors.judging.evidence import number_items
+from actors.profile.absences import lies_outside, list_days_away
 from actors.prompts import LIKES_PROMPT, OBJECTION_PROMPT, OPEN_ANSWER_PROMPT, POSITION_PROMPT, PRIVATE_ANSWER_PROMPT
-from actors.rating.evaluation import may_have_topic
 from actors.relevance import SHORTLIST, ask_with_fitting, shortlist_entries
 from actors.selection import EntrySelector
-from actors.speaking import WRITE_POSITION, Proposed, Speaker, Speech, ask_in_debate, fit_sources, word_for_mediator
+from actors.speaking import WRITE_POSITION, Speaker, Speech, ask_in_debate, fit_sources, word_for_mediator
 from parley.errors import LlmError
-from parley.issues import Issue
-from parley.issues.request import build_candidate, derive_candidate_id
 from parley.llm.answers import get_numbered
 from parley.llm.job import Job
-from parley.options import Candidate
+from parley.options import OptionList
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
 from parley.profile.lines import add_date, sort_by_date
-from parley.profile.tastes import Preference
 from parley.records import Value
-from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, MessageKind, Opening, Source
+from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, MessageKind, Source
 from parley.rooms.proposals import Proposal
-from parley.schedule import load_zone
 
 log = logging.getLogger(__name__)
 
@@ -107,36 +103,36 @@ class LlmSpeaker(Speaker):
     model: ChatModel
 
     @override
-    async def _fill_opening(self, opening: Opening) -> Opening:
-        searches = await self.selector.list_searches(self.proposal)
-        opening = opening.replace(note=await self._select_note(searches))
-        await self.log_sources([source.id for source in opening.note])
-
+    async def _argue(self) -> Message | None:
         write = partial(WRITE_POSITION.run, self.model, POSITION_PROMPT, self._describe_question())
-        selected = await self.selector.select(self._entries, searches)
-        try:
-            return opening.replace(position=await ask_with_fitting(partial(self._speak, "position", write), selected))
-        except LlmError as error:
-            return opening.replace(llm_failure=error.failure)
+        return await ask_with_fitting(partial(self._speak, "position", write), await self._select(self._entries))
 
-    async def _select_note(self, searches: Sequence[str]) -> list[Source]:
-        """Choose the wordings for the mediator: all hard limits, which a position may omit, and then kept wishes.
+    @override
+    async def _select_note(self) -> list[Source]:
+        """Choose the wordings for the mediator: all hard limits, which a position may omit, days away, and kept wishes.
 
-        A few confidential entries all go in, except for diets in a choice without food or an outing. If there are more,
-        or some only lack a release, those go in that bear on the question.
+        A few confidential entries all go in, except for diets in a choice without food or an outing, and what is dated
+        outside the question's period. If there are more, or some only lack a release, those go in that bear on it.
         """
-        may_have_food = bool(self.proposal.open_issues) or may_have_topic(self.proposal)
+        question = self.question
+        may_have_food = bool(question.topics) or not question.lists or any(listed.is_open for listed in question.lists)
         confidential = self.policy.list_entries("mediator")
         open_limits = [entry for entry in self._entries if entry.value.is_hard]
         entries = [entry for entry in confidential + open_limits if may_have_food or entry.value.disclosure != "food"]
+        entries = [entry for entry in entries if not lies_outside(entry, question)]
 
         if len(entries) > MAX_NOTE_ENTRIES or any(map(self._is_unreleased_wish, entries)):
-            entries = await self._keep_bearing(await self.selector.select(entries, searches))
+            entries = await self._keep_bearing(await self._select(entries))
 
         vital = [entry for entry in entries if entry.value.is_hard and entry.is_vital]
         limits = [entry for entry in entries if entry.value.is_hard and not entry.is_vital]
         wishes = [entry for entry in entries if not entry.value.is_hard]
-        return [word_for_mediator(entry) for entry in (*vital, *limits, *wishes[:MAX_NOTE_ENTRIES])]
+        wordings = [word_for_mediator(entry) for entry in (*vital, *limits, *wishes[:MAX_NOTE_ENTRIES])]
+        return wordings + list_days_away(self.policy.profile, question)
+
+    async def _select(self, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
+        """Keep as many entries as a prompt takes, preferring those nearest to the room's question."""
+        return await self.selector.select(entries, await self.selector.list_searches(self.question))
 
     def _is_unreleased_wish(self, entry: ProfileEntry) -> bool:
         """Return whether an entry is no hard limit, and would be for the group if its source were released."""
@@ -152,42 +148,24 @@ class LlmSpeaker(Speaker):
         return [entry for entry in entries if entry.is_vital and entry not in bearing] + bearing
 
     @override
-    async def _propose_likes(self) -> tuple[Proposed, list[str]]:
-        proposed: Proposed = {}
-        sources: list[str] = []
-        for issue in self.proposal.open_issues:
-            if issue.subject_kind == "option" and (picked := await self._pick_likes(issue)):
-                proposed[issue.name] = tuple(picked.values())
-                sources += picked
-        return proposed, sources
+    async def _list_bearing(self) -> list[ProfileEntry]:
+        if not self._entries:
+            return []
+        shortlist = partial(SHORTLIST.run, self.model, self._describe_question())
+        return await ask_with_fitting(shortlist, await self._select(self._entries))
 
-    async def _pick_likes(self, issue: Issue) -> dict[str, Candidate]:
-        """Have the LLM pick the liked things that answer an issue and are not listed. Return them by entry ID."""
-        listed = {derive_candidate_id(candidate.label) for candidate in issue.candidates}
-        likes: dict[str, Candidate] = {}
-        for entry in self._entries:
-            liked = entry.value
-            if isinstance(liked, Preference) and liked.score > 0 and derive_candidate_id(liked.subject) not in listed:
-                likes[entry.id] = build_candidate(liked.subject)
-        if not likes:
-            return {}
-
-        question = self.proposal.format_question(issue)
-        selected = await self.selector.select([entry for entry in self._entries if entry.id in likes], [question])
-        pick = partial(PICK_LIKES.run, self.model, self._describe_question() | {"question": question})
-        try:
-            picked = await ask_with_fitting(pick, selected)
-        except LlmError as error:
-            log.warning("a twin proposes nothing", extra={"code": error.code})
-            return {}
-        return {entry.id: likes[entry.id] for entry in picked[: issue.max_suggestions]}
+    @override
+    async def _pick_likes(self, listed: OptionList, likes: Sequence[ProfileEntry]) -> list[ProfileEntry]:
+        asked = f"{self.question.text} ({listed.name})" if len(self.question.lists) > 1 else self.question.text
+        pick = partial(PICK_LIKES.run, self.model, self._describe_question() | {"question": asked})
+        return await ask_with_fitting(pick, await self.selector.select(likes, [asked]))
 
     @override
     async def answer_openly(self, asked: Sequence[Message]) -> list[Message]:
         """Answer those of the posted questions that the released entries and posts can, and log what is cited."""
         if not (asked and self._may_speak):
             return []
-        data = self._build_prompt_data(debate=self.proposal.list_heard())
+        data = self._build_prompt_data(debate=self.question.list_heard())
 
         async def write(selected: Sequence[ProfileEntry]) -> list[Message]:
             """Have the LLM answer from these entries and the person's posts, if there are any."""
@@ -228,7 +206,7 @@ class LlmSpeaker(Speaker):
         if not self._may_speak:
             return None
 
-        data = self._build_prompt_data(proposal=proposal.list_lines(self.proposal))
+        data = self._build_prompt_data(proposal=proposal.list_lines(self.question))
         write = partial(WRITE_OBJECTION.run, self.model, OBJECTION_PROMPT, data)
         try:
             return await self._speak("objection", write, [entry for entry in self._entries if entry.id in entry_ids])
@@ -267,18 +245,21 @@ class LlmSpeaker(Speaker):
 
     def _describe_question(self) -> dict[str, object]:
         """Return a prompt's data with the listed options."""
-        zone = load_zone(self.proposal.timezone)
-        options = {issue.name: issue.describe(zone) for issue in self.proposal.issues if issue.candidates}
+        options = {
+            listed.name: ["; ".join(self.question.list_lines(option)) for option in listed.options]
+            for listed in self.question.lists
+            if listed.options
+        }
         return self._build_prompt_data(options=options)
 
     def _build_prompt_data(self, **more: object) -> dict[str, object]:
         """Return a prompt's day, project, question, person and `more`, without the empty fields."""
-        proposal = self.proposal
+        question = self.question
         data = {
-            "today": f"{proposal.asked_at.astimezone(load_zone(proposal.timezone)):%a %Y-%m-%d}",
-            "project": () if self.policy.is_guest else proposal.background,
-            "question": proposal.text,
+            "today": f"{question.asked_at.astimezone(question.zone):%a %Y-%m-%d}",
+            "project": () if self.policy.is_guest else question.background,
+            "question": question.text,
             **more,
-            "person": proposal.get_name(self.policy.profile.person),
+            "person": question.get_name(self.policy.profile.person),
         }
         return {name: value for name, value in data.items() if value}

@@ -13,11 +13,11 @@ from typing import NamedTuple, Protocol, Self
 
 from pydantic import Field
 
-from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
 from actors.prompts import INQUIRY_PROMPT
 from actors.relevance import ask_with_fitting
 from actors.selection import EntrySelector
+from actors.similarity import SimilarityService
 from parley.errors import LlmError
 from parley.iterables import take_fitting
 from parley.llm.answers import ask_and_read, compose_prompt, require_numbers, retry_without_passages

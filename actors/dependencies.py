@@ -9,17 +9,17 @@ from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerGenerator
 from actors.chat.workspace import Workspace
 from actors.jobs import TwinJobs
+from actors.judging.request import OptionMatcher
 from memory.retrieval.index import SearchIndex
 from parley.errors import RequestError, RetrievalError, SyncError
 from parley.events.chat import ChatTurn
 from parley.events.twin import ChoiceMade, Explained
-from parley.issues import Issue
 from parley.journal import NewEvent, StoredEvent
+from parley.options import Option
 from parley.people import Person, Project
 from parley.ports import Clock, Embedder, FactGraph, Journal, Leases, MemoryStore, Snapshots
 from parley.posts import FoundText, TextQuery
 from parley.profile.extraction import PreferenceExtractor
-from parley.profile.matching import OptionMatcher
 from parley.profile.unread import ReadingStatus
 from parley.records import Fence
 from parley.rooms.debate import SpeakingMode, Withdrawal
@@ -90,7 +90,7 @@ class ChatJournal(Journal, Protocol):
     async def read_about[E: Explained | ChoiceMade](
         self, stream: str, kind: type[E], subject: str
     ) -> list[StoredEvent[E]]:
-        """Return a twin's explanations for a room ID, or its choices on a subject without "#issue", oldest first."""
+        """Return a twin's explanations for a room ID, or its choices on a subject without "#list", oldest first."""
 
     async def read_trail(self, id: str) -> list[StoredEvent]:
         """Return an event with its earlier equal statements, corrections and retractions, oldest first."""
@@ -127,10 +127,12 @@ class TwinRooms(Protocol):
 
 
 class RequestReader(Protocol):
-    """Reads a request for advice, which comes as a question with one issue."""
+    """Reads a request for advice."""
 
-    async def parse_options(self, asked: RoomQuestion, labels: Sequence[str]) -> tuple[Issue, Sequence[str]]:
-        """Return the options with their times, prices and goal, and what to search a large profile for."""
+    async def parse_options(
+        self, question: RoomQuestion, labels: Sequence[str]
+    ) -> tuple[Sequence[Option], Sequence[str]]:
+        """Return an option with its facts for each label, and what to search a large profile for."""
 
 
 @dataclass(frozen=True)

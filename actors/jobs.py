@@ -5,17 +5,17 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Protocol
 
+from actors.advising.suggestions import SUGGEST
 from actors.answering import LlmSpeaker
 from actors.brief import ANSWER_INQUIRY, BriefJobs, CitedReply
-from actors.checking import CHECK_PROPOSAL, CheckRequest, DraftReading
 from actors.comparison import COMPARE_VIEWS, Comparison, ComparisonRequest
 from actors.consolidation.consolidator import Consolidator, StepResult
+from actors.judging.judge import Judge
+from actors.judging.passages import LoadNamespace
+from actors.judging.request import MatchRequest, OptionMatcher
 from actors.occasions import judge_occasions
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
-from actors.rating.evaluation import Evaluator
-from actors.rating.passages import LoadNamespace
-from actors.rating.suggestions import SUGGEST
 from actors.relevance import SHORTLIST, WRITE_SEARCHES, ask_with_fitting
 from actors.selection import EntrySelector
 from actors.speaking import LogSources, Speaker
@@ -25,7 +25,6 @@ from parley.journal import NewEvent
 from parley.llm.answers import retry_without_passages
 from parley.ports import ChatModel
 from parley.profile.entries import Profile, ProfileEntry
-from parley.profile.matching import MatchRequest, OptionMatcher
 from parley.profile.scope import Fits
 from parley.rooms.debate import Source
 from parley.rooms.question import RoomQuestion
@@ -45,10 +44,13 @@ class Upkeep(Protocol):
 class TwinJobs(BriefJobs, Protocol):
     """The jobs of a twin. `serving.jobs` chooses who does them. Those that are awaited raise LlmError."""
 
-    def build_evaluator(
+    def build_judge(
         self, matcher: OptionMatcher, fold: ProfileFold, load_namespace: LoadNamespace, selector: EntrySelector
-    ) -> Evaluator:
-        """Build what gathers the evidence for a matcher, and turns its findings into ratings."""
+    ) -> Judge:
+        """Build what gathers the evidence for a matcher, and completes its verdicts."""
+
+    def may_have_topic(self, question: RoomQuestion) -> bool:
+        """Return whether a room may be about food or a place, so that a limit in unread text could matter."""
 
     def build_speaker(
         self, policy: DisclosurePolicy, question: RoomQuestion, log_sources: LogSources, selector: EntrySelector
@@ -63,9 +65,6 @@ class TwinJobs(BriefJobs, Protocol):
 
     async def suggest(self, known: MatchRequest) -> Suggestions:
         """Propose answers to the person's own open question."""
-
-    async def read_draft(self, request: CheckRequest) -> DraftReading:
-        """Judge the words of a mediator's draft for the person."""
 
     async def compare_views(self, request: ComparisonRequest) -> Comparison:
         """Find where the members' briefs agree and differ."""
@@ -86,11 +85,15 @@ class LlmTwinJobs:
 
     model: ChatModel
 
-    def build_evaluator(
+    def build_judge(
         self, matcher: OptionMatcher, fold: ProfileFold, load_namespace: LoadNamespace, selector: EntrySelector
-    ) -> Evaluator:
-        """Build an evaluator that shows the matcher the nearest entries and passages."""
-        return Evaluator(matcher, fold, load_namespace, selector)
+    ) -> Judge:
+        """Build a judge that shows the matcher the nearest entries and passages."""
+        return Judge(matcher, fold, load_namespace, selector)
+
+    def may_have_topic(self, question: RoomQuestion) -> bool:
+        """Go by what the reader of the question has found."""
+        return bool(question.topics)
 
     def build_speaker(
         self, policy: DisclosurePolicy, question: RoomQuestion, log_sources: LogSources, selector: EntrySelector
@@ -109,10 +112,6 @@ class LlmTwinJobs:
     async def suggest(self, known: MatchRequest) -> Suggestions:
         """Run `SUGGEST`."""
         return await SUGGEST.run(self.model, known)
-
-    async def read_draft(self, request: CheckRequest) -> DraftReading:
-        """Run `CHECK_PROPOSAL`."""
-        return await CHECK_PROPOSAL.run(self.model, request)
 
     async def shortlist(self, topic: str, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
         """Run `SHORTLIST`, on as many of the entries as the model's context takes."""

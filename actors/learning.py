@@ -2,22 +2,17 @@
 
 from collections.abc import Awaitable, Callable
 from datetime import datetime
-from typing import get_args
 
 from actors.dependencies import ChatJournal
-from actors.rating.recommendation import rate_option
+from actors.judging.answers import record_answer
 from parley.events.twin import ChoiceMade, Corrected, Retracted
 from parley.identity import derive_id, room_address, twin_address
-from parley.issues import Issue
 from parley.journal import NewEvent, StoredEvent, select_events
-from parley.options import Candidate
+from parley.options import OptionList
 from parley.ports import Clock
-from parley.profile.answers import record_answer
-from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, WHOLE_PROPOSAL, OwnChoice, RatedOption
-from parley.rooms.lessons import AgreementLesson, GoalLesson, Lesson, VoteLesson
-from parley.rooms.outcomes import PendingReason
-from parley.rooms.question import RoomQuestion
-from parley.rooms.submissions import CandidateAnswer, Vote
+from parley.profile.decisions import CHOSEN_SCORE, WHOLE_PROPOSAL, OwnChoice, RatedOption
+from parley.rooms.lessons import AgreementLesson, Lesson, LimitLesson, VoteLesson
+from parley.rooms.submissions import Vote
 from parley.text.credentials import has_credentials
 
 
@@ -40,17 +35,13 @@ class ChoiceLearner:
 
     async def build_events(self, lesson: Lesson) -> list[NewEvent]:
         """Build the events from which twins learn a room's lesson, and forget what it replaces."""
-        if isinstance(lesson, GoalLesson):
-            return await self._build_reversal_events(lesson)
-        if isinstance(lesson, AgreementLesson):
-            return await self._build_agreement_events(lesson)
-
-        events = await self._build_vote_events(lesson)
-        if isinstance(lesson.given, CandidateAnswer):
-            events += await self._build_answer_events(lesson.given, lesson.proposal)
-        if lesson.replaced:
-            events += await self._build_withdrawal_events(lesson.replaced, lesson)
-        return events
+        match lesson:
+            case AgreementLesson():
+                return await self._build_agreement_events(lesson)
+            case LimitLesson():
+                return await self._build_answer_events(lesson)
+            case VoteLesson():
+                return await self._build_vote_events(lesson)
 
     async def build_choice_events(self, uid: str, decision: OwnChoice, own_words: str = "") -> list[NewEvent]:
         """Build the event that stores a person's choice, and the retraction of their earlier ones on the same matter.
@@ -91,100 +82,47 @@ class ChoiceLearner:
         return await self.build_choice_events(lesson.person, decision)
 
     async def _build_vote_events(self, lesson: VoteLesson) -> list[NewEvent]:
-        """Build the events from which a twin learns its person's vote, one for each issue that the vote scores.
+        """Build the events from which a twin learns its person's vote, one for each list that the vote marks.
 
-        Each holds the person's scores beside those on the twin's ballot, if it has cast one. The first has the reason.
+        Each holds the person's marks beside the twin's ratings, if it has any. The first has the reason. What the
+        replaced vote taught about any other list is retracted.
         """
-        submission = lesson.given
-        proposal = lesson.proposal
-        uid = submission.person
-        room = room_address(proposal.room)
+        question = lesson.question
+        uid = lesson.vote.person
+        why = lesson.why
 
         events: list[NewEvent] = []
-        for issue in proposal.issues:
-            scores = _score_candidates(submission, issue)
-            if not scores:
-                continue
-
-            subject = f"{room}#{issue.name}"
-            why = "" if events else lesson.why
-            task = f"{issue.name}: " if issue.subject_kind == "task" else ""
-            rated = (
-                rate_option(task + candidate.label, score, lesson.expected.get((issue.name, candidate.id)))
-                for candidate, score in scores.items()
-            )
-            decision = OwnChoice(
-                subject=subject,
-                question=proposal.format_question(issue),
-                options=tuple(rated),
-                at=await self._next_time(uid),
-                why=why,
-                goal=issue.goal,
-                is_secret=proposal.is_secret,
-            )
-            events += await self.build_choice_events(uid, decision)
-        return events
-
-    async def _build_answer_events(self, answer: CandidateAnswer, question: RoomQuestion) -> list[NewEvent]:
-        """Build the events by which a twin remembers whether candidates are possible despite its person's limits.
-
-        There are none for an answer that holds only in its room. One "no" to several things does not
-        say which of them is impossible, and letting the others go ahead does not make a thing safe.
-        """
-        is_skipped = any(mark.is_rating for mark in answer.marks)
-        if is_skipped or sum(mark.says == "impossible" for mark in answer.marks) > 1:
-            return []
-
-        uid = answer.person
-        events: list[NewEvent] = []
-        subjects = {
-            (issue.name, candidate.id): issue.find_subject(candidate)
-            for issue in question.issues
-            for candidate in issue.candidates
-        }
-
-        for mark in answer.marks:
-            limits = [id for id in mark.evidence if id not in get_args(PendingReason)]
-            if limits and (subject := subjects.get((mark.issue, mark.candidate))):
-                at = await self._next_time(uid)
-                decision = record_answer(subject, limits, at, possible=mark.says == "fine", room=question.room)
+        for listed in question.lists:
+            subject = f"{room_address(question.room)}#{listed.name}"
+            if rated := _list_marked(lesson.vote, listed, lesson):
+                decision = OwnChoice(
+                    subject=subject,
+                    question=f"{question.text} ({listed.name})" if len(question.lists) > 1 else question.text,
+                    options=rated,
+                    at=await self._next_time(uid),
+                    why=why,
+                    is_secret=question.is_secret,
+                )
                 events += await self.build_choice_events(uid, decision)
+                why = ""
+            elif lesson.replaced and _list_marked(lesson.replaced, listed, lesson):
+                events += map(self._build_withdrawal, await self._list_choices(uid, subject))
         return events
 
-    async def _build_withdrawal_events(self, before: Vote, lesson: VoteLesson) -> list[NewEvent]:
-        """Build retractions for the issues that the vote `before` scored and its replacement omits."""
-        submission = lesson.given
-        proposal = lesson.proposal
-        scored = [issue for issue in proposal.issues if _score_candidates(before, issue)]
-        omitted = {
-            f"{room_address(proposal.room)}#{issue.name}"
-            for issue in scored
-            if not _score_candidates(submission, issue)
-        }
+    async def _build_answer_events(self, lesson: LimitLesson) -> list[NewEvent]:
+        """Build the events by which a twin remembers whether an option is possible despite its person's limits."""
+        answer = lesson.answer
+        question = lesson.question
+        option = lesson.option
+        if option.label not in question.list_labels():  # "Yes" alone would not tell the person what they answered.
+            option = option.replace(text=f"{question.text} {option.label}")
 
-        events: list[NewEvent] = []
-        for subject in sorted(omitted):
-            choices = await self._list_choices(submission.person, subject)
-            events += [self._build_withdrawal(choice) for choice in choices]
-        return events
-
-    async def _build_reversal_events(self, lesson: GoalLesson) -> list[NewEvent]:
-        """Build retractions of what twins have learnt from votes on issues whose goal has changed.
-
-        A vote on what to take would be misread as one on what to give up, and the other way round.
-        """
-        room = room_address(lesson.room)
-        goals = {f"{room}#{issue}": goal for issue, goal in lesson.goals.items()}
-        events = []
-        for person in lesson.voters:
-            for choice in await self._journal.read_about(twin_address(person), ChoiceMade, room):
-                decision = choice.event.decision
-                if goals.get(decision.subject, decision.goal) != decision.goal:
-                    events.append(self._build_withdrawal(choice))
-        return events
+        at = await self._next_time(answer.person)
+        decision = record_answer(option, answer.limits, at, possible=answer.is_possible, room=question.room)
+        return await self.build_choice_events(answer.person, decision) if answer.limits else []
 
     async def _list_choices(self, uid: str, subject: str) -> list[StoredEvent[ChoiceMade]]:
-        """List a person's stored choices on one matter. For a vote, `subject` is "room/ID#issue"."""
+        """List a person's stored choices on one matter. For a vote, `subject` is "room/ID#list"."""
         found = await self._journal.read_about(twin_address(uid), ChoiceMade, subject.partition("#")[0])
         return [choice for choice in found if choice.event.decision.subject == subject]
 
@@ -206,15 +144,12 @@ class ChoiceLearner:
         )
 
 
-def _score_candidates(submission: Vote | CandidateAnswer, issue: Issue) -> dict[Candidate, float]:
-    """Return the scores that a vote or answer gives to an issue's candidates, omitting those on which it is silent.
-
-    A candidate gets the score of its own mark. Without one, it gets `NOT_CHOSEN_SCORE` if the issue takes one candidate
-    and another was chosen.
-    """
-    marks = [mark for mark in submission.marks if mark.issue == issue.name and mark.is_rating]
-    picked = not issue.picks_several and any(mark.says == "chosen" for mark in marks)
-    scores = {candidate.id: NOT_CHOSEN_SCORE for candidate in issue.candidates if picked}
-    scores |= {mark.candidate: mark.score for mark in marks}
-    candidates = (*issue.candidates, *submission.proposed.get(issue.name, ()))
-    return {candidate: scores[candidate.id] for candidate in candidates if candidate.id in scores}
+def _list_marked(vote: Vote, listed: OptionList, lesson: VoteLesson) -> tuple[RatedOption, ...]:
+    """List the options of a list that a vote marks, with its own ideas, each beside the twin's rating."""
+    marks = {mark.option: mark.rating for mark in vote.marks}
+    options = {option.id: option for option in (*listed.options, *vote.proposed.get(listed.name, ()))}
+    return tuple(
+        RatedOption(label=option.label, score=marks[id], expected=lesson.expected.get_verdict(id).rating)
+        for id, option in options.items()
+        if id in marks
+    )

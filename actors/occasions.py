@@ -5,7 +5,7 @@ from typing import Literal
 
 from pydantic import Field
 
-from actors.matching.prompts import OCCASIONS_PROMPT
+from actors.prompts import OCCASIONS_PROMPT
 from parley.errors import LlmError
 from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
 from parley.llm.job import Job
@@ -15,9 +15,8 @@ from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.scope import QUESTION, Fit, Fits
 from parley.records import Value
 from parley.rooms.question import RoomQuestion
-from parley.schedule import load_zone
 
-_MAX_OPTION_CHARS = 300
+_MAX_OPTION_CHARS = 1_000
 _MAX_UNJUDGED = 12  # The wishes for more occasions would crowd a prompt.
 
 
@@ -55,7 +54,7 @@ async def judge_occasions(profile: Profile, question: RoomQuestion, model: ChatM
 
     try:
         return await JUDGE_OCCASIONS.run(model, sorted(occasions), of_limits, question)
-    except LlmError:  # The ballot's own call reports an outage.
+    except LlmError:  # The call for the verdicts reports an outage.
         return {}
 
 
@@ -73,11 +72,10 @@ async def _ask_llm(
     """Have the LLM say for each occasion whether the question, or only some of its options, is of that kind."""
     subjects: dict[int, str] = {}
     options: dict[int, str] = {}
-    for issue in question.issues:
-        for number, subject in enumerate(issue.list_subjects(), len(subjects) + 1):
-            start = f" ({subject.start:%a %H:%M})" if subject.start and subject.start.hour else ""
-            subjects[number] = subject.original.id
-            options[number] = f"{issue.name}: {subject.description[:_MAX_OPTION_CHARS]}{start}"
+    for listed in question.lists:
+        for number, option in enumerate(listed.options, len(subjects) + 1):
+            subjects[number] = option.id
+            options[number] = f"{listed.name}: {'; '.join(question.list_lines(option))[:_MAX_OPTION_CHARS]}"
     numbered = dict(enumerate(occasions, 1))
     required = [number for number, occasion in numbered.items() if occasion in of_limits]
 
@@ -104,7 +102,7 @@ async def _ask_llm(
     data = {
         "project": project,
         "question": question.text,
-        "asked_on": f"{question.asked_at.astimezone(load_zone(question.timezone)):%a %Y-%m-%d}",
+        "asked_on": f"{question.asked_at.astimezone(question.zone):%a %Y-%m-%d}",
         "options": options,
         "occasions": numbered,
         "required": required,
@@ -112,4 +110,4 @@ async def _ask_llm(
     return await ask_and_read(model, compose_prompt(OCCASIONS_PROMPT, data), OccasionFits, read)
 
 
-JUDGE_OCCASIONS = Job("match", llm=_ask_llm)
+JUDGE_OCCASIONS = Job("judge", llm=_ask_llm)

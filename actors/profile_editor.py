@@ -5,6 +5,7 @@ from collections.abc import Collection, Sequence
 from datetime import datetime
 
 from actors.dependencies import TwinDependencies
+from actors.judging.conflicts import may_conflict_on_occasion
 from actors.profile.corrections import (
     build_correction,
     build_link_answer,
@@ -18,7 +19,6 @@ from actors.profile.forms import Form, plan_form
 from actors.profile.link_review import ask_about_links, read_answer
 from actors.profile.releases import MAX_EXAMPLES, ReleaseOverview, SourceRelease, plan_release
 from actors.profile.unread_questions import ask_about_unread
-from actors.rating.conflicts import may_conflict_on_occasion
 from actors.twin_memory import TwinMemory
 from actors.value_summary import ValueSummaryWriter
 from parley.errors import RequestError

@@ -58,7 +58,7 @@ class Recorder:
 
     def list_unread(self, event_ids: Sequence[str]) -> list[str]:
         """Return those of these event IDs whose text still awaits extraction, or was set aside as unreadable."""
-        unread = {*self._fold.state.unextracted, *self._fold.state.set_aside}
+        unread = {*self._fold.state.unextracted, *self._fold.state.failed_messages}
         return [id for id in event_ids if id in unread]
 
     async def record(
@@ -126,7 +126,7 @@ class Recorder:
             return await self._extractor.extract(sources, author, await self._selector.select(known, searches))
 
         turns = await self._find_earlier_turns(first.event.session_id, first.version)
-        context = ChatContext(author, turns, self._fold.state.silenced)
+        context = ChatContext(author, turns, self._fold.state.forgotten_sentences)
         if states_nothing and not context.follows_question(sources[0]):
             return Extraction()
 
@@ -188,7 +188,7 @@ class Recorder:
             else:
                 source = await self._build_source(message, message.event)
             if self._fold.state.forgotten_version > message.version:
-                source = source.replace(text=remove_withheld(source.text, self._fold.state.silenced))
+                source = source.replace(text=remove_withheld(source.text, self._fold.state.forgotten_sentences))
             sources.append(source)
         return sources
 
@@ -199,7 +199,7 @@ class Recorder:
         if not report.is_set_aside:
             return [*self._retract_set_aside(source, statements), *self._build_events(source, statements, report)]
 
-        is_new = report.source not in self._fold.state.set_aside
+        is_new = report.source not in self._fold.state.failed_messages
         return self._build_events(source, statements if is_new else (), report)
 
     def _build_events(
@@ -222,7 +222,7 @@ class Recorder:
 
         That is the entries that its new `statements` repeat, unless they were corrected.
         """
-        earlier = self._fold.state.set_aside.get(str(source.id))
+        earlier = self._fold.state.failed_messages.get(str(source.id))
         ids = self._list_statement_ids(f"{source.id}{_SET_ASIDE}", earlier.statements) if earlier else []
         repeated = {statement.key for statement in statements}
         outdated = []
@@ -240,14 +240,14 @@ class Recorder:
         """Derive the journal IDs of a message's `count` statements. `name` is its ID, with a suffix if set aside."""
         return [str(derive_event_id(self._stream, _make_statement_key(name, number))) for number in range(count)]
 
-    async def retract_unposted(self, fence: Fence) -> list[StoredEvent]:
+    async def retract_orphaned(self, fence: Fence) -> list[StoredEvent]:
         """Journal a retraction of the entries whose posts were withdrawn, and return it. Raises Fenced.
 
         The projections then drop those entries too.
         """
         transaction = new_transaction()
         now = self._dependencies.clock.now()
-        event = Retracted(ids=tuple(sorted(self._fold.state.unposted)))
+        event = Retracted(ids=tuple(sorted(self._fold.state.orphaned_entries)))
         new = NewEvent(stream=self._stream, key=f"unposted:{transaction}", occurred_at=now, event=event)
         return await self._journal.append([new], transaction, fence=fence)
 
@@ -256,7 +256,7 @@ class Recorder:
 
         If it has not been extracted, the result says only whether it is still waiting.
         """
-        name = event_id + (_SET_ASIDE if event_id in self._fold.state.set_aside else "")
+        name = event_id + (_SET_ASIDE if event_id in self._fold.state.failed_messages else "")
         key = _make_report_key(name)
         last = self._last_report
         stored = last if last and last.key == key else await self._journal.find(self._stream, key)
@@ -300,7 +300,7 @@ class Recorder:
         """Return the person's last six turns with their twin before a journal version, without what was forgotten."""
         turns = await self._journal.read_turns(self._person.uid, session_id, _SEARCHED_TURNS)
         own = {message.message_id for message in select_events(turns, MessageSent) if message.role == "person"}
-        kept = drop_forgotten_turns(turns, self._fold.state.forgotten, self._fold.state.silenced)
+        kept = drop_forgotten_turns(turns, self._fold.state.forgotten, self._fold.state.forgotten_sentences)
         earlier = [turn.event for turn in kept if turn.version < version and turn.event.message_id in own]
         return earlier[-_CONTEXT_TURNS:]
 

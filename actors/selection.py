@@ -90,8 +90,7 @@ class EntrySelector:
 
     async def list_searches(self, question: RoomQuestion) -> list[str]:
         """Return what to search for in a room: its question, project and options, and what an LLM wrote for them."""
-        subjects = [subject.original for issue in question.issues for subject in issue.list_subjects()]
-        options = list(dict.fromkeys(subject.description for subject in subjects))
+        options = [listed.name for listed in question.lists if listed.is_motion] + question.list_labels()
         written = question.searches or await self.write_searches(question.text, options)
         return [question.text, question.description, *join_searches(options), *join_searches(written)]
 

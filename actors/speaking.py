@@ -1,4 +1,4 @@
-"""What a twin says in a room: a position, a confidential note and, in a poll, further options.
+"""What a twin says in a room: a position with a confidential note or, in a poll, a plain statement and its likes.
 
 Other people read these words. So a prompt here holds nothing of the person but the wordings of their `group` entries
 and their own posts, and the note is a choice among wordings.
@@ -8,24 +8,30 @@ from abc import ABC, abstractmethod
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property, partial
-from itertools import chain
 
 from actors.profile.disclosure import DisclosurePolicy
+from parley.description import capitalise, join_phrases
+from parley.errors import LlmError
 from parley.iterables import take_fitting
 from parley.llm.answers import ask_and_read, compose_prompt, require_numbers, retry_without_passages
 from parley.llm.job import Job
-from parley.options import Candidate
+from parley.options import Option, OptionList, make_option
 from parley.ports import ChatModel
-from parley.profile.description import join_phrases
 from parley.profile.entries import ProfileEntry
+from parley.profile.tastes import Preference
 from parley.records import Value
+from parley.rooms.config import Mode
 from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, MessageKind, Opening, Source
 from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
+from parley.text.words import collect_stems
 
 type LogSources = Callable[[Collection[str]], Awaitable[None]]
-type Proposed = dict[str, tuple[Candidate, ...]]
-"""New candidates, by the name of their issue."""
+
+MAX_LIKES = 5
+"""The most options that one twin adds to a list. It is twice as many if the list picks several."""
+
+_MAX_STATEMENT_CHARS = 2_000
 
 
 class Speech(Value):
@@ -73,25 +79,26 @@ class Speaker(ABC):
     """
 
     policy: DisclosurePolicy
-    proposal: RoomQuestion
+    question: RoomQuestion
     log_sources: LogSources
 
-    async def write_position(self) -> Opening:
-        """Write the person's position for the group and their note for the mediator, and log the sources of both.
+    async def write_position(self, mode: Mode) -> Opening:
+        """Write the person's position for the group and, in a debate, their note. The sources of both are logged.
 
         The debate is not read. A failure of the LLM is reported in the result.
         """
         opening = Opening(person=self.policy.profile.person, mode=self.policy.mode)
-        return await self._fill_opening(opening) if self._may_speak else opening
-
-    async def write_reply(self) -> Message | None:
-        """Propose the person's likes for the open issues, and log the sources. Return None if there are none."""
         if not self._may_speak:
-            return None
+            return opening
+        if mode == "debate":
+            opening = opening.replace(note=await self._select_note())
+            await self.log_sources([source.id for source in opening.note])
 
-        proposed, liked = await self._propose_likes()
-        await self.log_sources(liked)
-        return self._build_message("reply", word_proposed(proposed, self._entries), liked, proposed)
+        write = self._argue if mode == "debate" else self._state_plainly
+        try:
+            return opening.replace(position=await write())
+        except LlmError as error:
+            return opening.replace(llm_failure=error.failure)
 
     @abstractmethod
     async def answer_openly(self, asked: Sequence[Message]) -> list[Message]:
@@ -106,34 +113,62 @@ class Speaker(ABC):
         """Object to a posted proposal from these entries."""
 
     @abstractmethod
-    async def _fill_opening(self, opening: Opening) -> Opening:
-        """Add the position and the note to an empty opening."""
+    async def _select_note(self) -> list[Source]:
+        """Choose the wordings that the mediator gets in confidence."""
 
     @abstractmethod
-    async def _propose_likes(self) -> tuple[Proposed, list[str]]:
-        """Return new candidates for the open issues, and the IDs of the entries behind them."""
+    async def _argue(self) -> Message | None:
+        """Write a position for a debate, and log its sources. Raises LlmError."""
+
+    @abstractmethod
+    async def _list_bearing(self) -> list[ProfileEntry]:
+        """List the entries for the group that bear on the question, the most decisive first. Raises LlmError."""
+
+    @abstractmethod
+    async def _pick_likes(self, listed: OptionList, likes: Sequence[ProfileEntry]) -> list[ProfileEntry]:
+        """Keep those of the `likes` whose liked thing is an answer to a list, best first. Raises LlmError."""
+
+    async def _state_plainly(self) -> Message | None:
+        """Repeat the wordings that bear on the question, propose likes for its open lists, and log the sources."""
+        proposed: dict[str, list[Option]] = {}
+        liked: list[ProfileEntry] = []
+        for listed in self.question.lists:
+            if listed.kind == "choice" and listed.is_open and (likes := await self._find_new_likes(listed)):
+                proposed[listed.name] = [make_option(capitalise(get_liked(entry))) for entry in likes]
+                liked += likes
+
+        entries = [*await self._list_bearing(), *liked]
+        said = fit_sources([Source(id=entry.id, text=entry.wording) for entry in entries], _MAX_STATEMENT_CHARS)
+        sentences = [source.text if source.text[-1] in ".!?…" else f"{source.text}." for source in said]
+        if liked:
+            sentences.append(f"I propose {join_phrases(list(dict.fromkeys(map(get_liked, liked))), 'or')}.")
+
+        sources = [source.id for source in (*said, *liked)]
+        await self.log_sources(sources)
+        message = self._build_message("position", " ".join(dict.fromkeys(sentences)), sources)
+        return message and message.replace(proposed=proposed)
+
+    async def _find_new_likes(self, listed: OptionList) -> list[ProfileEntry]:
+        """Return the entries whose liked things the twin adds to a list: each thing once, and none that is listed."""
+        taken = {collect_stems(option.label) for option in self.question.options}
+        likes = {collect_stems(get_liked(entry)): entry for entry in self._entries if get_liked(entry)}
+        new = [entry for stems, entry in likes.items() if stems not in taken]
+        picked = await self._pick_likes(listed, new) if new else []
+        return picked[: MAX_LIKES * min(listed.picks, 2)]
 
     @property
     def _may_speak(self) -> bool:
         """Whether the person lets their twin speak here."""
-        return self.policy.mode == "speak_for_me" and not self.proposal.is_secret
+        return self.policy.mode == "speak_for_me" and not self.question.is_secret
 
-    def _build_message(
-        self,
-        kind: MessageKind,
-        text: str,
-        sources: Collection[str],
-        proposed: Proposed | None = None,
-    ) -> Message | None:
+    def _build_message(self, kind: MessageKind, text: str, sources: Collection[str]) -> Message | None:
         """Build a message of the twin, or return None for an empty text. The room gives it its ID."""
         if not text:
             return None
         person = self.policy.profile.person
         ids = tuple(dict.fromkeys(sources))
         text = text[:MAX_MESSAGE_LENGTH]
-        return Message(
-            kind=kind, id="", person=person, text=text, by_twin=True, sources=ids, used=ids, proposed=proposed or {}
-        )
+        return Message(kind=kind, id="", person=person, text=text, by_twin=True, sources=ids, used=ids)
 
     @cached_property
     def _entries(self) -> list[ProfileEntry]:
@@ -147,18 +182,10 @@ def word_for_mediator(entry: ProfileEntry) -> Source:
     return Source(id=entry.id, text=entry.wording, is_safety_rule=is_safety_rule, is_open=entry.audience == "group")
 
 
-def word_proposed(proposed: Proposed, entries: Sequence[ProfileEntry]) -> str:
-    """Return a sentence such as "I propose sushi or Thai food.", or an empty text without candidates.
-
-    A label keeps its capital unless the entries write it without one.
-    """
-    names = []
-    for candidate in chain(*proposed.values()):
-        plain = candidate.label[0].lower() + candidate.label[1:]
-        name = plain if any(plain in entry.wording for entry in entries) else candidate.label
-        if name not in names:
-            names.append(name)
-    return f"I propose {join_phrases(names, 'or')}." if names else ""
+def get_liked(entry: ProfileEntry) -> str:
+    """Return the thing that an entry says the person likes, on one line. It is empty for any other entry."""
+    value = entry.value
+    return " ".join(value.subject.split()) if isinstance(value, Preference) and value.score > 0 else ""
 
 
 def fit_sources(sources: Sequence[Source], space: int) -> list[Source]:

@@ -4,7 +4,6 @@ import asyncio
 from collections.abc import AsyncGenerator, Collection, Sequence
 from contextlib import asynccontextmanager, suppress
 from dataclasses import replace
-from datetime import date
 from functools import partial
 from typing import Self
 
@@ -13,16 +12,16 @@ from actors.brief import Briefer, MemberBrief, TwinAnswer
 from actors.chat.retrieval import RetrievalRequest
 from actors.chat.sayable import select_sayable
 from actors.chat.stopwatch import Stopwatch
-from actors.checking import Checker, describe_evidence, frame_question, may_need_unread
 from actors.dependencies import Principal, TwinDependencies
-from actors.matching.similarity import SimilarityService
+from actors.faithfulness import replay_votes
+from actors.judging.conflicts import check_unused, describe_evidence, drop_plain_views, find_conflicts
+from actors.judging.fingerprints import digest_limits, digest_stated_limits
+from actors.judging.judge import frame_question
+from actors.judging.times import list_busy_times
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.golden import GoldenFact, GoldenFactResult
 from actors.profile_editor import ProfileEditor
-from actors.rating.ballot import Cast, cast_ballot, list_busy_times, propose_days
-from actors.rating.conflicts import ConflictChecker, digest_limits, digest_stated_limits, drop_plain_views
-from actors.rating.faithfulness import replay_votes
-from actors.rating.recommendation import check_unused
+from actors.similarity import SimilarityService
 from actors.speaking import Speaker
 from actors.twin_chat import TwinChat, build_answer_event
 from actors.twin_memory import TwinMemory
@@ -33,13 +32,13 @@ from parley.events.chat import MessageAnswered, MessageSent
 from parley.events.twin import Disclosed, Explained, Recommended
 from parley.identity import derive_id, is_planner_id, make_chat_key, new_transaction, project_address, twin_address
 from parley.journal import NewEvent, StoredEvent, select, select_events
-from parley.options import Candidate, Option
+from parley.options import Option
 from parley.posts import make_withdrawal_key
 from parley.profile.entries import ProfileEntry
 from parley.profile.unread import ReadingStatus
-from parley.rooms.ballots import Ballot
+from parley.rooms.config import Mode
 from parley.rooms.debate import BRIEF_PREFIX, DisclosureRecord, Message, Opening, Source
-from parley.rooms.proposals import Check, Draft, Proposal
+from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.recommendations import (
     ConflictCause,
@@ -47,6 +46,7 @@ from parley.rooms.recommendations import (
     RecommendationRecord,
     RecommendationRequest,
 )
+from parley.rooms.verdicts import Check, Draft, Response
 from parley.schedule import Interval, Period
 from parley.system.log import bind_scope
 from parley.text.quotation import name_or_default
@@ -54,6 +54,11 @@ from parley.text.quotation import name_or_default
 
 class _JustRestricted(VoteError):
     """The person restricted an entry or a post while their twin was writing from it."""
+
+
+def _drop_reasons(check: Check) -> Check:
+    """Return a check without its words, as it may leave the twin."""
+    return check.replace(verdicts=[verdict.replace(reason="") for verdict in check.verdicts])
 
 
 class Twin:
@@ -64,7 +69,7 @@ class Twin:
     - It chats: `reply`.
     - It advises its person: `recommend`.
     - It informs planners: `brief` and `answer_inquiry`.
-    - It takes part in rooms, as a `parley.ports.Participant`: `write_position`, `check_proposal` and `cast_ballot`.
+    - It takes part in rooms, as a `parley.ports.Participant`: `write_position`, `judge` and the rest.
 
     Call `activate` first. Methods may run concurrently: each chat session has its own lock.
     """
@@ -84,10 +89,8 @@ class Twin:
 
         self._jobs = dependencies.jobs
         load_namespace = self.memory.load_namespace
-        evaluator = self._jobs.build_evaluator(dependencies.matcher, self._fold, load_namespace, self.memory.selector)
-        self._evaluator = replace(evaluator, uses_choices=True)
-        self.adviser = Adviser(self._evaluator, self.memory, dependencies)
-        self._conflicts = ConflictChecker(self._evaluator)
+        self._judge = self._jobs.build_judge(dependencies.matcher, self._fold, load_namespace, self.memory.selector)
+        self.adviser = Adviser(self._judge, self.memory, dependencies)
         self._similarity = SimilarityService(dependencies.embedder)
 
     @property
@@ -192,12 +195,12 @@ class Twin:
         return await self._chat.examine(fact, self._fold)
 
     async def examine_votes(self, question: RoomQuestion) -> list[float]:
-        """Predict the person's own votes in a room, and return the agreement on each issue, from 0 to 1.
+        """Predict the person's own votes in a room, and return the agreement on each list, from 0 to 1.
 
-        `proposal` is the room's question as it was first asked. Nothing is journaled. Raises LlmError or VoteError.
+        `question` is as it was first asked. Nothing is journaled. Raises LlmError or VoteError.
         """
         async with self._enter_room(question) as policy:
-            return await replay_votes(self._evaluator, policy.profile, question)
+            return await replay_votes(self._judge, policy.profile, question)
 
     async def recommend(self, request: RecommendationRequest) -> RecommendationRecord:
         """Rank or propose options for the person, and journal that. A repeated request ID returns the stored result."""
@@ -286,20 +289,20 @@ class Twin:
         )
         await self._log_disclosure(record)
 
-    async def write_position(self, question: RoomQuestion) -> Opening:
+    async def write_position(self, question: RoomQuestion, mode: Mode) -> Opening:
         """Return the person's position and confidential note, after journaling their sources. Raises VoteError."""
         with suppress(_JustRestricted):
-            return await self._write_opening(question)
-        return await self._write_opening(question)
+            return await self._write_opening(question, mode)
+        return await self._write_opening(question, mode)
 
-    async def _write_opening(self, question: RoomQuestion) -> Opening:
+    async def _write_opening(self, question: RoomQuestion, mode: Mode) -> Opening:
         """Write a position and a note from what the person allows now."""
         importing = await self.memory.has_waiting_text()  # Ask first, or an import that ends meanwhile is missed.
         await self.memory.read_ahead_of_queue()
         digest = await self.digest_stated_limits()
         async with self._enter_room(question) as policy:
             await self._load_posts(policy, question)
-            opening = await self._build_speaker(policy, question).write_position()
+            opening = await self._build_speaker(policy, question).write_position(mode)
         return opening.replace(importing=importing, limits_digest=digest)
 
     async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
@@ -314,29 +317,63 @@ class Twin:
         async with self._enter_room(question) as policy:
             return await self._build_speaker(policy, question).answer_privately(asked)
 
-    async def check_proposal(self, question: RoomQuestion, draft: Draft) -> Check:
-        """Judge a mediator's draft with all that the twin knows. The entries used are journaled. Raises VoteError."""
+    async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+        """Judge a draft with all that the twin knows. The reasons and the entries used are journaled.
+
+        Raises VoteError.
+        """
         version = await self.digest_limits()  # It comes first, so that it never covers a limit that the check lacks.
         digest = await self.digest_stated_limits()
         reading = await self.memory.check_reading()
         async with self._enter_room(frame_question(question, draft)) as policy:
-            log_sources = partial(self._log_sources, policy, question)
-            checker = Checker(policy, question, self._evaluator, self._jobs.read_draft, log_sources)
-            check = await checker.check(draft)
-            verdict = check.verdict
-            unmet = {breach.evidence_id for breach in (*verdict.vetoes, *verdict.doubts)}
+            response = await self._give_verdicts(policy, question, draft, reading)
+            verdicts = response.check.verdicts
+            await self._log_sources(policy, question, [source.id for source in response.entries])
+            if verdicts and not draft.may_strike:
+                reasons = {verdict.option: verdict.reason for verdict in verdicts if verdict.reason}
+                await self._save_explanations(question, policy, reasons)
+
+            unmet = {id for verdict in verdicts for id in verdict.limits}
             checked = sorted(limit.id for limit in policy.profile.limits if limit.id in unmet)
             await self._log_disclosure(self._build_disclosure(question).replace(checked=checked))
 
-        has_unread = verdict.has_unread or (bool(reading.unread) and await self.may_need_unread(question, draft))
-        verdict = verdict.replace(limits_version=version, limits_digest=digest, has_unread=has_unread)
-        return check.replace(verdict=verdict)
+        check = _drop_reasons(response.check).replace(limits_version=version, limits_digest=digest)
+        return response.replace(check=check)
+
+    async def preview_verdicts(self, question: RoomQuestion) -> Check:
+        """Return the verdicts that the twin would give now on a poll's options. Nothing is journaled."""
+        reading = await self.memory.check_reading()
+        async with self._enter_room(question) as policy:
+            response = await self._give_verdicts(policy, question, Draft(options=tuple(question.options)), reading)
+        return _drop_reasons(response.check)
+
+    async def _give_verdicts(
+        self, policy: DisclosurePolicy, question: RoomQuestion, draft: Draft, reading: ReadingStatus
+    ) -> Response:
+        """Judge a draft, and tell of the text that is still unread. For a poll, a member's twin reads their project.
+
+        `reading` is from before the policy was loaded, or an import that ends meanwhile would be missed.
+        """
+        if not (policy.is_guest or draft.is_proposal):
+            policy.conversation = await self.memory.retrieval.shared.search_messages(question)
+        if any(id not in policy.whole.by_id for id in question.cited):
+            await self._load_posts(policy, question)
+
+        response = await self._judge.judge(policy, question, draft)
+        has_unread = policy.whole.has_unread or bool(reading.unread)
+        check = response.check.replace(
+            has_unread=has_unread and await self.may_need_unread(question, draft),
+            is_reading=reading.is_running,
+            awaits_text=reading.is_running and (reading.is_awaited or not reading.is_long),
+        )
+        return response.replace(check=check)
 
     async def write_objection(
         self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
     ) -> Message | None:
         """Object to a proposal from these entries alone, after journaling those that it cites. Raises VoteError."""
-        async with self._enter_room(frame_question(question, Draft(proposal=proposal))) as policy:  # as in its check
+        draft = Draft(options=(proposal.resolution,))
+        async with self._enter_room(frame_question(question, draft)) as policy:  # as for its verdict
             return await self._build_speaker(policy, question).write_objection(proposal, entry_ids)
 
     async def describe_evidence(self, ids: Sequence[str]) -> list[str]:
@@ -344,58 +381,23 @@ class Twin:
         profile = await self.memory.profile()
         return [describe_evidence(profile, id) for id in ids]
 
-    async def write_reply(self, question: RoomQuestion) -> Message | None:
-        """Propose the person's likes for the open issues, if any, after journaling the sources. Raises VoteError."""
-        async with self._enter_room(question) as policy:
-            return await self._build_speaker(policy, question).write_reply()
-
-    async def list_busy_times(self, question: RoomQuestion, days: Sequence[date]) -> list[Interval]:
+    async def list_busy_times(self, question: RoomQuestion, period: Period) -> list[Interval]:
         """Return when the person is certainly not free on these days, without saying why. Raises VoteError."""
         async with self._enter_room(question) as policy:
-            return list_busy_times(policy.profile, question, days)
-
-    async def propose_days(self, question: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
-        """Return the days on which the person may be free, by the name of each open time issue. Raises VoteError."""
-        async with self._enter_room(question) as policy:
-            return await asyncio.to_thread(propose_days, policy.profile, question)
-
-    async def cast_ballot(self, question: RoomQuestion) -> Ballot:
-        """Rate every candidate.
-
-        The explanations, and which entries were used, are journaled. Raises VoteError.
-        """
-        limits_version = await self.digest_limits()
-        reading = await self.memory.check_reading()
-        async with self._enter_room(question) as policy:
-            ballot, explanations, checked = await self._rate_options(policy, question)
-            await self._save_explanations(question, policy, explanations)
-            await self._log_disclosure(self._build_disclosure(question).replace(checked=checked))
-        return self._add_reading(ballot.replace(limits_version=limits_version), reading, question)
-
-    async def preview_ballot(self, question: RoomQuestion) -> Ballot:
-        """Return the ballot that the twin would cast now, for the server's use. Nothing is logged."""
-        reading = await self.memory.check_reading()
-        async with self._enter_room(question) as policy:
-            cast = await self._rate_options(policy, question)
-        return self._add_reading(cast.ballot, reading, question)
-
-    def _add_reading(self, ballot: Ballot, reading: ReadingStatus, question: RoomQuestion) -> Ballot:
-        """Return a ballot that also tells of the text in the twin's queue. Its ratings and vetoes stay as they are."""
-        return ballot.replace(
-            importing=reading.is_running,
-            is_import_long=reading.is_long and not reading.is_awaited,
-            has_unread=ballot.has_unread or (bool(reading.unread) and self._evaluator.may_have_topic(question)),
-        )
+            return await asyncio.to_thread(list_busy_times, policy.profile, question, period)
 
     async def may_need_unread(self, question: RoomQuestion, draft: Draft | None = None) -> bool:
-        """Return whether unread text would put in doubt a ballot on a question or, with a `draft`, its check."""
-        return may_need_unread(self._evaluator, question, draft) if draft else self._evaluator.may_have_topic(question)
+        """Return whether a limit in unread text could matter to a draft, by default a poll's options."""
+        options = draft.options if draft else question.options
+        has_dishes = any(option.facts.dishes for option in options)
+        return has_dishes or (bool(options or not draft) and self._jobs.may_have_topic(question))
 
     async def find_conflicts(self, query: ConflictQuery) -> list[ConflictCause]:
-        """List what speaks against a decision or a vote, for the person's eyes only. Raises VoteError."""
-        async with self._enter_room(query.question, for_conflicts=True) as policy:
+        """List what has come to speak against a decision, for the person's eyes only. Raises VoteError."""
+        question = frame_question(query.question, Draft(options=query.options))
+        async with self._enter_room(question, for_conflicts=True) as policy:
             policy.whole = drop_plain_views(policy.whole)
-            return await self._conflicts.find_causes(policy.profile, query)
+            return await find_conflicts(self._judge, policy.profile, query)
 
     async def digest_limits(self) -> str:
         """Return a hash that changes with all that can rule an option out: limits, appointments and unread text.
@@ -415,11 +417,11 @@ class Twin:
 
     async def check_unused(self, question: RoomQuestion, winner: Option) -> list[ProfileEntry]:
         """Return the hard limits that the person has switched off, and that a room's winner breaks or may break."""
-        async with self._enter_room(question) as policy:
-            return await check_unused(self._evaluator, policy, question, winner)
+        async with self._enter_room(frame_question(question, Draft(options=(winner,)))) as policy:
+            return await check_unused(self._judge, policy, question, winner)
 
-    async def load_explanations(self, room: str, hidden: Collection[str] = ()) -> dict[str, dict[str, str]]:
-        """Return why the twin rated a room's candidates as it did, by issue and candidate, for the person alone.
+    async def load_explanations(self, room: str, hidden: Collection[str] = ()) -> dict[str, str]:
+        """Return the reason of each of the twin's verdicts in a room, by option ID, for the person alone.
 
         They may repeat what it read. So there are none if that includes a withdrawn post, or a `hidden` message's ID.
         """
@@ -453,16 +455,8 @@ class Twin:
         """Add to the policy the person's own posts that best match a room's question."""
         policy.posts = await self.memory.retrieval.shared.search_posts(policy, question.text)
 
-    async def _rate_options(self, policy: DisclosurePolicy, question: RoomQuestion) -> Cast:
-        """Fill in a ballot without journaling it. A member's twin first reads the project's messages."""
-        if not policy.is_guest:
-            policy.conversation = await self.memory.retrieval.shared.search_messages(question)
-        if any(id not in policy.whole.by_id for id in question.cited):
-            await self._load_posts(policy, question)
-        return await cast_ballot(self._evaluator, policy, question)
-
     async def _load_explained(self, room: str) -> Explained | None:
-        """Return the latest explanations of a room's ballot, or None if there are none since the twin last forgot."""
+        """Return the latest reasons for a room's verdicts, or None if there are none since the twin last forgot."""
         await self.memory.catch_up()
         stored = await self._dependencies.journal.read_about(self._stream, Explained, room)
         if stored and stored[-1].version > self._fold.state.forgotten_version:
@@ -470,9 +464,9 @@ class Twin:
         return None
 
     async def _save_explanations(
-        self, question: RoomQuestion, policy: DisclosurePolicy, explanations: dict[str, dict[str, str]]
+        self, question: RoomQuestion, policy: DisclosurePolicy, explanations: dict[str, str]
     ) -> None:
-        """Journal a ballot's explanations, unless they are unchanged or may quote what was forgotten meanwhile."""
+        """Journal the reasons of verdicts, unless they are unchanged or may quote what was forgotten meanwhile."""
         event = Explained(project=question.project, room=question.room, explanations=explanations)
         if explanations:
             event = event.replace(
@@ -507,10 +501,9 @@ class Twin:
             return
 
         named = set(ids)
-        record = self._build_disclosure(question).replace(
-            named=sorted(named),
-            noted=[entry.id for entry in policy.profile.entries if entry.id in named and entry.audience == "mediator"],
-        )
+        confidential = {entry.id for entry in policy.profile.entries if entry.audience == "mediator"}
+        confidential.update(known.evidence_id for known in policy.profile.busy)
+        record = self._build_disclosure(question).replace(named=sorted(named), noted=sorted(named & confidential))
         await self._log_disclosure(record)
 
         await self.memory.catch_up()

@@ -28,7 +28,7 @@ from graph.ontology import twin
 from memory.retrieval.namespace import Namespace
 from parley.errors import LlmError, LlmOverBudget, RetrievalError, SyncError, is_outage
 from parley.events.chat import MessageSent
-from parley.events.twin import ChoiceMade, Confided, ExtractionFinished, PreferenceStated
+from parley.events.twin import ChoiceMade, ExtractionFinished, PreferenceStated
 from parley.identity import derive_id, is_sample, new_transaction, person_group, twin_address
 from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.llm.cause import Cause, Priority, bind_cause, wait_for_llm
@@ -50,7 +50,7 @@ _BATCH_SIZE = 1000
 _FOLD_BATCH_SIZE = 200  # The host's other twins wait while these events are parsed and folded.
 _MAX_AWAITED_EVENTS = 5000  # a few seconds of indexing
 _SNAPSHOT_INTERVAL = 200  # events
-_SNAPSHOT_SCHEMA = "profile-19"  # Change it when the fold changes, so that older snapshots are ignored.
+_SNAPSHOT_SCHEMA = "profile-20"  # Change it when the fold changes, so that older snapshots are ignored.
 
 
 class TwinMemory:
@@ -171,7 +171,7 @@ class TwinMemory:
         await self.catch_up()
         await self._record_secrets()
         await self._dependencies.jobs.keep_up(self)
-        await self._retract_unposted()
+        await self._retract_orphaned()
         await self.withdraw_restricted()
 
     async def schedule_consolidation(self) -> None:
@@ -208,12 +208,7 @@ class TwinMemory:
         return [str(stored.id) for stored in select(self.unprojected, PreferenceStated, ChoiceMade)]
 
     async def _record_secrets(self) -> None:
-        """Append a `Confided` event for each request for secrecy that has none yet, and the secrets from links."""
-        for key, transaction in list(self.fold.state.unconfided.items()):
-            new = NewEvent(stream=self._stream, key=key, occurred_at=self._dependencies.clock.now(), event=Confided())
-            written = await self._dependencies.journal.append([new], transaction, fence=self.fence)
-            await self._apply_written(written)
-
+        """Append the secrets that entries have inherited through links."""
         if events := plan_inherited_secrets(self.fold, self._dependencies.clock.now()):
             journal = self._dependencies.journal
             # A project may be deleted.
@@ -221,10 +216,10 @@ class TwinMemory:
             await journal.append(events, new_transaction(), fence=self.fence)
             await self.catch_up()
 
-    async def _retract_unposted(self) -> None:
+    async def _retract_orphaned(self) -> None:
         """Retract what was recorded from posts that have since been withdrawn."""
-        if self.fold.state.unposted:
-            written = await self.recorder.retract_unposted(self.fence)
+        if self.fold.state.orphaned_entries:
+            written = await self.recorder.retract_orphaned(self.fence)
             await self._apply_written(written)
 
     async def withdraw_restricted(self) -> None:
@@ -281,7 +276,7 @@ class TwinMemory:
         messages: dict[int, UnreadCause] = {}
         for id in self._list_waiting_messages():
             messages[self.fold.state.unextracted[id]] = "unread" if id in self._stalled_messages else "awaited"
-        for message in self.fold.state.set_aside.values():
+        for message in self.fold.state.failed_messages.values():
             messages[message.version] = "failed"
 
         queued = self.fold.state.unread.select_queued(imports.unread, messages)
@@ -354,7 +349,7 @@ class TwinMemory:
         """
         await self.catch_up()
         await self.read_waiting()
-        await self._retract_unposted()
+        await self._retract_orphaned()
 
     async def _extract_or_queue(self, event_ids: Sequence[str], *, states_nothing: bool = False) -> None:
         """Extract entries from messages now or, if that fails, queue them, so that no message can block the twin.
@@ -657,7 +652,7 @@ class TwinMemory:
             if cited.source == "profile" and cited.id not in value_ids:
                 continue
             event_id = cited.id.partition(":")[0]
-            quote = remove_withheld(cited.quote, self.fold.state.silenced)
+            quote = remove_withheld(cited.quote, self.fold.state.forgotten_sentences)
             if quote.strip() and event_id not in self.fold.state.forgotten:
                 kept.append(cited.replace(quote=quote))
         return kept

@@ -6,15 +6,16 @@ from datetime import datetime
 from functools import partial
 from typing import NamedTuple
 
+from actors.judging.passages import LoadNamespace, retrieve_passages
+from actors.judging.request import Passage
 from actors.profile.citations import cite_decision, cite_entries
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.profile.value_summary import measure_strength
 from actors.prompts import MAX_NEW_VALUES, VALUE_SUMMARY_PROMPT
-from actors.rating.passages import LoadNamespace, retrieve_passages
 from parley.events.twin import ValuesWritten
 from parley.identity import derive_event_id, twin_address
-from parley.iterables import take_turns, interleave, take_fitting
+from parley.iterables import interleave, take_fitting, take_turns
 from parley.journal import NewEvent
 from parley.llm.answers import ask_and_read, compose_prompt, get_numbered
 from parley.llm.job import Job
@@ -24,7 +25,6 @@ from parley.profile.claims import identify_view, list_outdated
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.facts import Knowledge
 from parley.profile.lines import describe_entry
-from parley.profile.matching import Passage
 from parley.profile.value_summary import MAX_VALUE_CHARS, MAX_VALUES, ValueStatement
 from parley.profile.withheld import fingerprint_sentence, fingerprint_statements, fingerprint_texts
 from parley.records import Evidence, Value
@@ -118,7 +118,7 @@ class ValueSummaryWriter:
 
         self._policy = DisclosurePolicy(fold, "")
         self._hidden = [*self._policy.unused, *(entry for entry in fold.profile.entries if entry.private)]
-        self._withheld = self._state.misread | fold.state.silenced | fingerprint_statements(self._hidden)
+        self._withheld = self._state.misread | fold.state.forgotten_sentences | fingerprint_statements(self._hidden)
         self._ended = list_outdated(fold.profile)
         self._ended_sentences = fingerprint_statements(self._ended)
 

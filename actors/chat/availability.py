@@ -6,9 +6,9 @@ from datetime import timedelta
 from actors.chat.interface import AnswerRequest, Reply
 from actors.profile.citations import cite_appointment, cite_calendar, cite_entries
 from actors.profile.selection import select_for_project
+from parley.description import format_day, format_period
 from parley.profile.agenda import TimeStatus, check_interval
 from parley.profile.calendars import KnownBusy
-from parley.profile.description import format_day, format_period
 from parley.profile.entries import ProfileEntry
 from parley.profile.lines import describe_entry
 from parley.records import Evidence

@@ -26,7 +26,6 @@ from actors.chat.interface import AnswerRequest, CommandTarget, Selection
 from actors.chat.retraction import build_forgetting_events, list_exchange_ids, preview_events
 from actors.chat.retrieval import Retrieval
 from actors.dependencies import TwinDependencies
-from actors.matching.similarity import SimilarityService
 from actors.profile.citations import (
     cite_entries,
     contains_words,
@@ -36,6 +35,7 @@ from actors.profile.citations import (
 from actors.profile.corrections import build_correction, plan_correction
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import cite_memory
+from actors.similarity import SimilarityService
 from parley.chat import Answer, PickList, Receipt
 from parley.commands import Command
 from parley.errors import LlmError, RetrievalError
@@ -235,7 +235,7 @@ class CommandRunner:
             whose="own",
             valid_from=self.message.occurred_at,
         )
-        sources = await asyncio.to_thread(_split_memories, memories, excluded, self.fold.state.silenced)
+        sources = await asyncio.to_thread(_split_memories, memories, excluded, self.fold.state.forgotten_sentences)
         return [*sources, _Source(current, False, _split_sentences(self._lead_in))]
 
     async def _find_similar(self) -> dict[str, float]:
@@ -270,7 +270,7 @@ class CommandRunner:
             targets += [
                 CommandTarget(key, text, frozenset([key]))
                 for key, text in sentences.items()
-                if key not in self.fold.state.silenced
+                if key not in self.fold.state.forgotten_sentences
             ]
 
         def rank(target: CommandTarget) -> tuple[bool, float]:

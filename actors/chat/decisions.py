@@ -13,8 +13,8 @@ from actors.chat.workspace import ToolResult
 from actors.profile.citations import PROJECT
 from parley.chat import PageLink
 from parley.decisions import LinkedDecision, LoggedDecision
+from parley.description import format_day
 from parley.iterables import interleave
-from parley.profile.description import format_day
 from parley.records import Evidence
 from parley.text.quotation import quote_text
 from parley.text.words import measure_overlap

@@ -61,7 +61,7 @@ class SharedContext:
 
     async def search_messages(self, question: RoomQuestion) -> list[Evidence]:
         """Return the messages of others that best match a room's question, oldest first."""
-        labels = (subject.label for issue in question.issues for subject in issue.list_subjects())
+        labels = question.list_labels()
         query = TextQuery(question.project, "heard", _MAX_MESSAGES, " ".join([question.text, *labels]))
         found = await self._find(query)
         return await self._cite_texts(sorted(found, key=lambda text: text.stored.version))
@@ -92,12 +92,7 @@ class SharedContext:
     async def load_posts(self, project: str, ids: Collection[str]) -> dict[str, str]:
         """Return at least the paragraphs with these IDs, by ID, unless their text was withdrawn or replaced."""
         found = await self._load(project, {id.partition(":")[0] for id in ids})
-        posts: dict[str, str] = {}
-        for text in found:
-            # Up to 0.4.0, paragraphs were numbered otherwise, so such an ID stands for its whole text.
-            posts |= {id: text.stored.event.text for id in ids if id.startswith(str(text.stored.id))}
-            posts |= {post.id: post.text for post in _split_posts(text.stored)}
-        return posts
+        return {post.id: post.text for text in found for post in _split_posts(text.stored)}
 
     async def load_texts(self, project: str, ids: Collection[str]) -> list[Evidence]:
         """Return the texts with these journal IDs, without what was withdrawn, replaced or withheld."""

@@ -22,12 +22,12 @@ from actors.chat.workspace import ToolResult, ToolTarget
 from actors.profile.budget import select_entries
 from actors.profile.citations import cite_appointment, cite_calendar, cite_entries, cite_value
 from actors.profile.voice import build_style_prompt
+from parley.description import format_day, format_period
 from parley.iterables import interleave, take_within
 from parley.llm.answers import compose_conversation
 from parley.ports import ChatMessage
 from parley.profile.calendars import KnownBusy
 from parley.profile.claims import is_outdated
-from parley.profile.description import format_day, format_period
 from parley.profile.entries import ProfileEntry
 from parley.profile.lines import MAX_DETAILED, add_date, describe_entry
 from parley.profile.value_summary import ValueStatement

@@ -99,8 +99,6 @@ class _View:
         for fact in found.facts:
             if fact.relation == Relation.VOTED and not (self._is_owner and fact.source.key == self._fold.person):
                 continue  # other people's votes are read in their room, under their disclosure settings
-            if fact.relation == Relation.VOTED and "cast_by" not in fact.attributes:
-                continue  # Until a rebuild, a graph of 0.3.0 calls a twin's ballot its person's vote.
             if not self.visible.has_withheld(str(fact.attributes.get("quote", ""))):
                 yield Evidence(
                     id=fact.evidence_id,

@@ -14,10 +14,10 @@ from actors.chat.decisions import FoundDecision, merge_projects
 from actors.chat.project_context import SharedContext
 from actors.chat.sayable import Sayable
 from actors.dependencies import Principal, TwinDependencies, load_name
+from actors.judging.passages import LoadNamespace
 from actors.profile.citations import contains_words
 from actors.profile.memories import cite_memory
 from actors.profile.visibility import is_shared_with
-from actors.rating.passages import LoadNamespace
 from actors.selection import EntrySelector
 from graph.ontology import twin
 from memory.retrieval.query import has_name, strip_names, to_first_person

@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
-from actors.matching.similarity import SimilarityService
 from actors.profile.budget import select_entries
 from actors.profile.disclosure import DisclosurePolicy
 from actors.selection import EntrySelector
+from actors.similarity import SimilarityService
 from parley.errors import RetrievalError
 from parley.profile.entries import ProfileEntry
 from parley.profile.lines import sort_by_date

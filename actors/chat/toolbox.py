@@ -31,13 +31,15 @@ from actors.dependencies import NoWorkspace, TwinDependencies
 from actors.profile.citations import cite_appointment, cite_entries, introduce_author
 from graph.ontology import PREFERENCE_RELATIONS, Relation, twin
 from parley.chat import Answer
+from parley.description import format_day
 from parley.errors import RequestError, RetrievalError
 from parley.identity import person_group
 from parley.iterables import interleave
+from parley.options import NO_OPINION
 from parley.ports import Tool
-from parley.profile.description import format_day
 from parley.profile.lines import describe_entry
 from parley.records import Evidence
+from parley.rooms.verdicts import Verdict
 from parley.schedule import span_days
 from parley.text.quotation import quote_text
 
@@ -242,26 +244,37 @@ def _explain_room(report: ParticipantReport, request: AnswerRequest) -> Iterator
         against = dict(_find_reasons(report.against, request))
         text = f"{report.verdict} Against it: {'; '.join(against)}." if against else report.verdict
         yield ToolResult(text, (*report.result.evidence, *against.values()), report.result.link)
-    if report.ratings:
-        yield ToolResult("Your ballot, with your own input:" if report.voted_in_person else "How I voted for you:")
 
-    ranked = sorted(report.ratings.items(), key=lambda pair: -pair[1].score)
-    for label, rating in ranked[:_MAX_OPTIONS]:
-        ids = {rating.veto.evidence_id} if rating.veto else set(rating.evidence)
-        reasons = dict(_find_reasons(ids, request)) if rating.is_opinion or rating.predicted else {}
-        score = "ruled out" if rating.veto else f"{rating.score:.2g} of 5"
-        why = "; ".join(reasons)
-        if rating.is_own and not (rating.veto and why):
+    ratings = {label: 0 if verdict.vetoes else verdict.rating for label, verdict in report.verdicts.items()}
+    ratings.update(report.marks)
+    if ratings:
+        yield ToolResult("Your ballot, with your own input:" if report.marks else "How I voted for you:")
+
+    scores = {label: NO_OPINION if rating is None else rating for label, rating in ratings.items()}
+    ranked = sorted(scores, key=lambda label: -scores[label])
+    for label in ranked[:_MAX_OPTIONS]:
+        if label in report.marks:
+            stance = f"{report.marks[label]:.2g} of 5"
+            reasons = {}
             why = "your own vote"
-        elif not why and rating.predicted:
-            why = "a guess"
-        elif not why and not rating.is_opinion:
-            why = "no opinion"
-        text = f"{quote_text(label)}: {score} ({why})." if why else f"{quote_text(label)}: {score}."
+        else:
+            stance, ids = _describe_verdict(report.verdicts[label])
+            reasons = dict(_find_reasons(ids, request))
+            why = "; ".join(reasons)
+        text = f"{quote_text(label)}: {stance} ({why})." if why else f"{quote_text(label)}: {stance}."
         yield ToolResult(text, (*report.result.evidence, *reasons.values()), report.result.link)
 
     if omitted := ranked[_MAX_OPTIONS:]:
         yield ToolResult(f"The room shows {len(omitted)} more options.")
+
+
+def _describe_verdict(verdict: Verdict) -> tuple[str, Collection[str]]:
+    """Return a verdict in a few words, such as "4 of 5", and the IDs of what it rests on."""
+    if verdict.vetoes:
+        return "ruled out", [breach.evidence_id for breach in verdict.vetoes]
+    if verdict.rating is None:
+        return "no opinion", ()
+    return f"{verdict.rating:.2g} of 5", (*verdict.supporting, *verdict.against)
 
 
 def _find_reasons(ids: Collection[str], request: AnswerRequest) -> Iterator[tuple[str, Evidence]]:

@@ -11,7 +11,7 @@ from parley.chat import Answer, AnswerKind, GroupQuestion, PageLink, PickList
 from parley.ports import Tool
 from parley.profile.categories import EntryCategory
 from parley.records import Evidence
-from parley.rooms.ballots import Rating
+from parley.rooms.verdicts import Verdict
 from parley.text.quotation import quote_text
 
 _MAX_DAYS = 31
@@ -179,16 +179,16 @@ class ParticipantReport:
 
     Attributes:
         result: Its question and its record.
-        ratings: The person's as they count, by label. There are none if they take no part.
-        voted_in_person: Not only their twin voted.
+        verdicts: In a poll, their twin's, by label. There are none if they take no part.
+        marks: The ratings that they gave in person, by label.
         words: Their twin's reasons, their own position and note, and the messages with their speakers, newest first.
         verdict: In a debate, what their twin makes of the proposal.
         against: The IDs of their entries and appointments that speak against it.
     """
 
     result: ToolResult
-    ratings: Mapping[str, Rating]
-    voted_in_person: bool
+    verdicts: Mapping[str, Verdict] = field(default_factory=dict[str, Verdict])
+    marks: Mapping[str, float] = field(default_factory=dict[str, float])
     words: Sequence[ToolResult] = ()
     verdict: str = ""
     against: Collection[str] = ()

@@ -26,21 +26,20 @@ PlaceTwin = Callable[[str, Sequence[str]], Awaitable[str]]
 type TwinPart = Twin | TwinMemory | ProfileEditor
 
 _BACKOFF = Backoff(retries=6, initial_s=0.125)
-_DEBATE_METHODS = (Twin.answer_openly, Twin.answer_privately, Twin.check_proposal, Twin.write_objection)
 _ROOM_METHODS = (
     Twin.ready,
-    *_DEBATE_METHODS,
     Twin.write_position,
-    Twin.write_reply,
+    Twin.answer_openly,
+    Twin.answer_privately,
+    Twin.judge,
+    Twin.write_objection,
     Twin.list_busy_times,
-    Twin.propose_days,
-    Twin.cast_ballot,
     Twin.digest_limits,
 )
 _BATCHED_METHODS = (*_ROOM_METHODS, TwinMemory.observe, Twin.find_conflicts, Twin.brief)
 """What a room or a project asks of all its twins at once."""
 _BATCHED_NAMES = {method.__name__ for method in _BATCHED_METHODS}
-_VOTING_METHODS = (*_ROOM_METHODS, Twin.preview_ballot, Twin.find_conflicts, Twin.check_unused)
+_VOTING_METHODS = (*_ROOM_METHODS, Twin.preview_verdicts, Twin.find_conflicts, Twin.check_unused)
 _WRITING_METHODS = (
     TwinMemory.observe,
     TwinMemory.repair_projections,
@@ -180,14 +179,11 @@ class TwinHandle:
 
     # Rooms and the projector take a handle in place of a twin or its memory.
     write_position = Forwarded(Twin.write_position)
-    write_reply = Forwarded(Twin.write_reply)
     answer_openly = Forwarded(Twin.answer_openly)
     answer_privately = Forwarded(Twin.answer_privately)
-    check_proposal = Forwarded(Twin.check_proposal)
+    judge = Forwarded(Twin.judge)
     write_objection = Forwarded(Twin.write_objection)
     list_busy_times = Forwarded(Twin.list_busy_times)
-    propose_days = Forwarded(Twin.propose_days)
-    cast_ballot = Forwarded(Twin.cast_ballot)
     digest_limits = Forwarded(Twin.digest_limits)
     observe = Forwarded(TwinMemory.observe)
     restore_linked_ends = Forwarded(TwinMemory.restore_linked_ends)

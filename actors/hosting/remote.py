@@ -1,6 +1,6 @@
 """Type-checked calls to an object in another process.
 
-The caller passes the method itself, as in `twin.call(Twin.cast_ballot, proposal)`, so the type checker knows the
+The caller passes the method itself, as in `twin.call(Twin.judge, question, draft)`, so the type checker knows the
 arguments and the result. Only the method's name is sent.
 """
 

@@ -4,9 +4,8 @@ import re
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from itertools import dropwhile
-from zoneinfo import ZoneInfo
 
-from parley.issues import Issue
+from parley.options import MAX_OPTIONS, OptionList
 from parley.profile.calendars import Booking, KnownBusy, Slot, derive_event_uid
 from parley.rooms.question import RoomQuestion
 from parley.schedule import Interval
@@ -34,12 +33,9 @@ def list_competing(
     Left out are the room's own events, later bookings that overlap them, and the occasion whose details the
     room decides.
     """
-    own_uids = set()
-    for issue in question.issues:
-        most_events = max(1, len(issue.candidates)) if issue.picks_several else 1
-        own_uids.update(derive_event_uid(question.room, issue.name, number + 1) for number in range(most_events))
-
     own_bookings = [booking for booking in bookings.values() if booking.room == question.room]
+    own_uids = {uid for booking in own_bookings for uid in booking.uids}
+    own_uids.update(derive_event_uid(question.room, number) for number in range(1, MAX_OPTIONS + 1))
     own_slots = [slot for booking in own_bookings for slot in booking.slots]
     later = set(dropwhile(lambda id: bookings[id].room != question.room, bookings))  # and its own
     occasions = _find_occasions(bookings, question)
@@ -62,7 +58,7 @@ def _find_occasions(bookings: Mapping[str, Booking], question: RoomQuestion) -> 
     times = _list_times(question) if related else []
     if not times:
         return set()
-    return {id for id, booking in related.items() if all(_is_part(issue, time, booking.slots) for issue, time in times)}
+    return {id for id, booking in related.items() if all(_is_part(*time, booking.slots) for time in times)}
 
 
 def select_other_plans(bookings: dict[str, Booking], question: RoomQuestion) -> dict[str, Booking]:
@@ -77,25 +73,27 @@ def select_other_plans(bookings: dict[str, Booking], question: RoomQuestion) -> 
     return plans
 
 
-def _list_times(question: RoomQuestion) -> list[tuple[Issue, Interval]]:
-    """Return every time that the room could choose; nothing while the twins are still to propose days."""
-    if any(issue.subject_kind == "time" for issue in question.open_issues):
+def _list_times(question: RoomQuestion) -> list[tuple[OptionList, Interval]]:
+    """Return every time that the room could choose, with its list; nothing while days are still to be listed."""
+    if any(listed.kind == "times" and not listed.options for listed in question.lists):
         return []
 
-    times: list[tuple[Issue, Interval]] = []
-    for issue in question.issues:
-        subjects = map(issue.find_subject, issue.candidates)
-        for subject in subjects:
-            times += [(issue, time) for time in subject.list_times(ZoneInfo(question.timezone), question.asked_at)]
+    times: list[tuple[OptionList, Interval]] = []
+    for listed in question.lists:
+        meetings = dict.fromkeys(meeting for option in listed.options for meeting in option.facts.meetings)
+        for meeting in meetings:
+            times += [(listed, time) for time in meeting.list_times(question.zone, question.asked_at)]
     return times
 
 
-def _is_part(issue: Issue, time: Interval, slots: Sequence[Slot]) -> bool:
-    """Return whether a time that an issue could choose belongs to the occasion that is booked in these slots.
+def _is_part(listed: OptionList, time: Interval, slots: Sequence[Slot]) -> bool:
+    """Return whether a time on a list belongs to the occasion that is booked in these slots.
 
-    A place or a task may share a booked time. Another meeting has to be a part of booked days.
+    Tasks, and places that are all for the same occasion, may share a booked time. Another meeting has to be a part of
+    booked days.
     """
-    if not issue.decides_time:
+    is_one_occasion = len(listed.options) > 1 and len({option.facts.meetings for option in listed.options}) == 1
+    if listed.kind == "tasks" or is_one_occasion:
         return any(slot.overlaps(time) for slot in slots)
     days = (slot for slot in slots if slot.all_day and (slot.start, slot.end) != (time.start, time.end))
     return any(slot.start <= time.start and time.end <= slot.end for slot in days)

@@ -109,7 +109,7 @@ class DisclosurePolicy:
 
     @cached_property
     def profile(self) -> Profile:
-        """The profile for sealed ballots and checks: what applies here, without unused entries or secret choices.
+        """The profile for verdicts: what applies here, without unused entries or secret choices.
 
         Each entry has the audience that it has here. That may be any, so no words may be written from the profile.
         """
@@ -160,7 +160,7 @@ class DisclosurePolicy:
 
         key = entry.id if entry.id in self._sources.choices else entry.file
         if key not in self._released:
-            choices = self._sources.find_choices(entry.id, entry.file)
+            choices = self._sources.find_choices(entry.file)
             self._released[key] = self._allows(choices, is_told=entry.file is None)
         return self._released[key]
 
@@ -182,7 +182,7 @@ class DisclosurePolicy:
 
     def is_taken_back(self, entry_id: str, file: str | None) -> bool:
         """Return whether the person has chosen that an entry's private source is not for this project."""
-        choice = self._sources.find_choices(entry_id, file).get(self.project)
+        choice = self._sources.find_choices(file).get(self.project)
         is_shared = self._fold.state.projects.get(entry_id) == self.project
         is_shared_again = self.project in self._sources.shared_files.get(file or "", ())
         return choice is not None and not (choice.is_released or is_shared or is_shared_again)
@@ -245,7 +245,7 @@ class DisclosurePolicy:
         entries = self._fold.profile.entries
         private = [entry for entry in entries if entry.private and (entry.span or entry.audience != "group")]
         outdated = list_outdated(self.profile)
-        return self._fold.state.silenced | fingerprint_statements([*private, *self.unused, *outdated])
+        return self._fold.state.forgotten_sentences | fingerprint_statements([*private, *self.unused, *outdated])
 
     def build_overview(self) -> DisclosureOut:
         """Return the mode and each audience's wordings, for the person alone."""
@@ -301,7 +301,7 @@ def fingerprint_restricted(fold: ProfileFold) -> frozenset[str]:
     in_projects = [entry for entry in fold.profile.entries if entry.id in state.projects]
     shared = [entry for entry in in_projects if entry.span or entry.id in state.corrected]
     recalled = [entry for entry in shared if entry.private or state.corrected.get(entry.id) == "not_any_more"]
-    return state.silenced | fingerprint_statements([*policy.unused, *confided, *recalled])
+    return state.forgotten_sentences | fingerprint_statements([*policy.unused, *confided, *recalled])
 
 
 def find_restricted(

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from datetime import datetime
-from uuid import UUID
 
 from pydantic import BaseModel, Field
 
@@ -45,10 +44,10 @@ from parley.events.twin import (
     TimeBooked,
     WordsPosted,
 )
-from parley.identity import derive_id, make_chat_key
+from parley.identity import make_chat_key
 from parley.journal import StoredEvent
 from parley.profile.caching import cache_per_profile
-from parley.profile.calendars import Booking, CalendarSpan, KnownBusy, Occurrence, is_in_use
+from parley.profile.calendars import Booking, CalendarSpan, KnownBusy
 from parley.profile.claims import identify_claim
 from parley.profile.decisions import AnswerRating, OwnChoice
 from parley.profile.entries import Change, Correction, Profile, ProfileEntry, Statement
@@ -72,7 +71,7 @@ class UndoBuffer(BaseModel):
     Attributes:
         event: The ID of the retraction.
         next_message: The only message that may undo it, once there is one.
-        silenced: Fingerprints that this retraction silenced and no earlier one had.
+        forgotten_sentences: The fingerprints that this retraction added, and no earlier one had.
     """
 
     event: str
@@ -80,33 +79,14 @@ class UndoBuffer(BaseModel):
     preferences: dict[str, Statement]
     decisions: dict[str, OwnChoice]
     projects: dict[str, str]
-    silenced: frozenset[str]
+    forgotten_sentences: frozenset[str]
 
 
-class _LastMessage(BaseModel):
-    """The person's latest message. Their next one may ask to keep it confidential.
-
-    `announces_secret` means that the session opened with such a request, which then applies to the next message.
-    """
-
-    session: UUID  # a hash
-    transaction: str
-    announces_secret: bool = False
-
-
-class _SetAside(BaseModel):
+class _FailedMessage(BaseModel):
     """The journal `version` at which the LLM failed on some of a message, and how many `statements` that gave."""
 
     version: int
     statements: int
-
-
-class _CalendarFile(BaseModel):
-    """An uploaded calendar: the journal IDs of its appointments, and when it was last edited and read."""
-
-    appointments: tuple[str, ...]
-    edited_at: datetime | None
-    read_at: datetime
 
 
 class _Replaced(BaseModel):
@@ -145,7 +125,6 @@ class FoldState(BaseModel):
     booking_version: int = 0
     booked_uids: set[str] = Field(default_factory=set)
     calendars: dict[str, CalendarSpan] = Field(default_factory=dict)
-    calendar_files: dict[str, _CalendarFile] = Field(default_factory=dict)
     projects: dict[str, str] = Field(default_factory=dict)  # of each shared statement, appointment and calendar
     shared_with: set[str] = Field(default_factory=set)  # the projects that may have any of the person's words
     scoped_to: set[str] = Field(default_factory=set)  # the projects to which a statement was ever limited
@@ -154,17 +133,15 @@ class FoldState(BaseModel):
     replaced: _Replaced = Field(default_factory=_Replaced)
     corrected: dict[str, Change] = Field(default_factory=dict)
     ratings: tuple[AnswerRating, ...] = ()
-    last_message: _LastMessage | None = None
     stated_in: dict[str, list[str]] = Field(default_factory=dict)  # the entries of each transaction
     confidential_transactions: frozenset[str] = frozenset()
-    unconfided: dict[str, str] = Field(default_factory=dict)  # those without their `Confided` event yet, by its key
     unextracted: dict[str, int] = Field(default_factory=dict)  # the versions of unread messages, posts and choices
-    set_aside: dict[str, _SetAside] = Field(default_factory=dict)
+    failed_messages: dict[str, _FailedMessage] = Field(default_factory=dict)  # the LLM could not read all of each
     posts: dict[str, str] = Field(default_factory=dict)  # the `WordsPosted` that state each entry
     hidden_posts: frozenset[str] = frozenset()  # those that a project's owner has hidden
-    unposted: frozenset[str] = frozenset()  # entries that went with their post, and that the projections still hold
+    orphaned_entries: frozenset[str] = frozenset()  # of withdrawn posts, which the projections still hold
     forgotten: frozenset[str] = frozenset()  # events to forget, which the projections may still hold
-    silenced: frozenset[str] = frozenset()  # fingerprints of sentences that stay in a file but must not be quoted
+    forgotten_sentences: frozenset[str] = frozenset()  # as fingerprints: they stay in a file, but are never quoted
     undo_buffer: UndoBuffer | None = None  # what the latest undoable "forget" command removed
     forgotten_answers: frozenset[str] = frozenset()  # about limits, including those that an undo has restored
     forgotten_version: int = 0  # of the latest event that forgot anything
@@ -184,11 +161,9 @@ class Snapshot(BaseModel):
     read_at: datetime | None
     unanswered: set[str]
     unextracted: set[str]
-    set_aside: dict[str, _SetAside]
+    failed_messages: dict[str, _FailedMessage]
     shared_with: set[str]
     checked_version: int
-    last_message: _LastMessage | None
-    unconfided: dict[str, str]
 
 
 class ProfileFold:
@@ -232,31 +207,25 @@ class ProfileFold:
             read_at=state.read_at,
             unanswered={str(message.id) for message in state.unanswered.values()},
             unextracted=set(state.unextracted),
-            set_aside=state.set_aside,
+            failed_messages=state.failed_messages,
             shared_with=state.shared_with,
             checked_version=state.told.checked_version,
-            last_message=state.last_message,
-            unconfided=state.unconfided,
         )
-        return snapshot, state.lasting.union(snapshot.unanswered, state.unextracted, state.set_aside, self.writing.ids)
+        return snapshot, state.lasting.union(
+            snapshot.unanswered, state.unextracted, state.failed_messages, self.writing.ids
+        )
 
     def restore(self, snapshot: Snapshot, events: Sequence[StoredEvent]) -> None:
         """Bring a new fold to a snapshot. `events` are its events as they are now, oldest first."""
         state = self.state
         found = {str(stored.id) for stored in events}
-        for stored in events:
-            state.last_message = None  # These messages were not neighbours.
-            self.read([stored])
-        for transaction in snapshot.unconfided.values():
-            self._confide(transaction)
+        self.read(events)
 
-        state.last_message = snapshot.last_message
-        state.unconfided = snapshot.unconfided
         state.position = snapshot.position
         state.read_at = snapshot.read_at
         state.unanswered = {key: sent for key, sent in state.unanswered.items() if str(sent.id) in snapshot.unanswered}
         state.unextracted = {id: version for id, version in state.unextracted.items() if id in snapshot.unextracted}
-        state.set_aside = {id: aside for id, aside in snapshot.set_aside.items() if id in found}
+        state.failed_messages = {id: failed for id, failed in snapshot.failed_messages.items() if id in found}
         state.shared_with = snapshot.shared_with
         state.told.checked_version = snapshot.checked_version
 
@@ -436,21 +405,8 @@ class ProfileFold:
         """
         if any(calendar.is_stale for calendar in self.state.calendars.values()):
             return ()
-        visible = (self._empty_if_ended(calendar) for id, calendar in self.state.calendars.items() if is_visible(id))
+        visible = (calendar for id, calendar in self.state.calendars.items() if is_visible(id))
         return tuple(sorted(visible, key=lambda calendar: (calendar.start, calendar.evidence_id)))
-
-    def _empty_if_ended(self, calendar: CalendarSpan) -> CalendarSpan:
-        """Return a calendar's period, or an empty one if its file was out of use: 0.3.0 stored a period even then."""
-        state = self.state
-        file = state.calendar_files.get(calendar.evidence_id)
-        if file is None:
-            return calendar
-
-        listed = (state.busy.get(id) or state.replaced.busy.get(id) for id in file.appointments)
-        occurrences = (Occurrence(known.busy.title, known.busy.end, known.repeats) for known in listed if known)
-        if is_in_use(occurrences, file.edited_at, file.read_at):
-            return calendar
-        return calendar.replace(end=calendar.start)
 
     def _list_appointments(self, is_visible: Callable[[str], bool]) -> tuple[KnownBusy, ...]:
         """List the visible appointments and bookings by their start.
@@ -501,7 +457,7 @@ class ProfileFold:
             case ExtractionFinished(source=source):
                 self._stop_waiting({source})
                 if event.is_set_aside and source not in state.forgotten:
-                    state.set_aside[source] = _SetAside(version=stored.version, statements=event.statements)
+                    state.failed_messages[source] = _FailedMessage(version=stored.version, statements=event.statements)
             case AppointmentImported(busy=busy, revision=revision) if not revision.arrived_late:
                 uid = find_event_uid(revision.item)
                 repeats = not revision.item.endswith(":")  # `event:<uid>:<recurrence>`
@@ -509,7 +465,7 @@ class ProfileFold:
             case TimeBooked(booking=booking):
                 self._add_booking(stored, booking)
             case CalendarCovered():
-                self._add_calendar(event_id, event, stored.occurred_at)
+                self._add_calendar(event_id, event)
             case ChoiceMade():
                 self._add_choice(event_id, event, stored.version)
             case AnswerRated(rating=rating):
@@ -518,8 +474,7 @@ class ProfileFold:
             case Corrected():
                 self._correct(event, stored.occurred_at)
             case Confided():
-                if state.unconfided.pop(stored.key, None) != stored.transaction_id:
-                    self._confide(stored.transaction_id)
+                self._confide(stored.transaction_id)
             case SecrecyInherited(entry=id, audience=audience, confidential=confidential) if id in state.statements:
                 state.statements[id] = hide_statement(state.statements[id], audience, confidential=confidential)
                 self._inheriting.discard(id)
@@ -530,7 +485,7 @@ class ProfileFold:
                 _move_imported(event.restores, state.replaced, state)
             case Retracted(ids=ids):
                 self._remove(ids)
-                state.unposted = state.unposted.difference(ids)
+                state.orphaned_entries = state.orphaned_entries.difference(ids)
             case Forgotten():
                 self._undo_forgetting(event)
                 self._forget(event_id, event)
@@ -553,18 +508,13 @@ class ProfileFold:
         if choice.own_words:
             state.unextracted[event_id] = version
 
-    def _add_calendar(self, event_id: str, covered: CalendarCovered, read_at: datetime) -> None:
+    def _add_calendar(self, event_id: str, covered: CalendarCovered) -> None:
         """Store the period that a calendar covers. A live calendar replaces or, if disconnected, removes its last."""
         state = self.state
         if covered.live_id:
             state.calendars = {id: span for id, span in state.calendars.items() if span.live_id != covered.live_id}
             if covered.start == covered.end and not covered.is_stale:  # disconnected
                 return
-        elif covered.origin.is_whole and not covered.origin.states_period:
-            revisions = filter(None, covered.appointments.values())  # 0.3.0 stored only these.
-            edited_at = covered.origin.edited_at or max(revisions, default=covered.origin.stamp)
-            file = _CalendarFile(appointments=tuple(covered.appointments), edited_at=edited_at, read_at=read_at)
-            state.calendar_files[event_id] = file
 
         state.calendars[event_id] = CalendarSpan(
             evidence_id=event_id,
@@ -602,48 +552,20 @@ class ProfileFold:
         state.stated_in.setdefault(stored.transaction_id, []).append(entry_id)
 
     def _add_message(self, stored: StoredEvent, message: MessageSent) -> None:
-        """Note a chat message of the person: that it awaits extraction, may undo, or makes something confidential.
-
-        A request for confidentiality applies to the previous message or, if there is none, to the next. Only versions
-        up to 0.4.0 marked such requests. An export of 0.2.0 has no `Confided` events, so only this keeps its secrets.
-        """
+        """Note a chat message of the person: that it awaits extraction, or may undo."""
         state = self.state
         event_id = str(stored.id)
-        session = derive_id("session", message.session_id)
-
         if message.needs_extraction:
             state.unextracted[event_id] = stored.version
         if state.undo_buffer and state.undo_buffer.next_message is None:
             state.undo_buffer.next_message = event_id
             state.lasting.add(event_id)
-        requests_secrecy = message.requests_secrecy
-        if requests_secrecy:
-            state.lasting.add(event_id)  # It also takes back the value summary.
 
-        previous = state.last_message if state.last_message and state.last_message.session == session else None
-        entries = state.stated_in.get(previous.transaction, []) if previous else []
-        awaits_secret = previous is None or (previous.announces_secret and not entries)
-        if previous and requests_secrecy:
-            self._confide(previous.transaction, cause=stored)
-        amends_secret = message.is_amendment and any(map(self._is_confidential, entries))
-        if previous and (amends_secret or (awaits_secret and not requests_secrecy)):
-            self._confide(stored.transaction_id, cause=stored)
-
-        state.last_message = _LastMessage(
-            session=session, transaction=stored.transaction_id, announces_secret=requests_secrecy and awaits_secret
-        )
-
-    def _confide(self, transaction: str, cause: StoredEvent | None = None) -> None:
-        """Make the entries of a message's transaction confidential, also those still to be extracted.
-
-        If a message is given as the `cause`, also note that a `Confided` event has yet to be journaled.
-        """
+    def _confide(self, transaction: str) -> None:
+        """Make the entries of a message's transaction confidential, also those still to be extracted."""
         self.state.confidential_transactions |= {transaction}
         for entry_id in self.state.stated_in.get(transaction, ()):
             self._make_confidential(entry_id)
-        if cause:
-            key = derive_id("confided", cause.key, cause.occurred_at.timestamp(), transaction == cause.transaction_id)
-            self.state.unconfided[f"confided:{key.hex}"] = transaction
 
     def _correct(self, correction: Corrected, at: datetime) -> None:
         """Apply a correction to the stored statements or to the choice that it names."""
@@ -671,7 +593,7 @@ class ProfileFold:
             state.decisions |= buffer.decisions
             state.projects |= buffer.projects
             state.forgotten -= restored
-            state.silenced -= buffer.silenced
+            state.forgotten_sentences -= buffer.forgotten_sentences
             state.undo_buffer = None
 
     def _forget(self, event_id: str, request: Forgotten) -> None:
@@ -684,12 +606,12 @@ class ProfileFold:
                 preferences={key: statement for key, statement in state.statements.items() if key in ids},
                 decisions={key: choice for key, choice in state.decisions.items() if key in ids},
                 projects={key: project for key, project in state.projects.items() if key in ids},
-                silenced=frozenset(request.silenced) - state.silenced,
+                forgotten_sentences=frozenset(request.silenced) - state.forgotten_sentences,
             )
 
         state.forgotten |= ids
         state.forgotten_answers |= {id for id in ids if id in state.decisions and state.decisions[id].answer}
-        state.silenced |= frozenset(request.silenced)
+        state.forgotten_sentences |= frozenset(request.silenced)
         self._stop_waiting(ids)
         self._remove(ids)
         self._unpost({entry for entry, post in state.posts.items() if post in ids} - ids)
@@ -698,7 +620,7 @@ class ProfileFold:
         """Take these messages off the lists of those that await extraction or were set aside."""
         state = self.state
         state.unextracted = {id: version for id, version in state.unextracted.items() if id not in ids}
-        state.set_aside = {id: aside for id, aside in state.set_aside.items() if id not in ids}
+        state.failed_messages = {id: failed for id, failed in state.failed_messages.items() if id not in ids}
 
     def _change_consent(self, change: DisclosureChange) -> None:
         """Store a person's mode in a project or, if their consent has ended, drop all that they allowed there."""
@@ -722,7 +644,7 @@ class ProfileFold:
     def _unpost(self, entries: set[str]) -> None:
         """Forget the entries of a withdrawn post, and note that the projections must still drop them."""
         self.state.forgotten |= entries
-        self.state.unposted |= entries
+        self.state.orphaned_entries |= entries
         self._remove(entries)
 
     def _remove(self, ids: Collection[str]) -> None:

@@ -15,7 +15,7 @@ from parley.identity import derive_id
 from parley.profile.entries import CheckedLink, LinkEffect, Profile, ProfileEntry
 from parley.profile.lines import describe_entry
 from parley.records import Value
-from parley.rooms.outcomes import Question, QuestionPart
+from parley.rooms.outcomes import Question
 
 AGREE = "agree to all"
 KEEP = "keep all"
@@ -93,16 +93,13 @@ def ask_about_links(profile: Profile) -> list[Question]:
     if not waiting:
         return []
 
-    parts = [
-        QuestionPart(issue="", candidate=number, label=link.text, evidence=(link.entry, link.other))
-        for number, (link, *_) in _number_changes(waiting).items()
-    ]
+    shown = {number: link for number, (link, *_) in _number_changes(waiting).items()}
     lines = ["These entries may be out of date. They hold until you agree to a change."]
-    lines += [f"{part.candidate}. {part.label}" for part in parts]
-    if len(parts) > 1:
+    lines += [f"{number}. {link.text}" for number, link in shown.items()]
+    if len(shown) > 1:
         lines.append("To agree to some and keep the others, answer with their numbers, separated by commas.")
 
-    cited = {id for part in parts for id in part.evidence}
+    cited = {id for link in shown.values() for id in (link.entry, link.other)}
     question = Question(
         id=_identify_question(waiting),
         person=profile.person,
@@ -110,7 +107,7 @@ def ask_about_links(profile: Profile) -> list[Question]:
         title="Has this changed?",
         text="\n".join(lines),
         answers=(AGREE, KEEP),
-        parts=parts,
+        parts=tuple(link.text for link in shown.values()),
         evidence=cite_entries(entry for entry in profile.entries if entry.id in cited),
     )
     return [question]

@@ -46,7 +46,7 @@ class LinkState(BaseModel):
         answers: By the claims of the entry that a link changes and of the other, so that they outlast a newer file.
         disowned: The entries of which they said "not me", by ID. A link can still name one.
         audience_chosen_at: When they last gave each entry to the group or the mediator.
-        legacy: The entries that were stated up to 0.4.0.
+        legacy: The entries whose event `is_legacy`.
     """
 
     found: list[EntriesLinked] = Field(default_factory=list)

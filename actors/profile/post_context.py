@@ -113,6 +113,6 @@ def _describe_result(reached: ResultReached) -> list[str]:
     winner = reached.result.winner
     if winner is None or reached.summary is None:
         return []
-    shown = winner.wording or reached.summary.winner
+    shown = winner.text
     stage = "It has decided" if reached.closed_by else "The proposal is"
-    return [f"{stage}: {shown[:_QUESTION_CHARS]}"] if shown else []
+    return [f"{stage}: {shown[:_QUESTION_CHARS]}"]

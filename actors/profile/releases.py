@@ -10,12 +10,11 @@ from pydantic import Field
 
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
-from parley.events.twin import Corrected, ReleaseChanged
+from parley.events.twin import ReleaseChanged
 from parley.identity import twin_address
 from parley.journal import NewEvent
 from parley.profile.claims import list_outdated
 from parley.profile.entries import ProfileEntry
-from parley.profile.plain_views import is_plain_view
 from parley.profile.sources import TOLD
 from parley.records import Value
 
@@ -98,22 +97,10 @@ class ReleaseOverview:
 
 
 def plan_release(fold: ProfileFold, change: ReleaseChanged, key: str, at: datetime) -> list[NewEvent]:
-    """Build the events that release a source to projects, or take it back. `key` is their idempotency key.
-
-    Version 0.3.0 stored the plain views of a file as `self`. A release gives them the audience that they get today.
-    """
+    """Build the events that release a source to projects, or take it back. `key` is their idempotency key."""
     if not all(change.projects.values()):
         change = change.replace(copies=sorted(fold.state.sources.list_copies(change.source)))
-    stream = twin_address(fold.person)
-    events: list[NewEvent] = [NewEvent(stream=stream, key=f"release:{key}", occurred_at=at, event=change)]
-
-    entries = _group_by_source(fold).get(change.source, [])
-    older_views = [entry.id for entry in entries if entry.audience == "self"]
-    if older_views and any(change.projects.values()):
-        widened = {id: fold.statements[id].replace(audience="group") for id in older_views}
-        correction = Corrected(ids=tuple(widened), change="group", statements=widened)
-        events.append(NewEvent(stream=stream, key=f"correction:{key}", occurred_at=at, event=correction))
-    return events
+    return [NewEvent(stream=twin_address(fold.person), key=f"release:{key}", occurred_at=at, event=change)]
 
 
 def _group_by_source(fold: ProfileFold) -> dict[str, list[ProfileEntry]]:
@@ -125,7 +112,7 @@ def _group_by_source(fold: ProfileFold) -> dict[str, list[ProfileEntry]]:
     for entry in fold.profile.entries:
         if entry.id in outdated or entry.unused or entry.is_from_post:
             continue
-        if entry.audience == "group" or (entry.file and is_plain_view(entry)):
+        if entry.audience == "group":
             for source in sorted(sources.list_holders(entry) - sources.shared_sources):
                 grouped[source].append(entry)
     return grouped

@@ -9,13 +9,12 @@ from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
 
 from actors.profile.typed_links import get_category
-from parley.issues.time import TimeIssue
-from parley.options import Candidate
+from parley.options import Option
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.scope import QUESTION, Fit, Fits
 from parley.profile.tastes import Preference
 from parley.rooms.question import RoomQuestion
-from parley.schedule import load_zone, span_days
+from parley.schedule import Period, span_days
 
 _EARLIEST = datetime(1000, 1, 1, tzinfo=UTC)
 _LATEST = datetime(9000, 1, 1, tzinfo=UTC)
@@ -25,9 +24,9 @@ type _Period = tuple[datetime, datetime]
 
 
 class _Subject(NamedTuple):
-    """Something to judge, and when it would take place, if that is known."""
+    """An option's ID or `QUESTION`, when it would take place, and what it is about, as far as those are known."""
 
-    candidate: Candidate
+    id: str
     period: _Period | None
     categories: Sequence[str]
 
@@ -105,25 +104,25 @@ def _apply_to_subjects(
     fits: Mapping[str, Mapping[str, Fit]],
     now: _Period,
 ) -> ProfileEntry:
-    """Return an entry marked with the candidates that are exempt from it, and those to which it surely applies.
+    """Return an entry marked with the options that are exempt from it, and those to which it surely applies.
 
-    A candidate is exempt if it is outside the entry's period or occasion, or if an exception in `stand_ins` covers it.
-    `fits` says, by entry and candidate ID, whether the occasion matches.
+    An option is exempt if it is outside the entry's period or occasion, or if an exception in `stand_ins` covers it.
+    `fits` says, by entry and option ID, whether the occasion matches.
 
-    A candidate without a time may be at any time to come. Its exception must at least cover `now`.
+    An option without a time may be at any time to come. Its exception must at least cover `now`.
     """
     applies: dict[str, Fit] = {}
-    for candidate, period, categories in subjects:
+    for id, period, categories in subjects:
         start, end = period or now
         covered = (None, get_category(entry), *categories)
         covering = [other for other in stand_ins if get_category(other) in covered]
-        rivals = [_get_period(other) for other in covering if fits[other.id][candidate.id] == "yes"]
+        rivals = [_get_period(other) for other in covering if fits[other.id][id] == "yes"]
         gives_way = any(first <= start and end <= last for first, last in rivals)
         if entry.holds_during(start, end if period else _LATEST) and not gives_way:
-            applies[candidate.id] = fits[entry.id][candidate.id]
+            applies[id] = fits[entry.id][id]
         elif gives_way and entry.value.is_hard and not period and all(last < _LATEST for _, last in rivals):
             # "Up to 60 euros this week" may be over by the day of an undated dinner, so the person is asked.
-            applies[candidate.id] = "unclear"
+            applies[id] = "unclear"
             entry = entry.replace(doubt=entry.doubt or "occasion")
 
     if stand_ins and not applies:
@@ -139,50 +138,51 @@ def _apply_to_subjects(
 
 
 def _find_fits(entry: ProfileEntry, subjects: Sequence[_Subject], judged: Fits) -> dict[str, Fit]:
-    """Say by candidate ID whether the entry's occasion, such as "lunch", applies. An entry without one fits all."""
+    """Say by option ID whether the entry's occasion, such as "lunch", applies. An entry without one fits all."""
     answers: Mapping[str, Fit] = {QUESTION: "yes"}
     if entry.scope.occasion:
         answers = judged.get(entry.scope.occasion, {QUESTION: "unclear"})
-    return {subject.candidate.id: answers.get(subject.candidate.id, answers[QUESTION]) for subject in subjects}
+    return {subject.id: answers.get(subject.id, answers[QUESTION]) for subject in subjects}
 
 
 def _list_subjects(question: RoomQuestion) -> Iterator[_Subject]:
-    """Yield the question itself, then each thing to judge in it, with its categories and when it would take place."""
+    """Yield the question itself and then each of its options."""
     whole = _find_period(question)
 
     # With a hotel beside a dinner, the room's topics would let the budget for food stand in for the hotel's.
-    topics = question.topics if len(question.issues) == 1 else ()
-    yield _Subject(Candidate(id=QUESTION, label="?"), whole, topics)
-    for issue in question.issues:
-        for subject in issue.list_subjects():
-            period = _find_own_period(subject.original, question.asked_at) or whole
-            yield _Subject(subject.original, period, subject.attributes.categories or topics)
+    topics = question.topics if len(question.lists) <= 1 else ()
+    yield _Subject(QUESTION, whole, topics)
+    for option in question.options:
+        has_one_purpose = len(option.facts.costs) <= 1
+        categories = ("food",) if option.facts.dishes else topics
+        yield _Subject(option.id, _find_own_period(option, question) or whole, categories if has_one_purpose else ())
 
 
-def _find_own_period(candidate: Candidate, now: datetime) -> _Period | None:
-    """Return when a candidate takes place: at its dates, or from now on if it repeats. None if it has no time."""
-    if candidate.start:
-        return candidate.start, candidate.end or candidate.start + _INSTANT
-    return (now, _LATEST) if candidate.attributes.recurrence else None
+def _find_own_period(option: Option, question: RoomQuestion) -> _Period | None:
+    """Return the span of an option's meetings and dated tasks, or None if it has no time. A series has no end."""
+    periods = [(meeting.start, _LATEST if meeting.repeats else meeting.end) for meeting in option.facts.meetings]
+    periods += [_span(task.days, question) for task in option.facts.tasks if task.days]
+    return _cover(periods)
 
 
 def _find_period(question: RoomQuestion) -> _Period | None:
-    """Return the span of a question's tasks and of each issue whose candidates all have a time, or None."""
-    periods: list[_Period | None] = []
-    now = question.asked_at
-    work = question.period
-    if work:
-        days = span_days(work.start, work.end, load_zone(question.timezone))
-        periods.append((days.start, days.end))
+    """Return the span of the lists whose options all have a time, or else the question's period, if it has one."""
+    periods: list[_Period] = []
+    for listed in question.lists:
+        own = [_find_own_period(option, question) for option in listed.options]
+        if all(own) or listed.is_motion:
+            periods += filter(None, own)
+    if not periods and question.period:
+        return _span(question.period, question)
+    return _cover(periods)
 
-    for issue in question.issues:
-        own = [_find_own_period(subject, now) for subject in issue.list_subjects()]
-        if isinstance(issue, TimeIssue) and not own:
-            periods.append((issue.not_before or now, issue.not_after or _LATEST))
-        elif all(own):
-            periods += own
 
-    known = [period for period in periods if period]
-    if not known:
-        return None
-    return min(start for start, _ in known), max(end for _, end in known)
+def _span(days: Period, question: RoomQuestion) -> _Period:
+    """Return the start and the end of some days in the room's time zone."""
+    span = span_days(days.start, days.end, question.zone)
+    return span.start, span.end
+
+
+def _cover(periods: Sequence[_Period]) -> _Period | None:
+    """Return the shortest period that includes all of these, or None if there are none."""
+    return (min(start for start, _ in periods), max(end for _, end in periods)) if periods else None

@@ -1,11 +1,11 @@
 """Keep track of which sources hold a person's entries, and of the projects to which they are released."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Iterable
 
 from pydantic import BaseModel, Field
 
 from parley.events.imports import FilesLinked, FilesRepeated
-from parley.events.twin import Corrected, PreferenceStated, ReleaseChanged
+from parley.events.twin import PreferenceStated, ReleaseChanged
 from parley.journal import StoredEvent
 from parley.profile.entries import Statement
 from parley.profile.sources import TOLD, identify_source
@@ -33,8 +33,8 @@ class SourceState(BaseModel):
         versions: All versions of each file that has more than one.
         shared_files: The projects with which a file was shared when it was uploaded again.
         shared_sources: The uploads that were shared with a project.
-        choices: By what they cover, and then by project. That is a source, a file that was taken back as a copy, or
-            an entry that was released in 0.3.0. A source is missing until its person has answered for it.
+        choices: By what they cover, and then by project. That is a source, or a file that was taken back as a copy.
+            A source is missing until its person has answered for it.
     """
 
     holders: dict[str, set[str]] = Field(default_factory=dict)
@@ -43,11 +43,11 @@ class SourceState(BaseModel):
     shared_sources: set[str] = Field(default_factory=set)
     choices: dict[str, dict[str, ReleaseChoice]] = Field(default_factory=dict)
 
-    def find_choices(self, entry_id: str, file: str | None) -> dict[str, ReleaseChoice]:
+    def find_choices(self, file: str | None) -> dict[str, ReleaseChoice]:
         """Return the choice that holds for an entry in each project that has one. `file` is the one that states it."""
         if file is None:
             return self._find_latest([TOLD])
-        return self._find_latest([entry_id, file, *self.holders.get(file, ())])
+        return self._find_latest([file, *self.holders.get(file, ())])
 
     def list_holders(self, statement: Statement) -> set[str]:
         """Return the IDs of the sources that hold a statement."""
@@ -77,18 +77,18 @@ class SourceState(BaseModel):
         match event := stored.event:
             case PreferenceStated(statement=Statement(span=Span(document=file)), copy_of=None):
                 source = identify_source(stored.transaction_id, event.connection)
-                self._add_files(source, [file], event.project)
+                self._add_file(source, file, event.project)
             case FilesRepeated():
-                self._add_repetition(identify_source(stored.transaction_id), event)
+                self._add_file(identify_source(stored.transaction_id), event.sha256, event.project)
+                if event.project:
+                    self.shared_files.setdefault(event.sha256, set()).add(event.project)
             case FilesLinked():
-                self._add_version(event.sha256, [event.earlier])
+                self._add_version(event.sha256, event.earlier)
             case ReleaseChanged():
                 self._change_release(event, stored.version)
-            case Corrected() if event.released_to:
-                self._keep_older_release(event, stored.version)
 
     def _find_latest(self, covered: Iterable[str]) -> dict[str, ReleaseChoice]:
-        """Return by project the latest choice about any of these sources, files and entries."""
+        """Return by project the latest choice about any of these sources and files."""
         latest: dict[str, ReleaseChoice] = {}
         for key in covered:
             for project, choice in self.choices.get(key, {}).items():
@@ -96,38 +96,16 @@ class SourceState(BaseModel):
                     latest[project] = choice
         return latest
 
-    def _add_files(self, source: str, files: Iterable[str], project: str | None) -> None:
-        """Note that a source holds these files, and whether it was shared with a `project`."""
-        for file in files:
-            self.holders.setdefault(file, set()).add(source)
+    def _add_file(self, source: str, file: str, project: str | None) -> None:
+        """Note that a source holds a file, and whether it was shared with a `project`."""
+        self.holders.setdefault(file, set()).add(source)
         if project:
             self.shared_sources.add(source)
 
-    def _add_repetition(self, source: str, event: FilesRepeated) -> None:
-        """Note that an upload holds earlier files too, whose entries are not stated again."""
-        self._add_files(source, [event.sha256, *event.files], event.project)
-        self._add_version(event.sha256, event.files)
-        if event.project:
-            for file in event.files:
-                self.shared_files.setdefault(file, set()).add(event.project)
-
-    def _add_version(self, newer: str, earlier: Collection[str]) -> None:
-        """Make a file a version of `earlier` ones. It gets none of their releases, but is taken back with them."""
-        family: set[str] = set()
-        for file in (newer, *earlier):
-            family |= self.versions.get(file, {file})
+    def _add_version(self, newer: str, earlier: str) -> None:
+        """Make a file a version of an `earlier` one. It gets none of its releases, but is taken back with it."""
+        family = self.versions.get(newer, {newer}) | self.versions.get(earlier, {earlier})
         self.versions |= dict.fromkeys(family, family)
-
-    def _keep_older_release(self, event: Corrected, version: int) -> None:
-        """Release the entries of private files that the person gave to the group in 0.3.0.
-
-        The event also names an entry's repetitions. If an LLM has worded those, the person has not seen them.
-        """
-        choice = ReleaseChoice(version=version, is_released=True)
-        for entry_id, entry in event.statements.items():
-            was_seen = entry_id == event.ids[0] or entry.origin != "llm"
-            if was_seen and self.list_holders(entry) - self.shared_sources:
-                self.choices[entry_id] = dict.fromkeys(event.released_to, choice)
 
     def _change_release(self, event: ReleaseChanged, version: int) -> None:
         """Store a person's choices for a source. A guest's release adds a room, and taking back covers all copies."""

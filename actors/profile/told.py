@@ -4,9 +4,9 @@ from collections.abc import Mapping
 
 from pydantic import BaseModel, Field
 
-from parley.events.chat import MessageSent
 from parley.events.imports import FilesLinked
 from parley.events.twin import (
+    Confided,
     ConsentChanged,
     Corrected,
     Disclosed,
@@ -29,6 +29,7 @@ _MayRestrict = (
     EntriesLinked
     | LinkAnswered
     | SecrecyInherited
+    | Confided
     | Corrected
     | Forgotten
     | PostHidden
@@ -79,8 +80,6 @@ class ToldState(BaseModel):
                 for id in allowed.keys() & self.sources.get(project, {}).keys():
                     self.sources[project][id].reach = allowed[id]
                 self.withdrawn_version = stored.version
-            case MessageSent(requests_secrecy=True):
-                self.changed_version = stored.version
             case event if isinstance(event, _MayRestrict):
                 self.changed_version = stored.version
 

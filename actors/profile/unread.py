@@ -10,7 +10,7 @@ from datetime import datetime
 from pydantic import BaseModel, Field
 
 from parley.events.imports import DocumentImported, FileUnread
-from parley.events.twin import ExtractionFinished, LimitsConfirmed, MessageUnread
+from parley.events.twin import LimitsConfirmed, MessageUnread
 from parley.journal import NewEvent, StoredEvent
 from parley.profile.sources import TOLD, identify_source
 from parley.profile.unread import UnreadCause, UnreadSource
@@ -37,15 +37,10 @@ class UnreadState(BaseModel):
     def apply(self, event_id: str, stored: StoredEvent) -> None:
         """Change the state by one event of the journal."""
         match event := stored.event:
-            # Only 0.4.0 has read a file without deferring it.
-            case (
-                FileUnread()
-                | DocumentImported(deferred=False, is_understood=False)
-                | DocumentImported(hides_limit=True)
-            ):
+            case FileUnread() | DocumentImported(hides_limit=True):
                 source = identify_source(stored.transaction_id, event.connection)
                 self.unclear[event_id] = UnreadSource(id=source, file=event.name, since=stored.version)
-            case MessageUnread() | ExtractionFinished(may_be_unread=True) if not self.covers_messages:
+            case MessageUnread() if not self.covers_messages:
                 self.unclear[event_id] = UnreadSource(id=TOLD, file=None, since=stored.version)
             case LimitsConfirmed():
                 self.confirmed |= dict.fromkeys(event.sources, stored.version)

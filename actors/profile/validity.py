@@ -124,7 +124,7 @@ class _Resolver:
         self._rivals = self._find_rivals([*endings, *self._list_reworded_endings()])
 
     def _rank(self, item: tuple[str, Statement]) -> tuple[object, ...]:
-        """Order entries by time. An undated one that was read up to 0.4.0 stays older than all dated ones."""
+        """Order entries by time. An undated legacy one stays older than all dated ones."""
         id, statement = item
         has_time = statement.is_dated or statement.status == "confirmed" or id not in self._links.legacy
         return has_time, make_sort_key(item)
@@ -366,7 +366,7 @@ class _Resolver:
         return entry.status == "confirmed" and not is_plain_exception
 
     def _is_own_word(self, other: ProfileEntry, entry: ProfileEntry) -> bool:
-        """Whether the person told or confirmed `other`. Up to 0.4.0 an import counted alike, and that is not undone."""
+        """Whether the person told or confirmed `other`. Between two legacy entries, an import counts alike."""
         return not other.is_imported or other.status == "confirmed" or {other.id, entry.id} <= self._links.legacy
 
     def _build_link(

@@ -9,10 +9,11 @@ from datetime import datetime
 from pydantic import BaseModel, Field
 
 from actors.profile.citations import cite_statement
+from parley.description import join_phrases
 from parley.events.base import Event
-from parley.events.chat import MessageSent
 from parley.events.twin import (
     ChoiceMade,
+    Confided,
     Corrected,
     Forgotten,
     PreferenceStated,
@@ -25,7 +26,6 @@ from parley.events.twin import (
 from parley.identity import derive_id
 from parley.iterables import take_turns
 from parley.profile.claims import list_outdated
-from parley.profile.description import join_phrases
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.facts import PersonalFact
 from parley.profile.tastes import Leaning, Opinion, Preference
@@ -123,12 +123,10 @@ class ValueSummaryState(BaseModel):
     def _takes_back(self, event: Event) -> bool:
         """Return whether an event forgets, corrects or hides something that the LLM's version may rest on."""
         match event:
-            case Forgotten() | SecrecyInherited():
+            case Forgotten() | SecrecyInherited() | Confided():
                 return True
             case Corrected():
                 return event.change != "confirm"
-            case MessageSent():
-                return event.role == "person" and event.requests_secrecy
             case PreferenceStated(statement=statement):
                 # The writer may have read a file before its extraction, or a secret in other words.
                 return statement.private and (statement.span is not None or statement.confidential)

@@ -46,7 +46,7 @@ class VisibleText:
         profile = fold.profile
         self._fold = fold
         self._use = use
-        self._withheld_turns = {*fold.state.unextracted, *fold.state.set_aside, *profile.corrected}
+        self._withheld_turns = {*fold.state.unextracted, *fold.state.failed_messages, *profile.corrected}
 
         self.hidden = list(hidden)
         if use == "value_summary":
@@ -57,7 +57,7 @@ class VisibleText:
         self._sources = SourceIndex(self.hidden)
 
         self._updates = {} if use == "chat" else _index_updates(profile)
-        self.withheld = fold.state.silenced.union(fingerprint_statements(self.hidden), self._updates)
+        self.withheld = fold.state.forgotten_sentences.union(fingerprint_statements(self.hidden), self._updates)
 
     def has_withheld(self, text: str) -> bool:
         """Return whether a text has a sentence that must not be read."""

@@ -6,7 +6,7 @@ from contextlib import suppress
 from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerRequest, Reply
 from actors.chat.workspace import ToolResult, join_results
-from actors.matching.similarity import SimilarityService
+from actors.similarity import SimilarityService
 from parley.errors import RetrievalError
 from parley.text.words import collect_stems, measure_overlap
 

@@ -8,8 +8,8 @@ from actors.chat.confirmation import NOTHING_RECORDED, PROFILE_LINK, USE_THE_FOR
 from actors.chat.interface import AnswerRequest, CommandTarget, Reply, Selection, TextSink
 from actors.chat.toolbox import DONT_KNOW
 from actors.chat.workspace import ListWaiting
-from actors.matching.similarity import SimilarityService
 from actors.profile.citations import contains_words
+from actors.similarity import SimilarityService
 from memory.retrieval.query import to_first_person
 from offline.chat.availability import search_calendar
 from offline.chat.commands import match_targets, read_command

@@ -5,11 +5,11 @@ from typing import NamedTuple
 
 from actors.chat.interface import AnswerRequest, ChatPassage, Reply
 from actors.chat.toolbox import SEARCH_LABEL
-from actors.matching.similarity import SimilarityService
 from actors.profile.citations import cite_entries, contains_words, introduce_author, may_answer_for_owner
+from actors.similarity import SimilarityService
 from offline.text.sentence_types import keep_statements
+from parley.description import format_day
 from parley.errors import RetrievalError
-from parley.profile.description import format_day
 from parley.profile.entries import Profile, ProfileEntry
 from parley.text.quotation import FIRST_PERSON, quote_text, split_quotable
 from parley.text.words import collect_stems, measure_overlap, normalise_text

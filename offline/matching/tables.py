@@ -4,9 +4,10 @@ What an option names can always break a limit, but only a dish that the tables k
 cannot tell, the person is asked only if the limit bears on the option.
 """
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable
 from typing import NamedTuple
 
+from actors.judging.facts import exceeds_budget
 from offline.text.durations import parse_minutes
 from offline.text.foods import translate_food
 from offline.text.labels import (
@@ -17,26 +18,20 @@ from offline.text.labels import (
     ParsedLabel,
     categorise_terms,
     find_categories,
-    find_issue_categories,
+    find_list_categories,
     read_label,
 )
+from offline.text.subjects import Subject
 from offline.text.tables import INGREDIENT_SECTIONS, load_tables, normalise
-from parley.attributes import TOPICS, LimitCheck, LimitStatus, Topic
+from parley.attributes import LimitStatus, Topic
 from parley.profile.access import AccessNeed
-from parley.profile.assessment import Assessment, build_check
 from parley.profile.conditions import Conditional, TextLimit
-from parley.profile.entries import ProfileEntry
+from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Allergy, Diet
-from parley.profile.matching import (
-    MatchOption,
-    MatchRequest,
-    assess_typed,
-    has_time,
-    is_only_a_time,
-    list_open_limits,
-)
 from parley.profile.money import PriceLimit
+from parley.profile.time import Availability
 from parley.profile.work import Capacity
+from parley.rooms.question import RoomQuestion
 from parley.text.words import collect_stems
 
 _SEVERITY: tuple[LimitStatus, ...] = ("met", "unknown", "violated")
@@ -53,91 +48,63 @@ class _Substance(NamedTuple):
     exact: bool = True
 
 
-def check_limits(request: MatchRequest, option: MatchOption) -> Assessment:
-    """Assess an option by arithmetic and the tables alone, without regard to anybody's tastes."""
-    typed = assess_typed(request, option)
-    limits = list_open_limits(request.profile, option, typed)
-    if not limits:
-        return typed
-    return typed.replace(checks=(*typed.checks, *screen_option(request, option, limits)))
+class LimitChecker:
+    """One option, read once and checked against any number of limits. `topics` are those of its list."""
 
-
-def screen_option(request: MatchRequest, option: MatchOption, entries: Sequence[ProfileEntry]) -> list[LimitCheck]:
-    """Check all the words of an option against each of the limits in `entries`."""
-    return list(map(_Checker(request, option).check, entries))
-
-
-class _Checker:
-    """One option, read once and checked against any number of limits."""
-
-    def __init__(self, request: MatchRequest, option: MatchOption) -> None:
+    def __init__(self, profile: Profile, question: RoomQuestion, subject: Subject, topics: Collection[Topic]) -> None:
         self._tables = load_tables()
-        self._option = option
-        self._group_size = request.group_size
-
-        candidate = option.candidate
-        attributes = candidate.attributes
-        self._attributes = attributes
-        self._text = ", ".join((candidate.description, *attributes.contains))
+        self._profile = profile
+        self._question = question
+        self._subject = subject
+        self._text = subject.text
         self.label: ParsedLabel = read_label(self._text)
 
+        facts = subject.option.facts.select(profile.person)
+        self._costs = facts.costs
         self._is_prose = self.label.is_prose
-        self._is_task = option.kind == "task"
-        self._is_time = is_only_a_time(option)
-        self._is_delegated = candidate.owner not in (None, request.profile.person)
+        self._is_task = subject.kind == "tasks"
+        self._is_time = subject.kind == "times"
+        self._has_time = self._is_time or bool(facts.meetings) or any(task.days for task in facts.tasks)
 
-        # Three sources tell the option's categories: what its issue asks for, what it names, and what is stated.
-        self._topics: Collection[Topic] = request.topics.get(option.issue, TOPICS)
-        self._asked = find_issue_categories(option.issue, request.question)
+        # Three sources tell the option's categories: what its list asks for, what it names, and its facts.
+        self._topics: Collection[Topic] = topics
+        self._asked = find_list_categories(subject.list_name, question.text)
         if self._is_task or self._is_time:
             self._topics = ()
             self._asked = frozenset({"task" if self._is_task else "time"})
-        self._named = categorise_terms(self.label.terms) | (find_categories(candidate.label) & (MEALS | OUTINGS))
-        self._stated = frozenset(attributes.categories) - {"time", "other"}
+        self._named = categorise_terms(self.label.terms) | (find_categories(subject.label) & (MEALS | OUTINGS))
+        self._stated = frozenset({"food"} if facts.dishes else ())
         self._categories = self._asked if self._is_task else self._asked | self._stated | self._named
 
-    def check(self, entry: ProfileEntry) -> LimitCheck:
-        """Check the option against one hard limit. A violation that may be a misreading is only "disputed"."""
-        candidate = self._option.candidate
-        disputed = False
-
+    def check(self, entry: ProfileEntry) -> LimitStatus:
+        """Check the option against one limit that code could not compare with its facts."""
         match value := entry.value:
             case Allergy():
-                substances = _resolve_substances(value.allergen)
-                status = _find_worst_status(self._check_allergen(substance) for substance in substances)
-                disputed = any(self._is_claimed_absent(substance.name) for substance in substances)
+                return _find_worst_status(map(self._check_allergen, _resolve_substances(value.allergen)))
             case Diet():
                 is_allergen = value.name in _ALLERGEN_DIETS
-                status = self._limit_to_topic(self._check_diet(value), "food", is_allergen=is_allergen)
-                disputed = self._claims_to_suit(value)
+                return self._limit_to_topic(self._check_diet(value), "food", is_allergen=is_allergen)
             case AccessNeed():
-                status = self._limit_to_topic(self._check_access(value), "place")
-                disputed = self._attributes.access.get(value.need, False)
+                return self._limit_to_topic(self._check_access(value), "place")
             case PriceLimit():
                 return self._check_price(entry, value)
-            case Capacity():
-                is_work = candidate.has_hours or parse_minutes(self._text) or self._may_be_work()
-                status = "unknown" if is_work and not self._is_time else "met"
-            case TextLimit(topic="time") if self._is_delegated:
-                status = "met"
-            case TextLimit(topic="other" | "travel" | "access") if self._is_delegated:
-                # The tables cannot tell a refusal to do the work from a principle against its result.
-                status = "met" if self._check_text(value) == "met" else "unknown"
             case TextLimit():
-                status = self._check_text(value)
+                return self._check_text(value)
+            case Availability():  # A time that could not be read.
+                may_apply = self._is_time
+            case Capacity() if self._is_task:  # The solver counts tasks, and hours if they are stated.
+                may_apply = value.unit == "hours" and not all(task.hours for task in self._subject.option.facts.tasks)
+            case Capacity():
+                may_apply = not self._is_time and bool(parse_minutes(self._text) or self._may_be_work())
             case Conditional():
-                status = "unknown" if self._may_concern(value.subject, or_time=True) else "met"
+                may_apply = self._may_concern(value.subject, or_time=not self._is_listed(value.subject))
             case _:
-                status = "unknown"
+                may_apply = True
+        return "unknown" if may_apply else "met"
 
-        if status == "violated" and (disputed or self._may_be_idiom()):
-            return build_check(entry, candidate, "disputed")
-        return build_check(entry, candidate, status)
-
-    def _claims_to_suit(self, diet: Diet) -> bool:
-        """Whether anything in the option claims to be without all that a diet excludes."""
-        excluded = self._tables.diets[diet.name].excludes if diet.name else ()
-        return all(map(self._is_claimed_absent, (*excluded, *diet.excludes)))
+    def _is_listed(self, name: str) -> bool:
+        """Whether an option of the room has all the words of a name. A condition for it is then about that alone."""
+        return any(collect_stems(name) <= collect_stems(label) for label in self._question.list_labels())
 
     def _limit_to_topic(self, status: LimitStatus, topic: Topic, *, is_allergen: bool = False) -> LimitStatus:
         """Return a limit's status, relaxed if the room is not about the limit's topic.
@@ -148,13 +115,6 @@ class _Checker:
             return status
         is_literal = is_allergen or self.label.names_dish or not self.label.unrecognised
         return "violated" if status == "violated" and is_literal else "met"
-
-    def _may_be_idiom(self) -> bool:
-        """Whether too little is understood to be sure that a known word is meant literally: "paid peanuts"."""
-        if self._is_prose or not (self._topics or self._is_task):
-            return True
-        is_physical = bool((self._asked | self._stated) & (MEALS | OUTINGS | {"task"}))
-        return bool(self.label.unrecognised) and not is_physical
 
     def _may_be_food(self) -> bool:
         """Whether the room is about food, and the option is not known to be something else."""
@@ -180,7 +140,7 @@ class _Checker:
     def _may_be_work(self) -> bool:
         """Whether the option is called a task, or names physical work. "React" alone may be a framework."""
         is_physical = "task" in self._named and "tracked" in self.label.contents.possible
-        return is_physical or "task" in self._asked | find_categories(self._option.candidate.label)
+        return is_physical or "task" in self._asked | find_categories(self._subject.label)
 
     def _may_concern(self, words: str, *, or_time: bool = False) -> bool:
         """Whether a limit in the person's own words, with no topic, may be about the option.
@@ -198,7 +158,7 @@ class _Checker:
         if categories & OUTINGS and not label.unrecognised:
             return self._may_be_outing()
         is_physical = self._may_be_work() or self._may_be_outing() or (not categories and self._may_be_food())
-        return is_physical or (or_time and has_time(self._option))
+        return is_physical or (or_time and self._has_time)
 
     def _names_any(self, words: str) -> bool:
         """Whether the option has one of these words, or may involve a thing that they name."""
@@ -228,7 +188,7 @@ class _Checker:
         for part in self.label.parts:
             if any(name == diet.name or (name, diet.name) == ("vegetarian", "vegan") for name in part.phrase.denied):
                 return "violated"
-            if diet.name in part.diets or self._attributes.diets.get(diet.name):
+            if diet.name in part.diets:
                 continue
             if diet.name == "kosher" and {"meat", "milk"} <= part.contents.certain:
                 return "violated"
@@ -252,8 +212,6 @@ class _Checker:
             literal = eaten or not (is_place_name or all(part.figurative for part in hits))
             return "violated" if literal and (substance.exact or allergy) else "unknown"
 
-        if self._is_stated_absent(name) and not self._is_prose:
-            return "met"
         kinds = self._tables.expand(name).certain
         if any(kinds & self._tables.diets[diet].excludes for part in parts for diet in part.phrase.denied):
             return "unknown"
@@ -316,21 +274,6 @@ class _Checker:
         """Whether a part of the label names no dish and no eatery, whose contents would be uncertain."""
         return all(self._tables.sections[term] not in ("dish", "eatery") for term in part.phrase.terms)
 
-    def _is_claimed_absent(self, name: str) -> bool:
-        """Whether anything in the option claims to be without a substance, so that a veto deserves a question."""
-        in_label = any(self._tables.is_covered(name, part.absent) for part in self.label.parts)
-        return in_label or self._is_stated_absent(name)
-
-    def _is_stated_absent(self, name: str) -> bool:
-        """Whether the option's typed attributes exclude a substance, by `free_from` or by a diet that it suits."""
-        absent: set[str] = set()
-        for text in self._attributes.free_from:
-            absent.update(substance.name for substance in _resolve_substances(text) if substance.exact)
-        for diet, suits in self._attributes.diets.items():
-            if suits:
-                absent.update(self._tables.diets[diet].excludes)
-        return self._tables.is_covered(name, frozenset(absent))
-
     def _check_access(self, need: AccessNeed) -> LimitStatus:
         """Check the option against an access need, by the barriers and the features that it names or denies."""
         rule = self._tables.access[need.need]
@@ -343,8 +286,6 @@ class _Checker:
 
         if rule.feature & missing or ((missing or barriers) and (self._is_prose or not claims)):
             return "violated"
-        if self._attributes.access.get(need.need) and not self._is_prose:
-            return "met"
 
         obstacles = rule.barriers & self.label.contents.possible
         if not missing and not any("ground floor" in part.phrase.terms for part in claims):
@@ -355,28 +296,37 @@ class _Checker:
         suspected = claims or rule.barriers & self.label.contents.possible
         return "unknown" if suspected or self._may_be_outing() else "met"
 
-    def _check_price(self, entry: ProfileEntry, limit: PriceLimit) -> LimitCheck:
+    def _check_price(self, entry: ProfileEntry, limit: PriceLimit) -> LimitStatus:
         """Check the option's price against a limit. The limit is met if the option is clearly outside its category.
 
-        An outing without a price leaves it unknown.
+        An outing without a price leaves it unknown, and so does another currency.
         """
-        candidate = self._option.candidate
-        finding = limit.check_price(candidate, self._group_size)
-        scope = next((group for group in (MEALS, TRIPS) if limit.category in group), frozenset({limit.category or ""}))
-        if finding is None:
-            is_covered = limit.category is None or bool(self._categories & scope)
-            is_stay = limit.per != "night" or bool(self._categories & TRIPS)
-            may_cost = self._may_be_outing() and is_covered and is_stay
-            return build_check(entry, candidate, "unknown" if may_cost else "met")
+        exceptions = [other.value for other in entry.find_exceptions(self._profile.by_id)]
+        if any(isinstance(other, PriceLimit) and self._is_of(other.category) for other in exceptions):
+            return "met"
 
-        if self._categories & scope:
-            return build_check(entry, candidate, finding)
+        is_covered = limit.category is None or self._is_of(limit.category)
+        if not self._costs:
+            is_stay = limit.per != "night" or bool(self._categories & TRIPS)
+            return "unknown" if self._may_be_outing() and is_covered and is_stay and not entry.doubt else "met"
+
+        currencies = {limit.currency, *(cost.price.currency for cost in self._costs if cost.price.amount)} - {None}
+        is_exceeded = exceeds_budget(limit, self._subject.option, self._question, self._profile.person)
+        if not is_exceeded and len(currencies) < 2:
+            return "met"
+        if is_covered:
+            return "violated" if is_exceeded else "unknown"
         unclear = self._categories <= {"place", "time"} or limit.category in ("place", "activity", "other")
-        return build_check(entry, candidate, "unknown" if unclear else "met")
+        return "unknown" if unclear else "met"
+
+    def _is_of(self, category: str | None) -> bool:
+        """Whether the option is of a category, where drinks count as food, and lodging as travel."""
+        scope = next((group for group in (MEALS, TRIPS) if category in group), frozenset({category or ""}))
+        return bool(self._categories & scope)
 
     def _check_text(self, limit: TextLimit) -> LimitStatus:
         """Check a limit in free text by the things that it excludes. Without any, it is unknown where it may apply."""
-        if normalise(self._option.candidate.label) in map(normalise, limit.excludes):
+        if normalise(self._subject.label) in map(normalise, limit.excludes):
             return "violated"
         substances = [substance for name in limit.excludes for substance in _resolve_substances(name, self._text)]
         if not substances:
@@ -398,9 +348,9 @@ class _Checker:
             case "food":
                 return self._may_be_food()
             case "time":
-                return has_time(self._option) or (self._may_be_outing() and bool(self._categories & TRIPS))
+                return self._has_time or (self._may_be_outing() and bool(self._categories & TRIPS))
             case "money":
-                return bool(self._attributes.prices) or self._may_be_outing()
+                return bool(self._costs) or self._may_be_outing()
             case "travel":
                 return self._may_be_outing()
             case _ if limit.topic == "access" or limit.excludes:
@@ -425,7 +375,7 @@ class _Checker:
             )
             return "violated" if thing.exact and not in_a_name else "unknown"
 
-        if any(name in part.absent for part in self.label.parts) or self._is_stated_absent(name):
+        if any(name in part.absent for part in self.label.parts):
             return "unknown" if self._is_prose else "met"
         may_involve = name in self.label.contents.possible and (relevant or self._is_task)
         if may_involve or (not known and collect_stems(name) & collect_stems(self._text)):

@@ -47,7 +47,7 @@ _SET_NOUN = r"(?:menu|list|agenda|programme|food|information|profile|\w\w[^\Wsui
 
 
 @dataclass
-class IssueOutline:
+class TopicOutline:
     """One thing that the question asks for, the items listed for it, and the text of that list.
 
     Attributes:
@@ -77,7 +77,7 @@ class QuestionOutline:
         title: The words before a list of times, or else the opening heading.
     """
 
-    topics: list[IssueOutline] = field(default_factory=list[IssueOutline])
+    topics: list[TopicOutline] = field(default_factory=list[TopicOutline])
     headings: list[str] = field(default_factory=list[str])
     background: list[str] = field(default_factory=list[str])
     remarks: list[str] = field(default_factory=list[str])
@@ -106,12 +106,12 @@ def build_outline(sentences: Sequence[str], today: date) -> QuestionOutline:
     return reader.outline
 
 
-def _is_joined_by_or(topic: IssueOutline) -> bool:
+def _is_joined_by_or(topic: TopicOutline) -> bool:
     """Return whether an "or" stands between the listed items, and not within one of them."""
     return has_alternatives(topic.source) and not any(has_alternatives(item.text) for item in topic.items)
 
 
-def _list_lost_questions(topics: Sequence[IssueOutline]) -> list[str]:
+def _list_lost_questions(topics: Sequence[TopicOutline]) -> list[str]:
     """Return the questions that name nothing to decide, and have no list to refer to."""
     if any(topic.items or topic.kind == "yes_no" for topic in topics):
         return []
@@ -128,18 +128,18 @@ def _split_lists(text: str) -> list[str]:
     return parts if are_lists else [text]
 
 
-def name_topic(phrase: str) -> IssueOutline:
-    """Outline the issue that a noun phrase names: "evening" is a time, and "two games" is a set with two seats."""
+def name_topic(phrase: str) -> TopicOutline:
+    """Outline the topic that a noun phrase names: "evening" is a time, and "two games" is a set with two seats."""
     lead = r"^(?:(?:is|are|would be|the|an?|our|best|top|good|kinds?|of|these|them|following|one)\b ?)+"
     phrase = remove(lead, phrase.lower())
     seats = parse_count(phrase.partition(" ")[0])
     name = remove(_NOUN_END, phrase.partition(" ")[2] if seats else phrase)[:80] or UNNAMED
 
     if search(_TIME_NOUN, name):
-        return IssueOutline("day" if name in ("date", "dates", "days") else name, "time", seats)
+        return TopicOutline("day" if name in ("date", "dates", "days") else name, "time", seats)
     if search(r"\b(?:budget|cost)$", name):
-        return IssueOutline(name, "budget")
-    return IssueOutline(name, "some" if seats or search(_SET_NOUN, _find_head(name)) else "one", seats)
+        return TopicOutline(name, "budget")
+    return TopicOutline(name, "some" if seats or search(_SET_NOUN, _find_head(name)) else "one", seats)
 
 
 def _find_head(phrase: str) -> str:
@@ -173,7 +173,7 @@ class _Reader:
         elif has_alternatives(text):
             self._read_list(text)
         elif search(rf"^{_MODAL} ", text) and not is_heading:
-            outline.topics.append(IssueOutline(remove(rf"{_PLAN_LEAD}| or not$", text) or text, "yes_no"))
+            outline.topics.append(TopicOutline(remove(rf"{_PLAN_LEAD}| or not$", text) or text, "yes_no"))
         elif is_list and not is_heading:
             self._read_list(text)
         elif text and is_heading:
@@ -231,25 +231,16 @@ class _Reader:
         if topic.name == "day" and all(search(rf"^{MONTH}$", item.label) for item in items):
             topic.name = "month"
 
-    def _find_topic(self, items: list[ListItem], *, are_times: bool) -> IssueOutline:
+    def _find_topic(self, items: list[ListItem], *, are_times: bool) -> TopicOutline:
         """Return the topic without a list that these items answer, adding a new one if none fits."""
-        are_prices = all(search(r"^\W?\d+ ?(?:\W|eur\w*)?(?: each| a head)?$", item.label) for item in items)
-        if are_times:
-            kinds = ("time",)
-        elif are_prices:
-            kinds = ("budget", "one")
-        else:
-            kinds = ("tasks", "task", "one", "some")
-
+        kinds = ("time",) if are_times else ("tasks", "task", "one", "some")
         waiting = [topic for topic in self.outline.topics if not topic.items]
         if matching := [topic for topic in waiting if topic.kind in kinds]:
             return matching[-1]
         if len(waiting) == 1 and waiting[0].kind != "yes_no" and search(r"\d", items[0].label):
             return waiting[0]
 
-        headed = name_topic("".join(self.outline.headings[-1:]))
-        other = headed if are_prices and headed.kind == "budget" else IssueOutline(UNNAMED, "one")
-        self.outline.topics.append(IssueOutline("day", "time") if are_times else other)
+        self.outline.topics.append(TopicOutline("day", "time") if are_times else TopicOutline(UNNAMED, "one"))
         return self.outline.topics[-1]
 
     def _read_times(self, items: list[ListItem]) -> list[ListItem]:
@@ -321,7 +312,7 @@ def _alternates_days_and_hours(patterns: Sequence[TimePattern]) -> bool:
     return len(patterns) % 2 == 0 and are_days and are_hours
 
 
-def _is_same_topic(earlier: IssueOutline, later: IssueOutline) -> bool:
+def _is_same_topic(earlier: TopicOutline, later: TopicOutline) -> bool:
     """Return whether a later question asks for an earlier topic again.
 
     It does if both ask for a time, or both for tasks, or if it follows an unnamed list: "Rome or Paris. Where shall we
@@ -332,44 +323,44 @@ def _is_same_topic(earlier: IssueOutline, later: IssueOutline) -> bool:
     return earlier.name == UNNAMED and bool(earlier.items) and later.kind in ("one", "some", "tasks")
 
 
-def _classify_question(text: str) -> IssueOutline:
+def _classify_question(text: str) -> TopicOutline:
     """Return the name and kind of topic that a question asks for, judging by its question word."""
     match = search(rf"^(?:{_WH}|{_REQUEST})(?:'s)?", text)
     if match is None or search(_SPLITS_WORK, text):
-        return IssueOutline("tasks", "tasks")
+        return TopicOutline("tasks", "tasks")
 
     word = match[0].lower().removesuffix("'s")
     rest = text[match.end() :].strip()
     if word == "rank":
-        return IssueOutline("ranking", "one")
+        return TopicOutline("ranking", "one")
     if word == "who" and rest.removeprefix("is ").startswith("coming "):
-        return IssueOutline(rest.removeprefix("is "), "yes_no")
+        return TopicOutline(rest.removeprefix("is "), "yes_no")
     if word == "who":
         if search(r"^(?:is )?(?:in|up for.*|keen|coming)?$", rest):
-            return IssueOutline(UNNAMED, "one", needs_list=True)
-        return IssueOutline(remove(rf"^{_MODAL} (?:do )?(?:the )?", rest), "task")
+            return TopicOutline(UNNAMED, "one", needs_list=True)
+        return TopicOutline(remove(rf"^{_MODAL} (?:do )?(?:the )?", rest), "task")
     if word == "when":
-        return IssueOutline("day", "time")
+        return TopicOutline("day", "time")
     if word == "where":
-        return IssueOutline("destination" if search(r"vacation|holiday|travel|trip", rest) else "place", "one")
+        return TopicOutline("destination" if search(r"vacation|holiday|travel|trip", rest) else "place", "one")
     if search(r"\b(?:cost|spend)$|^much\b.*\b(?:cost|spend)\b", rest):
-        return IssueOutline("cost", "budget")
+        return TopicOutline("cost", "budget")
     if word == "how":
         noun = remove(_NOUN_END, rest)
-        return IssueOutline(f"how {noun}"[:80] if noun else "way", "one")
+        return TopicOutline(f"how {noun}"[:80] if noun else "way", "one")
 
     topic = name_topic(rest)
     return _classify_by_verb(rest) if topic.name == UNNAMED and word == "what" else topic
 
 
-def _classify_by_verb(text: str) -> IssueOutline:
-    """Outline the issue of a "what" without a noun by its verb: "shall we eat" asks for a set named "menu"."""
+def _classify_by_verb(text: str) -> TopicOutline:
+    """Outline the topic of a "what" without a noun by its verb: "shall we eat" asks for a set named "menu"."""
     if whole := search(
         r"\b(?:be|go|goes|put) (?:on|in|into) (?:the|our|an?) (.+)|(?:the|our|an?) (.+) (?:show|include|contain)", text
     ):
-        return IssueOutline(name_topic(whole[1] or whole[2]).name, "some")
+        return TopicOutline(name_topic(whole[1] or whole[2]).name, "some")
     if search(r"\b(?:eat|cook|grill|serve|order)\b", text):
-        return IssueOutline("menu", "some")
+        return TopicOutline("menu", "some")
     if verb := search(r"\b(?:drink|bring|pack|plant)\b", text):
-        return IssueOutline("drinks" if verb[0] == "drink" else f"things to {verb[0]}", "some")
-    return IssueOutline("activity" if search(r"\bwe do\b", text) else UNNAMED, "one")
+        return TopicOutline("drinks" if verb[0] == "drink" else f"things to {verb[0]}", "some")
+    return TopicOutline("activity" if search(r"\bwe do\b", text) else UNNAMED, "one")

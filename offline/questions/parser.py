@@ -3,47 +3,36 @@
 import asyncio
 import re
 from collections.abc import Iterator, Sequence
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import override
 
-from negotiation.shared.parsing.budget import mark_as_budget
-from negotiation.shared.parsing.given import check_given, get_given_kind, is_yes_no, make_period, merge_issue
 from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
-from negotiation.shared.parsing.issues import (
-    make_candidate,
-    make_choice,
-    make_open_time,
-    make_subset,
-    make_task,
-    make_yes_no,
-    number_duplicates,
-)
+from negotiation.shared.parsing.lists import SEVERAL, list_slots, make_motion, merge_list
 from offline.questions.lists import (
-    OR,
     ListItem,
     drop_dots,
     has_alternatives,
     parse_item,
     remove,
     search,
-    split,
     split_items,
     split_sentences,
 )
 from offline.questions.outline import (
     UNNAMED,
-    IssueOutline,
     QuestionOutline,
     TopicKind,
+    TopicOutline,
     build_outline,
     name_topic,
 )
 from offline.questions.times import (
+    When,
     find_occasion,
     find_other_notation,
+    find_unread_lengths,
     find_unread_times,
     find_window,
-    has_unread_length,
     is_length,
     is_time,
     place_items,
@@ -55,14 +44,12 @@ from offline.text.labels import read_label
 from offline.text.numerals import COUNT, parse_count
 from offline.text.prices import parse_prices
 from offline.text.topics import find_topics
-from parley.attributes import OptionAttributes, RoomRules
+from parley.attributes import RoomRules
 from parley.errors import RequestError
-from parley.issues import Issue, IssueKind
-from parley.issues.assignment import AssignmentIssue
-from parley.issues.request import IssueRequest
-from parley.options import Candidate
-from parley.rooms.question import RoomQuestion
-from parley.schedule import Period
+from parley.options import MAX_OPTIONS, Expense, Facts, ListKind, Meeting, Option, OptionList, Task, make_option
+from parley.rooms.question import DEFAULT_PERIOD_DAYS
+from parley.rooms.requests import MAX_LABEL_LENGTH, ListRequest
+from parley.schedule import SERIES_HORIZON, Period, Recurrence, list_occurrences, write_rule
 from parley.text.words import split_words
 
 _RESTRICTS = (
@@ -78,12 +65,8 @@ _COURTESY = (
 )
 _MOST_TASKS = rf"^at most ({COUNT}) tasks? (?:each|per person)\.?$"
 _WELCOME = r"^(?:other|more) (?:ideas|options|suggestions)(?: are)? welcome[.!]?$"
-_KINDS: dict[IssueKind | None, TopicKind] = {
-    "choice": "one",
-    "subset": "some",
-    "day": "time",
-    "assignment": "task",
-}
+_OPT_OUTS = ("no", "abstain", "neither", "none of these", "none of the above")
+_KINDS: dict[ListKind | None, TopicKind] = {"choice": "one", "times": "time", "tasks": "tasks"}
 
 
 class OfflineQuestionParser(QuestionParser):
@@ -95,69 +78,59 @@ class OfflineQuestionParser(QuestionParser):
 
 
 def parse_question(request: ParseRequest) -> ParsedQuestion:
-    """Parse a question as `_read_question` does, and look its topics up in the tables. Raises RequestError."""
-    parsed = _read_question(request)
-    question = " ".join(request.question.split())
-    ids = {"id": "unopened", "room": "unopened", "project": "unopened"}
-    asked = RoomQuestion(**ids, text=question, issues=parsed.issues, participants=(), asked_at=request.asked_at)
-    return parsed.replace(topics=find_topics(asked))
+    """Read a question without an LLM. What is not understood goes into `unused`.
 
-
-def _read_question(request: ParseRequest) -> ParsedQuestion:
-    """Parse a question into issues, without an LLM. What is not understood goes into `unused`.
-
-    Foods and access stay in the labels and facts, where the offline matcher looks them up.
+    Foods and access stay in the options' texts, where the offline matcher looks them up.
 
     Raises:
-        RequestError: The given issues are invalid, or the question asks who does what and lists no tasks.
+        RequestError: It lists too many options, or no time fits what it asks for.
     """
-    check_given(request.issues)
-    rules, sentences = _take_rules(split_sentences(drop_dots(request.question)))
+    sentences = split_sentences(drop_dots(request.question))
+    most_tasks = next(filter(None, (search(_MOST_TASKS, sentence) for sentence in sentences)), None)
+    takes_ideas = any(search(_WELCOME, sentence) for sentence in sentences)
+    sentences = [sentence for sentence in sentences if not search(f"{_MOST_TASKS}|{_WELCOME}", sentence)]
+
     outline = build_outline(sentences, request.today)
-    if request.issues:
+    if request.lists:
         outline = _adopt_given(outline, request)
     elif not outline.topics:
-        outline = QuestionOutline(topics=[IssueOutline("answer", "one")], unclear=sentences)
+        outline = QuestionOutline(topics=[TopicOutline("answer", "one")], unclear=sentences)
     elif detect_language(split_words(request.question)) not in ("en", ""):
         outline.unclear = sentences
 
-    builder = _IssueBuilder(outline, request)
-    issues = [issue for topic in outline.topics for issue in builder.build(topic)]
-    merged = tuple(merge_issue(given, issue, request) for given, issue in zip(request.issues, issues, strict=False))
-    unused = [*builder.find_unused(merged or issues), *find_other_notation(request), *builder.find_unread(issues)]
+    builder = _ListBuilder(outline, request)
+    lists = [builder.build(topic, takes_ideas=takes_ideas) for topic in outline.topics]
+    unused = [*builder.find_unused(lists), *find_other_notation(request), *builder.find_unread(lists)]
+    lists = list(map(merge_list, request.lists, lists)) or _join_tasks(lists)
     return ParsedQuestion(
-        issues=merged or number_duplicates(issues),
         timezone=request.timezone,
         parsed_by="rules",
-        title="" if search(_COURTESY, outline.title) else outline.title[:1].upper() + outline.title[1:],
-        rules=rules,
-        period=builder.find_period(merged or issues),
+        lists=tuple(lists),
+        title=builder.title,
+        period=builder.find_period(),
+        topics=find_topics(request.to_question().replace(lists=lists)),
+        rules=RoomRules(max_tasks_each=parse_count(most_tasks[1])) if most_tasks else RoomRules(),
         unused=tuple(dict.fromkeys(unused)),
     )
 
 
-def _take_rules(sentences: Sequence[str]) -> tuple[RoomRules, list[str]]:
-    """Return the rules "At most one task each" and "Other ideas are welcome", and the other sentences."""
-    rules = RoomRules()
-    others = []
-    for sentence in sentences:
-        if most := search(_MOST_TASKS, sentence):
-            rules = rules.replace(max_tasks_each=parse_count(most[1]))
-        elif search(_WELCOME, sentence):
-            rules = rules.replace(other_options_welcome=True)
-        else:
-            others.append(sentence)
-    return rules, others
+def _join_tasks(lists: Sequence[OptionList]) -> list[OptionList]:
+    """Put the tasks of "Who cooks, and who shops?" on one list, after the others."""
+    tasks = [listed for listed in lists if listed.kind == "tasks"]
+    options = [option for listed in tasks for option in listed.options]
+    return [listed for listed in lists if listed not in tasks] + [
+        listed.replace(options=options) for listed in tasks[:1]
+    ]
 
 
 def _adopt_given(outline: QuestionOutline, request: ParseRequest) -> QuestionOutline:
-    """Replace the topics with the planner's issues. Options keep what the question lists about them."""
+    """Replace the topics with the planner's lists. Options keep what the question lists about them."""
     listed = [item for topic in outline.topics for item in topic.items]
     plans = [topic.name for topic in outline.topics if topic.kind == "yes_no"]
-    topics = [_make_given_topic(given, listed, request) for given in request.issues]
+    topics = [_make_given_topic(given, listed) for given in request.lists]
     if len(topics) == 1 and topics[0].kind == "yes_no":
         if len(plans) != 1:
-            return QuestionOutline(topics=[IssueOutline(max(request.question, topics[0].name, key=len), "yes_no")])
+            return QuestionOutline(topics=[TopicOutline(max(request.question, topics[0].name, key=len), "yes_no")])
         topics[0].name = max(plans.pop(), topics[0].name, key=len)
 
     tasks = [topic.name for topic in outline.topics if topic.kind == "task"]
@@ -168,8 +141,8 @@ def _adopt_given(outline: QuestionOutline, request: ParseRequest) -> QuestionOut
     return QuestionOutline(topics, headings, outline.background, outline.remarks, unclear, outline.title)
 
 
-def _make_given_topic(given: IssueRequest, listed: Sequence[ListItem], request: ParseRequest) -> IssueOutline:
-    """Convert a given issue into a topic. Its options without facts take those that the question has `listed`."""
+def _make_given_topic(given: ListRequest, listed: Sequence[ListItem]) -> TopicOutline:
+    """Convert a given list into a topic. Its options without facts take those that the question has `listed`."""
 
     def add_facts(item: ListItem) -> ListItem:
         """Give an item without facts those of the one listed item that names it, but no second price."""
@@ -179,20 +152,14 @@ def _make_given_topic(given: IssueRequest, listed: Sequence[ListItem], request: 
         facts = tuple(fact for fact in matches[0].facts if not (parse_prices(fact) and parse_prices(item.label)))
         return ListItem(item.label, facts)
 
-    name = given.name
-    kind = _KINDS.get(get_given_kind(given, request))
-    implied = name_topic(name).kind
-    if kind == "task":
-        return IssueOutline(name, "tasks", items=[add_facts(ListItem(name))])
-    if given.kind == "yes_no" or is_yes_no(option.label for option in given.options):
-        return IssueOutline(name, "yes_no")
+    options = [option.to_option() for option in given.list_options()]
+    if [option.label.casefold() for option in options] == ["yes", "no"]:
+        return TopicOutline(given.name, "yes_no")
 
-    items = [add_facts(ListItem(option.label, option.facts)) for option in given.options]
-    if implied == "budget":
-        kind = implied
-    elif kind is None:
-        kind = "one" if items and implied == "some" else implied
-    return IssueOutline(name, kind, items=items)
+    items = [add_facts(ListItem(option.label, tuple(option.details.splitlines()))) for option in options]
+    implied = name_topic(given.name).kind
+    kind = _KINDS.get(given.kind) or ("one" if items and implied == "some" else implied)
+    return TopicOutline(given.name, kind, items=items)
 
 
 def _mentions(text: str, label: str) -> bool:
@@ -201,67 +168,73 @@ def _mentions(text: str, label: str) -> bool:
     return bool(name) and name <= set(split_words(text))
 
 
-def _strip_task(item: ListItem) -> ListItem:
-    """Return a task without its order: "then the roof" is "roof"."""
-    return item._replace(label=parse_item(remove("^then ", item.label)).label)
+def _give_to(owner: str, facts: Facts) -> Facts:
+    """Return the facts of a task as they are if this person does it, so that its hours bind nobody else."""
+    meetings = [meeting.replace(people=(owner,)) for meeting in facts.meetings]
+    return facts.replace(meetings=meetings, tasks=[task.replace(owner=owner) for task in facts.tasks])
 
 
-class _IssueBuilder:
-    """Turns an outline's topics into issues, with the time that the rest of the question gives them."""
+class _ListBuilder:
+    """Turns an outline's topics into lists, with the time that the rest of the question gives them."""
 
     def __init__(self, outline: QuestionOutline, request: ParseRequest) -> None:
         self._outline = outline
         self._request = request
         self._context_parts = [*outline.background, *outline.headings, *filter(self._is_detail, outline.remarks)]
         self._context = ", ".join(self._context_parts)
+        self.title = "" if search(_COURTESY, outline.title) else outline.title[:1].upper() + outline.title[1:]
+        self._meeting_label = self.title[:MAX_LABEL_LENGTH] or "Meeting"
+
+        self._typed = {
+            given.name for given in request.lists for option in given.list_options() if option.facts.meetings
+        }
 
         asks_for_time = any(topic.kind == "time" for topic in outline.topics)
         self._occasion = None if asks_for_time else find_occasion(self._context, request)
 
-    def build(self, topic: IssueOutline) -> list[Issue]:
-        """Build a topic's issue, or one for each of its tasks."""
+    def build(self, topic: TopicOutline, *, takes_ideas: bool) -> OptionList:
+        """Build a topic's list. Raises RequestError if it has too many options, or no time fits."""
+        if len(topic.items) > MAX_OPTIONS:
+            raise RequestError("the question lists too many options", what_to_do=f"list at most {MAX_OPTIONS}")
         if topic.kind in ("task", "tasks"):
             return self._build_tasks(topic)
         if topic.kind == "yes_no":
-            return [make_yes_no(self._make_candidates([ListItem(topic.name)])[0])]
+            (plan,) = self._make_options([ListItem(topic.name)], decides_time=True)
+            return make_motion(topic.name, plan.facts)
         if topic.kind == "time" and not topic.items:
             window = find_window(topic.name, self._context, self._request.today)
-            return [make_open_time(topic.name, window, self._request)]
+            return OptionList(
+                name=topic.name, kind="times", options=list_slots(self._meeting_label, window, self._request)
+            )
 
-        issue = self._build_list(topic)
-        return [mark_as_budget(issue) if topic.kind == "budget" else issue]
+        options = self._make_options(topic.items)
+        are_times = all(option.facts.meetings and is_time(option.label, self._request.today) for option in options)
+        are_times |= topic.kind == "time" and topic.name in self._typed
+        several = min(SEVERAL, max(1, len(options) - 1)) if options else SEVERAL
+        picks = min(topic.seats or (several if topic.kind == "some" else 1), MAX_OPTIONS)
+        listed = OptionList(name=self._get_name(topic), options=tuple(options), picks=picks)
+        return listed.replace(kind="times") if options and are_times else listed.replace(takes_ideas=takes_ideas)
 
-    def _build_list(self, topic: IssueOutline) -> Issue:
-        """Build the choice of one or of several of a topic's items."""
-        name = self._get_name(topic)
-        candidates = self._make_candidates(topic.items)
-        if topic.kind != "some" and not topic.seats:
-            return make_choice(name, candidates, self._occasion)
-        if self._request.issues and topic.items:
-            return make_subset(name, candidates, self._occasion)
-        personal = bool(search(r"\b(?:profiles?|fields|directory)\b", f"{topic.name} {self._context}"))
-        return make_subset(name, candidates, self._occasion, seats=topic.seats, personal=personal)
-
-    def find_period(self, issues: Sequence[Issue]) -> Period | None:
-        """Return the days that the question names, if it only shares out hours of work that have no fixed time."""
-        if not all(isinstance(issue, AssignmentIssue) and issue.hours and not issue.is_fixed for issue in issues):
-            return None
-
+    def find_period(self) -> Period | None:
+        """Return the days that the question names, unless they are past."""
         today = self._request.today
         after_hours = [topic.name.partition(")")[2] for topic in self._outline.topics if topic.kind == "task"]
         text = ", ".join([self._context, *after_hours])
         window = find_window("", re.sub(rf" over (?={COUNT} )", " over the next ", text), today)
-        if window.last is None or window.last < today:
+        if not (window.first or window.last) or (window.last or today) < today:
             return None
-        return make_period(window.first or min(window.last, today + timedelta(days=1)), window.last)
 
-    def find_unused(self, issues: Sequence[Issue]) -> Iterator[str]:
-        """Yield the parts of the question that may restrict the result, but are in none of the issues.
+        first = max(window.first or today, min(today + timedelta(days=1), window.last or date.max))
+        last = window.last or first + timedelta(days=DEFAULT_PERIOD_DAYS)
+        return Period(start=first, end=min(last, first + SERIES_HORIZON))
+
+    def find_unused(self, lists: Sequence[OptionList]) -> Iterator[str]:
+        """Yield the parts of the question that may restrict the result, but are in none of the lists.
 
         Text before the question sets the scene unless it shows otherwise.
         """
         outline = self._outline
-        options = [subject for issue in issues for subject in issue.list_subjects()]
+        options = [option for listed in lists if not listed.is_motion for option in listed.options]
         is_open = any(not topic.items for topic in outline.topics)
 
         yield from outline.unclear
@@ -275,30 +248,23 @@ class _IssueBuilder:
                 if self._names_something(text, options) or (not is_chatter and (text in outline.remarks or may_list)):
                     yield text
 
-        if not self._request.issues:
+        if not self._request.lists:
             yield from (topic.source for topic in outline.topics if topic.items and self._is_inconsistent(topic))
 
-    def find_unread(self, issues: Sequence[Issue]) -> Iterator[str]:
-        """Yield the texts about times that say more than was parsed.
-
-        Issues for which the planner gave a start or a recurrence are skipped.
-        """
+    def find_unread(self, lists: Sequence[OptionList]) -> Iterator[str]:
+        """Yield the texts about times that say more than was read, except in lists whose meetings the planner gave."""
         today = self._request.today
-        names = {topic.name for topic in self._outline.topics if topic.kind == "time"}
-        typed = {
-            given.name
-            for given in self._request.issues
-            if any(option.start or option.attributes.recurrence for option in given.options)
-        }
-        for issue in issues:
-            if issue.name in typed:
+        for topic, listed in zip(self._outline.topics, lists, strict=True):
+            if topic.name in self._typed:
                 continue
-            if issue.name in names or issue.subject_kind == "time":
-                yield from find_unread_times(issue.candidates, self._context_parts, today)
-            yield from (option.description for option in issue.list_subjects() if has_unread_length(option, today))
+            if topic.kind == "time" or listed.kind == "times":
+                yield from find_unread_times(listed.options, self._context_parts, today)
+                yield from (option.label for option in listed.options if not option.facts.meetings)
+            plans = [make_option(topic.name, listed.options[0].facts)] if listed.is_motion else listed.options
+            yield from find_unread_lengths(plans, today)
 
-    def _get_name(self, topic: IssueOutline) -> str:
-        """Return the name for a topic's issue.
+    def _get_name(self, topic: TopicOutline) -> str:
+        """Return the name for a topic's list.
 
         A list that answers no question is named by its heading: "Dinner: soup or salad?".
         """
@@ -308,7 +274,7 @@ class _IssueBuilder:
         is_plain = len(name.split()) <= 3 and not any(map(self._request.find_participant, split_words(name)))
         return name if topic.name == UNNAMED and colon and is_plain else topic.name
 
-    def _is_inconsistent(self, topic: IssueOutline) -> bool:
+    def _is_inconsistent(self, topic: TopicOutline) -> bool:
         """Return whether a list was probably misread: its items are not alike, or it fits no question."""
         today = self._request.today
         topics = self._outline.topics
@@ -330,11 +296,11 @@ class _IssueBuilder:
         is_asked = topic.question or has_alternatives(topic.source) or "?" in self._request.question
         return not is_asked or any(other.kind == "task" and not other.items for other in topics)
 
-    def _names_something(self, text: str, options: Sequence[Candidate]) -> bool:
+    def _names_something(self, text: str, options: Sequence[Option]) -> bool:
         """Return whether a text starts with a participant, names a diet, or mentions a parsed option."""
         names_person = self._request.find_participant(text.partition(" ")[0]) is not None
         names_diet = any(part.diets for part in read_label(text).parts)
-        is_about_options = not self._request.issues and any(_mentions(text, option.label) for option in options)
+        is_about_options = not self._request.lists and any(_mentions(text, option.label) for option in options)
         return names_person or names_diet or is_about_options
 
     def _is_detail(self, text: str) -> bool:
@@ -343,57 +309,76 @@ class _IssueBuilder:
         bare = remove(filler, text)
         return is_time(bare, self._request.today) or is_length(bare)
 
-    def _make_candidates(self, items: Sequence[ListItem]) -> list[Candidate]:
-        """Build a candidate for each item, with its time and prices.
+    def _make_options(self, items: Sequence[ListItem], *, decides_time: bool = False) -> list[Option]:
+        """Build an option for each item, with its time and its lowest price.
 
         Given options are read one by one, so that one option's text cannot change another's time.
+
+        Args:
+            decides_time: The question decides whether the occasion happens, so even a mere day is a meeting.
         """
-        groups = [[item] for item in items] if self._request.issues else [items]
+        groups = [[item] for item in items] if self._request.lists else [items]
         times = [when for group in groups for when in place_items(group, self._context, self._request)]
+        occasion = self._list_meetings(self._occasion)
+        if not decides_time:
+            occasion = [meeting for meeting in occasion if meeting.start.time() != meeting.end.time()]
 
-        candidates = []
+        options = []
         for item, when in zip(items, times, strict=True):
-            prices = parse_prices(item.text)
-            categories = ("time",) if is_time(item.label, self._request.today) else ()
-            attributes = OptionAttributes(categories=categories, prices=tuple(prices[:8]))
-            candidates.append(make_candidate(item.label, item.facts, when or self._occasion, attributes))
-        return candidates
-
-    def _build_tasks(self, topic: IssueOutline) -> list[Issue]:
-        """Build an assignment for each task of a topic, or a choice if a "who" lists outsiders.
-
-        Raises:
-            RequestError: The topic names no task.
-        """
-        people = self._find_people(", ".join(item.label for item in topic.items)) if topic.kind == "task" else []
-        if topic.kind == "task" and topic.items and not people:  # "Who do we hire: Sparkle or Homely?"
-            return [make_choice(topic.name[:80], self._make_candidates(topic.items), self._occasion)]
-
-        tasks = topic.items if topic.kind == "tasks" else split_items(topic.name)
-        if not tasks:
-            raise RequestError(
-                "the question asks who does what, but not what there is to do",
-                what_to_do="list the tasks after a colon, as in: Who does what: website, budget, catering?",
+            label = item.label[:MAX_LABEL_LENGTH]
+            prices = sorted(parse_prices(item.text), key=lambda price: price.amount)
+            costs = tuple(Expense(label=label, price=price) for price in prices[:1])
+            facts = Facts(meetings=tuple(self._list_meetings(when) or occasion), costs=costs)
+            options.append(
+                make_option(f"{label}\n{', '.join(item.facts)}", None if label.lower() in _OPT_OUTS else facts)
             )
+        return options
 
-        about_all = [text for text in (self._context, tasks[-1].text) if search(r"\beach\b", text)]
+    def _list_meetings(self, when: When) -> list[Meeting]:
+        """Return the meeting at a time. There is none for "at 10:00" or "at weekends", which name no date."""
+        zone = self._request.zone
+        repeats = ""
+        if isinstance(when, Recurrence):
+            repeats = write_rule(when, zone)
+            when = next(iter(list_occurrences(when, None, zone)), None)
+        return [Meeting(label=self._meeting_label, start=when.start, end=when.end, repeats=repeats)] if when else []
+
+    def _build_tasks(self, topic: TopicOutline) -> OptionList:
+        """Build a list of tasks or, if a "who" lists people, the choice of one of them."""
+        if topic.kind == "task" and topic.items:  # "Who drives: Ana or Ben?", "Who do we hire: Sparkle or Homely?"
+            (task,) = self._make_tasks([parse_item(topic.name)])
+            options = []
+            for option in self._make_options(topic.items):
+                if owner := self._request.find_participant(option.label):
+                    option = make_option(option.text, _give_to(owner, task.facts))
+                options.append(option)
+            return OptionList(name=topic.name[:80], options=tuple(options))
+
+        items = topic.items if topic.kind == "tasks" else split_items(topic.name)
+        return OptionList(name="tasks", kind="tasks", options=tuple(self._make_tasks(items)))
+
+    def _make_tasks(self, items: Sequence[ListItem]) -> list[Option]:
+        """Build an option for each task. One at certain hours is a shift, and any other has at most its days."""
+        about_all = [text for text in (self._context, *(item.text for item in items[-1:])) if search(r"\beach\b", text)]
         common = parse_minutes(", ".join(about_all))
-        issues: list[Issue] = []
-        for item, task in zip(tasks, self._make_candidates(list(map(_strip_task, tasks))), strict=True):
+
+        stripped = [item._replace(label=parse_item(remove("^then ", item.label)).label) for item in items]
+        options: list[Option] = []
+        for item, option in zip(items, self._make_options(stripped, decides_time=True), strict=True):
             minutes = parse_minutes(item.text) or common
-            others = [fact for fact in item.facts if not parse_minutes(fact)]
-            allowed = people or self._find_people(", ".join(others))
-            issue = make_task(task, minutes / 60 if minutes else None, allowed, self._request)
-            if issues and search("^then ", item.label):
-                issue = issue.replace(after=(issues[-1].name,))
-            issues.append(issue)
+            after = (options[-1].label,) if options and search("^then ", item.label) else ()
+            task = Task(label=option.label, hours=minutes / 60 if minutes else None, after=after)
+            facts = option.facts
+            for meeting in facts.meetings:
+                if meeting.start.time() == meeting.end.time() and not meeting.repeats:
+                    task = task.replace(
+                        days=Period(start=meeting.start.date(), end=meeting.end.date() - timedelta(days=1))
+                    )
+                    facts = facts.replace(meetings=())
+            options.append(make_option(option.text, facts.replace(tasks=(task,))))
 
-            names_person = not allowed and any(map(self._request.find_participant, split_words(" ".join(others))))
-            if names_person or search(rf"\b(?:after|before|due|by)\b|{_RESTRICTS}", " ".join(others)):
+            others = " ".join(fact for fact in item.facts if not parse_minutes(fact))
+            names_person = any(map(self._request.find_participant, split_words(others)))
+            if names_person or search(rf"\b(?:after|before|due|by)\b|{_RESTRICTS}", others):
                 self._outline.unclear.append(item.text)
-        return issues
-
-    def _find_people(self, text: str) -> list[str]:
-        """Return the IDs in "Ana, Ben or Cleo", or nothing unless all of them are participants."""
-        uids = [self._request.find_participant(name) for name in split(f",|{OR}", text)]
-        return list(filter(None, uids)) if all(uids) else []
+        return options

@@ -8,18 +8,19 @@ from functools import lru_cache
 from dateutil.tz import datetime_exists
 
 from ingestion.parsers.dates.date_forms import NUMBER
-from negotiation.shared.parsing.given import MAX_DURATION
 from negotiation.shared.parsing.interface import ParseRequest
-from negotiation.shared.parsing.issues import Hours, TimeWindow, When
+from negotiation.shared.parsing.lists import Hours, TimeWindow
 from offline.questions.lists import ListItem, drop_dots, remove, search, split
 from offline.text.durations import parse_minutes, remove_durations
 from offline.text.numerals import COUNT, parse_count
 from offline.text.prices import remove_prices
 from offline.text.temporal.hours import CLOCK, DAY_MINUTES
 from offline.text.times import TimePattern, parse_time_pattern, place_pattern
-from parley.options import Candidate
-from parley.schedule import DEFAULT_MINUTES, DateRange, Interval, Recurrence, start_series
+from parley.options import Option
+from parley.schedule import DEFAULT_MINUTES, SERIES_HORIZON, DateRange, Interval, Recurrence, start_series
 from parley.text.locale import MONTH, WEEKDAY, WEEKDAYS, join_patterns
+
+type When = Interval | Recurrence | None
 
 _EVENING = (18 * 60, 22 * 60)
 _REST_OF_WEEK = timedelta(days=6)
@@ -252,7 +253,7 @@ def _place(pattern: TimePattern, shared: TimePattern, request: ParseRequest, *, 
         dates = (DateRange(first, first + timedelta(days=max((day - opening) % 7 for day in pattern.weekdays))),)
 
     if dates and not repeats:
-        if dates[0].last - dates[0].first >= MAX_DURATION:
+        if dates[0].last - dates[0].first >= SERIES_HORIZON:
             return None
         pattern = pattern._replace(weekdays=frozenset())
         hours = hours if dates[0].first == dates[0].last else ()
@@ -283,16 +284,16 @@ def _count_days(text: str) -> int:
 
 def find_other_notation(request: ParseRequest) -> Iterator[str]:
     """Yield the time zones and other unread notation in a question, and in its options that have no typed time."""
-    options = [option for issue in request.issues for option in issue.options if not option.start]
-    for text in (request.question, *(" ".join((option.label, *option.facts)) for option in options)):
+    options = [option for given in request.lists for option in given.list_options() if not option.facts.meetings]
+    for text in (request.question, *(option.text for option in options)):
         yield from (match[0] for match in re.finditer(_OTHER_NOTATION, text, re.IGNORECASE))
 
 
-def find_unread_times(options: Sequence[Candidate], context: Sequence[str], today: date) -> Iterator[str]:
+def find_unread_times(options: Sequence[Option], context: Sequence[str], today: date) -> Iterator[str]:
     """Yield the options of a choice of times, and the texts around it, that say more than the options' values."""
-    yield from (option.description for option in options if _is_partly_read(option, today))
+    yield from (_join_lines(option) for option in options if _is_partly_read(option, today))
 
-    are_series = bool(options) and all(option.series for option in options)
+    are_series = bool(options) and all(map(_is_series, options))
     for text in context:
         pattern = read_time(text if any(map(_has_hours, options)) else remove(DAYS, text), today)
         if are_series:  # It has no first or last day of its own.
@@ -303,31 +304,39 @@ def find_unread_times(options: Sequence[Candidate], context: Sequence[str], toda
             yield text
 
 
-def has_unread_length(option: Candidate, today: date) -> bool:
-    """Return whether an option has got a single day, although it may last longer: "Malta, 5 nights, 12 March"."""
-    is_one_day = option.start and option.end and option.end - option.start <= timedelta(days=1)
-    rest = read_time(option.description, today).rest
-    return bool(is_one_day and search(rf"\b{COUNT}[ -](?:day|night|week)s?\b|overnight|fortnight", rest))
+def find_unread_lengths(options: Sequence[Option], today: date) -> Iterator[str]:
+    """Yield the options that have got a single day, although they may last longer: "Malta, 5 nights, 12 March"."""
+    for option in options:
+        is_one_day = any(meeting.end - meeting.start <= timedelta(days=1) for meeting in option.facts.meetings)
+        rest = read_time(_join_lines(option), today).rest
+        if is_one_day and search(rf"\b{COUNT}[ -](?:day|night|week)s?\b|overnight|fortnight", rest):
+            yield _join_lines(option)
 
 
-def _is_partly_read(option: Candidate, today: date) -> bool:
+def _is_partly_read(option: Option, today: date) -> bool:
     """Return whether an option's text says something about its time that its values lack, or that is ambiguous."""
     pattern = read_time(option.label, today)
     lost_date = search(DATE, option.label) and not pattern.dates  # 30 February
-    minutes = parse_minutes(option.description)  # "14h30" is read as a length, which a whole day does not use
+    minutes = parse_minutes(_join_lines(option))  # "14h30" is read as a length, which a whole day does not use
     lost_hours = (search(CLOCK, option.label) or (minutes and minutes < DAY_MINUTES)) and not _has_hours(option)
     is_midnight = search(r"(?<!to )(?<!til )(?<!-)midnight", option.label)  # at the start or the end of that day?
-    is_in_clock_change = option.start and not datetime_exists(option.start)
+    is_in_clock_change = not all(datetime_exists(meeting.start) for meeting in option.facts.meetings)
     if pattern.rest or lost_date or lost_hours or is_midnight or is_in_clock_change:
         return True
 
-    whole = read_time(option.description, today)
-    has_bounds = option.attributes.recurrence and (whole.dates or "INTERVAL" in whole.rrule)
-    return bool(has_bounds or search(_OTHER_PERIOD, whole.rest)) or _has_skipped_time(option.description, today)
+    whole = read_time(_join_lines(option), today)
+    has_bounds = _is_series(option) and (whole.dates or "INTERVAL" in whole.rrule)
+    return bool(has_bounds or search(_OTHER_PERIOD, whole.rest)) or _has_skipped_time(_join_lines(option), today)
 
 
-def _has_hours(option: Candidate) -> bool:
+def _has_hours(option: Option) -> bool:
     """Return whether an option has a time of day, and not only whole days."""
-    if recurrence := option.attributes.recurrence:
-        return bool(recurrence.start_time or recurrence.end_time)
-    return any(moment and (moment.hour or moment.minute) for moment in (option.start, option.end))
+    return any(meeting.start.time() != meeting.end.time() for meeting in option.facts.meetings)
+
+
+def _is_series(option: Option) -> bool:
+    return any(meeting.repeats for meeting in option.facts.meetings)
+
+
+def _join_lines(option: Option) -> str:
+    return ", ".join(option.text.splitlines())

@@ -10,24 +10,24 @@ from offline.text.tables import INGREDIENT_SECTIONS, Terms, load_tables, normali
 from parley.text.words import fold_text
 
 
-def is_asked_for(thing: str, category: str | None, issue: str, question: str) -> bool:
-    """Return whether a thing could answer an issue, as lasagne answers "main dish" and tennis "sport".
+def is_asked_for(thing: str, category: str | None, list_name: str, question: str) -> bool:
+    """Return whether a thing could answer a list, as lasagne answers "main dish" and tennis "sport".
 
     Args:
         category: That of the thing's entry. It stands in for the kind of a thing that the tables do not know.
-        issue: The issue's name.
+        list_name: Such as "main dish".
         question: It is read if that name says little. Empty if it also asks for other things.
     """
     head = _find_head(thing)
-    if asked := _find_asked_kinds(issue, question):
+    if asked := _find_asked_kinds(list_name, question):
         if head:
             return _find_kind(head) in asked
         if "destination" in asked:
             return category in ("place", "travel") or (thing[:1].isupper() and fold_text(thing) in _load_places())
         return category in asked
 
-    wanted = _find_head(issue)
-    if not (head and wanted) or normalise(thing) == normalise(issue):
+    wanted = _find_head(list_name)
+    if not (head and wanted) or normalise(thing) == normalise(list_name):
         return False
     is_same_kind = _find_kind(wanted) in ("marker", _find_kind(head))  # coq au vin has wine, but is none
     return is_same_kind and wanted in load_tables().expand(head).certain
@@ -51,10 +51,10 @@ def _find_kind(term: str) -> str:
 
 
 @lru_cache(maxsize=4096)
-def _find_asked_kinds(issue: str, question: str) -> Terms:
-    """Return the kinds of things that an issue asks for, by the first row of `[answers]` that applies."""
+def _find_asked_kinds(list_name: str, question: str) -> Terms:
+    """Return the kinds of things that a list asks for, by the first row of `[answers]` that applies."""
     tables = load_tables()
-    name = normalise(issue)
+    name = normalise(list_name)
     heading = normalise(read_heading(question)) if name in tables.vague_subjects else ""
     if tables.other_subjects.intersection(heading.split()):  # "What shall we watch after dinner?"
         return frozenset()

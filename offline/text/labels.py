@@ -117,15 +117,15 @@ def read_label(text: str) -> ParsedLabel:
 
 @lru_cache(maxsize=4096)
 def find_categories(text: str) -> Terms:
-    """Return the categories that the general words of an issue or a question point to."""
+    """Return the categories that the general words of a list's name or a question point to."""
     keys = normalise(text).split()
     topics = load_tables().topics
     return frozenset(topic for key in (*keys, *map(" ".join, pairwise(keys))) for topic in topics.get(key, ()))
 
 
-def find_issue_categories(issue: str, question: str) -> Terms:
-    """Return the categories that an issue asks for. Its question tells if its name says nothing, or only "where"."""
-    named = find_categories(issue)
+def find_list_categories(name: str, question: str) -> Terms:
+    """Return the categories that a list asks for. Its question tells if its name says nothing, or only "where"."""
+    named = find_categories(name)
     asked = find_categories(read_heading(question))
     return named | asked if named <= {"place"} else named
 

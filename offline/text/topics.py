@@ -11,15 +11,14 @@ from offline.text.labels import (
     TRIPS,
     categorise_terms,
     find_categories,
-    find_issue_categories,
+    find_list_categories,
     read_heading,
     read_label,
 )
+from offline.text.subjects import Subject, list_subjects
 from offline.text.tables import load_tables, normalise
 from parley.attributes import TOPICS, Topic
-from parley.issues import Issue
-from parley.issues.yes_no import YesNoIssue
-from parley.options import Candidate
+from parley.options import OptionList
 from parley.rooms.question import RoomQuestion
 from parley.text.words import normalise_text
 
@@ -33,21 +32,21 @@ _ASKED_VERB = re.compile(r"^ (?:what|who|which|which one) (?:\w+ we|to) (?!book)
 def find_topics(question: RoomQuestion) -> tuple[Topic, ...]:
     """Return which of "food" and "place" a room is about, by its stored topics, question and options.
 
-    Topics that its opener gave are final. Otherwise a later option can add a topic, but never remove one.
+    A later option can add a topic, but never remove one.
     """
-    if question.has_fixed_topics:
-        return question.topics
-    if not question.shared_issues:  # nobody eats or visits a task
+    if question.lists and all(_is_work(question, listed) for listed in question.lists):  # nobody eats or visits a task
         return ()
-    if len(question.issues) == 1 and _asks_for_title(question.text):
+    if len(question.lists) == 1 and _asks_for_title(question.text):
         return question.topics
 
     found = {*question.topics, *_read_question(question.text)}
-    for issue in question.issues:
-        found |= _read_issue(issue, question.text)
+    for listed in question.lists:
+        found |= _read_list(question, listed)
     if not found and any(_suggests_outing(name, question.text) for name in _list_unexplained_names(question)):
         return TOPICS
-    if "food" in found and _may_be_restaurants(question):
+
+    things = [thing for listed in question.lists for thing in _list_things(question, listed)]
+    if "food" in found and things and not any(map(_is_dish, things)):  # They may be restaurants.
         found.add("place")
     return tuple(topic for topic in TOPICS if topic in found)
 
@@ -60,20 +59,18 @@ def may_have_topic(question: RoomQuestion) -> bool:
     """
     if find_topics(question):
         return True
-    if all(isinstance(issue, YesNoIssue) for issue in question.issues) and question.text[1:].islower():
+    if all(listed.is_motion for listed in question.lists) and question.text[1:].islower():
         return False
-    return not question.has_fixed_topics and bool(_list_unexplained_names(question))
+    return bool(_list_unexplained_names(question))
 
 
 def _list_unexplained_names(question: RoomQuestion) -> list[str]:
-    """Return the options' short labels, unless their question or category is one that nobody eats or visits."""
-    if len(question.issues) == 1 and _asks_for_other_thing(question.text):
+    """Return the options' short labels, unless their question or list asks for what nobody eats or visits."""
+    if len(question.lists) == 1 and _asks_for_other_thing(question.text):
         return []
 
-    labels: list[str] = []
-    for issue in question.issues:
-        if not _asks_for_other_thing(issue.name):
-            labels += [option.label for option in _list_options(issue) if option.attributes.categories != ("other",)]
+    lists = [listed for listed in question.lists if not _asks_for_other_thing(listed.name)]
+    labels = [thing.label for listed in lists for thing in _list_things(question, listed)]
     return [label for label in labels if not read_label(label).is_prose]
 
 
@@ -118,22 +115,22 @@ def _find_asked(question: str) -> str:
     return phrase.strip() if {"or", "and", "vs"}.isdisjoint(phrase.split()) else ""
 
 
-def find_topics_by_issue(question: RoomQuestion) -> dict[str, tuple[Topic, ...]]:
-    """Return the topics of each issue, by its name.
+def find_topics_by_list(question: RoomQuestion) -> dict[str, tuple[Topic, ...]]:
+    """Return the topics of each list, by its name.
 
     Each has those of the room. But if a menu stands beside a choice of activity, each keeps only its own, and a
     choice of film has none.
     """
     topics = find_topics(question)
-    own = {issue.name: _read_issue(issue, question.text).intersection(topics) for issue in question.issues}
+    own = {listed.name: _read_list(question, listed).intersection(topics) for listed in question.lists}
 
     found: dict[str, tuple[Topic, ...]] = {}
-    for issue in question.issues:
-        is_known = own[issue.name] or _asks_for_other_thing(issue.name)
-        elsewhere = set(chain(*own.values())) - own[issue.name] if is_known else set()
-        if "food" in own[issue.name] and not any(map(_is_dish, _list_options(issue))):
+    for listed in question.lists:
+        is_known = own[listed.name] or _asks_for_other_thing(listed.name)
+        elsewhere = set(chain(*own.values())) - own[listed.name] if is_known else set()
+        if "food" in own[listed.name] and not any(map(_is_dish, _list_things(question, listed))):
             elsewhere.discard("place")
-        found[issue.name] = tuple(topic for topic in topics if topic not in elsewhere)
+        found[listed.name] = tuple(topic for topic in topics if topic not in elsewhere)
     return found
 
 
@@ -151,25 +148,19 @@ def _read_question(question: str) -> frozenset[Topic]:
     return frozenset(topics)
 
 
-def _read_issue(issue: Issue, question: str) -> set[Topic]:
-    """Return the topics that an issue's name and candidates suggest. A task has none."""
-    if issue.subject_kind == "task":
+def _read_list(question: RoomQuestion, listed: OptionList) -> set[Topic]:
+    """Return the topics that a list's name and options suggest. Tasks have none."""
+    if _is_work(question, listed):
         return set()
 
-    topics: set[Topic] = set(_read_question(issue.name))
-    for option in _list_options(issue):
-        attributes = option.attributes
-        topics |= _select_topics(attributes.categories) | _read_name(option.description)
-        if attributes.diets or _is_dish(option):
-            topics.add("food")
-        if attributes.access:
-            topics.add("place")
+    things = _list_things(question, listed)
+    topics: set[Topic] = set(_read_question(listed.name)).union(*(_read_name(thing.text) for thing in things))
 
     # "Chicken Run" may be a film, but "Chicken Kiev" beside "Lobster Thermidor" is a dish.
-    if sum(map(_mentions_food, _list_options(issue))) > 1:
+    if any(map(_is_dish, things)) or sum(map(_mentions_food, things)) > 1:
         topics.add("food")
 
-    asked = find_issue_categories(issue.name, question)
+    asked = find_list_categories(listed.name, question.text)
     if asked & TRIPS and not asked & MEALS:  # Turkey is a destination here
         topics.discard("food")
     return topics
@@ -205,30 +196,25 @@ def _read_name(text: str) -> frozenset[Topic]:
     return frozenset(topics)
 
 
-def _mentions_food(option: Candidate) -> bool:
+def _mentions_food(thing: Subject) -> bool:
     """Return whether an option's label has the name of a meat or a major allergen anywhere in it."""
     tables = load_tables()
-    return any(tables.is_food(term) and tables.is_tracked(term) for term in read_label(option.label).terms)
+    return any(tables.is_food(term) and tables.is_tracked(term) for term in read_label(thing.label).terms)
 
 
-def _may_be_restaurants(question: RoomQuestion) -> bool:
-    """Whether there are options, and none of them is known to be something to eat."""
-    options = list(chain(*map(_list_options, question.issues)))
-    return bool(options) and not any(map(_is_dish, options))
+def _is_work(question: RoomQuestion, listed: OptionList) -> bool:
+    """Return whether a list shares out tasks, or asks who does one."""
+    return {subject.kind for subject in list_subjects(question, listed)} == {"tasks"}
 
 
-def _list_options(issue: Issue) -> list[Candidate]:
-    """Return what twins judge in an issue, except tasks and mere times, which have no topic."""
-    if issue.subject_kind == "task":
-        return []
-    return [subject for subject in issue.list_subjects() if not subject.is_only_a_time(issue.subject_kind)]
+def _list_things(question: RoomQuestion, listed: OptionList) -> list[Subject]:
+    """Return what twins judge on a list, except tasks and mere times, which have no topic."""
+    return [subject for subject in list_subjects(question, listed) if subject.kind == "choice"]
 
 
-def _is_dish(option: Candidate) -> bool:
-    """Return whether an option is something to eat, by its categories or its words."""
-    text = ", ".join((option.description, *option.attributes.contains))
-    is_stated = _select_topics(option.attributes.categories) == {"food"}
-    return is_stated or read_label(text).names_dish or _read_name(text) == {"food"}
+def _is_dish(thing: Subject) -> bool:
+    """Return whether an option is something to eat, by its facts or its words."""
+    return bool(thing.option.facts.dishes) or read_label(thing.text).names_dish or _read_name(thing.text) == {"food"}
 
 
 def _select_topics(categories: Iterable[str]) -> set[Topic]:

@@ -1,30 +1,31 @@
 """Implements `actors.jobs.TwinJobs` without an LLM. What words and tables cannot do is left undone."""
 
 from collections.abc import Mapping, Sequence
-from typing import override
 
 from actors.brief import CitedReply
-from actors.checking import CheckRequest, DraftReading
 from actors.comparison import Comparison, ComparisonRequest
 from actors.consolidation.consolidator import Consolidator, StepResult
 from actors.jobs import Upkeep
+from actors.judging.judge import Judge
+from actors.judging.passages import LoadNamespace
+from actors.judging.request import MatchRequest, OptionMatcher
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
-from actors.rating.evaluation import Evaluator
-from actors.rating.passages import LoadNamespace
 from actors.selection import EntrySelector
-from actors.speaking import LogSources, Speaker
+from actors.speaking import LogSources, Speaker, get_liked
 from actors.value_summary import ValueSummaryWriter
 from negotiation.shared.parsing.interface import ParseRequest
-from offline.matching.matcher import find_likes, select_candidates
+from offline.matching.matcher import find_likes
 from offline.questions.parser import parse_question
 from offline.text.labels import read_heading
-from offline.text.topics import find_topics_by_issue, may_have_topic
+from offline.text.subjects import list_subjects
+from offline.text.topics import may_have_topic
 from offline.twin.speaker import OfflineSpeaker
+from parley.description import capitalise
 from parley.errors import RequestError
 from parley.journal import NewEvent
+from parley.options import OptionList, make_option
 from parley.profile.entries import Profile, ProfileEntry
-from parley.profile.matching import MatchOption, MatchRequest, OptionMatcher
 from parley.profile.scope import QUESTION, Fit, Fits
 from parley.rooms.debate import Source
 from parley.rooms.question import RoomQuestion
@@ -37,29 +38,18 @@ _MIN_COSINE = 0.35
 _MIN_OVERLAP = 0.5
 
 
-class OfflineEvaluator(Evaluator):
-    """Reads what a room is about from its words."""
-
-    @override
-    def may_have_topic(self, question: RoomQuestion) -> bool:
-        return may_have_topic(question)
-
-    @override
-    async def build_request(
-        self, profile: Profile, question: RoomQuestion, options: Sequence[MatchOption], *, texts: Sequence[str] = ()
-    ) -> MatchRequest:
-        request = await super().build_request(profile, question, options)
-        return request.replace(topics=find_topics_by_issue(question))
-
-
 class OfflineTwinJobs:
     """Rates, repeats wordings and proposes likes. Everything else waits for an LLM."""
 
-    def build_evaluator(
+    def build_judge(
         self, matcher: OptionMatcher, fold: ProfileFold, load_namespace: LoadNamespace, selector: EntrySelector
-    ) -> Evaluator:
-        """Build an evaluator that shows the matcher all entries, and no passages."""
-        return OfflineEvaluator(matcher, fold)
+    ) -> Judge:
+        """Build a judge that shows the matcher all entries, and no passages."""
+        return Judge(matcher, fold)
+
+    def may_have_topic(self, question: RoomQuestion) -> bool:
+        """Read from a room's words whether it may be about food or a place."""
+        return may_have_topic(question)
 
     def build_speaker(
         self, policy: DisclosurePolicy, question: RoomQuestion, log_sources: LogSources, selector: EntrySelector
@@ -82,12 +72,12 @@ class OfflineTwinJobs:
 
         heading = read_heading(question.text)
         texts = {QUESTION: heading}
-        for issue in question.issues:
+        for listed in question.lists:
             # In "Lunch: …? Dinner: …?", the heading is that of the first list only.
-            has_own_occasion = any(collect_stems(occasion) <= collect_stems(issue.name) for occasion in occasions)
-            context = issue.name if has_own_occasion else f"{heading} {issue.name}"
-            for subject in issue.list_subjects():
-                texts[subject.original.id] = f"{context} {subject.description}"
+            has_own_occasion = any(collect_stems(occasion) <= collect_stems(listed.name) for occasion in occasions)
+            context = listed.name if has_own_occasion else f"{heading} {listed.name}"
+            for subject in list_subjects(question, listed):
+                texts[subject.option.id] = f"{context} {subject.text}"
 
         fits: dict[str, dict[str, Fit]] = {occasion: {} for occasion in occasions}
         for id, text in texts.items():
@@ -99,20 +89,17 @@ class OfflineTwinJobs:
 
     async def suggest(self, known: MatchRequest) -> Suggestions:
         """Propose the person's likes of the kind that the question asks for, unless they break a limit."""
+        question = known.question
         try:
-            asked = parse_question(ParseRequest(question=known.question, asked_at=known.asked_at)).issues
+            lists = parse_question(ParseRequest(question=question.text, asked_at=question.asked_at)).lists
         except RequestError:
-            asked = ()
+            lists = ()
 
-        issue = next((issue.name for issue in asked if issue.subject_kind == "option"), "choice")
-        liked = find_likes(known.profile.current, issue, known.question, asked)
-        if candidates := select_candidates(known, issue, liked, _MAX_LIKES):
-            return Suggestions(candidates=candidates)
+        listed = next((listed for listed in lists if listed.kind == "choice"), OptionList(name="choice"))
+        likes = find_likes(known.profile.current, known.profile, question.replace(lists=lists), listed)
+        if labels := list(dict.fromkeys(capitalise(get_liked(entry)) for entry in likes)):
+            return Suggestions(options=tuple(map(make_option, labels[:_MAX_LIKES])))
         return Suggestions(lacking=("an LLM to work this out, or a like of yours that answers it",))
-
-    async def read_draft(self, request: CheckRequest) -> DraftReading:
-        """Find nothing. Only a debate whose LLM has been disconnected gets here."""
-        return DraftReading()
 
     async def shortlist(self, topic: str, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
         """Keep all entries."""

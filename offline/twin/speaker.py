@@ -1,26 +1,19 @@
 """Speak for a person in a poll, by repeating the wordings that the group may hear."""
 
-from collections.abc import Iterator, Sequence
-from functools import cached_property
+from collections.abc import Sequence
 from typing import override
 
-from actors.rating.checks import build_bare_request, list_match_options
-from actors.speaking import Proposed, Speaker, fit_sources, word_proposed
-from offline.matching.matcher import find_likes, rate_option, select_candidates
-from offline.text.topics import find_topics_by_issue
-from parley.issues import Issue
-from parley.options import Candidate
+from actors.judging.request import is_in_force
+from actors.speaking import Speaker, get_liked
+from offline.matching.matcher import find_likes, is_ruled_out, weigh_entries
+from offline.text.subjects import list_subjects
+from parley.options import OptionList
 from parley.profile.entries import ProfileEntry
-from parley.profile.estimates import Estimate
-from parley.profile.matching import MatchRequest
-from parley.profile.tastes import Preference
-from parley.rooms.debate import CandidateStance, Message, Opening, Source
+from parley.rooms.debate import Message, Source
 from parley.rooms.proposals import Proposal
 from parley.text.words import collect_stems, measure_overlap
 
-_MAX_STATEMENT_CHARS = 2_000
 _MIN_NAMING_OVERLAP = 0.6
-_MIN_STANCE_LEAN = 0.3  # "I do not mind it" takes no side.
 
 
 class OfflineSpeaker(Speaker):
@@ -39,85 +32,41 @@ class OfflineSpeaker(Speaker):
         return None
 
     @override
-    async def _fill_opening(self, opening: Opening) -> Opening:
-        rated = {id for _, _, estimate in self._rate_listed(self._entries) for id in estimate.evidence}
-        proposed, liked = await self._propose_likes()
-        used = {*rated, *liked}
-        entries = [entry for entry in self._entries if entry.id in used or self._names_topic(entry)]
-        entries = [entry for entry in entries if not self._is_given_up(entry)]
-        entries.sort(key=lambda entry: entry.id not in rated)
-
-        said = fit_sources([Source(id=entry.id, text=entry.wording) for entry in entries], _MAX_STATEMENT_CHARS)
-        sources = [*(source.id for source in said), *liked]
-        await self.log_sources(sources)
-
-        sentences = dict.fromkeys(source.text if source.text[-1] in ".!?…" else f"{source.text}." for source in said)
-        text = " ".join([*sentences, word_proposed(proposed, self._entries)]).strip()
-        position = self._build_message("position", text, sources, proposed)
-        return opening.replace(position=position and position.replace(stances=self._list_stances(said)))
+    async def _select_note(self) -> list[Source]:
+        return []
 
     @override
-    async def _propose_likes(self) -> tuple[Proposed, list[str]]:
-        proposed = {}
-        sources = []
-        for issue in self.proposal.open_issues:
-            if issue.subject_kind != "option":
-                continue
+    async def _argue(self) -> Message | None:
+        return await self._state_plainly()
 
-            listed = [option for other in self.proposal.issues for option in list_match_options(other).values()]
-            request = self._request.replace(options=listed)
-            liked = find_likes(self._entries, issue.name, self.proposal.text, self.proposal.issues)
-            new = [like for like in liked if not _is_listed(like, issue)]
-            if candidates := select_candidates(request, issue.name, new, issue.max_suggestions):
-                proposed[issue.name] = candidates
-                sources += [liked[candidate] for candidate in candidates]
-        return proposed, sources
+    @override
+    async def _list_bearing(self) -> list[ProfileEntry]:
+        question = self.question
+        subjects = [subject for listed in question.lists for subject in list_subjects(question, listed)]
+        rated = set()
+        for subject in subjects:
+            in_force = [entry for entry in self._entries if is_in_force(entry, subject.option, question.asked_at)]
+            rated |= {ground.id for ground in weigh_entries(in_force, subject, question)}
 
-    @cached_property
-    def _request(self) -> MatchRequest:
-        """The request, still without options, with which the offline matcher judges for this room."""
-        request = build_bare_request(self.policy.profile, self.proposal)
-        return request.replace(topics=find_topics_by_issue(self.proposal))
+        labels = [subject.label for subject in subjects]
+        entries = [entry for entry in self._entries if entry.id in rated or self._names_topic(entry, labels)]
+        entries = [entry for entry in entries if not self._is_given_up(entry)]
+        return sorted(entries, key=lambda entry: entry.id not in rated)
 
-    @cached_property
-    def _labels(self) -> list[str]:
-        """The labels of all that the room's issues offer to choose from."""
-        return [subject.original.label for issue in self.proposal.issues for subject in issue.list_subjects()]
-
-    def _list_stances(self, said: Sequence[Source]) -> list[CandidateStance]:
-        """List the candidates that these statements are plainly for or against. A guess takes no side."""
-        ids = {source.id for source in said}
-        stances = []
-        for issue, candidate, estimate in self._rate_listed([entry for entry in self._entries if entry.id in ids]):
-            is_plain = estimate.basis == "stated" and abs(estimate.lean) >= _MIN_STANCE_LEAN
-            if is_plain and issue.commits(self.policy.profile.person, candidate):
-                stances.append(CandidateStance(issue=issue.name, candidate=candidate.id, is_for=estimate.lean > 0))
-        return stances
-
-    def _rate_listed(self, entries: Sequence[ProfileEntry]) -> Iterator[tuple[Issue, Candidate, Estimate]]:
-        """Yield the offline estimates that these entries give each candidate of each issue."""
-        request = self._request.replace(profile=self.policy.profile.replace(entries=entries))
-        for issue in self.proposal.issues:
-            found = {subject: rate_option(request, option) for subject, option in list_match_options(issue).items()}
-            for candidate in issue.candidates:
-                for estimate in found.get(issue.find_subject(candidate), ()):
-                    yield issue, candidate, estimate
+    @override
+    async def _pick_likes(self, listed: OptionList, likes: Sequence[ProfileEntry]) -> list[ProfileEntry]:
+        labels = [collect_stems(option.label) for option in listed.options]  # "Grilled sardines" covers "sardines".
+        new = [entry for entry in likes if not any(collect_stems(get_liked(entry)) < label for label in labels)]
+        return find_likes(new, self.policy.profile, self.question, listed)
 
     def _is_given_up(self, entry: ProfileEntry) -> bool:
         """Return whether an entry is a like that the person's own limits rule out, so the twin must not ask for it."""
-        if not (isinstance(entry.value, Preference) and entry.value.score > 0 and self.policy.profile.limits):
-            return False
-        return not select_candidates(self._request, "", [Candidate(id=entry.id, label=entry.value.subject)], 1)
+        liked = get_liked(entry)
+        return bool(liked) and is_ruled_out(liked, self.policy.profile, self.question)
 
-    def _names_topic(self, entry: ProfileEntry) -> bool:
-        """Return whether an entry shares a word with the question's topic, or names one of the options."""
-        topic = collect_stems(self.proposal.text) - collect_stems(" ".join(self._labels))
+    def _names_topic(self, entry: ProfileEntry, labels: Sequence[str]) -> bool:
+        """Return whether an entry shares a word with the question's topic, or names one of the options' `labels`."""
+        topic = collect_stems(self.question.text) - collect_stems(" ".join(labels))
         if collect_stems(entry.value.to_edge().object) & topic:
             return True
-        return any(measure_overlap(label, entry.wording) >= _MIN_NAMING_OVERLAP for label in self._labels)
-
-
-def _is_listed(like: Candidate, issue: Issue) -> bool:
-    """Return whether an option of the issue has all the words of a like, as "grilled sardines" has for "sardines"."""
-    stems = collect_stems(like.label)
-    return any(stems < collect_stems(candidate.label) for candidate in issue.candidates)
+        return any(measure_overlap(label, entry.wording) >= _MIN_NAMING_OVERLAP for label in labels)

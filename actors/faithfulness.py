@@ -12,12 +12,13 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
-from actors.rating.evaluation import Evaluator
+from actors.judging.judge import Judge
 from parley.options import NO_OPINION
 from parley.profile.decisions import AnswerRating, OwnChoice, score_to_polarity
 from parley.profile.entries import Profile
 from parley.records import Value
 from parley.rooms.question import RoomQuestion
+from parley.rooms.verdicts import Draft
 from parley.text.words import list_content_words
 
 RECENT_WINDOW = 10  # decisions
@@ -31,7 +32,7 @@ _LIKENESS_ALERT = "likeness: the twin votes much as the others do; your own vote
 
 type Floats = NDArray[np.floating]
 type Scores = Mapping[str, Mapping[str, float]]
-"""One room's ballots as twins cast them: person -> option -> score."""
+"""The twins' ratings in one room, by person and option."""
 
 
 class Agreement(Value):
@@ -50,7 +51,7 @@ class Ratings(Value):
 
 
 class Faithfulness(Value):
-    """How well a twin's ballots and recommendations match its person's latest 200 decisions. Null means no data."""
+    """How well a twin's verdicts and recommendations match its person's latest 200 decisions. Null means no data."""
 
     decisions: int
     top1: float | None = Field(description="How often the twin's top option was the person's. Ties count in part.")
@@ -182,36 +183,35 @@ def _mean(values: Iterable[float | None]) -> float | None:
     return round(fmean(known), 3) if known else None
 
 
-async def replay_votes(evaluator: Evaluator, profile: Profile, question: RoomQuestion) -> list[float]:
+async def replay_votes(judge: Judge, profile: Profile, question: RoomQuestion) -> list[float]:
     """Predict the person's votes in a room from what the twin knew before them, and measure its agreement.
 
     Returns:
-        `measure_top1` for each issue on which the person preferred one listed option to another.
+        `measure_top1` for each list on which the person preferred one listed option to another.
 
     Raises:
         LlmError: Nothing was measured.
     """
-    own = {choice.subject: choice for choice in evaluator.fold.profile.precedents.values()}
+    own = {choice.subject: choice for choice in judge.fold.profile.precedents.values()}
     votes = {}
-    for issue in question.issues:
-        vote = own.get(f"room/{question.room}#{issue.name}")
-        if not vote or vote.goal != issue.goal:
-            continue
-        labels = {candidate.label for candidate in issue.candidates}
-        if len({option.score for option in vote.options if option.label in labels}) > 1:
-            votes[issue] = vote
+    for listed in question.lists:
+        vote = own.get(f"room/{question.room}#{listed.name}")
+        labels = {option.label for option in listed.options}
+        if vote and len({option.score for option in vote.options if option.label in labels}) > 1:
+            votes[listed] = vote
     if not votes:
         return []
 
-    blind = replace(evaluator, load_namespace=None, for_owner=True)  # Messages and files may tell of the vote.
+    blind = replace(judge, load_namespace=None, for_owner=True)  # Messages and files may tell of the vote.
     first_vote_at = min(vote.at for vote in votes.values())
-    evaluation = await blind.evaluate(_rewind(profile, first_vote_at), question.close(votes))
+    question = question.replace(lists=list(votes))
+    check = await blind.check(_rewind(profile, first_vote_at), question, Draft(options=tuple(question.options)))
 
     hits = []
-    for issue, vote in votes.items():
-        expected = {candidate.label: evaluation.get_rating(issue, candidate).score for candidate in issue.candidates}
-        listed = [option for option in vote.options if option.label in expected]
-        options = [option.replace(expected=expected[option.label]) for option in listed]
+    for listed, vote in votes.items():
+        expected = {option.label: check.get_verdict(option.id).counted_rating for option in listed.options}
+        rated = [option for option in vote.options if option.label in expected]
+        options = [option.replace(expected=expected[option.label]) for option in rated]
         hits.append(measure_top1(vote.replace(options=options)))
     return hits
 

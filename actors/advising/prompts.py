@@ -1,6 +1,6 @@
 """The instructions with which an LLM proposes options to a twin's own person."""
 
-from actors.matching.prompts import DATA_ONLY
+from actors.judging.prompts import DATA_ONLY
 
 PROPOSE_PROMPT = f"""\
 A `person` asks you a `question`. Write up to three proposals that differ in substance, best first. Each answers \
@@ -17,7 +17,8 @@ be asked about it.
 - start, end: local times, as YYYY-MM-DDTHH:MM, if it takes place at some time. Take days that their `calendar` has \
 as free, or as partly free around the appointments.
 - own_hours: if it shares out work, the hours in all that fall to the person between start and end. Busy days give none.
-- prices: your estimate, if it costs money.
+- price: your estimate of what they would pay in all, if it costs money.
+- dishes: if it is a meal, each dish with the allergens and meats that it contains, in English.
 - builds_on: the numbers of the project notes that it uses.
 In `lacking`, name what you most needed and were not told, if anything, as at most three short noun phrases.
 In `group_question`, word the question as they could ask their group: short, and without any reason, wish or limit.

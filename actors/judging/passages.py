@@ -7,6 +7,7 @@ from itertools import batched, islice
 from math import ceil
 from textwrap import shorten
 
+from actors.judging.request import Passage
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import cite_memory
 from actors.profile.visibility import Use, VisibleText
@@ -15,7 +16,6 @@ from memory.retrieval.search import MemoryQuery
 from parley.errors import RetrievalError
 from parley.iterables import interleave
 from parley.profile.entries import ProfileEntry
-from parley.profile.matching import Passage
 from parley.records import Memory
 from parley.text.quotation import FIRST_PERSON
 

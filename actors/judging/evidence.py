@@ -1,11 +1,12 @@
-"""What the LLM is shown: numbered evidence about the person, and the options."""
+"""What the LLM is shown: numbered evidence about the person, and what others have said."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 from math import ceil
 from typing import NamedTuple
 
-from actors.matching.prompts import MIXED_PASSAGE_NOTE, QUOTING_PASSAGE_NOTE
+from actors.judging.prompts import MIXED_PASSAGE_NOTE, QUOTING_PASSAGE_NOTE
+from actors.judging.request import MatchRequest, Passage
 from parley.iterables import take_fitting
 from parley.llm.answers import compose_prompt
 from parley.llm.masking import mask_text
@@ -15,12 +16,10 @@ from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, OwnChoice
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Allergy, Diet
 from parley.profile.lines import MAX_DETAILED, sort_by_date, write_line
-from parley.profile.matching import MatchOption, MatchRequest, Passage, SelectedEvidence
 from parley.profile.tastes import Opinion, Preference
-from parley.profile.time import Availability
 from parley.profile.wording import word_statement
 from parley.records import Evidence
-from parley.schedule import load_zone
+from parley.schedule import Interval, load_zone, span_days
 
 # The budget of each part of a prompt, beside the entries that `actors.selection` has chosen.
 PASSAGE_CHARS = 12_000
@@ -32,36 +31,36 @@ DEBATE_CHARS = 16_000
 MAX_QUOTE_CHARS = 400
 MAX_TEXT_CHARS = 2_000
 
-_CALENDAR_MARGIN = timedelta(hours=12)
+_SECOND = timedelta(seconds=1)
 
 
 class PromptEvidence(NamedTuple):
     """One piece of evidence.
 
     Attributes:
-        ids: The journal IDs that a citation of it stands for. Empty for times, which arithmetic scores.
+        ids: The journal IDs that a citation of it stands for. Empty for what is not in their journal.
         fields: What the LLM sees.
         entry: Set if it is a profile entry.
         passage: Set if it is a piece of the person's own text.
-        is_summary: The twin wrote it, so it is nothing that the person stated.
     """
 
     ids: tuple[str, ...]
     fields: dict[str, object]
     entry: ProfileEntry | None = None
     passage: Passage | None = None
-    is_summary: bool = False
 
 
-def present_evidence(request: MatchRequest, options: Sequence[MatchOption], share: float = 1) -> list[PromptEvidence]:
+def present_evidence(request: MatchRequest, times: Sequence[Interval], share: float = 1) -> list[PromptEvidence]:
     """Return the selected entries, oldest first after the hard limits, and then all other evidence about the person.
 
     Args:
+        times: The appointments on the days of these are shown.
         share: How much of the entries, passages and choices to keep, for a model with a small context.
     """
     profile = request.profile
-    selected = request.selected or SelectedEvidence(entries=profile.current, choices=tuple(profile.precedents))
-    soft = [entry for entry in selected.entries if entry.superseded_at or not entry.value.is_hard]
+    entries = profile.current if request.entries is None else request.entries
+    choices = list(profile.precedents) if request.choices is None else request.choices
+    soft = [entry for entry in entries if entry.superseded_at or not entry.value.is_hard]
     soft = soft[: ceil(share * len(soft))]
     detailed = [*profile.limits, *soft[:MAX_DETAILED]]
 
@@ -74,30 +73,32 @@ def present_evidence(request: MatchRequest, options: Sequence[MatchOption], shar
         ),
         *_present_value_summary(profile),
         *passages,
-        *_present_choices(request, selected.choices, CHOICE_CHARS * share),
-        *_take_within(_present_calendar(request, options), CALENDAR_CHARS),
+        *_present_choices(request, choices, CHOICE_CHARS * share),
+        *_take_within(_present_calendar(request, times), CALENDAR_CHARS),
         *_select_comments(request),
     ]
 
 
 def present_request(request: MatchRequest, evidence: Mapping[int, PromptEvidence], share: float) -> dict[str, object]:
-    """Prepare all but the options for a prompt, with the latest messages that fit this `share` of their budget."""
-    newest_first = (PromptEvidence((), {**message}) for message in reversed(request.debate))
+    """Prepare all but the draft for a prompt, with the latest messages that fit this `share` of their budget."""
+    question = request.question
+    heard = zip(question.messages, question.list_heard(), strict=True)
+    if not request.draft.is_proposal:  # Only the lines of a proposal are compared with what the person's twin said.
+        heard = (pair for pair in heard if pair[0].person != request.profile.person)
+    newest_first = [PromptEvidence((), {**fields}) for _, fields in heard][::-1]
     debate = _take_within(newest_first, DEBATE_CHARS * share)
-    data: dict[str, object] = {
-        "project": select_project_notes(request),
-        "question": request.question,
-        "person": request.profile.name,
-        "evidence": {number: source.fields for number, source in evidence.items()},
-        "conversation": [_present_message(message, request.timezone) for message in request.conversation],
-        "debate": [message.fields for message in reversed(debate)],
-    }
 
     # Without the size, a cached answer still holds when somebody joins.
     has_other_limits = not all(isinstance(entry.value, Allergy | Diet) for entry in request.profile.limits)
-    if has_other_limits:
-        data["group_size"] = request.group_size
-    return {name: value for name, value in data.items() if value}
+    return {
+        "project": select_project_notes(request),
+        "question": question.text,
+        "person": request.profile.name,
+        "evidence": {number: source.fields for number, source in evidence.items()},
+        "conversation": [_present_message(message, question.timezone) for message in request.conversation],
+        "debate": [message.fields for message in reversed(debate)],
+        "group_size": len(question.participants) if has_other_limits else None,
+    }
 
 
 def select_project_notes(request: MatchRequest, budget: int = PROJECT_CHARS) -> list[str]:
@@ -107,30 +108,6 @@ def select_project_notes(request: MatchRequest, budget: int = PROJECT_CHARS) -> 
     return [str(note.fields["note"]) for note in _take_within(notes, budget)]
 
 
-def present_option(option: MatchOption, request: MatchRequest) -> dict[str, object]:
-    """Return the fields that an LLM sees of an option.
-
-    An amount that may be no price is left to the option's words, which say what it is.
-    """
-    candidate = option.candidate
-    wording = ": ".join(filter(None, (candidate.label, candidate.text)))
-    fields: dict[str, object] = {"issue": option.issue}
-    fields["task" if option.kind == "task" else "text"] = wording[:MAX_TEXT_CHARS]
-
-    if candidate.facts:
-        fields["details"] = "; ".join(candidate.facts)[:MAX_TEXT_CHARS]
-    if candidate.owner:
-        fields["work_of"] = request.profile.name if candidate.owner == request.profile.person else "somebody else"
-    if option.goal == "give_up":
-        fields["if_it_wins"] = "the group does without the thing named; a high rating means that they want it gone"
-    for name, moment in (("start", candidate.start), ("end", candidate.end)):
-        if moment is not None:
-            fields[name] = _format_time(moment, request.timezone)
-
-    prices = [price for price in candidate.attributes.prices if not price.disputed]
-    return fields | candidate.attributes.replace(prices=prices).model_dump(mode="json", exclude_defaults=True)
-
-
 def number_items[T](items: Sequence[T]) -> dict[int, T]:
     """Return the items keyed by their position, starting at 1."""
     return dict(enumerate(items, 1))
@@ -138,15 +115,17 @@ def number_items[T](items: Sequence[T]) -> dict[int, T]:
 
 def build_messages(prompt: str, request: MatchRequest, data: Mapping[str, object]) -> list[ChatMessage]:
     """Return a system `prompt`, then today's date and `data` as JSON."""
-    today = _format_day(request.asked_at, request.timezone)
+    today = _format_day(request.question.asked_at, request.question.timezone)
     return compose_prompt(prompt, {"today": today, **data})
 
 
 def _present_entry(entry: ProfileEntry, details: Mapping[str, object], request: MatchRequest) -> PromptEvidence:
     """Convert a profile entry to evidence for a prompt: its line, and any `details`."""
     kind = "constraint" if entry.value.is_hard and not entry.superseded_at else "entry"
+    if entry.id in request.sayable:  # A flag on each would take more tokens.
+        kind = f"open_{kind}"
     fields: dict[str, object] = {kind: mask_text(write_line(entry, request.profile)), **details}
-    return PromptEvidence(() if isinstance(entry.value, Availability) else (entry.id,), fields, entry)
+    return PromptEvidence((entry.id,), fields, entry)
 
 
 def _list_details(entry: ProfileEntry, timezone: str, passages: Sequence[PromptEvidence]) -> dict[str, object]:
@@ -177,7 +156,7 @@ def _present_value_summary(profile: Profile) -> Iterator[PromptEvidence]:
         if statement.origin == "person":
             yield PromptEvidence(ids, {"values_in_own_words": statement.text})
         else:
-            yield PromptEvidence(ids, {"summary_of_values": statement.text}, is_summary=True)
+            yield PromptEvidence(ids, {"summary_of_values": statement.text})
 
 
 def _present_passages(request: MatchRequest, entries: Sequence[ProfileEntry]) -> Iterator[PromptEvidence]:
@@ -209,18 +188,19 @@ def _present_passages(request: MatchRequest, entries: Sequence[ProfileEntry]) ->
 
 
 def _select_comments(request: MatchRequest) -> list[PromptEvidence]:
-    """Return as evidence the person's latest comments in the room that fit the budget, oldest first."""
-    comments = [
-        PromptEvidence((comment.evidence.id,), {"said_in_this_room": comment.evidence.quote}, passage=comment)
-        for comment in reversed(request.comments)
-    ]
+    """Return the person's latest comments in the room that fit the budget, oldest first. Their twin's are none."""
+    person = request.profile.person
+    own = [message for message in request.question.messages if message.person == person and not message.by_twin]
+    comments = [PromptEvidence((), {"said_in_this_room": message.text}) for message in reversed(own)]
     return _take_within(comments, PASSAGE_CHARS)[::-1]
 
 
 def _present_choices(request: MatchRequest, best_first: Sequence[str], budget: float) -> list[PromptEvidence]:
     """Return as evidence those of the choices with these IDs that fit a `budget` of characters, oldest first."""
     precedents = request.profile.precedents
-    fitting = _take_within((_present_choice(id, precedents[id], request.timezone) for id in best_first), budget)
+    fitting = _take_within(
+        (_present_choice(id, precedents[id], request.question.timezone) for id in best_first), budget
+    )
     by_id = {choice.ids[0]: choice for choice in fitting}
     return [by_id[id] for id in precedents if id in by_id]
 
@@ -246,17 +226,19 @@ def _present_choice(id: str, decision: OwnChoice, timezone: str) -> PromptEviden
     return PromptEvidence((id,), fields)
 
 
-def _present_calendar(request: MatchRequest, options: Sequence[MatchOption]) -> Iterator[PromptEvidence]:
-    """Yield as evidence the appointments within twelve hours of any option's time."""
-    zone = load_zone(request.timezone)
-    times = [time for option in options for time in option.candidate.list_times(zone, request.asked_at)]
+def _present_calendar(request: MatchRequest, times: Sequence[Interval]) -> Iterator[PromptEvidence]:
+    """Yield as evidence the appointments on the days of these times."""
+    question = request.question
+    zone = question.zone
+    dates = {(time.start.astimezone(zone).date(), (time.end - _SECOND).astimezone(zone).date()) for time in times}
+    days = [span_days(first, max(first, last), zone) for first, last in dates]
     for known in request.profile.busy:
         busy = known.busy
-        if any(busy.start - _CALENDAR_MARGIN < time.end and time.start < busy.end + _CALENDAR_MARGIN for time in times):
-            start = _format_time(busy.start, request.timezone)
-            end = _format_time(busy.end, request.timezone)
+        if any(busy.start < day.end and day.start < busy.end for day in days):
+            start = _format_time(busy.start, question.timezone)
+            end = _format_time(busy.end, question.timezone)
             title = mask_text(busy.title)[:MAX_QUOTE_CHARS]
-            yield PromptEvidence((), {"appointment": title, "start": start, "end": end})
+            yield PromptEvidence((known.evidence_id,), {"appointment": title, "start": start, "end": end})
 
 
 def _take_within(sources: Iterable[PromptEvidence], budget: float) -> list[PromptEvidence]:

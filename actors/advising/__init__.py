@@ -1,0 +1,1 @@
+"""A twin's recommendations to its own person."""

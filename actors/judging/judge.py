@@ -1,0 +1,204 @@
+"""Judge a draft for one person: gather the evidence, ask the matcher, and check the facts.
+
+Debates, polls, recommendations and conflicts all get their verdicts here.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from itertools import batched
+
+from actors.judging.facts import FactChecker
+from actors.judging.fingerprints import list_known_limits
+from actors.judging.passages import LoadNamespace, retrieve_passages
+from actors.judging.request import MatchRequest, MatchResult, OptionMatcher, Passage, cite_limit
+from actors.judging.verdict import settle_verdicts
+from actors.judging.workload import measure_workload
+from actors.profile.budget import select_entries, sort_by_ranking
+from actors.profile.disclosure import DisclosurePolicy
+from actors.profile.fold import ProfileFold
+from actors.profile.visibility import hide_unused_words
+from actors.selection import EntrySelector, join_searches
+from actors.speaking import word_for_mediator
+from parley.errors import LlmError, LlmFailure
+from parley.iterables import interleave
+from parley.options import MAX_OPTIONS, OptionList, split_lines
+from parley.profile.claims import list_standing, restore_reasons
+from parley.profile.entries import Profile, ProfileEntry
+from parley.records import Evidence
+from parley.rooms.debate import Source
+from parley.rooms.question import RoomQuestion
+from parley.rooms.verdicts import Check, Draft, Response, Verdict
+from parley.system.concurrency import run_scoring
+
+
+def frame_question(question: RoomQuestion, draft: Draft) -> RoomQuestion:
+    """Return the question for which entries and appointments are selected: its lists hold the draft's options."""
+    if set(draft.options) <= set(question.options):
+        return question
+    lists = [OptionList(name="proposal", options=options) for options in batched(draft.options, MAX_OPTIONS)]
+    return question.replace(lists=lists)
+
+
+@dataclass(frozen=True)
+class Judge:
+    """Gives one person's verdicts.
+
+    Attributes:
+        fold: Says which of the person's words are withdrawn.
+        load_namespace: Gives the person's memories. None means that the profile alone is used.
+        selector: Chooses the entries that an LLM is shown. None means all.
+        for_owner: The verdicts are for the person. An LlmError is then raised; otherwise only the facts are checked.
+    """
+
+    matcher: OptionMatcher
+    fold: ProfileFold
+    load_namespace: LoadNamespace | None = None
+    selector: EntrySelector | None = None
+    for_owner: bool = False
+
+    async def judge(self, policy: DisclosurePolicy, question: RoomQuestion, draft: Draft) -> Response:
+        """Answer a room's draft, with a `policy` that was loaded for `frame_question`. The reasons are still in it.
+
+        The person's votes in the room are left out. So a later call repeats the earlier one, and the cache answers it.
+        """
+        profile = _exclude_votes(policy.profile, question.room)
+        response = await self._respond(await self.build_request(profile, question, draft, policy))
+        check = response.check.replace(booking_version=policy.booking_version)
+        entries = _select_for_mediator(policy, check.verdicts) if draft.is_proposal else ()
+        return Response(check=check, struck=response.struck, entries=entries)
+
+    async def check(self, profile: Profile, question: RoomQuestion, draft: Draft) -> Check:
+        """Judge a draft outside a room, by a profile that was selected for `frame_question`."""
+        response = await self._respond(await self.build_request(profile, question, draft))
+        return response.check
+
+    async def _respond(self, request: MatchRequest) -> Response:
+        """Ask the matcher, and settle each verdict."""
+        profile, question, draft = request.profile, request.question, request.draft
+        noes = [listed.options[1] for listed in question.lists if listed.is_motion]
+        options = [option for option in draft.options if option not in noes]
+        checkers = {option.id: FactChecker(profile, question, option) for option in options}
+        open_limits = {id: checker.list_open_limits() for id, checker in checkers.items()}
+        request = request.replace(draft=draft.replace(options=options), open_limits=open_limits)
+
+        result, failure = await self._match(request)
+        verdicts = await run_scoring(settle_verdicts, request, checkers, result)
+        ordered = [verdicts.get(option.id, Verdict(option=option.id)) for option in draft.options]
+        tasks = [task for option in options for task in option.facts.tasks if task.owner is None]
+        check = Check(
+            person=profile.person,
+            verdicts=tuple(ordered),
+            workload=await run_scoring(measure_workload, profile, question, tasks) if tasks else None,
+            known_limits=() if failure else list_known_limits(profile, ordered),
+            llm_failure=failure,
+        )
+        return Response(check=check, struck=tuple(result.struck) if draft.may_strike else ())
+
+    async def _match(self, request: MatchRequest) -> tuple[MatchResult, LlmFailure | None]:
+        """Return what the matcher reads, or why it failed. The open limits are then in doubt, except in a debate."""
+        if not (request.draft.options or request.draft.words):
+            return MatchResult(), None
+        try:
+            return await self.matcher.match(request), None
+        except LlmError as error:
+            if self.for_owner:
+                raise
+            unchecked = {} if request.draft.is_proposal else request.open_limits
+            verdicts = [Verdict(option=id, doubts=tuple(map(cite_limit, limits))) for id, limits in unchecked.items()]
+            return MatchResult(verdicts), error.failure
+
+    async def build_request(
+        self, profile: Profile, question: RoomQuestion, draft: Draft, policy: DisclosurePolicy | None = None
+    ) -> MatchRequest:
+        """Gather the evidence on a draft: the person's passages and entries, and what the project has written."""
+        unused = policy.unused if policy else ()
+        sayable = policy.list_sayable() if policy and draft.may_strike else []
+        texts = [*(line for option in draft.options for line in split_lines(option.text)), *draft.words]
+
+        passages: Sequence[Passage] = ()
+        if self.load_namespace is not None:
+            queries = [question.text, *texts]
+            use = "advice" if self.for_owner else "ballot"
+            passages = await retrieve_passages(
+                self.load_namespace, self.fold, queries, question.asked_at, use=use, unused=unused
+            )
+
+        entries = self.fold.profile.entries
+        elsewhere = [entry for entry in entries if entry.scope.project not in (None, question.project)]
+        request = MatchRequest(
+            profile=hide_unused_words(profile, [*unused, *elsewhere]),
+            question=question,
+            draft=draft,
+            passages=(*_list_cited_posts(policy, question, passages), *passages) if policy else tuple(passages),
+            sayable=frozenset(entry.id for entry in sayable),
+            conversation=tuple(policy.conversation) if policy else (),
+            project_notes=() if policy and policy.is_guest else _list_project_notes(question),
+        )
+        said = [message.text for message in question.messages if message.person != profile.person]
+        return await self._select_evidence(request, [*(texts if draft.is_proposal else ()), *said])
+
+    async def _select_evidence(self, request: MatchRequest, read: Sequence[str]) -> MatchRequest:
+        """Add to a request the entries and choices nearest to its question, and to the other texts that are `read`.
+
+        First come the entries that the twin has cited in the room, and those that update a passage.
+        """
+        if self.selector is None:
+            return request
+
+        question = request.question
+        searches = await self.selector.list_searches(question)
+        updates = [id for passage in request.passages for id in passage.updates]
+        ranking = [*question.cited, *updates, *await self.selector.rank([*searches, *join_searches(read)])]
+
+        profile = request.profile
+        entries = [*_list_superseded(profile, question.cited, updates), *restore_reasons(profile).current]
+        choices = list(sort_by_ranking(profile.precedents, ranking))
+        return request.replace(entries=select_entries(entries, ranking), choices=choices)
+
+
+def _exclude_votes(profile: Profile, room: str) -> Profile:
+    """Return the profile without the person's votes in a room. Their answers about limits stay."""
+    prefix = f"room/{room}#"
+    kept = {id: vote for id, vote in profile.decisions.items() if vote.answer or not vote.subject.startswith(prefix)}
+    return profile.replace(decisions=kept)
+
+
+def _select_for_mediator(policy: DisclosurePolicy, verdicts: Sequence[Verdict]) -> tuple[Source, ...]:
+    """Return the wordings of the entries behind a veto or a low rating that the mediator may read."""
+    cited: set[str] = set()
+    for verdict in verdicts:
+        if verdict.vetoes or verdict.is_against:
+            cited.update(verdict.against, (veto.evidence_id for veto in verdict.vetoes))
+    if policy.mode == "only_vote" or not cited:
+        return ()
+
+    readable = [*policy.list_entries("group"), *policy.list_entries("mediator")]
+    return tuple(word_for_mediator(entry) for entry in readable if entry.id in cited)
+
+
+def _list_superseded(profile: Profile, cited: Sequence[str], updates: Sequence[str]) -> list[ProfileEntry]:
+    """List the entries that a verdict needs although they are not current.
+
+    One that was `cited` may since have been repeated, and one that `updates` a passage may only end a view.
+    """
+    superseded = {entry.id for entry in profile.entries if entry.superseded_at}.intersection(cited)
+    repeated = [entry for entry in list_standing(profile) if entry.id in superseded] if superseded else []
+    endings = [entry for id in updates if (entry := profile.by_id.get(id)) and entry.is_ending]
+    return repeated + endings
+
+
+def _list_cited_posts(policy: DisclosurePolicy, question: RoomQuestion, found: Sequence[Passage]) -> list[Passage]:
+    """Return as passages the person's posts that their position cites, unless the search has `found` them."""
+    cited = [post for post in policy.posts if post.id in question.cited]
+    missed = [post for post in cited if not any(post.text in passage.evidence.quote for passage in found)]
+    return [Passage(evidence=Evidence(id=post.id, source="context", quote=post.text, whose="own")) for post in missed]
+
+
+def _list_project_notes(question: RoomQuestion) -> tuple[str, ...]:
+    """List what the matcher is told of the project: its title and background, then notes and decisions in turn.
+
+    Without a briefing, the notes are those that the question was asked with.
+    """
+    briefing = question.briefing
+    notes = briefing.notes or question.context[::-1]
+    return (*question.context[-1:], *question.background, *interleave([notes, list(briefing.decisions.values())]))

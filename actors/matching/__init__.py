@@ -1,1 +1,0 @@
-"""How options suit one person: hard limits, soft scores and suggestions."""

@@ -1,1 +1,0 @@
-"""How a twin rates options for its person: ballots, checks of a text, conflicts and recommendations."""
