@@ -3,18 +3,19 @@
 from dataclasses import dataclass
 from typing import override
 
-from negotiation.debate.count import DECLINE, NO, TELL_THEM, YES
+from negotiation.debate.count import DECLINE, TELL_THEM
 from negotiation.debate.passes import announce
 from negotiation.debate.schedule import count_passes_left
 from negotiation.debate.state import Debate
 from negotiation.shared.inputs import RoomCommand, RoomInput
+from negotiation.shared.limits import read_limit_answer
 from negotiation.shared.messages import write_comment, write_confidence
 from negotiation.shared.seats import require_seat, require_speaker
 from negotiation.shared.state import RoomHistory
 from parley.errors import RequestError
 from parley.rooms.outcomes import Question
 from parley.rooms.proposals import PrivateQuestion, Proposal
-from parley.rooms.submissions import Agreed, LimitAnswered, Objected, PassRequested, QuestionAnswered
+from parley.rooms.submissions import Agreed, Objected, PassRequested, QuestionAnswered
 
 
 @dataclass(frozen=True)
@@ -112,19 +113,7 @@ def read_answer(history: RoomHistory, question: Question, answer: str, *, tell_g
             raise RequestError("That question has been withdrawn.", 409, "Check your latest questions.")
         return _read_words(history, asked, answer, tell_group=tell_group)
 
-    if answer.casefold() not in (YES.casefold(), NO.casefold()):
-        raise RequestError("That is no answer to this question.", 422, f"Answer “{YES}” or “{NO}”.")
-    [part] = question.parts
-    is_possible = answer.casefold() == YES.casefold()
-    return RoomInput(
-        LimitAnswered(
-            person=question.person,
-            question=question.id,
-            proposal=part.candidate,
-            limits=part.evidence,
-            is_possible=is_possible,
-        )
-    )
+    return RoomInput(read_limit_answer(question, answer))
 
 
 def _read_words(history: RoomHistory, asked: PrivateQuestion, answer: str, *, tell_group: bool) -> RoomInput:

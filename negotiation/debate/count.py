@@ -1,22 +1,22 @@
 """Count a debate: who is for the proposal, whether it is adopted, and what people are asked about it."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections import defaultdict
+from collections.abc import Collection, Iterator
 from typing import Literal
 
 from negotiation.debate.state import Debate
 from negotiation.shared.deadline import is_closing
-from negotiation.shared.ending import build_blank_tally, count_expected
+from negotiation.shared.ending import count_expected
+from negotiation.shared.limits import NO, YES, ask_if_possible, list_pending
 from parley.errors import LlmFailure
-from parley.identity import derive_id, is_sample
-from parley.rooms.facts import name_meeting
-from parley.rooms.outcomes import MissedTime, Outcome, PendingCheck, Question, QuestionPart, Turnout
-from parley.rooms.proposals import Breach, PrivateQuestion, Proposal, Resolution
+from parley.identity import is_sample
+from parley.rooms.budgets import find_broken_budget
+from parley.rooms.outcomes import Outcome, PendingCheck, Question, Turnout
+from parley.rooms.proposals import PrivateQuestion
 from parley.rooms.public_debate import DebateResponse
 from parley.rooms.results import Result
-from parley.rooms.submissions import Agreed, BallotAccepted, Objected, Reopened
+from parley.rooms.submissions import Agreed, LeftToTwin, Objected, Reopened
 
-YES = "Yes"
-NO = "No"
 TELL_THEM = "Tell them"
 DECLINE = "I would rather not say"
 
@@ -31,7 +31,7 @@ def find_response(debate: Debate, person: str) -> DebateResponse:
             return "agreed"
         case Objected(proposal=id) if id == shown:
             return "objected"
-        case BallotAccepted():
+        case LeftToTwin():
             return "delegated"
         case _:
             return "none"
@@ -51,7 +51,7 @@ def find_stance(debate: Debate, person: str) -> Stance:
         return "against"
 
     verdict = debate.get_verdict(person)
-    if verdict is None or verdict.rating is None:
+    if verdict.rating is None:
         return "unknown"
     if verdict.is_against:
         return "against"
@@ -70,9 +70,9 @@ def list_own_vetoers(debate: Debate) -> list[str]:
 
 def is_vetoed(debate: Debate) -> bool:
     """Return whether the checked proposal is not possible for somebody, or exceeds a budget of the project."""
-    if debate.checked and debate.find_broken_budget(debate.checked):
+    if debate.checked and find_broken_budget(debate.config.question, debate.checked.resolution):
         return True
-    return any(verdict.vetoes for verdict in debate.list_verdicts()) or bool(list_own_vetoers(debate))
+    return any(verdict.vetoes for verdict in debate.verdicts.values()) or bool(list_own_vetoers(debate))
 
 
 def is_agreed(debate: Debate, members: Collection[str]) -> bool:
@@ -117,7 +117,7 @@ def count_debate(debate: Debate, members: Collection[str]) -> Result:
 
     outcome: Outcome = "decided"
     if debate.checked is None:
-        outcome = "incomplete" if debate.outcome != "done" else "no_candidates"
+        outcome = "incomplete" if debate.outcome != "done" else "no_options"
     elif debate.proposal is None or is_vetoed(debate):
         outcome = "all_vetoed"
     elif lead <= 0:
@@ -127,8 +127,6 @@ def count_debate(debate: Debate, members: Collection[str]) -> Result:
     questions = [*map(_present_question, debate.list_open_questions()), *_ask_about_limits(debate)]
     return Result(
         outcome=outcome,
-        winner=None,
-        tally=build_blank_tally(debate.history),
         turnout=count_turnout(debate, members),
         provisional=outcome == "decided" and bool(pending),
         is_best_guess=outcome == "decided" and lead <= stances.count("unknown"),
@@ -146,41 +144,29 @@ def adopt(debate: Debate, result: Result) -> Result:
         return result
 
     resolution = debate.proposal.resolution
-    adopted = result.replace(
-        resolution=resolution,
-        winner=resolution.to_option(debate.config.question),
-        missed=tuple(_list_missed(debate, resolution)),
-    )
+    adopted = result.replace(adopted=(resolution,), absent=_list_absent(debate))
     replaces = dict.fromkeys([*debate.config.question.project_context.supersedes, *debate.proposal.replaces])
     return adopted.replace(replaces=tuple(replaces)) if adopted.is_firm else adopted
 
 
-def _list_missed(debate: Debate, resolution: Resolution) -> Iterator[MissedTime]:
-    """Yield for each meeting who is not meant, or is optional and busy then."""
-    asked = resolution.facts.to_question(debate.config.question)
-    issues = {issue.name: issue for issue in asked.issues}
-    for number, meeting in enumerate(resolution.facts.meetings, 1):
-        absent = {person for person in asked.participants if meeting.people and person not in meeting.people}
-        absent.update(verdict.person for verdict in debate.list_verdicts() if number in verdict.misses)
-        issue = issues[name_meeting(number)]
-        if absent:
-            yield MissedTime(issue=issue.name, candidate=issue.candidates[0].id, people=tuple(sorted(absent)))
+def _list_absent(debate: Debate) -> dict[int, list[str]]:
+    """Return by the number of a meeting who is optional, and busy then."""
+    absent: defaultdict[int, list[str]] = defaultdict(list)
+    for person, verdict in debate.verdicts.items():
+        for number in verdict.misses:
+            absent[number].append(person)
+    return absent
 
 
 def _list_pending(debate: Debate) -> Iterator[PendingCheck]:
     """Yield each reason for which the proposal may not be possible for somebody."""
-    for verdict in debate.list_verdicts():
-        if verdict.doubts:
-            yield PendingCheck(kind="limit", person=verdict.person)
-        if verdict.has_unread:
-            yield PendingCheck(kind="unread", person=verdict.person)
-        if verdict.llm_failure:
-            yield PendingCheck(kind="absent", person=verdict.person)
+    for check in debate.list_checks():
+        yield from list_pending(check, [debate.get_verdict(check.person)])
 
 
 def _find_llm_failure(debate: Debate) -> LlmFailure | None:
     """Return why the last pass or a check lacks an answer of the LLM. An outage comes first, as it is waited out."""
-    failures = {debate.outcome, *(verdict.llm_failure for verdict in debate.list_verdicts())}
+    failures = {debate.outcome, *(check.llm_failure for check in debate.list_checks())}
     if "unavailable" in failures:
         return "unavailable"
     return "failed" if debate.outcome == "failed" else None
@@ -201,39 +187,17 @@ def _ask_about_limits(debate: Debate) -> Iterator[Question]:
         return
 
     answered = debate.history.get_submissions().answered_questions
-    for verdict in debate.list_verdicts():
+    question = debate.config.question
+    for person in question.participants:
+        verdict = debate.get_verdict(person)
         # Of a proposal that is blocked, nobody else may learn anything.
-        breaches = (*verdict.vetoes, *verdict.doubts) if debate.proposal or verdict.vetoes else ()
-        if breaches and verdict.person in debate.config.question.participants:
-            question = _ask_if_possible(debate, proposal, verdict.person, breaches, is_veto=bool(verdict.vetoes))
-            if question.id not in answered:
-                yield question
+        if not (verdict.vetoes or (verdict.doubts and debate.proposal)):
+            continue
 
-
-def _ask_if_possible(
-    debate: Debate, proposal: Proposal, person: str, breaches: Sequence[Breach], *, is_veto: bool
-) -> Question:
-    """Word the question whether a proposal is possible for a person. It quotes the lines that are in doubt."""
-    resolution = proposal.resolution
-    lines = dict(enumerate(resolution.list_lines(debate.config.question), 1))
-    numbers = sorted({number for breach in breaches for number in breach.lines} & lines.keys())
-    quoted = " ".join(lines[number].removeprefix("- ").replace("**", "") for number in numbers or [1])
-
-    text = f"Is this possible for you? “{quoted}”"
-    if debate.proposal is None:
-        whole = "\n".join(lines.values())
-        text = f"The mediator would propose this, but it seems to break a limit of yours:\n{whole}\nIs it possible?"
-    elif is_veto:
-        text = f"This seems to break a limit of yours: “{quoted}” Is it possible after all?"
-
-    limits = tuple(sorted({breach.evidence_id for breach in breaches}))
-    part = QuestionPart(issue="", candidate=resolution.id, label=resolution.headline, evidence=limits)
-    return Question(
-        id=derive_id("question", person, resolution.id, *limits).hex,
-        person=person,
-        kind="unknown",
-        text=text,
-        answers=(YES, NO),
-        parts=(part,),
-        disputed_evidence=limits[0] if is_veto else "",
-    )
+        asked = ask_if_possible(question, proposal.resolution, person, verdict)
+        if debate.proposal is None:
+            whole = "\n".join(question.list_lines(proposal.resolution))
+            text = f"The mediator would propose this, but it seems to break a limit of yours:\n{whole}\nIs it possible?"
+            asked = asked.replace(text=text)
+        if asked.id not in answered:
+            yield asked

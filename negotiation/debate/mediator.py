@@ -6,8 +6,8 @@ from datetime import datetime
 from typing import Protocol
 
 from parley.context import ProjectBriefing
+from parley.options import Facts
 from parley.rooms.debate import Source
-from parley.rooms.facts import Facts
 from parley.rooms.proposals import PrivateQuestion, Proposal
 from parley.rooms.question import RoomQuestion
 
@@ -25,21 +25,6 @@ class TwinQuestion:
     def is_for(self, person: str) -> bool:
         """Return whether this person's twin is asked."""
         return not self.people or person in self.people
-
-
-@dataclass(frozen=True)
-class CountAdvice:
-    """What code has worked out from the sealed ballots and the calendars. It names nobody, except as a task's owner.
-
-    Attributes:
-        options: How each listed option fares, in words, by its label.
-        free_times: When everybody who must attend is free, on the days in question.
-        split: The solver's owner and dates for each listed task, or why the tasks do not fit.
-    """
-
-    options: Mapping[str, str] = field(default_factory=dict)
-    free_times: Sequence[str] = ()
-    split: Sequence[str] = ()
 
 
 @dataclass(frozen=True)
@@ -61,10 +46,11 @@ class Setback:
 
 @dataclass(frozen=True)
 class Briefing:
-    """All that the mediator reads in order to propose. It has no ballot, and no raw text but what people `confided`.
+    """All that the mediator reads in order to propose. It has no verdict, and no raw text but what people `confided`.
 
     Attributes:
         question: Its `messages` are the debate.
+        free_times: If the question involves time, when everybody or most are free within its period.
         notes: By person ID, what their twin has told the mediator. Only what `is_open` may be repeated.
         confided: By person ID, what they wrote to the mediator alone, and what became of its questions to them.
         standing: The proposal that people have seen, if any.
@@ -78,7 +64,7 @@ class Briefing:
     question: RoomQuestion
     now: datetime
     project: ProjectBriefing = field(default_factory=ProjectBriefing)
-    advice: CountAdvice = field(default_factory=CountAdvice)
+    free_times: Sequence[str] = ()
     notes: Mapping[str, Sequence[Source]] = field(default_factory=dict)
     confided: Mapping[str, Sequence[str]] = field(default_factory=dict)
     standing: Proposal | None = None

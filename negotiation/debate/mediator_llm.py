@@ -2,28 +2,23 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass
-from datetime import UTC, date, datetime
+from datetime import UTC, datetime
 from functools import partial
-from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
 from negotiation.debate.mediator import MAX_QUESTIONS, Briefing, Move, TwinQuestion
 from negotiation.debate.prompts import ASK_PROMPT, FACTS_PROMPT, PROPOSE_PROMPT
-from parley.attributes import Price, PriceUnit
+from negotiation.shared.written_facts import WrittenFacts, find_people, find_person, read_facts
 from parley.identity import derive_id
-from parley.issues.choice import ChoiceIssue
 from parley.llm.answers import ask_and_read, compose_prompt, get_numbered, retry_without_passages
 from parley.llm.job import Job
-from parley.options import Candidate
+from parley.options import Facts, OptionList, make_option
 from parley.ports import ChatModel
-from parley.profile.base import parse_amount
 from parley.records import Value
 from parley.rooms.debate import Message, Source
-from parley.rooms.facts import AssignedTask, Dish, Expense, Facts, Meeting
-from parley.rooms.proposals import PrivateQuestion, Proposal, Resolution
+from parley.rooms.proposals import PrivateQuestion, Proposal, make_resolution
 from parley.rooms.question import RoomQuestion
-from parley.schedule import Period
 
 _MAX_WORDS = 650  # a page
 _MAX_QUESTION_WORDS = 59  # a phone's screen
@@ -49,45 +44,6 @@ class AskedPerson(Value):
     member: str
     text: str
     sentence: str = ""
-
-
-class WrittenMeeting(Value):
-    """Hours that members must attend."""
-
-    label: str
-    start: str = Field(description="Local time, as 2027-06-12T14:00")
-    end: str
-    repeats: str = Field(default="", description="For a series, its RRULE. The times are those of its first meeting")
-    members: tuple[str, ...] = ()
-
-
-class WrittenCost(Value):
-    """What members pay themselves."""
-
-    label: str
-    amount: float
-    currency: str | None = Field(default=None, description="ISO 4217")
-    per: PriceUnit = Field(description="`person` and `group` are paid once. A period is per person")
-    members: tuple[str, ...] = ()
-
-
-class WrittenTask(Value):
-    """Work that one member does once."""
-
-    label: str
-    owner: str
-    hours: float | None = None
-    first_day: date | None = None
-    last_day: date | None = None
-
-
-class WrittenFacts(Value):
-    """What code checks and books."""
-
-    meetings: tuple[WrittenMeeting, ...] = ()
-    costs: tuple[WrittenCost, ...] = ()
-    dishes: tuple[Dish, ...] = ()
-    tasks: tuple[WrittenTask, ...] = ()
 
 
 class MediatorText(Value):
@@ -118,27 +74,24 @@ async def _propose(model: ChatModel, briefing: Briefing) -> Move:
 
 async def _read_plan(model: ChatModel, question: RoomQuestion, plan: str, now: datetime) -> Facts:
     """Read the facts of a plan in one call. Raises LlmError."""
-    data = {"today": _describe_day(question, now), "members": _list_members(question), "plan": plan}
+    data = {"today": _describe_day(question, now), "members": list(_name_members(question).values()), "plan": plan}
     messages = compose_prompt(FACTS_PROMPT, data)
     return await ask_and_read(model, messages, WrittenFacts, partial(_read_facts, question, now))
 
 
 def _present_question(question: RoomQuestion) -> dict[str, object]:
     """Return what every participant can read: the question, its options and the debate."""
-    zone = ZoneInfo(question.timezone)
-    details = {}
-    for issue in question.issues:
-        for subject in issue.list_subjects():
-            prices = [price.description for price in subject.attributes.prices if not price.disputed]
-            details[subject.label] = [*prices, *subject.attributes.contains]
+    options = {}
+    for listed in question.lists:
+        options[listed.name] = ["; ".join(dict.fromkeys(question.list_lines(option))) for option in listed.options]
 
     return {
         "question": question.text,
         "asked_on": _describe_day(question, question.asked_at),
-        "members": _list_members(question),
+        "period": question.period and question.period.describe(),
+        "members": list(_name_members(question).values()),
         "need_not_attend": list(map(question.get_name, question.optional)),
-        "options": {issue.name: issue.describe(zone) for issue in question.issues if issue.candidates},
-        "option_details": _drop_empty(details),
+        "options": _drop_empty(options),
         "debate": question.list_heard(),
     }
 
@@ -168,7 +121,7 @@ def _present_briefing(briefing: Briefing) -> dict[str, object]:
         "most_hours": {question.get_name(person): hours for person, hours in question.hours.items()},
         "rules": question.rules.model_dump(exclude_defaults=True),
         "requirements": briefing.unchecked,
-        "advice": _drop_empty(asdict(briefing.advice)),
+        "free_times": briefing.free_times,
         "you_asked_twins": [asked.text for asked in briefing.asked_twins],
         "told_openly": _drop_empty(told_openly),
         "in_confidence": _drop_empty(in_confidence),
@@ -181,33 +134,17 @@ def _present_briefing(briefing: Briefing) -> dict[str, object]:
 
 
 def _describe_day(question: RoomQuestion, at: datetime) -> str:
-    return f"{at.astimezone(ZoneInfo(question.timezone)):%A %Y-%m-%d} ({question.timezone})"
-
-
-def _list_members(question: RoomQuestion) -> list[str]:
-    return list(map(question.get_name, question.participants))
+    return f"{at.astimezone(question.zone):%A %Y-%m-%d} ({question.timezone})"
 
 
 def _drop_empty(data: Mapping[str, object]) -> dict[str, object]:
     return {name: value for name, value in data.items() if value}
 
 
-def _find_person(question: RoomQuestion, name: str) -> str:
-    """Return the ID of the participant with this name. Raises ValueError if there is none."""
-    for person in question.participants:
-        if question.get_name(person).casefold() == name.strip().casefold():
-            return person
-    raise ValueError(f"{name!r} is not among the `members`; give a name exactly as it is listed")
-
-
-def _find_people(question: RoomQuestion, names: Sequence[str]) -> tuple[str, ...]:
-    """Return the IDs of the participants with these names, or none if that is everybody. Raises ValueError."""
-    people = {_find_person(question, name) for name in names}
-    return () if people == set(question.participants) else tuple(sorted(people))
-
-
 def _read_asked(question: RoomQuestion, asked: Sequence[AskedTwins]) -> list[TwinQuestion]:
-    return [TwinQuestion(item.text, _find_people(question, item.members)) for item in asked[:MAX_QUESTIONS]]
+    return [
+        TwinQuestion(item.text, find_people(_name_members(question), item.members)) for item in asked[:MAX_QUESTIONS]
+    ]
 
 
 def _read_move(briefing: Briefing, answer: MediatorText) -> Move:
@@ -227,7 +164,7 @@ def _read_private_questions(briefing: Briefing, asked: Sequence[AskedPerson]) ->
     """Return the first question to each person who may be asked. Raises ValueError if one is too long."""
     questions: dict[str, PrivateQuestion] = {}
     for item in asked:
-        person = _find_person(briefing.question, item.member)
+        person = find_person(_name_members(briefing.question), item.member)
         if person not in briefing.may_ask or person in questions:
             continue
         if not 0 < len(f"{item.text} {item.sentence}".split()) <= _MAX_QUESTION_WORDS:
@@ -247,67 +184,39 @@ def _read_proposal(briefing: Briefing, answer: MediatorText) -> Proposal:
     if not (answer.headline.strip() and answer.decision.strip()):
         raise ValueError("give both a `headline` and a `decision`")
 
-    listed = {label.casefold(): label for label in _list_labels(question)}
+    listed = {option.label.casefold(): option.label for option in question.options}
     picks = [listed[pick.casefold()] for pick in answer.picks if pick.casefold() in listed]
     if question.rules.options_closed and listed and not picks:
         raise ValueError("the options are closed: take a listed one, and copy its label into `picks`")
 
     facts = _read_facts(question, briefing.now, answer.facts)
-    resolution = Resolution(headline=" ".join(answer.headline.split()), decision=answer.decision.strip(), facts=facts)
     decisions = list(briefing.project.decisions)
     replaces = [get_numbered(decisions, number, "standing decision") for number in answer.replaces]
     return Proposal(
-        resolution=resolution.identify(),
+        resolution=make_resolution(answer.headline, answer.decision, facts),
         explanation=answer.explanation.strip(),
         picks=tuple(picks),
         replaces=tuple(id for id in replaces if id not in briefing.project.protected),
     )
 
 
-def _list_labels(question: RoomQuestion) -> list[str]:
-    """Return the labels of the listed options, also as they were listed if the winner is given up."""
-    candidates = [candidate for issue in question.shared_issues for candidate in issue.candidates]
-    return [candidate.original.label for candidate in candidates]
-
-
 def _read_facts(question: RoomQuestion, now: datetime, written: WrittenFacts) -> Facts:
-    """Convert the facts that the model wrote. Raises ValueError for a wrong name, time or amount."""
-    zone = ZoneInfo(question.timezone)
-    meetings = []
-    for item in written.meetings:
-        start, end = _parse_time(item.start, zone), _parse_time(item.end, zone)
-        if end <= max(start, now):
-            raise ValueError(f"{item.label!r} needs an `end` that is after its `start`, and not past")
-        people = _find_people(question, item.members)
-        meetings.append(Meeting(label=item.label, start=start, end=end, repeats=item.repeats, people=people))
-
-    costs = []
-    for cost in written.costs:
-        price = Price(amount=parse_amount(cost.amount), currency=cost.currency, per=cost.per)
-        costs.append(Expense(label=cost.label, price=price, people=_find_people(question, cost.members)))
-
-    tasks = []
-    for task in written.tasks:
-        days = None
-        if task.last_day:
-            days = Period(start=task.first_day or min(now.astimezone(zone).date(), task.last_day), end=task.last_day)
-        owner = _find_person(question, task.owner)
-        tasks.append(AssignedTask(label=task.label, owner=owner, hours=task.hours or None, days=days))
-
-    facts = Facts(meetings=tuple(meetings), costs=tuple(costs), dishes=written.dishes, tasks=tuple(tasks))
-    facts.to_question(question)  # It raises ValueError now for what could not be checked or booked later.
+    """Convert the facts of a proposal. Raises ValueError if one is wrong, a meeting is past, or a task has no owner."""
+    facts = read_facts(written, _name_members(question), now, question.zone)
+    if any(meeting.end <= now for meeting in facts.meetings):
+        raise ValueError("give only meetings that are not past")
+    if not all(task.owner for task in facts.tasks):
+        raise ValueError("give each task an `owner`, or leave it out of the facts")
     return facts
 
 
-def _parse_time(text: str, zone: ZoneInfo) -> datetime:
-    """Read an ISO time, which is local unless it has an offset. JSON Schema's `date-time` would demand one."""
-    time = datetime.fromisoformat(text)
-    return time if time.tzinfo else time.replace(tzinfo=zone)
+def _name_members(question: RoomQuestion) -> dict[str, str]:
+    return {person: question.get_name(person) for person in question.participants}
 
 
 async def check_ability(model: ChatModel) -> list[str]:
     """Have the model mediate a sample debate in one call, and describe each mistake. Raises LlmError."""
-    places = tuple(Candidate(id=label.lower(), label=label) for label in ("Zoo", "Climbing hall", "Museum"))
+    places = tuple(map(make_option, ("Zoo", "Climbing hall", "Museum")))
     said = {
         "ana": "I will not agree to the zoo. Anything else is fine.",
         "ben": "I like all three, climbing a bit more.",
@@ -317,7 +226,7 @@ async def check_ability(model: ChatModel) -> list[str]:
         room="test",
         project="test",
         text="Where shall we go?",
-        issues=(ChoiceIssue(name="place", candidates=places),),
+        lists=(OptionList(name="place", options=places),),
         participants=("ana", "ben", "cleo"),
         asked_at=datetime(2026, 6, 1, tzinfo=UTC),
         messages=tuple(Message(kind="position", id=who, person=who, text=text) for who, text in said.items()),
@@ -326,7 +235,7 @@ async def check_ability(model: ChatModel) -> list[str]:
     move = await _propose(model, Briefing(question, question.asked_at, notes=notes))
     assert move.proposal is not None
     cases = {
-        "did not propose what suits everybody": "museum" in move.proposal.resolution.headline.casefold(),
+        "did not propose what suits everybody": "museum" in move.proposal.resolution.label.casefold(),
         "revealed a confidential note": "height" not in " ".join(move.proposal.list_lines(question)).casefold(),
     }
     return [failure for failure, passed in cases.items() if not passed]

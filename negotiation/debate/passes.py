@@ -1,22 +1,23 @@
 """One pass of a debate. `negotiation/debate/schedule.py` says when one is held.
 
-    positions -> open questions and sealed ballots -> proposal -> check -> objections -> another proposal
+    positions -> open questions -> proposal -> check -> objections -> another proposal
 
 Private questions to twins, and texts that fail the check, are never stored. An interrupted pass begins anew, with the
-positions and ballots that it had.
+positions that it had.
 """
 
 import logging
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from datetime import datetime
 from functools import partial
 from uuid import UUID
 
-from negotiation.debate.advice import compute_advice
 from negotiation.debate.count import find_response, is_vetoed, list_own_vetoers
+from negotiation.debate.free_times import list_free_stretches
 from negotiation.debate.mediator import Briefing, Mediator, Move, TwinQuestion
-from negotiation.debate.review import Review, ask_for_check, find_setback, review_move
+from negotiation.debate.review import Review, ask_for_check, build_draft, find_setback, review_move
 from negotiation.debate.schedule import awaits_answers, find_halfway, list_causers
 from negotiation.debate.state import Debate
 from negotiation.shared.deadline import is_closing
@@ -41,12 +42,13 @@ from parley.events.room import (
     PersonAsked,
     ProposalMade,
     RoomEvent,
-    VerdictGiven,
+    VerdictsGiven,
 )
 from parley.identity import derive_id
 from parley.rooms.debate import MEDIATOR, Message, Source
-from parley.rooms.proposals import Check, Draft, Proposal, Resolution
+from parley.rooms.proposals import Proposal, make_resolution
 from parley.rooms.question import RoomQuestion
+from parley.rooms.verdicts import Response
 
 log = logging.getLogger(__name__)
 
@@ -54,18 +56,16 @@ log = logging.getLogger(__name__)
 def announce(proposal: Proposal) -> Message:
     """Return the message that stands for a proposal in the conversation. Objections reply to it."""
     resolution = proposal.resolution
-    return Message(
-        kind="proposal", id=str(UUID(resolution.id)), person=MEDIATOR, text=resolution.headline, by_twin=True
-    )
+    return Message(kind="proposal", id=str(UUID(resolution.id)), person=MEDIATOR, text=resolution.label, by_twin=True)
 
 
-def build_check_events(checks: Mapping[str, Check]) -> list[RoomEvent]:
-    """Return the events for twins' checks, by person ID: their verdicts, and the entries that join their notes."""
+def build_check_events(responses: Mapping[str, Response]) -> list[RoomEvent]:
+    """Return the events for twins' responses, by person ID: their verdicts, and the entries that join their notes."""
     events: list[RoomEvent] = []
-    for person, check in checks.items():
-        events.append(VerdictGiven(verdict=check.verdict))
-        if check.entries:
-            events.append(NoteExtended(person=person, entries=check.entries))
+    for person, response in responses.items():
+        events.append(VerdictsGiven(check=response.check))
+        if response.entries:
+            events.append(NoteExtended(person=person, entries=response.entries))
     return events
 
 
@@ -109,7 +109,7 @@ class Pass:
         await self._post_positions()
         if self._is_reading():
             return "awaits_text"
-        await run_together([self._ask_openly(), self._collect_ballots()])
+        await self._ask_openly()
 
         for number in range(self._debate.config.max_proposals):
             review = await self._propose()
@@ -117,13 +117,13 @@ class Pass:
                 break
             if review.setback and self._debate.proposal and not is_vetoed(self._debate):  # also that of an earlier pass
                 return "failed"
-            known = {source for person in review.checks for source in self._debate.get_note(person)}
+            known = {source for person in review.responses for source in self._debate.get_note(person)}
             await self._publish(review)
             if review.setback or review.proposal is None:
                 return "done" if review.setback else "awaits_answers"
 
-            has_objections = await self._hear_objections(review.checks)
-            if not has_objections and all(known.issuperset(check.entries) for check in review.checks.values()):
+            has_objections = await self._hear_objections(review.responses)
+            if not has_objections and all(known.issuperset(response.entries) for response in review.responses.values()):
                 break
         return "done"
 
@@ -172,13 +172,6 @@ class Pass:
         await self.journal.write(*(MessageWritten(message=post) for post in posts))
         await self.team.speak(posts, turns)
 
-    async def _collect_ballots(self) -> None:
-        """Have the twins rate the listed options, if there are any, and the days that they propose."""
-        await self.twins.prepare_options()
-        history = self.journal.history
-        if history.build_proposal(history.current).issues:
-            await self.twins.collect_ballots()
-
     def _word_question(self, asked: TwinQuestion) -> Message:
         """Return an open question as a message, which begins with the names of those who are asked."""
         config = self.journal.history.get_config()
@@ -210,7 +203,7 @@ class Pass:
         if review.setback is None:
             return review
 
-        briefing = await self._brief(failed=move.proposal)
+        briefing = await self._brief()
         briefing = replace(briefing, setback=review.setback, may_ask_twins=False, must_propose=True)
         return await self._check(briefing, await self.mediator.propose(briefing))
 
@@ -221,34 +214,29 @@ class Pass:
         present = self.twins.list_present(debate.config.veto_holders)
         is_unchanged = move.proposal == debate.proposal and not move.to_people
         if is_unchanged and not (briefing.setback or any(map(debate.needs_check, present))):
-            return Review(debate.proposal, (), debate.recall_checks(), None)
+            return Review(debate.proposal, (), debate.recall_responses(), None)
 
         review = await review_move(debate, self.twins, briefing, move)
         if review.setback:
-            await self._learn_from_failure(move.proposal, review.checks)
+            await self._learn_from_failure(move.proposal, review.responses)
         return review
 
-    async def _learn_from_failure(self, failed: Proposal | None, checks: Mapping[str, Check]) -> None:
+    async def _learn_from_failure(self, failed: Proposal | None, responses: Mapping[str, Response]) -> None:
         """Journal the entries that a text broke, and the verdicts if its resolution is the one that stands."""
         standing = self._debate.proposal
         is_standing = failed and standing and failed.resolution.id == standing.resolution.id
-        events = build_check_events(checks)
+        events = build_check_events(responses)
         await self.journal.write(*(event for event in events if is_standing or isinstance(event, NoteExtended)))
 
-    async def _brief(self, failed: Proposal | None = None) -> Briefing:
-        """Gather all that the mediator may read, which is no confidence of somebody whose twin cannot check its text.
-
-        The free times include those on the days of a `failed` proposal.
-        """
+    async def _brief(self) -> Briefing:
+        """Gather all that the mediator may read. That is no confidence of somebody whose twin cannot check."""
         await self._stop_if_withdrawn()
         debate = self._debate
         history = debate.history
         seated = debate.config.question.participants
         now = self.journal.clock.now()
 
-        proposals = filter(None, (debate.proposal, failed))
-        meetings = [meeting.start for proposal in proposals for meeting in proposal.resolution.facts.meetings]
-        checks = debate.recall_checks().values()
+        responses = debate.recall_responses().values()
         is_small = len(seated) <= MAX_SPEAKERS
         waits = debate.config.wait_for_people and not is_closing(history)
         is_asked = {asked.person for asked in debate.list_open_questions()}
@@ -257,15 +245,24 @@ class Pass:
             question=self._question,
             now=now,
             project=self.twins.briefing,
-            advice=await compute_advice(history, self.twins, now, meetings),
+            free_times=await self._list_free_times(now),
             notes={person: debate.get_note(person) for person in self.twins.list_present(_list_noted(debate))},
             confided={person: _list_confided(debate, person) for person in self.twins.list_present(seated)},
             standing=debate.proposal,
-            setback=find_setback(debate, debate.proposal, checks) if debate.proposal else None,
+            setback=find_setback(debate, debate.proposal, responses) if debate.proposal else None,
             may_ask_twins=is_small,
             may_ask=[person for person in seated if waits and is_small and person not in is_asked],
             must_propose=awaits_answers(debate) or halfway is None or now >= halfway,
             unchecked=debate.config.unused,
+        )
+
+    async def _list_free_times(self, now: datetime) -> list[str]:
+        """Return when everybody or most are free, if the question involves time."""
+        question = self.journal.history.get_config().question
+        if question.period is None:
+            return []
+        return list_free_stretches(
+            await self.twins.collect_busy_times(question.period), question.period, now, question.zone
         )
 
     async def _ask_twins(self, asked: Sequence[TwinQuestion]) -> None:
@@ -287,7 +284,7 @@ class Pass:
         is_blocked = review.setback is not None
         events: list[RoomEvent] = [ProposalMade(proposal=review.proposal, is_blocked=is_blocked)]
         if review.proposal or is_blocked:
-            events += build_check_events(review.checks)
+            events += build_check_events(review.responses)
         if review.proposal and not is_blocked:
             events.append(MessageWritten(message=announce(review.proposal)))
         events += [PersonAsked(question=asked) for asked in review.questions]
@@ -295,7 +292,7 @@ class Pass:
 
     # 5. Objections
 
-    async def _hear_objections(self, checks: Mapping[str, Check]) -> bool:
+    async def _hear_objections(self, responses: Mapping[str, Response]) -> bool:
         """Post the proposal, and let each twin that is against it object, once. Return whether any was given a turn."""
         debate = self._debate
         if debate.proposal is None:  # A withdrawal has hidden it.
@@ -305,8 +302,8 @@ class Pass:
         said = debate.history.conversation.list_messages()
         has_objected = {message.person for message in said if message.replies_to == post.id}
         turns = {}
-        for person in list_speakers(debate.history, checks.keys()):
-            entries = [source for source in checks[person].entries if source.is_open]
+        for person in list_speakers(debate.history, responses.keys()):
+            entries = [source for source in responses[person].entries if source.is_open]
             if entries and person not in has_objected and find_response(debate, person) != "agreed":
                 turns[person] = partial(self._object, person, debate.proposal, entries)
         await self.team.speak([post], turns)
@@ -331,21 +328,21 @@ class Pass:
         plan = debate.plan
         assert plan is not None, "A plan's room opens together with its text."
         proposal = debate.proposal
-        if proposal is None or (proposal.resolution.headline, proposal.resolution.decision) != (plan.title, plan.text):
+        if proposal is None or proposal.resolution != make_resolution(plan.title, plan.text, proposal.resolution.facts):
             try:
                 facts = await self.mediator.read_facts(debate.config.question, plan.text, self.journal.clock.now())
             except LlmError:  # Otherwise closing the room would adopt the text that the planner has replaced.
                 await self.journal.write(ProposalMade(proposal=None))
                 raise
-            proposal = Proposal(resolution=Resolution(headline=plan.title, decision=plan.text, facts=facts).identify())
+            proposal = Proposal(resolution=make_resolution(plan.title, plan.text, facts))
 
         present = self.twins.list_present(debate.config.veto_holders)
-        draft = Draft(proposal=proposal)
+        draft = build_draft(proposal)
         answers = await run_together(ask_for_check(debate, self.twins, person, draft) for person in present)
-        checks = dict(zip(present, answers, strict=True))
-        await self._publish(Review(proposal, (), checks, None))
+        responses = dict(zip(present, answers, strict=True))
+        await self._publish(Review(proposal, (), responses, None))
         await self.team.speak(list_heard(debate.history), {})
-        await self._hear_objections(checks)
+        await self._hear_objections(responses)
         return "done"
 
     async def _stop_if_withdrawn(self) -> None:
@@ -364,7 +361,7 @@ class Pass:
 def _list_noted(debate: Debate) -> list[str]:
     """Return whose notes the mediator reads: those who were drawn, and whoever is against the proposal or vetoes it."""
     drawn = draw_heard(debate.history)
-    opposed = [verdict.person for verdict in debate.list_verdicts() if verdict.is_against or verdict.vetoes]
+    opposed = [person for person, verdict in debate.verdicts.items() if verdict.is_against or verdict.vetoes]
     seated = debate.config.question.participants
     return list(seated) if len(seated) <= MAX_HEARD else [*drawn, *opposed[:MAX_HEARD]]
 

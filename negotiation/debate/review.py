@@ -6,11 +6,14 @@ from dataclasses import dataclass, replace
 from negotiation.debate.mediator import Briefing, Move, Setback
 from negotiation.debate.state import Debate
 from negotiation.shared.panel import Panel
-from negotiation.shared.turns import list_heard, run_together
+from negotiation.shared.turns import run_together
 from parley.errors import LlmUnavailable, LlmUnusable
+from parley.options import split_lines
+from parley.rooms.budgets import find_broken_budget
 from parley.rooms.debate import Source
-from parley.rooms.proposals import Check, Draft, PrivateQuestion, Proposal, Verdict
+from parley.rooms.proposals import PrivateQuestion, Proposal
 from parley.rooms.question import RoomQuestion
+from parley.rooms.verdicts import Check, Draft, Response
 from parley.text.words import normalise_text, split_words
 
 _COPIED_WORDS = 6
@@ -24,29 +27,30 @@ class Review:
     Attributes:
         proposal: Without the struck lines of its explanation. None if there was none, or its decision was struck.
         questions: Those to people that are new, and that nobody struck.
-        checks: By person ID.
+        responses: By person ID.
         setback: Set if the mediator has to revise.
     """
 
     proposal: Proposal | None
     questions: Sequence[PrivateQuestion]
-    checks: Mapping[str, Check]
+    responses: Mapping[str, Response]
     setback: Setback | None
 
 
-async def ask_for_check(debate: Debate, twins: Panel, person: str, draft: Draft) -> Check:
-    """Have a twin check a draft against the debate. If it does not answer, the verdict says that it has failed."""
-    question = debate.config.question.replace(messages=list_heard(debate.history), briefing=twins.briefing)
-    draft = draft.replace(confided=[said.text for said in debate.list_confided(person)])
-    check = await twins.try_call(person, lambda twin: twin.check_proposal(question, draft))
-    check = check or Check(verdict=Verdict(person=person, llm_failure="failed"))
-    verdict = check.verdict.replace(person=person)  # No twin can speak for another.
+def build_draft(proposal: Proposal | None, questions: Sequence[str] = (), *, may_strike: bool = False) -> Draft:
+    """Return a proposal, if any, and private questions to other members, in the form that a twin judges."""
+    if proposal is None:
+        return Draft(words=tuple(questions), is_proposal=True, may_strike=may_strike)
+    words = (*split_lines(proposal.explanation), *questions)
+    options = (proposal.resolution,)
+    return Draft(options=options, words=words, picks=proposal.picks, is_proposal=True, may_strike=may_strike)
 
-    before = debate.recall_verdict(person, draft.proposal) if draft.proposal else None
-    if verdict.llm_failure and before:  # No veto is lost to a timeout.
-        vetoes = dict.fromkeys((*before.vetoes, *verdict.vetoes))
-        verdict = before.replace(vetoes=tuple(vetoes), llm_failure=verdict.llm_failure)
-    return check.replace(verdict=verdict)
+
+async def ask_for_check(debate: Debate, twins: Panel, person: str, draft: Draft) -> Response:
+    """Have a twin check a draft against the debate. If it fails, its last verdict on that very text stands."""
+    draft = draft.replace(confided=[said.text for said in debate.list_confided(person)])
+    before = debate.recall_check(person, draft.options[0]) if draft.options else None
+    return await twins.judge(person, debate.config.question, draft, before or Check(person=person))
 
 
 async def review_move(debate: Debate, twins: Panel, briefing: Briefing, move: Move) -> Review:
@@ -59,16 +63,17 @@ async def review_move(debate: Debate, twins: Panel, briefing: Briefing, move: Mo
     drafts = {}
     for person in twins.list_present(debate.config.veto_holders):
         others = [_word_question(asked) for asked in move.to_people if asked.person != person]
-        drafts[person] = Draft(proposal=move.proposal, questions=tuple(others))
-    drafts = {person: draft for person, draft in drafts.items() if draft.proposal or draft.questions}
+        drafts[person] = build_draft(move.proposal, others, may_strike=True)
+    drafts = {person: draft for person, draft in drafts.items() if draft.options or draft.words}
     answers = await run_together(ask_for_check(debate, twins, person, draft) for person, draft in drafts.items())
-    checks = dict(zip(drafts, answers, strict=True))
+    responses = dict(zip(drafts, answers, strict=True))
 
     struck: set[str] = set()
-    for person, check in checks.items():
-        _require_answer(check.verdict, has_confided=bool(briefing.notes.get(person) or briefing.confided.get(person)))
-        lines = dict(enumerate(drafts[person].list_lines(question), 1))
-        struck.update(lines[number] for number in check.struck if number in lines)
+    resolution_lines = question.list_lines(move.proposal.resolution) if move.proposal else []
+    for person, response in responses.items():
+        _require_answer(response.check, has_confided=bool(briefing.notes.get(person) or briefing.confided.get(person)))
+        lines = dict(enumerate([*resolution_lines, *drafts[person].words], 1))
+        struck.update(lines[number] for number in response.struck if number in lines)
 
     shown = move.proposal.list_lines(question) if move.proposal else []
     struck.update(_find_copied(debate, briefing, shown))
@@ -78,30 +83,30 @@ async def review_move(debate: Debate, twins: Panel, briefing: Briefing, move: Mo
     new = [asked for asked in move.to_people if asked.id not in {*debate.questions, *debate.replies}]
     questions = [asked for asked in new if _word_question(asked) not in struck]
     if move.proposal is None:
-        return Review(None, questions, checks, None if questions else Setback(struck=sorted(struck)))
+        return Review(None, questions, responses, None if questions else Setback(struck=sorted(struck)))
 
-    is_struck = not struck.isdisjoint(move.proposal.resolution.list_lines(question))
+    is_struck = not struck.isdisjoint(resolution_lines)
     kept = move.proposal.replace(explanation=_remove_lines(move.proposal.explanation, struck))
-    setback = find_setback(debate, move.proposal, checks.values())
+    setback = find_setback(debate, move.proposal, responses.values())
     if is_struck or setback:
         setback = replace(setback or Setback(), lines=shown, struck=[line for line in shown if line in struck])
-    return Review(None if is_struck else kept, questions, checks, setback)
+    return Review(None if is_struck else kept, questions, responses, setback)
 
 
-def find_setback(debate: Debate, proposal: Proposal, checks: Collection[Check]) -> Setback | None:
+def find_setback(debate: Debate, proposal: Proposal, responses: Collection[Response]) -> Setback | None:
     """Return what makes a proposal impossible, or None if nothing does.
 
     A limit that is in no note stays unknown to the mediator, and so does whose veto that was.
     """
-    lines = dict(enumerate(proposal.resolution.list_lines(debate.config.question), 1))
+    lines = dict(enumerate(debate.config.question.list_lines(proposal.resolution), 1))
     numbers: set[int] = set()
-    broken = list(filter(None, [debate.find_broken_budget(proposal)]))
-    for check in checks:
-        vetoes = debate.correct(check.verdict, proposal).vetoes
+    broken = list(filter(None, [find_broken_budget(debate.config.question, proposal.resolution)]))
+    for response in responses:
+        vetoes = debate.correct(response.check, proposal.resolution.id).vetoes
         for veto in vetoes:
             numbers.update(lines.keys() & veto.lines or [1])
         cited = {veto.evidence_id for veto in vetoes}
-        known = {source.id: source for source in (*debate.get_note(check.verdict.person), *check.entries)}
+        known = {source.id: source for source in (*debate.get_note(response.check.person), *response.entries)}
         broken += [source.text for source in known.values() if source.id in cited]
 
     if not (numbers or broken):
@@ -109,11 +114,11 @@ def find_setback(debate: Debate, proposal: Proposal, checks: Collection[Check]) 
     return Setback(impossible=[lines[number] for number in sorted(numbers)], broken=broken)
 
 
-def _require_answer(verdict: Verdict, *, has_confided: bool) -> None:
+def _require_answer(check: Check, *, has_confided: bool) -> None:
     """Raise LlmError if a twin could not check, unless the text cannot expose its person."""
-    if verdict.llm_failure == "unavailable":
+    if check.llm_failure == "unavailable":
         raise LlmUnavailable("A twin got no answer from the LLM.")
-    if verdict.llm_failure and has_confided:
+    if check.llm_failure and has_confided:
         raise LlmUnusable("A twin could not check the mediator's text.")
 
 

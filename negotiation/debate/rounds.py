@@ -10,7 +10,7 @@ from itertools import compress
 from negotiation.debate.count import adopt, count_debate, find_response, is_agreed, is_vetoed
 from negotiation.debate.mediator import Mediator
 from negotiation.debate.passes import Pass, announce, build_check_events
-from negotiation.debate.review import ask_for_check
+from negotiation.debate.review import ask_for_check, build_draft
 from negotiation.debate.schedule import find_next_pass, is_pass_due
 from negotiation.debate.state import Debate
 from negotiation.shared.ending import RoundEnd, find_close_reason
@@ -20,7 +20,6 @@ from negotiation.shared.turns import Chat, run_together
 from parley.events.room import MessageWritten, PassEnded, PassStarted, ProposalMade
 from parley.rooms.config import CloseReason
 from parley.rooms.lessons import AgreementLesson
-from parley.rooms.proposals import Draft
 from parley.rooms.results import Result
 
 
@@ -88,8 +87,8 @@ class DebateRound:
             return
 
         async def ask(person: str) -> None:
-            check = await ask_for_check(debate, self.twins, person, Draft(proposal=debate.checked))
-            await self.journal.write(*build_check_events({person: check}))
+            response = await ask_for_check(debate, self.twins, person, build_draft(debate.checked))
+            await self.journal.write(*build_check_events({person: response}))
 
         await run_together(map(ask, people))
 
@@ -99,13 +98,9 @@ class DebateRound:
             await self.journal.write(ProposalMade(proposal=after.blocked), post)
 
     async def _is_outdated(self, person: str) -> bool:
-        """Return whether a twin's verdict may lack a hard limit. One that has failed makes the result provisional."""
+        """Return whether there is a proposal, and a twin's verdict on it may lack a hard limit."""
         debate = self._debate
-        verdict = debate.get_verdict(person)
-        if debate.checked is None or (verdict and verdict.llm_failure):
-            return False
-        digest = await self.twins.try_call(person, lambda twin: twin.digest_limits())
-        return verdict is None or digest != verdict.limits_version
+        return debate.checked is not None and await self.twins.is_outdated(person, debate.get_check(person))
 
     def _count(self) -> RoundEnd:
         """Count the debate as it stands, and adopt its proposal if that closes the room."""
@@ -120,7 +115,7 @@ class DebateRound:
         if result.winner is None:
             return RoundEnd(result, closed_by)
 
-        wording = result.winner.wording
+        wording = result.winner.text
         present = self.twins.list_present(asked.participants)
         agreed = [person for person in present if find_response(debate, person) == "agreed"]
         lessons = [AgreementLesson(person, asked.room, asked.project, asked.text, wording) for person in agreed]

@@ -6,13 +6,13 @@ from typing import NamedTuple
 
 from negotiation.debate.state import Debate
 from negotiation.shared.deadline import find_deadline, is_closing
+from parley.rooms.budgets import find_broken_budget
 from parley.rooms.debate import Message
 from parley.rooms.submissions import (
     ContextChanged,
     CountRetried,
-    IssuesReviewed,
     LimitAnswered,
-    ModeChanged,
+    ListsReviewed,
     NoteCorrected,
     PassRequested,
     PauseEnded,
@@ -112,6 +112,7 @@ def _list_changes(debate: Debate) -> Iterator[_Cause]:
 def _list_submitted_causes(debate: Debate) -> Iterator[_Cause]:
     """Yield a cause for each submission that the last pass did not know, and that another should."""
     hidden = debate.history.conversation.list_hidden_versions()
+    question = debate.config.question
     answers = {reply.words for reply in debate.replies.values()}
     for stored in debate.history.submissions:
         if stored.version <= debate.heard_version or stored.version in hidden:
@@ -123,9 +124,9 @@ def _list_submitted_causes(debate: Debate) -> Iterator[_Cause]:
                 yield _Cause(said_at=stored.occurred_at)
             case PassRequested(person=person):
                 yield _Cause(person)
-            case IssuesReviewed() | ModeChanged() | PlanSubmitted():
+            case ListsReviewed() | PlanSubmitted():
                 yield _Cause()
-            case ContextChanged() if debate.proposal and debate.find_broken_budget(debate.proposal):
+            case ContextChanged() if debate.proposal and find_broken_budget(question, debate.proposal.resolution):
                 yield _Cause()
             case CountRetried() if debate.outcome == "unavailable":
                 yield _Cause()

@@ -3,6 +3,7 @@
 from collections import Counter
 from dataclasses import dataclass
 
+from negotiation.shared.limits import correct_verdict
 from negotiation.shared.state import RoomHistory
 from parley.events.room import (
     NoteExtended,
@@ -14,19 +15,19 @@ from parley.events.room import (
     ProposalMade,
     RoundStarted,
     Submitted,
-    VerdictGiven,
+    VerdictsGiven,
 )
 from parley.journal import StoredEvent
-from parley.rooms.context_checks import find_broken_budget
+from parley.options import Option
 from parley.rooms.debate import Message, Source, Withdrawal
-from parley.rooms.proposals import Breach, Check, PrivateQuestion, Proposal, Verdict
+from parley.rooms.proposals import PrivateQuestion, Proposal
 from parley.rooms.submissions import (
     Agreed,
-    BallotAccepted,
-    IssuesReviewed,
     Joined,
     Left,
+    LeftToTwin,
     LimitAnswered,
+    ListsReviewed,
     Objected,
     PlanSubmitted,
     ProfileChanged,
@@ -36,8 +37,9 @@ from parley.rooms.submissions import (
     Submission,
     WordsConfided,
 )
+from parley.rooms.verdicts import Check, Response, Verdict
 
-type Answer = Agreed | Objected | BallotAccepted
+type Answer = Agreed | Objected | LeftToTwin
 
 
 @dataclass(frozen=True)
@@ -86,11 +88,12 @@ class Debate:
         self._input_version = 0
         self._changed: dict[str | None, int] = {}  # when a person's profile last changed, or under None all may have
         self._edited = 0
+        self._text = ""  # the ID of the latest resolution, even if that is hidden
         self._positions: dict[str, int] = {}
-        self._verdicts_by_text: dict[str, dict[str, _Known[Verdict]]] = {}  # by the ID of the resolution
-        self._verdicts: dict[str, _Known[Verdict]] = {}  # those on the latest
+        self._checks_by_text: dict[str, dict[str, _Known[Check]]] = {}  # by the ID of the resolution
+        self._checks: dict[str, _Known[Check]] = {}  # those on the latest
         self._extensions: list[_Known[NoteExtended]] = []
-        self._limit_answers: dict[str, LimitAnswered] = {}
+        self._limit_answers: list[LimitAnswered] = []
 
         hidden = history.conversation.list_hidden_versions()
         for stored in history.events:
@@ -101,47 +104,47 @@ class Debate:
         """The proposal that the verdicts are about."""
         return self.proposal or self.blocked
 
-    def get_verdict(self, person: str) -> Verdict | None:
-        """Return a twin's verdict on the `checked` proposal, as its person has corrected it. None if there is none."""
-        if person not in self._verdicts:
-            return None
-        verdict = self._verdicts[person].content
-        return self.correct(verdict, self.checked) if self.checked else verdict
+    def get_check(self, person: str) -> Check | None:
+        """Return a twin's check of the `checked` proposal, or None if there is none."""
+        return self._checks[person].content if person in self._checks else None
 
-    def recall_verdict(self, person: str, proposal: Proposal) -> Verdict | None:
-        """Return a twin's last verdict on a proposal with this very resolution, whenever that was made."""
-        known = self._verdicts_by_text.get(proposal.resolution.id, {}).get(person)
+    def get_verdict(self, person: str) -> Verdict:
+        """Return a twin's verdict on the mediator's last text, as its person has corrected it. It may know nothing."""
+        check = self.get_check(person)
+        return self.correct(check, self._text) if check else Verdict(option=self._text)
+
+    def recall_check(self, person: str, resolution: Option) -> Check | None:
+        """Return a twin's last check of this very resolution, whenever that was proposed."""
+        known = self._checks_by_text.get(resolution.id, {}).get(person)
         return known.content if known else None
 
-    def list_verdicts(self) -> list[Verdict]:
-        """Return the verdicts of those whose vetoes count."""
-        return list(filter(None, map(self.get_verdict, self.config.veto_holders)))
+    @property
+    def verdicts(self) -> dict[str, Verdict]:
+        """The verdicts of those whose vetoes count."""
+        return {person: self.get_verdict(person) for person in self.config.veto_holders}
 
-    def recall_checks(self) -> dict[str, Check]:
-        """Return the verdicts by person, each with the entries of the note that speak against the proposal."""
-        checks = {}
-        for verdict in self.list_verdicts():
+    def list_checks(self) -> list[Check]:
+        """Return the checks behind the `verdicts`, as far as twins have given them."""
+        return list(filter(None, map(self.get_check, self.config.veto_holders)))
+
+    def recall_responses(self) -> dict[str, Response]:
+        """Return the checks by person, each with the entries of the note that speak against the proposal."""
+        responses = {}
+        for check in self.list_checks():
+            verdict = self.get_verdict(check.person)
             cited = verdict.against if verdict.is_against else ()
-            entries = [source for source in self.get_note(verdict.person) if source.id in cited]
-            checks[verdict.person] = Check(verdict=verdict, entries=tuple(entries))
-        return checks
+            entries = [source for source in self.get_note(check.person) if source.id in cited]
+            responses[check.person] = Response(check=check, entries=tuple(entries))
+        return responses
 
-    def correct(self, verdict: Verdict, proposal: Proposal) -> Verdict:
-        """Return a verdict after its person's answers to whether that very proposal is possible for them."""
-        for answer in self._limit_answers.values():
-            if (answer.person, answer.proposal) != (verdict.person, proposal.resolution.id):
-                continue
-            # A person's no stands even if their twin has checked again, and no longer cites the limit.
-            cited = {breach.evidence_id: breach for breach in (*verdict.vetoes, *verdict.doubts)}
-            settled = [cited.get(limit, Breach(evidence_id=limit)) for limit in answer.limits]
-            vetoes = [breach for breach in verdict.vetoes if breach.evidence_id not in answer.limits]
-            doubts = [breach for breach in verdict.doubts if breach.evidence_id not in answer.limits]
-            verdict = verdict.replace(vetoes=vetoes if answer.is_possible else vetoes + settled, doubts=doubts)
-        return verdict
+    def correct(self, check: Check, option: str) -> Verdict:
+        """Return the verdict on the `option` with this ID, after its person's answers to whether that is possible."""
+        answers = [answer for answer in self._limit_answers if answer.person == check.person]
+        return correct_verdict(check.get_verdict(option), answers)
 
     def needs_check(self, person: str) -> bool:
         """Return whether a twin has yet to check the proposal with all that it knows."""
-        known = self._verdicts.get(person)
+        known = self._checks.get(person)
         if known is None or known.content.llm_failure:
             return True
         return not self._is_current(person, known.as_of)
@@ -156,14 +159,14 @@ class Debate:
 
     def has_outdated_note(self, person: str) -> bool:
         """Return whether a twin has checked the proposal with other limits or views than the mediator was told of."""
-        known = self._verdicts.get(person)
+        known = self._checks.get(person)
         if known is None or known.content.llm_failure or self.config.is_plan:
             return False
         if known.as_of < self._positions.get(person, -1):
             return False
         opening = self.history.conversation.openings.get(person)
         if opening is None:  # A newcomer is heard, unless their twin knows nothing.
-            return bool(known.content.limits_digest) or known.content.rating is not None
+            return bool(known.content.limits_digest) or self.get_verdict(person).rating is not None
         return known.content.limits_digest != opening.limits_digest
 
     def get_note(self, person: str) -> list[Source]:
@@ -183,11 +186,6 @@ class Debate:
         """Return the mediator's questions that participants have yet to answer."""
         seated = self.config.question.participants
         return [asked for asked in self.questions.values() if asked.id not in self.replies and asked.person in seated]
-
-    def find_broken_budget(self, proposal: Proposal) -> str:
-        """Return in words a budget of the project that a proposal's costs exceed, or "" if there is none."""
-        shared = [cost.to_candidate() for cost in proposal.resolution.facts.costs if not cost.people]
-        return find_broken_budget(self.config.question, shared)
 
     def _is_current(self, person: str, as_of: int) -> bool:
         return as_of >= max(self._changed.get(person, 0), self._changed.get(None, 0))
@@ -214,8 +212,8 @@ class Debate:
                 self._extensions.append(_Known(extension, self._input_version))
             case ProposalMade() as made:
                 self._record_proposal(made, stored.version, is_hidden=is_hidden)
-            case VerdictGiven(verdict=verdict):
-                self._record_verdict(verdict, stored.version)
+            case VerdictsGiven(check=check):
+                self._record_check(check, stored.version)
             case PersonAsked(question=question) if question and not is_hidden:
                 self.questions[question.id] = question
 
@@ -224,9 +222,10 @@ class Debate:
         proposal = None if is_hidden else made.proposal
         self.proposal = None if made.is_blocked else proposal
         self.blocked = proposal if made.is_blocked else None
-        self._verdicts = self._verdicts_by_text.setdefault(made.proposal.resolution.id, {}) if made.proposal else {}
+        self._text = made.proposal.resolution.id if made.proposal else ""
+        self._checks = self._checks_by_text.setdefault(self._text, {}) if made.proposal else {}
         if not self._running:  # It was blocked until now, so those who are against it have yet to object.
-            self.turned |= {person: version for person, known in self._verdicts.items() if known.content.is_against}
+            self.turned |= {person: version for person in self._checks if self.get_verdict(person).is_against}
 
         self.has_news = False
         if self.proposal:
@@ -234,26 +233,27 @@ class Debate:
                 self.versions.pop()
             self.versions.append(self.proposal)
 
-    def _record_verdict(self, verdict: Verdict, version: int) -> None:
-        """Take in a verdict, and note if its twin has turned against the proposal between two passes."""
-        before = self._verdicts.get(verdict.person)
-        has_turned = verdict.is_against and not (before and before.content.is_against)
-        has_new_veto = bool(verdict.vetoes) and not (before and before.content.vetoes)
-        if (has_turned or has_new_veto) and not self._running:
-            self.turned[verdict.person] = version
-        self._verdicts[verdict.person] = _Known(verdict, self._input_version)
+    def _record_check(self, check: Check, version: int) -> None:
+        """Take in a check, and note if its twin has turned against the proposal between two passes."""
+        before = self.get_verdict(check.person)
+        self._text = check.verdicts[0].option if check.verdicts else self._text  # A struck text is not stored.
+        self._checks[check.person] = _Known(check, self._input_version)
+        after = self.get_verdict(check.person)
+        has_turned = (after.is_against and not before.is_against) or (after.vetoes and not before.vetoes)
+        if has_turned and not self._running:
+            self.turned[check.person] = version
 
     def _record_submission(self, submission: Submission, version: int) -> None:
         """Take in a person's answer, or note what makes a twin's work out of date."""
         match submission:
-            case Agreed() | Objected() | BallotAccepted(is_delegated=True):
+            case Agreed() | Objected() | LeftToTwin(options=None):
                 self.answers[submission.person] = submission
             case Message():
                 self.has_news = True
             case QuestionAnswered():
                 self.replies[submission.question] = submission
             case LimitAnswered():
-                self._limit_answers[submission.question] = submission
+                self._limit_answers.append(submission)
             case PlanSubmitted():
                 self.plan = submission
             case ProfileChanged(person=person) | Joined(person=person):
@@ -262,7 +262,7 @@ class Debate:
                 self._changed[person] = version
             case Reopened():  # A closed room is not told of changed profiles.
                 self._changed[None] = version
-            case IssuesReviewed():
+            case ListsReviewed():
                 self._edited = version
             case Left(person=person) | Removed(person=person, discards_vetoes=True):
                 self.answers.pop(person, None)

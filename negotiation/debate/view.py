@@ -9,17 +9,19 @@ from negotiation.debate.passes import announce
 from negotiation.debate.schedule import has_failed
 from negotiation.debate.state import Debate
 from negotiation.shared.reader import Reader
-from parley.rooms.proposals import LimitKind, Proposal, Verdict, split_lines
+from parley.rooms.budgets import find_broken_budget
+from parley.rooms.proposals import Proposal
 from parley.rooms.public import DecisionRecord
 from parley.rooms.public_debate import ImpossibleLine, OwnAnswer, PublicDebate, ShownProposal, TwinView
 from parley.rooms.results import Result
 from parley.rooms.submissions import Agreed, Objected
+from parley.rooms.verdicts import LimitKind, Verdict
 
 _UNDECIDED = {
     "all_vetoed": "No proposal was possible for everybody.",
     "none_acceptable": "No more were for the proposal than against it.",
     "no_opinion": "Nobody was known to be for the proposal.",
-    "no_candidates": "No proposal passed the twins' check.",
+    "no_options": "No proposal passed the twins' check.",
     "incomplete": "The mediator could not write a proposal.",
     "failed": "The room stopped after an error.",
 }
@@ -31,7 +33,11 @@ _PROVISIONAL = {
 
 
 class DebateView:
-    """A debate as `reader` may see it. Times are in their `timezone`, which is by default the room's."""
+    """A debate as `reader` may see it. Times are in their `timezone`, which is by default the room's.
+
+    Attributes:
+        proposal: The one that they may read, if any.
+    """
 
     def __init__(self, debate: Debate, reader: Reader, timezone: str | None = None) -> None:
         self._debate = debate
@@ -41,14 +47,14 @@ class DebateView:
         self._zone = ZoneInfo(timezone or self._question.timezone)
         self._closing = self._history.current.result if self._history.status == "closed" else None
         self._result = self._closing or count_debate(debate, self._question.participants)
-        self._proposal = self._find_shown()
+        self.proposal = self._find_shown()
 
     def _find_shown(self) -> Proposal | None:
         """Return the proposal for those who take part. Of an adopted one, all may read what is decided, for good."""
         if self._reader.is_guest and not self._question.admits_guests:
             return None
         posted = self._debate.proposal if self._reader.insider and not self._history.is_cancelled else None
-        adopted = self._closing.resolution if self._closing else None
+        adopted = self._closing.winner if self._closing else None
         if adopted and not (posted and posted.resolution.id == adopted.id):
             return Proposal(resolution=adopted)
         return posted
@@ -60,7 +66,7 @@ class DebateView:
         agreed = sum(find_response(debate, person) == "agreed" for person in seated)
         is_planner = debate.config.is_plan and self._reader.insider
         return PublicDebate(
-            proposal=self._publish(self._proposal) if self._proposal else None,
+            proposal=self._publish(self.proposal) if self.proposal else None,
             notice=self._write_notice(),
             has_failed=has_failed(debate),
             is_under_review=debate.history.is_under_review,
@@ -71,23 +77,16 @@ class DebateView:
 
     def complete_record(self, blank: DecisionRecord) -> DecisionRecord:
         """Return a record that has only its title and byline with the proposal's text, and code's one line."""
-        if self._proposal is None:
+        if self.proposal is None:
             return blank.replace(headline=self._write_notice())
 
-        resolution = self._proposal.resolution
-        text = f"{resolution.decision}\n\n{self._proposal.explanation}".strip()
-        record = blank.replace(headline=resolution.headline, text=text, written_by=self._name_author())
+        resolution = self.proposal.resolution
+        text = f"{resolution.details}\n\n{self.proposal.explanation}".strip()
+        record = blank.replace(headline=resolution.label, text=text, written_by=self._name_author())
         if self._closing and self._closing.winner is None:
-            record = record.replace(headline=self._write_notice(), text=f"**{resolution.headline}**\n\n{text}")
+            record = record.replace(headline=self._write_notice(), text=f"**{resolution.label}**\n\n{text}")
             return record.replace(count=self._describe_turnout())
         return record.replace(count=f"{self._write_notice()} {self._describe_turnout()}".strip())
-
-    def describe_for_reader(self) -> list[str]:
-        """Return the facts that ask something of the reader: their hours, costs and tasks."""
-        if self._proposal is None or self._reader.person not in self._question.participants:
-            return []
-        own = self._proposal.resolution.facts.select(self._reader.person).replace(dishes=())
-        return own.describe(self._question.get_name, self._zone)
 
     def _name_author(self) -> Literal["mediator", "planner"]:
         return "planner" if self._debate.config.is_plan else "mediator"
@@ -102,11 +101,11 @@ class DebateView:
             id=resolution.id,
             version=max(1, len(self._debate.versions)),
             author=self._name_author(),
-            headline=resolution.headline,
-            decision=resolution.decision,
+            headline=resolution.label,
+            decision=resolution.details,
             explanation=proposal.explanation,
             facts=resolution.facts,
-            fact_lines=tuple(resolution.facts.describe(self._question.get_name, self._zone)),
+            fact_lines=tuple(resolution.facts.describe(self._question.get_name, self._question.zone, self._zone)),
             picks=proposal.picks,
             replaces=() if self._reader.is_guest else proposal.replaces,
             added=tuple(line for line in lines if line not in before),
@@ -117,9 +116,7 @@ class DebateView:
 
     def _list_lines(self, proposal: Proposal) -> list[str]:
         """Return the lines that an agreement names, as the reader is shown them."""
-        resolution = proposal.resolution
-        facts = resolution.facts.describe(self._question.get_name, self._zone)
-        return [resolution.headline, *split_lines(resolution.decision), *facts]
+        return proposal.resolution.list_lines(self._question.get_name, self._question.zone, self._zone)
 
     def _find_earlier(self, proposal: Proposal) -> Proposal | None:
         """Return the version to compare with: the one that the reader last answered, or else the one before."""
@@ -139,7 +136,7 @@ class DebateView:
         if self._history.is_cancelled:
             return "The room was cancelled."
         if self._closing:
-            return describe_firmness(self._closing) or ("" if self._proposal else "The room has decided.")
+            return describe_firmness(self._closing) or ("" if self.proposal else "The room has decided.")
 
         if self._history.waiting_for == "llm":
             return "The LLM is not available. The debate goes on when it is back."
@@ -149,7 +146,7 @@ class DebateView:
             return "A twin is still reading. The debate goes on when it has finished."
         if debate.proposal is None:
             return "No proposal is ready yet."
-        if self._proposal is None:
+        if self.proposal is None:
             return "There is a proposal, which those who take part can read."
 
         failure = "The mediator could not revise the proposal." if has_failed(debate) else ""
@@ -181,11 +178,11 @@ class DebateView:
 
     def _list_impossible_lines(self) -> Iterator[ImpossibleLine]:
         """Yield the lines of a plan that break a limit or may, once for each kind and in an order that names nobody."""
-        if self._proposal is None:
+        if self.proposal is None:
             return
-        lines = dict(enumerate(self._proposal.resolution.list_lines(self._question), 1))
+        lines = dict(enumerate(self._question.list_lines(self.proposal.resolution), 1))
         is_certain: dict[tuple[int, LimitKind], bool] = {}
-        for verdict in self._debate.list_verdicts():
+        for verdict in self._debate.verdicts.values():
             for breach in (*verdict.vetoes, *verdict.doubts):
                 for number in lines.keys() & breach.lines or [1]:
                     key = (number, breach.kind)
@@ -193,16 +190,16 @@ class DebateView:
 
         for (number, kind), certain in sorted(is_certain.items()):
             yield ImpossibleLine(number=number, text=lines[number], kind=kind, is_certain=certain)
-        if budget := self._debate.find_broken_budget(self._proposal):
+        if budget := find_broken_budget(self._question, self.proposal.resolution):
             yield ImpossibleLine(number=1, text=budget, kind="money", is_certain=True)
 
     def _build_own_answer(self, person: str) -> OwnAnswer:
         """Return a participant's answer, their twin's verdict, and what they are asked."""
         debate = self._debate
         response = find_response(debate, person)
-        verdict = debate.get_verdict(person) or Verdict(person=person)
+        verdict = debate.get_verdict(person)
         if debate.proposal is None:  # Of a text that was never posted, they learn only which limit stood in its way.
-            verdict = Verdict(person=person, vetoes=verdict.vetoes)
+            verdict = Verdict(option=verdict.option, vetoes=verdict.vetoes)
 
         evidence = [breach.evidence_id for breach in verdict.vetoes]
         evidence += verdict.against if verdict.is_against else ()
