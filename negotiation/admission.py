@@ -4,8 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime
 
 from negotiation.debate.state import Debate
-from negotiation.poll.own_vote import OwnVote
-from negotiation.poll.responses import is_asked_again
+from negotiation.poll.state import Poll
 from negotiation.shared.journal import build_submission_events
 from negotiation.shared.messages import build_comment_events
 from negotiation.shared.state import RoomHistory
@@ -19,18 +18,17 @@ from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import (
     Agreed,
     AttendanceChanged,
-    BallotAccepted,
-    CandidateAnswer,
     CloseRequested,
     DeadlineChanged,
     GroupSizeChanged,
-    IssuesReviewed,
     Joined,
     Left,
-    ModeChanged,
+    LeftToTwin,
+    LimitAnswered,
     NoteCorrected,
     Objected,
     PassRequested,
+    ProfileChanged,
     Removed,
     Reopened,
     Submission,
@@ -95,24 +93,17 @@ def _is_renewal(submission: Submission, history: RoomHistory) -> bool:
     It does if the room has moved on since: for example, a question is open again, or a reopened room has closed.
     """
     match submission:
-        case Vote(person=person) if is_asked_again(history, person):
-            return True
-        case Vote(person=person):  # it may cover a newer limit, or replace a later answer
-            *_, last = history.get_submissions().list_input(person)
-            return last != submission or any(asked.is_binding for asked in history.list_open_questions(person))
-        case Agreed() | Objected() | BallotAccepted() if history.get_config().has_debate:
+        case Vote(person=person):  # it may replace a later answer, or follow a return to the room
+            later = history.get_submissions().list_input(person)
+            return next(given for given in reversed(later) if not isinstance(given, ProfileChanged)) != submission
+        case Agreed() | Objected() | LeftToTwin() if history.get_config().has_debate:
             return Debate(history).answers.get(submission.person) != submission  # as after a change of mind
-        case BallotAccepted(person=person, question="", is_delegated=False):  # the ballot may show more by now
-            offered = [target for option in history.last_count.options for target in option.parts]
-            return not OwnVote(person, history.get_submissions()).has_accepted(offered)
-        case BallotAccepted(person=person):
-            return not OwnVote(person, history.get_submissions()).has_delegated
-        case CandidateAnswer(question=question):
-            return question not in history.get_submissions().answered_questions
+        case LeftToTwin(person=person):
+            return Poll(history).find_response(person) == "none"
+        case LimitAnswered(person=person) if not history.get_config().has_debate:  # a vote may have taken it back
+            return submission not in Poll(history).get_answers(person).limits
         case PassRequested():
             return True
-        case IssuesReviewed():
-            return not history.get_submissions().has_confirmed_context
         case Reopened():
             return history.status != "open"
         case CloseRequested():
@@ -120,7 +111,7 @@ def _is_renewal(submission: Submission, history: RoomHistory) -> bool:
         case DeadlineChanged():
             return not history.list_since_closing(DeadlineChanged)
         case _:  # Callers compare a change of the group with the current state.
-            return isinstance(submission, Joined | Left | Removed | GroupSizeChanged | AttendanceChanged | ModeChanged)
+            return isinstance(submission, Joined | Left | Removed | GroupSizeChanged | AttendanceChanged)
 
 
 def build_follow_up(events: Sequence[StoredEvent], event: ActionRecorded, clock: Clock) -> NewEvent:

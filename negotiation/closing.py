@@ -7,7 +7,7 @@ from negotiation.debate.schedule import find_next_pass
 from negotiation.debate.state import Debate
 from negotiation.records import state_result
 from negotiation.shared.deadline import find_deadline, find_retry, has_noted_deadline
-from negotiation.shared.ending import RoundEnd, build_blank_tally, find_close_reason
+from negotiation.shared.ending import RoundEnd, find_close_reason
 from negotiation.shared.journal import RoomJournal, RoundSuperseded, book_result
 from negotiation.shared.lifecycle import list_lasting_questions
 from negotiation.shared.state import RoomHistory
@@ -70,7 +70,7 @@ async def commit_result(
 
 async def cancel_room(journal: RoomJournal, members: Collection[str]) -> None:
     """Commit the result of a cancelled room. It replaces any earlier decision."""
-    result = Result(outcome="cancelled", winner=None, tally=build_blank_tally(journal.history))
+    result = Result(outcome="cancelled")
     await commit_result(journal, RoundEnd(result, "organiser"), members)
 
 
@@ -88,7 +88,7 @@ async def record_failure(journal: RoomJournal, error: Exception, members: Collec
     if journal.history.current.failures.count(failure) < MAX_FAILURES:
         return False
     log.error("room aborted after repeated failures", exc_info=error)
-    result = Result(outcome="failed", winner=None, tally=build_blank_tally(journal.history))
+    result = Result(outcome="failed")
     closed_by = find_close_reason(journal.history, result, has_all_answers=False)
     await commit_result(journal, RoundEnd(result, closed_by), members)
     return True

@@ -4,42 +4,38 @@ A command is needed where that depends on the room's state, as for a vote that n
 Any other submission is its own command. Nothing here reads a store.
 """
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field
 from typing import override
 
-from negotiation.config import choose_mode
 from negotiation.debate.commands import read_answer, require_proposal
-from negotiation.debate.state import Debate
-from negotiation.poll.ballot_form import BallotAnswer, Ratings
-from negotiation.poll.ballot_paper import BallotPaper
-from negotiation.poll.ballots import build_ballot_form, build_ballot_paper, check_answer, check_filled, check_version
+from negotiation.poll.ballot import Ballot
+from negotiation.poll.count import LEAVE_TO_TWIN
 from negotiation.shared.inputs import RoomCommand, RoomInput
+from negotiation.shared.limits import read_limit_answer
 from negotiation.shared.messages import write_comment, write_hiding, write_note
 from negotiation.shared.seats import Approval, is_needed, require_seat, require_speaker
 from negotiation.shared.state import RoomHistory
 from parley.errors import RequestError
 from parley.journal import StoredEvent
-from parley.rooms.config import Mode
+from parley.options import Option
+from parley.rooms.public_poll import Answer
 from parley.rooms.submissions import (
     Agreed,
-    BallotAccepted,
     Joined,
     Left,
-    ModeChanged,
-    Objected,
+    LeftToTwin,
     Removed,
     RoomCancelled,
     Submission,
-    Vote,
 )
+from parley.rooms.verdicts import Check
 
 
 @dataclass(frozen=True)
 class VoteInput(RoomInput):
-    """A vote, with the options that it refers to, and the person's reason for their twin."""
+    """A vote, and the person's reason for their twin."""
 
-    paper: BallotPaper | None = None
     why: str = ""
 
 
@@ -53,23 +49,23 @@ def read_command(history: RoomHistory, command: Command) -> RoomInput | None:
 
 @dataclass(frozen=True)
 class CastVote(RoomCommand):
-    """A person's own vote: a filled ballot, or a favourite and scores. Omitted options keep the twin's scores.
+    """A person's own vote: a filled ballot, or a favourite and scores. Omitted options keep the twin's verdicts.
 
     Attributes:
-        option: The favourite's ID or label.
+        option: The favourite's ID or label. If its list picks one, the rivals without a score count as neutral.
         scores: From 0 to 5, by option ID or label.
-        answers: The ballot, by issue name and option ID.
-        ideas: A new option, by issue name.
-        version: That of the ballot which they saw. It is refused if the options have been edited since.
+        answers: The ballot, by option ID or label.
+        ideas: A new option with its facts, by the list's name. It counts as a yes.
+        accepted: The IDs of the options on which their twin's marks look right. Alone, that is no vote of theirs.
         why: The reason. It is for their twin alone, unless `post_why` makes it a comment, which the twin learns from.
     """
 
     person: str
     option: str | None = None
     scores: Mapping[str, float] = field(default_factory=dict)
-    answers: Mapping[str, Mapping[str, BallotAnswer]] = field(default_factory=dict)
-    ideas: Mapping[str, str] = field(default_factory=dict)
-    version: int | None = None
+    answers: Mapping[str, Answer] = field(default_factory=dict)
+    ideas: Mapping[str, Option] = field(default_factory=dict)
+    accepted: Collection[str] = ()
     why: str | None = None
     post_why: bool = False
 
@@ -80,24 +76,24 @@ class CastVote(RoomCommand):
 
     def parse(self, history: RoomHistory) -> RoomInput:
         """Match the vote to the room's options, whether or not its person has a seat. Raises like `read`."""
-        check_version(history, self.version)
-        paper = build_ballot_paper(history)
+        ballot = Ballot(history, self.person)
+        ballot.require_poll()
+        accepted = tuple(option.id for option in ballot.question.options if option.id in self.accepted)
         if self.answers or self.ideas:
-            form = build_ballot_form(history, self.person)
-            vote = form.parse(self.answers, self.ideas)
-            paper = BallotPaper(form.issues, paper.options)
+            vote = ballot.read_answers(self.answers, self.ideas).replace(accepted=accepted)
+        elif accepted:
+            return RoomInput(LeftToTwin(person=self.person, options=accepted))
         else:
-            vote = paper.parse_vote(self.person, self.option, self.scores)
+            vote = ballot.read_scores(self.option, self.scores)
 
         why = (self.why or "").strip()
         comment = write_comment(history, self.person, why) if self.post_why and why else None
-        cast = vote.replace(version=history.get_submissions().version)
-        return VoteInput(cast, comment, paper, "" if comment else why)
+        return VoteInput(vote, comment, "" if comment else why)
 
 
 @dataclass(frozen=True)
 class LeaveToTwin(RoomCommand):
-    """A person lets their twin's ballot stand, whatever it knows and whatever leads. Only an open room takes it."""
+    """A person lets their twin's verdicts stand, whatever it knows and whatever leads. Only an open room takes it."""
 
     person: str
 
@@ -106,31 +102,31 @@ class LeaveToTwin(RoomCommand):
         require_seat(history.get_config(), self.person)
         if history.status != "open":
             return None
-        return RoomInput(BallotAccepted(person=self.person, is_delegated=True))
+        return RoomInput(LeftToTwin(person=self.person))
 
 
 @dataclass(frozen=True)
 class AcceptBallot(RoomCommand):
-    """A person says that their twin's ballot looks right. It has no effect unless the room is open.
+    """A person says that their twin's marks look right. It has no effect unless the room is open.
 
     Attributes:
-        version: That of the ballot which they saw. It is refused if the options have been edited since.
-        predicted: The ratings that they were shown, if their twin has yet to cast its ballot.
+        options: The IDs of those that they were shown. By default, all that are on the ballot.
+        predicted: The verdicts that they were shown, if their twin has yet to judge.
     """
 
     person: str
-    version: int | None = None
-    predicted: Ratings | None = None
+    options: Collection[str] | None = None
+    predicted: Check | None = None
 
     @override
     def read(self, history: RoomHistory) -> RoomInput | None:
         require_seat(history.get_config(), self.person)
-        check_version(history, self.version)
         if history.status != "open":
             return None
 
-        check_filled(history, self.person, self.predicted)
-        return RoomInput(BallotAccepted(person=self.person))
+        ballot = Ballot(history, self.person, self.predicted)
+        ballot.require_poll()
+        return RoomInput(LeftToTwin(person=self.person, options=ballot.accept(self.options)))
 
 
 @dataclass(frozen=True)
@@ -153,9 +149,11 @@ class AnswerQuestion(RoomCommand):
         if history.get_config().has_debate:
             return read_answer(history, question, self.answer, tell_group=self.tell_group)
 
-        answer = build_ballot_paper(history).parse_answer(question, self.answer)
-        check_answer(history, question, answer)
-        return RoomInput(answer)
+        if question.is_about_limit:
+            return RoomInput(read_limit_answer(question, self.answer))
+        if self.answer.strip().casefold() != LEAVE_TO_TWIN:
+            raise RequestError("That is no answer to this question.", 422, f"Vote, or answer “{LEAVE_TO_TWIN}”.")
+        return RoomInput(LeftToTwin(person=person, question=question.id))
 
 
 @dataclass(frozen=True)
@@ -195,28 +193,6 @@ class HideMessage(RoomCommand):
     @override
     def read(self, history: RoomHistory) -> RoomInput:
         return RoomInput(write_hiding(history, self.message))
-
-
-@dataclass(frozen=True)
-class SwitchMode(RoomCommand):
-    """The organiser turns a debate into a poll or back, before anybody has answered or while there is no proposal."""
-
-    mode: Mode
-
-    @override
-    def read(self, history: RoomHistory) -> RoomInput | None:
-        config = history.get_config()
-        if config.mode == self.mode:
-            return None
-        if config.is_plan or choose_mode(self.mode, config) != self.mode:
-            advice = "A debate needs an LLM and cannot be secret, and a plan is always a debate."
-            raise RequestError(f"This room cannot become a {self.mode}.", 409, advice)
-
-        answers = [answer for kind in (Vote, Agreed, Objected) for answer in history.get_submissions().select(kind)]
-        answers += history.get_submissions().select(BallotAccepted)
-        if answers and not (config.has_debate and Debate(history).proposal is None):
-            raise RequestError("Somebody has already answered.", 409, "Close this room, and follow it with a poll.")
-        return RoomInput(ModeChanged(mode=self.mode))
 
 
 @dataclass(frozen=True)
@@ -268,10 +244,9 @@ class TakeSeat:
         seen = RoomHistory(stored for stored in events if stored.version <= self.seen_version)
         seen.hide_words_as_in(history)
         try:
-            vote = self.vote.parse(seen)
+            return self.vote.parse(seen)
         except RequestError:  # An option has been withdrawn. Their inbox says that the room lacks their vote.
             return None
-        return replace(vote, submission=vote.submission.replace(is_delayed=True))
 
     def find_cast(self, history: RoomHistory, vote: RoomInput) -> StoredEvent | None:
         """Return the event of this vote or agreement, if its person has their seat and it is their latest."""

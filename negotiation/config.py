@@ -1,6 +1,6 @@
 """Validate a request for a room, and build its configuration."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from datetime import datetime
 from math import ceil
 from zoneinfo import ZoneInfo
@@ -8,23 +8,17 @@ from zoneinfo import ZoneInfo
 from pydantic import Field
 
 from negotiation.poll.rules.registry import get_rule
-from negotiation.shared.goals import apply_goal
 from negotiation.shared.names import distinguish_names, quote_unsafe_name
-from negotiation.shared.parsing.budget import apply_budget
-from negotiation.shared.parsing.given import MAX_ISSUES, check_issues, link_tasks
-from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
+from negotiation.shared.parsing.checks import prepare_lists
+from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest
 from parley.attributes import RoomRules, Topic
 from parley.context import ProjectContext
 from parley.errors import RequestError
 from parley.identity import derive_id, is_uid
-from parley.issues import Issue
-from parley.issues.request import IssueRequest
-from parley.issues.yes_no import type_standard_answers
-from parley.options import Goal
+from parley.options import OptionList
 from parley.records import Value
 from parley.rooms.config import (
     CONCURRENT_TWINS,
-    MAX_ASSIGNEES,
     MAX_PARTICIPANTS,
     WEEK_S,
     Mode,
@@ -33,6 +27,7 @@ from parley.rooms.config import (
     check_deadline,
 )
 from parley.rooms.question import RoomQuestion
+from parley.rooms.requests import ListRequest
 from parley.rooms.results import Rule
 from parley.schedule import Period
 from parley.text.words import find_duplicate
@@ -40,23 +35,23 @@ from parley.text.words import find_duplicate
 MAX_QUESTION_LENGTH = 2000
 DEADLINE_S = 3600.0
 """The time for one count. It includes queueing behind other rooms under the limits of the LLM's provider."""
-_CALLS_PER_TWIN = 4  # that may need an LLM: a position, a ballot and two checks
+_CALLS_PER_TWIN = 4  # that may need an LLM: a position, an answer and two checks
+_OPTIONS_PER_ANSWER = 32
 
 
 class RoomRequest(RoomTerms):
-    """A request to open a room. Without `issues`, they are parsed from the question."""
+    """A request to open a room. Without `lists`, they are read from the question."""
 
     project: str
     question: str
     participants: tuple[str, ...]
     title: str | None = None  # default: the parser's
-    issues: tuple[IssueRequest, ...] = ()
-    goal: Goal | None = None
+    lists: tuple[ListRequest, ...] = ()
     topics: tuple[Topic, ...] | None = None  # default: the parser's
     supersedes: tuple[str, ...] = ()
     rule: Rule | None = None  # default: STAR
     hours: Mapping[str, float] = Field(default_factory=dict)
-    period: Period | None = None
+    period: Period | None = None  # default: the parser's
     rules: RoomRules | None = None  # each rule that is set replaces the one in the question
     seed: int | None = None
     quorum: int | None = None
@@ -92,34 +87,31 @@ def build_room_config(request: RoomRequest, environment: RoomEnvironment, parsed
         RequestError: The request is invalid (400) or names an unknown person (404).
     """
     parse_request = make_parse_request(request, environment)
-    group_size = max(len(request.participants), request.expected or 0)
-    parsed = apply_budget(parsed, group_size)
-    _check_issues(parsed.issues, parse_request)
-    parsed = parsed.replace(issues=link_tasks(parsed.issues, request.period, parsed.period, parse_request))
-
     request = request.replace(
         optional=tuple(sorted({*request.optional, *parsed.optional})), wait_for_people=request.asks_to_wait
     )
     check_deadline(request.closes_at, environment.asked_at)
 
-    proposal = _build_question(request, environment, parse_request, parsed)
+    question = _build_question(request, environment, parse_request, parsed)
     config = RoomConfig(
-        question=proposal,
+        question=question,
         **request.model_dump(include=RoomTerms.model_fields.keys() - {"mode"}),
         rule=request.rule or "star",
         quorum=_resolve_quorum(request),
-        answer_s=environment.answer_s * _compute_time_factor(parsed.issues),
+        answer_s=environment.answer_s * max(1, ceil(len(question.options) / _OPTIONS_PER_ANSWER)),
         deadline_s=_resolve_deadline(request, environment),
         seed=0 if request.seed is None else request.seed,
         model=environment.model,
         names=parse_request.participants,
-        read_by="planner" if request.issues else parsed.parsed_by,
+        read_by="planner" if request.lists else parsed.parsed_by,
         title=request.title or parsed.title,
         open_to_members=environment.names.keys() <= set(request.participants),
         has_fixed_quorum=request.quorum is not None,
         unused=parsed.unused,
     )
     config = config.replace(mode=choose_mode(request.mode, config))
+    if not config.has_debate:
+        config = _complete_poll(config)
 
     if request.seed is not None:
         return config
@@ -133,37 +125,37 @@ def choose_mode(requested: Mode | None, config: RoomConfig) -> Mode:
     if requested:
         return requested
 
+    lists = config.question.lists
+    is_put_to_link = config.question.admits_guests and all(listed.options for listed in lists)
+    offers_only_times = all(listed.kind == "times" for listed in lists)
+    return "poll" if lists and (is_put_to_link or offers_only_times) else "debate"
+
+
+def _complete_poll(config: RoomConfig) -> RoomConfig:
+    """Give a poll without lists an open one, and note as unused any cap for which its options lack the figures."""
     question = config.question
-    is_put_to_link = question.admits_guests and not question.open_issues
-    return "poll" if is_put_to_link or all(map(_offers_only_times, question.issues)) else "debate"
-
-
-def _offers_only_times(issue: Issue) -> bool:
-    """Return whether an issue chooses a time, and nothing else with it."""
-    choices = (candidate for candidate in issue.candidates if candidate.is_choice)
-    return issue.offers_times and all(candidate.is_only_a_time(issue.subject_kind) for candidate in choices)
-
-
-def _compute_time_factor(issues: Sequence[Issue]) -> int:
-    """Return the factor by which a twin's time to answer is extended for these issues.
-
-    Only tasks can exceed `MAX_ISSUES`, and a twin has to judge each of them.
-    """
-    return ceil(len(issues) / (2 * MAX_ISSUES))
+    lists = question.lists or (OptionList(name="answer"),)
+    is_priced = any(listed.options and all(option.facts.costs for option in listed.options) for listed in lists)
+    unused = config.unused
+    if question.budget and not is_priced:
+        unused += (f"the budget of {question.budget.description}, for options without a price",)
+    if question.hours and any(task.hours is None for option in question.options for task in option.facts.tasks):
+        unused += ("the limits on hours, for tasks without hours",)
+    return config.replace(question=question.replace(lists=lists), unused=unused)
 
 
 def _build_question(
     request: RoomRequest, environment: RoomEnvironment, parse_request: ParseRequest, parsed: ParsedQuestion
 ) -> RoomQuestion:
     """Build the room's question from the request and what was parsed. What the request states takes precedence."""
-    question = " ".join(parse_request.question.split())
-    has_tasks = any(issue.subject_kind == "task" for issue in parsed.issues)
-    return RoomQuestion(
+    period = request.period or parsed.period
+    question = RoomQuestion(
         id=derive_id("proposal", environment.room).hex,
         room=environment.room,
         project=request.project,
-        text=question,
-        issues=apply_goal([type_standard_answers(issue, question) for issue in parsed.issues], request.goal),
+        text=" ".join(parse_request.question.split()),
+        period=period,
+        budget=parsed.budget,
         participants=tuple(parse_request.participants),
         asked_at=environment.asked_at,
         timezone=parsed.timezone,
@@ -171,15 +163,15 @@ def _build_question(
         description=environment.description,
         project_context=ProjectContext(supersedes=request.supersedes),
         names=dict(parse_request.participants),
-        hours={**(parsed.hours if has_tasks else {}), **request.hours},
+        hours={**parsed.hours, **request.hours},
         optional=request.optional,
         is_secret=request.secret,
         admits_guests=request.admits_guests,
         rules=_merge_rules(parsed.rules, request.rules),
         searches=parsed.searches,
         topics=tuple(sorted(set(parsed.topics if request.topics is None else request.topics))),
-        has_fixed_topics=request.topics is not None,
     )
+    return question.with_lists(prepare_lists(parsed.lists, period, parse_request), involves_time=parsed.involves_time)
 
 
 def _merge_rules(parsed: RoomRules, given: RoomRules | None) -> RoomRules:
@@ -200,57 +192,11 @@ def make_parse_request(request: RoomRequest, environment: RoomEnvironment) -> Pa
         participants=_name_participants(request, environment),
         asked_at=environment.asked_at,
         timezone=environment.timezone,
-        issues=request.issues,
+        lists=request.lists,
         description="" if request.admits_guests else environment.description,
     )
     _check_question(parse_request, environment.timezone)
     return parse_request
-
-
-def restore_parse_request(config: RoomConfig, issues: Sequence[IssueRequest] = ()) -> ParseRequest:
-    """Return what a parser needs to read an open room's question again, with any corrected `issues`."""
-    return ParseRequest(
-        issues=tuple(issues),
-        description="" if config.question.admits_guests else config.question.description,
-        participants={person: config.names.get(person, person) for person in config.question.participants},
-        **config.question.model_dump(include={"question", "asked_at", "timezone"}),
-    )
-
-
-async def parse_correction(
-    config: RoomConfig, issues: Sequence[IssueRequest], parser: QuestionParser
-) -> ParsedQuestion:
-    """Parse and validate the issues that an organiser puts in place of a room's.
-
-    The question's budget applies to them too. Each keeps its goal unless it states one. Raises RequestError if they are
-    invalid (400).
-    """
-    goals = {issue.name: issue.goal for issue in config.question.issues}
-    issues = [issue.replace(goal=issue.goal or goals.get(issue.name)) for issue in issues]
-    parse_request = restore_parse_request(config, issues)
-
-    group_size = max(len(config.question.participants), config.expected or 0)
-    parsed = apply_budget(await parser.parse(parse_request), group_size)
-    _check_issues(parsed.issues, parse_request)
-    parsed = parsed.replace(issues=link_tasks(parsed.issues, None, config.question.period, parse_request))
-    typed = [type_standard_answers(issue, config.question.text) for issue in parsed.issues]
-    return parsed.replace(issues=apply_goal(typed, None))
-
-
-def _check_issues(issues: tuple[Issue, ...], parse_request: ParseRequest) -> None:
-    """Raise RequestError if the tasks have too many possible owners, or the issues fail `check_issues`."""
-    _check_assignees([issue for issue in issues if issue.subject_kind == "task"])
-    check_issues(issues, tuple(parse_request.participants))
-
-
-def _check_assignees(tasks: Sequence[Issue]) -> None:
-    """Raise RequestError if the tasks have more than `MAX_ASSIGNEES` possible owners."""
-    assignees = {candidate.id for task in tasks for candidate in task.candidates}
-    if len(assignees) > MAX_ASSIGNEES:
-        raise RequestError(
-            f"tasks cannot be shared out among {len(assignees)} people",
-            what_to_do=f"name at most {MAX_ASSIGNEES} people, as the participants or as the options of the tasks",
-        )
 
 
 def _check_terms(request: RoomRequest) -> None:

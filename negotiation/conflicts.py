@@ -1,4 +1,4 @@
-"""Find out whether something that a twin has learned conflicts with a decision, or with its person's own vote.
+"""Find out whether something that a twin has learned conflicts with a decision.
 
 A conflict follows from the room's events and the present profile. Nothing is stored, and the room learns nothing.
 """
@@ -6,17 +6,16 @@ A conflict follows from the room's events and the present profile. Nothing is st
 from collections.abc import Awaitable, Callable, Collection, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
-from zoneinfo import ZoneInfo
 
-from negotiation.poll.own_vote import OwnVote
-from negotiation.shared.state import Round, RoomHistory
+from negotiation.shared.state import RoomHistory, Round
 from parley.identity import derive_id, sanitize_title
-from parley.options import NO_OPINION, Choice, make_option
+from parley.options import Option
 from parley.profile.agenda import Span
-from parley.rooms.question import RoomQuestion, format_option
+from parley.rooms.question import RoomQuestion
 from parley.rooms.recommendations import ConflictCause, ConflictQuery
-from parley.rooms.submissions import Left, Removed, Vote
+from parley.rooms.submissions import Left, Removed
 from parley.rooms.summary import Closing, Departure
+from parley.rooms.verdicts import Check
 from parley.schedule import span_days
 
 type AskTwin = Callable[[ConflictQuery], Awaitable[Sequence[ConflictCause]]]
@@ -28,7 +27,7 @@ _MAX_NAMED_CAUSES = 3
 
 @dataclass(frozen=True)
 class RoomConflict:
-    """All that speaks against one room's decision, or against a vote in it. Only its person may see it.
+    """All that speaks against one room's decision. Only its person may see it.
 
     Attributes:
         title: The room's.
@@ -48,7 +47,7 @@ class RoomConflict:
     @property
     def keys(self) -> set[str]:
         """Opaque IDs of its causes and options, with which to remember what the person was told about."""
-        options = {subject.fingerprint for issue in self.query.question.issues for subject in issue.list_subjects()}
+        options = {option.id for option in self.query.options}
         return options.union(*map(_list_keys, self.causes))
 
     def is_news(self, told: Collection[str]) -> bool:
@@ -57,14 +56,10 @@ class RoomConflict:
 
     @property
     def label(self) -> str:
-        """The parts of the decision or vote that are in conflict, as a title."""
-        affected = {(cause.issue, cause.candidate) for cause in self.causes}
-        choices = []
-        for choice in self.query.choices:
-            candidates = tuple(part for part in choice.candidates if (choice.issue, part.id) in affected)
-            if candidates:
-                choices.append(Choice(issue=choice.issue, candidates=candidates))
-        return sanitize_title(format_option(make_option(choices), self.query.question.issues), "an option")
+        """The parts of the decision that are in conflict, as a title."""
+        affected = {cause.option for cause in self.causes}
+        labels = [option.label for option in self.query.options if option.id in affected]
+        return sanitize_title(" · ".join(labels), "an option")
 
     def describe(self) -> str:
         """Tell the person what conflicts with what. Definite violations come first."""
@@ -75,33 +70,33 @@ class RoomConflict:
 
         verb = "may conflict" if ranked[0].kind == "unknown" else "conflicts"
         problem = f"“{self.label}”, which {verb} with {' and '.join(named)}."
-        if self.query.against == "decision":
-            standing = self.sequel or "The decision stands, and only you get this notice."
-            return f"On “{self.title}” the group chose {problem} {standing}"
-        advice = "Please confirm or change your vote." if self.is_hard else "Your vote stands unless you change it."
-        return f"On “{self.title}” you voted for {problem} {advice}"
+        standing = self.sequel or "The decision stands, and only you get this notice."
+        return f"On “{self.title}” the group chose {problem} {standing}"
 
 
 async def find_conflict(history: RoomHistory, person: str, ask_twin: AskTwin, now: datetime) -> RoomConflict | None:
-    """Return what a person's twin has against a closed room's decision, or their vote in an open room, or None.
+    """Return what a person's twin has against a closed room's decision, or None.
 
-    What is over, what the person has accepted and what the decision has already counted are no conflict.
+    What is over, and what the room has already counted, is no conflict.
 
     Args:
         ask_twin: The person's `Twin.find_conflicts`. Its errors are passed on.
     """
-    if history.status not in ("open", "closed") or person not in history.get_config().question.participants:
+    config = history.get_config()
+    if history.status != "closed" or person not in config.question.participants:
         return None
 
-    own = OwnVote(person, history.get_submissions())
-    query = _build_query(history, person, own, now)
-    if not query.choices:
+    query = build_decision_query(describe_closing(history, history.current), config.question, person, now)
+    if not query.options:
         return None
 
-    causes = [cause for cause in await ask_twin(query) if not _is_accepted(cause, own)]
-    if query.against == "decision":
-        causes = [cause for cause in causes if not _was_counted(cause, person, history.current)]
-    return RoomConflict(query, causes, history.get_config().short_title) if causes else None
+    counted = history.current.checks.get(person) or Check(person=person)
+    causes = []
+    for cause in await ask_twin(query):
+        verdict = counted.get_verdict(cause.option)  # If it had a veto, the person has lifted that.
+        if {*verdict.limits, *verdict.against}.isdisjoint(cause.ids):
+            causes.append(cause)
+    return RoomConflict(query, causes, config.short_title) if causes else None
 
 
 def is_current(history: RoomHistory, now: datetime) -> bool:
@@ -115,12 +110,12 @@ def lies_ahead(closing: Closing, now: datetime) -> bool:
     """Return whether something was decided that is not over. Without a date, it lasts for 30 days."""
     if closing.winner is None:
         return False
-    return now < (_find_end(closing.winner.choices, closing.question, now) or closing.at + _UNDATED_LIFETIME)
+    return now < (_find_end(closing.winner, closing.question, now) or closing.at + _UNDATED_LIFETIME)
 
 
 def find_expiry(closing: Closing) -> datetime | None:
     """Return when a closing is over: after its last time, or else after 30 days. None for a series that goes on."""
-    end = _find_end(closing.winner.choices, closing.question, closing.at) if closing.winner else None
+    end = _find_end(closing.winner, closing.question, closing.at) if closing.winner else None
     if end is None:
         return closing.at + _UNDATED_LIFETIME
     return None if lies_ahead(closing, end) else end
@@ -129,14 +124,11 @@ def find_expiry(closing: Closing) -> datetime | None:
 def span_decisions(closings: Sequence[Closing]) -> Span | None:
     """Return a period around all times that were decided, if any. Work and what repeats may take any time."""
     moments: list[datetime] = []
-    for closing in closings:
-        question = closing.question
-        subjects = [subject for issue in question.issues for subject in issue.list_subjects()]
-        if question.period or any(subject.attributes.recurrence for subject in subjects):
+    for option in (option for closing in closings for option in closing.adopted):
+        if any(task.days for task in option.facts.tasks) or any(meeting.repeats for meeting in option.facts.meetings):
             return ANY_TIME
-        for subject in subjects:
-            if subject.start:
-                moments += add_margin(subject.start, subject.end or subject.start)
+        for meeting in option.facts.meetings:
+            moments += add_margin(meeting.start, meeting.end)
     return (min(moments), max(moments)) if moments else None
 
 
@@ -150,37 +142,33 @@ def add_margin(start: datetime, end: datetime) -> Span:
     return first - margin, last + margin
 
 
-def describe_closing(history: RoomHistory, record: Round) -> Closing:
+def describe_closing(history: RoomHistory, round: Round) -> Closing:
     """Reduce a round that closed its room to what conflict checks and calendars need."""
-    stored = record.result_event
+    stored = round.result_event
     assert stored is not None
     result = stored.event.result
-    asked = result.frame(history.get_config(record).question)
-
-    chosen = {choice.issue: choice.candidates for choice in result.winner.choices} if result.winner else {}
-    counted = history.build_proposal(record).issues if chosen and not result.resolution else ()
-    decided = [issue for issue in (*asked.issues, *counted) if issue.name in chosen]
-    issues = {issue.name: issue.with_candidates(chosen[issue.name]) for issue in decided}
-
-    end = next((later.input_version for later in history.closings if later.number > record.number), history.version)
+    end = next((later.input_version for later in history.closings if later.number > round.number), history.version)
     departures = []
     for submitted in history.submissions:
         submission = submitted.event.submission
         if isinstance(submission, Left | Removed) and stored.version < submitted.version <= end:
             departures.append(Departure(person=submission.person, at=submitted.occurred_at))
 
-    ballots = {} if result.resolution else record.ballots  # A debate's ballots are about other options.
+    question = history.build_question(round)
+    lists = []
+    for listed in question.lists:
+        options = [option for option in listed.options if option in result.adopted or listed.is_motion]
+        lists.append(listed.replace(options=options))
+
+    checks = [round.checks[person] for person in question.participants if person in round.checks]
     return Closing(
         at=stored.occurred_at,
-        question=asked.replace(issues=tuple(issues.values()), context=(), description="", searches=()),
-        winner=result.winner,
-        resolution=result.resolution,
+        question=question.replace(lists=lists, context=(), description="", searches=()),
+        adopted=result.adopted,
         provisional=result.provisional,
         is_best_guess=result.is_best_guess,
-        not_attending=result.not_attending,
-        missed=result.missed,
-        limits_digests={person: ballot.limits_digest for person, ballot in ballots.items()},
-        known_limits={person: verdict.known_limits for person, verdict in record.verdicts.items()},
+        absent=result.absent,
+        known_limits={check.person: check.known_limits for check in checks},
         departures=tuple(departures),
     )
 
@@ -190,117 +178,32 @@ def build_decision_query(closing: Closing, asked: RoomQuestion, person: str, now
 
     The question as it was first `asked` supplies the project's notes.
     """
+    attended = closing.list_meetings(person).values()
+    end = _find_end(closing.winner, closing.question, now) if closing.winner else None
+    options = []
+    for option in closing.adopted:
+        own_end = _find_end(option, closing.question, now) or end  # The place of a dinner is over when its time is.
+        meetings = [meeting for meeting in option.facts.meetings if meeting in attended]
+        stays_away = option.facts.meetings and not meetings and not option.details
+        if (own_end is None or own_end > now) and not stays_away:
+            options.append(option.replace(facts=option.facts.replace(meetings=meetings)))
+
     return ConflictQuery(
         question=closing.question.replace(context=asked.context, description=asked.description),
-        choices=_drop_past(closing.list_attended(person), closing.question, now),
-        against="decision",
-        since=asked.asked_at,
-        counted_digest=closing.limits_digests.get(person),
-        known_limits=closing.known_limits.get(person, ()) if closing.resolution else None,
+        options=tuple(options),
+        known_limits=closing.known_limits.get(person, ()),
     )
 
 
 def _list_keys(cause: ConflictCause) -> set[str]:
-    """Return an opaque ID for each piece of evidence behind a cause, specific to its candidate."""
-    return {derive_id("conflict", id, cause.issue, cause.candidate).hex for id in cause.ids}
+    """Return an opaque ID for each piece of evidence behind a cause, specific to its option."""
+    return {derive_id("conflict", id, cause.option).hex for id in cause.ids}
 
 
-def _build_query(history: RoomHistory, person: str, own: OwnVote, now: datetime) -> ConflictQuery:
-    """Build what a twin is to check: a closed room's decision, or what the person voted for in an open one."""
-    if history.status == "closed":
-        closing = describe_closing(history, history.current)
-        return build_decision_query(closing, history.get_config().question, person, now)
-
-    question = history.build_proposal(history.last_count)
-    choices = _drop_past(_list_favoured(own, question), question, now)
-    return ConflictQuery(question=question, choices=choices, against="vote", since=_find_vote_time(history, person))
-
-
-def _find_vote_time(history: RoomHistory, person: str) -> datetime:
-    """Return when a person last voted, or else when the question was asked."""
-    for stored in reversed(history.submissions):
-        vote = stored.event.submission
-        if vote.person == person and isinstance(vote, Vote):
-            return stored.occurred_at
-    return history.get_config().question.asked_at
-
-
-def _list_favoured(own: OwnVote, question: RoomQuestion) -> list[Choice]:
-    """Return for each issue the candidates that a person voted for."""
-    favoured = set(filter(own.favours, own.marks))
-    choices = []
-    for issue in question.issues:
-        candidates = tuple(candidate for candidate in issue.candidates if (issue.name, candidate.id) in favoured)
-        choices.append(Choice(issue=issue.name, candidates=candidates))
-    return choices
-
-
-def _drop_past(choices: Sequence[Choice], question: RoomQuestion, now: datetime) -> tuple[Choice, ...]:
-    """Return the choices without the candidates that are over.
-
-    A part without a time, such as the place of a dinner, is over when all times are.
-    """
-    end = _find_end(choices, question, now)
-    remaining = []
-    for choice in choices:
-        ahead = []
-        for candidate in choice.candidates:
-            own_end = _find_end([choice.replace(candidates=[candidate])], question, now) or end
-            if own_end is None or own_end > now:
-                ahead.append(candidate)
-        if ahead:
-            remaining.append(choice.replace(candidates=ahead))
-    return tuple(remaining)
-
-
-def _find_end(choices: Sequence[Choice], question: RoomQuestion, now: datetime) -> datetime | None:
-    """Return when the last time or task among the choices ends, or None if they have no time."""
-    issues = {issue.name: issue for issue in question.issues}
-    ends: list[datetime] = []
-    for choice in choices:
-        if choice.dates:
-            ends.append(span_days(choice.dates.start, choice.dates.end, ZoneInfo(question.timezone)).end)
-        for subject in map(issues[choice.issue].find_subject, choice.candidates):
-            for after in (question.asked_at, now):  # a series is listed for a limited time ahead
-                ends += [time.end for time in subject.list_times(ZoneInfo(question.timezone), after)]
+def _find_end(option: Option, question: RoomQuestion, now: datetime) -> datetime | None:
+    """Return when an option's last meeting or task ends, or None if it has no time."""
+    ends = [span_days(task.days.start, task.days.end, question.zone).end for task in option.facts.tasks if task.days]
+    for meeting in option.facts.meetings:
+        for after in (question.asked_at, now):  # a series is listed for a limited time ahead
+            ends += [time.end for time in meeting.list_times(question.zone, after)]
     return max(ends, default=None)
-
-
-def _is_accepted(cause: ConflictCause, own: OwnVote) -> bool:
-    """Return whether the person has said yes to the candidate despite this cause of conflict.
-
-    A soft cause also counts as accepted if they voted against the candidate: they need no reminder that they dislike
-    it.
-    """
-    target = cause.issue, cause.candidate
-    if cause.kind == "soft" and target in own.marks and own.marks[target].mark.score < NO_OPINION:
-        return True
-
-    consent = own.get_consent(target)
-    covered = consent.violations if cause.kind == "violated" else consent.doubts
-    return not covered.isdisjoint(cause.ids)
-
-
-def _was_counted(cause: ConflictCause, person: str, record: Round) -> bool:
-    """Return whether the round that decided already knew of a cause of conflict.
-
-    A doubt that was counted made the decision provisional, and the room itself asks about it.
-    """
-    if record.result and record.result.resolution:  # If it was a veto, the person has lifted it.
-        verdict = record.verdicts.get(person)
-        return verdict is not None and not verdict.cited.isdisjoint(cause.ids)
-
-    ballot = record.ballots.get(person)
-    rating = ballot.index_ratings().get((cause.issue, cause.candidate)) if ballot else None
-    if rating is None:
-        return False
-
-    if cause.kind == "soft":
-        return not set(rating.evidence).isdisjoint(cause.ids)
-    counted = set(rating.violations)
-    if cause.kind == "unknown":
-        counted.update(rating.unknown_limits)
-        for question in record.questions.values():
-            if question.is_binding:
-                counted.update(id for part in question.parts for id in part.evidence)
-    return not counted.isdisjoint(cause.ids)

@@ -1,31 +1,28 @@
 """What a room holds of one reader's own, which nobody else may see."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection
 from datetime import datetime
 
 from negotiation.debate import count
 from negotiation.debate.state import Debate
-from negotiation.poll.ballot_form import BallotSection, Ratings
-from negotiation.poll.ballots import build_ballot_form, fill_ballot, find_twin_ratings
-from negotiation.poll.counted import apply_own_vote
-from negotiation.poll.own_vote import OwnVote
-from negotiation.poll.responses import find_response
-from negotiation.poll.visibility import Visibility
+from negotiation.poll.ballot import Ballot
+from negotiation.poll.state import Poll
+from negotiation.poll.view import PollView
 from negotiation.reopening import Role, may_reopen
 from negotiation.shared.config_changes import was_removed
 from negotiation.shared.messages import write_withdrawal
-from negotiation.shared.reader import Reader
+from negotiation.shared.reader import Reader, VisibleRoom
 from negotiation.shared.state import RoomHistory
 from parley.options import Option
-from parley.rooms.ballots import CountedBallot, Rating
 from parley.rooms.debate import Withdrawal
 from parley.rooms.outcomes import Question
+from parley.rooms.public_poll import BallotSection
 from parley.rooms.question import RoomQuestion
-from parley.rooms.results import VetoRecord
+from parley.rooms.verdicts import Check, Verdict
 
 
 class OwnView:
-    """A reader's own ballot, questions and messages in a room. A reader who is no person has a blank ballot."""
+    """A reader's own ballot, verdicts, questions and messages. A reader who is no person has a blank ballot."""
 
     def __init__(self, history: RoomHistory, reader: Reader) -> None:
         self._history = history
@@ -39,111 +36,70 @@ class OwnView:
 
     @property
     def has_answered(self) -> bool:
-        """Whether they have given an answer that holds for what leads."""
+        """Whether they have given an answer that holds for the proposal, or for every option."""
         if self._history.get_config().has_debate:
             return count.find_response(Debate(self._history), self._person) != "none"
-        return find_response(self._history, self._person) != "none"
+        return Poll(self._history).find_response(self._person) != "none"
 
     @property
     def has_twin_rated(self) -> bool:
-        """Whether their twin has rated any option here."""
-        return bool(find_twin_ratings(self._history, self._person))
-
-    @property
-    def ballot_version(self) -> int:
-        """How often the options have been edited."""
-        return self._history.get_submissions().version
+        """Whether their twin has judged any option here."""
+        return bool(Poll(self._history).get_check(self._person).verdicts)
 
     def may_reopen(self, role: Role, now: datetime) -> bool:
         """Return whether the room is closed, and this role alone lets them reopen it."""
         return may_reopen(self._history, self._person, role, now)
 
     def build_ballot_question(self) -> RoomQuestion:
-        """Build the room's question with the options on their ballot, for their twin to rate."""
-        issues = build_ballot_form(self._history, self._person).issues
-        return self._history.get_config().question.with_issues(issues)
+        """Build the room's question with the options on their ballot, for their twin to judge."""
+        return Ballot(self._history, self._person).question
 
-    def fill_ballot(self, predicted: Ratings | None = None) -> list[BallotSection]:
-        """Return the ballot with their answers, and suggestions from their twin's ballot or else from `predicted`."""
-        return fill_ballot(self._history, self._person, predicted)
+    def fill_ballot(self, predicted: Check | None = None, timezone: str | None = None) -> list[BallotSection]:
+        """Return a poll's ballot with their answers and their twin's suggestions. A debate has none.
+
+        Args:
+            predicted: Stands in for their twin's check, until the room has one.
+            timezone: Their IANA zone, if it is not the room's.
+        """
+        history = self._history
+        if history.get_config().has_debate:
+            return []
+        ruled_out = PollView(history, self._reader).list_ruled_out(history.published) if history.published else ()
+        return Ballot(history, self._person, predicted).list_sections(ruled_out, timezone)
 
     def find_question(self, id: str) -> Question | None:
         """Return the question with this ID, if the room has put it to them."""
         question = self._history.find_question(id)
         return question if question and question.person == self._person else None
 
-    def list_ratings(self) -> list[tuple[str, str, Rating]]:
-        """List their twin's ratings at the last count as (issue name, label, rating), without withdrawn options."""
-        count = self._history.last_count
-        if self._person not in count.ballots:
-            return []
+    def list_verdicts(self) -> list[tuple[Option, Verdict]]:
+        """List their twin's latest verdicts: on the posted proposal, or on the options that are not withdrawn."""
+        if self._history.get_config().has_debate:
+            debate = Debate(self._history)
+            check = debate.get_check(self._person)
+            options = [debate.proposal.resolution] if debate.proposal else []
+        else:
+            check = self._history.current.checks.get(self._person)
+            options = self._history.build_question(self._history.current).options
 
-        ratings = count.ballots[self._person].index_ratings()
-        lost = self._history.find_lost_candidates(count)
-        rated = []
-        for issue in self._history.build_proposal(count).issues:
-            for candidate in issue.candidates:
-                rating = ratings.get((issue.name, candidate.id))
-                if rating is not None and candidate.id not in lost:
-                    rated.append((issue.name, candidate.label, rating))
-        return rated
+        verdicts = {verdict.option: verdict for verdict in check.verdicts} if check else {}
+        shown = filter(VisibleRoom(self._history, self._reader).shows_option, options)
+        return [(option, verdicts[option.id]) for option in shown if option.id in verdicts]
 
-    def find_counted_ballot(self) -> CountedBallot | None:
-        """Return their ballot as the latest published result counted it, if it did."""
-        count = self._history.published
-        return count.counted.get(self._person) if count else None
+    def list_marks(self) -> dict[str, float]:
+        """Return the ratings that they gave in person in a poll, by option ID."""
+        return {id: mark.rating for id, mark in Poll(self._history).get_answers(self._person).marks.items()}
 
-    def split_by_issue(self, options: Mapping[str, Rating]) -> Mapping[str, Rating]:
-        """Return their ratings by "issue: candidate", in place of those on whole `options`, as people mark them.
-
-        Combinations stay if they are ruled out for a reason that no part has. An open secret
-        poll shows no `options`, so it always gives the parts.
-        """
-        history = self._history
-        person = self._person
-        if not history.completed_rounds:
-            return options
-
-        record = history.last_count
-        question = history.build_proposal(record)
-        submissions = history.get_submissions(record)
-        ballot = record.ballots.get(person)
-        if ballot is None or (options and len(question.issues) < 2):
-            return options
-
-        ballot = apply_own_vote(ballot, OwnVote(person, submissions), question)
-        ratings = ballot.index_ratings()
-        lost = history.find_lost_candidates(record)
-        parts: dict[str, Rating] = {}
-        for issue in question.issues:
-            for candidate in issue.candidates:
-                key = (issue.name, candidate.id)
-                if key in ratings and candidate.id not in lost:
-                    parts[f"{issue.name}: {candidate.label}"] = ratings[key]
-
-        explained = {rating.veto.evidence_id for rating in parts.values() if rating.veto}
-        vetoes = {label: rating.veto for label, rating in options.items() if rating.veto}
-        return parts | {label: options[label] for label, veto in vetoes.items() if veto.evidence_id not in explained}
-
-    def list_vetoes(self) -> list[VetoRecord]:
-        """List their vetoes in the latest published result, without those of withdrawn options."""
-        count = self._history.published
-        if count is None or count.result is None:
-            return []
-
-        shown = Visibility(self._history, self._reader)
-        hidden = {option.id for option in count.options if shown.publish_option(option) is None}
-        hidden.update(self._history.find_lost_candidates(count))
-        return [cast for cast in count.result.tally.vetoes if cast.person == self._person and cast.option not in hidden]
-
-    def find_overruled_limit(self, winner: Option) -> str | None:
-        """Return the ID of the limit for which they vetoed the decided option: "" if unknown, None without a veto."""
-        count = self._history.decision
-        if count is None or self._person not in count.list_vetoers(winner):
+    def find_overruled_limit(self) -> str | None:
+        """Return the ID of the limit despite which a poll was decided: "" for their own No, and None without a veto."""
+        decision = self._history.decision
+        if decision is None or decision.result is None or decision.result.tally is None:
             return None
-        ballot = count.counted.get(self._person)
-        rating = ballot and ballot.find_rating(winner.id)
-        return rating.veto.evidence_id if rating and rating.veto else ""
+
+        poll = Poll(self._history, decision)
+        picked = [option for option in poll.question.options if option in decision.result.adopted]
+        vetoes = [veto for option in picked for veto in poll.get_verdict(self._person, option).vetoes]
+        return vetoes[0].evidence_id if vetoes else None
 
     def list_hidden_messages(self) -> Collection[str]:
         """List the IDs of the hidden messages, which their twin's explanations must not repeat."""

@@ -1,15 +1,19 @@
 """A room's record and headline, whether it is a debate or a poll."""
 
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from string import digits
 from zoneinfo import ZoneInfo
 
 from negotiation.debate.state import Debate
 from negotiation.debate.view import DebateView, describe_firmness
-from negotiation.poll.record import complete_record, state_poll_result
+from negotiation.poll.headline import state_poll_result
+from negotiation.poll.record import complete_record
 from negotiation.shared.reader import Reader
 from negotiation.shared.state import RoomHistory
+from parley.options import Option
 from parley.rooms.public import DecisionRecord
+from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
 from parley.text.quotation import join_sentences
 
@@ -29,20 +33,28 @@ def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
     if not config.has_debate:
         return complete_record(history, reader, blank)
 
-    record = DebateView(Debate(history), replace(reader, person=None)).complete_record(blank)
-    closing = history.current.result if history.status == "closed" else None
-    if closing and closing.rests_on_ballots and not record.text:
-        return complete_record(history, reader, blank)
-    return record
+    return DebateView(Debate(history), replace(reader, person=None)).complete_record(blank)
 
 
 def state_result(history: RoomHistory, result: Result) -> str:
     """Return the headline of a closing. It may be kept for good, as it has no words that anybody can withdraw."""
-    if result.resolution:
-        return join_sentences(result.resolution.headline, describe_firmness(result))
-    if history.get_config().has_debate and not result.rests_on_ballots:
-        return describe_firmness(result)
-    return state_poll_result(history, result)
+    if not history.get_config().has_debate:
+        return state_poll_result(history, result)
+    return (
+        join_sentences(result.winner.label, describe_firmness(result)) if result.winner else describe_firmness(result)
+    )
+
+
+def describe_for_person(
+    question: RoomQuestion, winner: Option, absent: Mapping[int, Collection[str]], person: str, zone: ZoneInfo
+) -> list[str]:
+    """Return the facts that ask something of a participant: their hours in their `zone`, their costs and tasks.
+
+    It is only for them, because it leaves out the meetings from which they are `absent`, by number.
+    """
+    meetings = [meeting for n, meeting in enumerate(winner.facts.meetings, 1) if person not in absent.get(n, ())]
+    own = winner.facts.replace(meetings=meetings, dishes=()).select(person)
+    return own.describe(question.get_name, question.zone, zone)
 
 
 def format_markdown(record: DecisionRecord) -> str:

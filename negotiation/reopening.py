@@ -44,7 +44,7 @@ async def require_may_reopen(
         return
 
     questions = history.list_open_questions(person) if person else []
-    if any(question.is_binding for question in questions) and not has_begun(history, now):
+    if any(question.is_about_limit for question in questions) and not has_begun(history, now):
         return
 
     if person and find_conflicts:

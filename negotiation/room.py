@@ -1,6 +1,6 @@
 """A room: one group decision. `Room` counts what `negotiation/rooms.py` has stored, and reads from top to bottom.
 
-    run -> a round for all new input -> the poll decides it (`negotiation/poll/rounds.py`) -> summary
+    run -> a round for all new input -> the debate or the poll decides it -> summary
 
 Every answer is journalled as it arrives, so a restarted room goes on where it stopped, and asks nobody twice.
 """
@@ -12,7 +12,7 @@ from contextlib import suppress
 from negotiation.closing import cancel_room, commit_result, record_failure, unseat_erased, watch_deadline
 from negotiation.debate.mediator import Mediator
 from negotiation.debate.rounds import DebateRound
-from negotiation.poll.rounds import Poll
+from negotiation.poll.rounds import PollRound
 from negotiation.shared.deadline import find_llm_time, is_closing
 from negotiation.shared.journal import RoomJournal, RoomSuspended, RoundSuperseded, is_transient
 from negotiation.shared.panel import ActivateTwin, Panel, ProjectRecords, RoundContext
@@ -43,7 +43,7 @@ class Room:
         journal: The room's event stream.
         chat: Orders the turns of the twins that speak. By default, an AutoGen team does.
         mediator: Leads a debate. A poll needs none.
-        parser: Reads the times and prices in options that are added later.
+        parser: Reads the facts of options that are added later.
         learner: Lets twins learn that their people agreed to what a debate adopts.
         project: Supplies the project's current context and its earlier rooms.
         load_twins: Takes person IDs, and supplies the `participants` anew for each round.
@@ -159,12 +159,10 @@ class Room:
 
         history = self._history
         was_closing = is_closing(history)
-        edits = history.get_submissions(history.current).version
-
-        mode = history.get_config(history.current).mode
+        lists = history.get_config(history.current).question.lists
 
         def is_stopped() -> bool:
-            is_edited = history.get_submissions().version != edits or history.get_config().mode != mode
+            is_edited = history.get_config().question.lists != lists
             return history.is_cancelled or is_edited or is_closing(history) != was_closing
 
         with limit_llm_time(find_llm_time(history, self._journal.clock.now())):
@@ -181,5 +179,5 @@ class Room:
         if self._history.get_config(self._history.current).has_debate:
             ending = await DebateRound(self._journal, twins, self._participants, self._chat, self._mediator).decide()
         else:
-            ending = await Poll(self._journal, twins, self._participants, self._chat).decide()
+            ending = await PollRound(self._journal, twins, self._participants, self._chat).decide()
         await commit_result(self._journal, ending, self._participants, self._learner)

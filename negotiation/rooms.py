@@ -248,8 +248,8 @@ class Rooms:
 
     async def _learn(self, history: RoomHistory, given: RoomInput) -> list[NewEvent]:
         """Build the events from which twins learn of this input. No twin and no LLM is called."""
-        vote = given if isinstance(given, VoteInput) else VoteInput(given.submission)
-        if self._learner and (lesson := find_lesson(history, vote.submission, vote.paper, vote.why)):
+        why = given.why if isinstance(given, VoteInput) else ""
+        if self._learner and (lesson := find_lesson(history, given.submission, why)):
             return await self._learner.build_events(lesson)
         return []
 

@@ -2,20 +2,17 @@
 
 from datetime import datetime
 from functools import partial
-from zoneinfo import ZoneInfo
 
 from negotiation.conflicts import describe_closing, find_expiry, span_decisions
 from negotiation.debate import count
 from negotiation.debate.state import Debate
-from negotiation.poll.personal import describe_work
-from negotiation.poll.responses import find_leader, find_response
-from negotiation.poll.turnout import get_turnout
+from negotiation.poll.state import Poll, get_turnout
 from negotiation.records import state_result
 from negotiation.shared.deadline import find_deadline
 from negotiation.shared.state import RoomHistory
 from parley.events.room import ResultReached
+from parley.options import Facts
 from parley.rooms.outcomes import Attendance, Turnout
-from parley.rooms.question import format_option
 from parley.rooms.results import Result
 from parley.rooms.summary import Summary
 
@@ -32,10 +29,10 @@ def summarise_room(history: RoomHistory) -> Summary:
     config = history.get_config()
     shown = history.published.result if history.published else None
     decided = history.decision.result if history.decision else None
-    closings = tuple(describe_closing(history, record) for record in history.closings)
+    closings = tuple(describe_closing(history, round) for round in history.closings)
+    checks = history.last_count.checks
     decision = state_result(history, decided) if decided else ""
 
-    judgements = history.last_count.verdicts if config.has_debate else history.last_count.ballots
     return Summary(
         version=history.version,
         status=history.status,
@@ -58,9 +55,11 @@ def summarise_room(history: RoomHistory) -> Summary:
         closings=closings,
         over_at=find_expiry(closings[-1]) if closings else None,
         period=span_decisions(closings),
-        voters=_list_voters(history),
+        voters=tuple(sorted(_list_voters(history))),
         questions=() if history.is_cancelled else tuple(question.id for question in history.list_open_questions()),
-        unconfirmed=[person for person, judged in judgements.items() if judged.has_unread],
+        unconfirmed=[
+            person for person in config.question.participants if person in checks and checks[person].has_unread
+        ],
         work=_describe_proposed_work(history),
         best_attended=list_offered_times(history),
     )
@@ -68,20 +67,27 @@ def summarise_room(history: RoomHistory) -> Summary:
 
 def count_answers(history: RoomHistory) -> Turnout | None:
     """Return a room's turnout, with the answers that it has yet to count. None if it does not wait for people."""
-    counted = get_turnout(history)
-    if counted is None or not history.get_config().has_debate or history.status != "open":
+    config = history.get_config()
+    if not config.has_debate:
+        return get_turnout(history)
+
+    counted = history.last_count.result and history.last_count.result.turnout
+    if counted and history.status != "open":
         return counted
-    answered = len(count.list_answered(Debate(history)))
-    return Turnout(answered=answered, expected=counted.expected and max(counted.expected, answered))
+
+    latest = count.count_turnout(Debate(history), config.question.participants)
+    if counted and latest:  # Only a count knows who still has access.
+        return latest.replace(expected=counted.expected and max(counted.expected, latest.answered))
+    return latest
 
 
 def list_offered_times(history: RoomHistory) -> tuple[Attendance, ...]:
-    """Return the best attended times that the organiser may accept, if the last count had no winner.
+    """Return the best attended times that the organiser may accept, if the last count found none for all.
 
     There are none unless the room is closed, or is reopened and not secret.
     """
     result = history.last_count.result
-    if result is None or result.winner:
+    if result is None:
         return ()
     is_reopened = history.status == "open" and history.decision is not None and not history.is_secret
     return result.best_attended if history.status == "closed" or is_reopened else ()
@@ -92,27 +98,22 @@ def _name_winner(history: RoomHistory, result: Result) -> str | None:
 
     What a twin has proposed can be withdrawn until it is adopted.
     """
-    asked = history.get_config(history.last_count).question
-    if result.winner is None:
-        return None
-    is_listed = all(asked.find_candidate(*part) for part in result.winner.parts)
-    return format_option(result.winner, asked.issues) if is_listed or history.last_count.closed_by else None
+    listed = history.get_config(history.last_count).question.options
+    may_go = not history.last_count.closed_by and any(option not in listed for option in result.adopted)
+    return result.winner.label if result.winner and not may_go else None
 
 
 def _describe_proposed_work(history: RoomHistory) -> dict[str, list[str]]:
-    """Return sentences on each participant's tasks in what leads, with times in the room's zone."""
-    leader = find_leader(history)
-    asked = history.get_config(history.last_count).question
-    if leader is None or not asked.tasks:
-        return {}
-    return {person: describe_work(asked, leader, person, ZoneInfo(asked.timezone)) for person in asked.participants}
+    """Return lines on each participant's tasks in what leads, unless that is secret."""
+    shown = history.published.result if history.published else None
+    tasks = Facts(tasks=shown.winner.facts.tasks if shown and shown.winner else ())
+    question = history.get_config(history.last_count).question
+    people = question.participants if tasks.tasks else ()
+    return {person: tasks.select(person).describe(question.get_name, question.zone) for person in people}
 
 
-def _list_voters(history: RoomHistory) -> tuple[str, ...]:
-    """Return the participants who have an answer that holds for what leads."""
-    participants = history.get_config().question.participants
-    if history.get_config().has_debate:
-        find = partial(count.find_response, Debate(history))
-    else:
-        find = partial(find_response, history)
-    return tuple(sorted(person for person in participants if find(person) != "none"))
+def _list_voters(history: RoomHistory) -> list[str]:
+    """Return the participants whose answer holds."""
+    config = history.get_config()
+    find = partial(count.find_response, Debate(history)) if config.has_debate else Poll(history).find_response
+    return [person for person in config.question.participants if find(person) != "none"]

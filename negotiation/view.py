@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime
 from functools import cached_property
 from typing import Literal
+from zoneinfo import ZoneInfo
 
 from pydantic import BaseModel, ConfigDict, Field
 
@@ -12,16 +13,16 @@ from negotiation.debate.schedule import find_next_pass
 from negotiation.debate.state import Debate
 from negotiation.debate.view import DebateView
 from negotiation.own_view import OwnView
-from negotiation.poll.personal import describe_for_person
-from negotiation.poll.responses import find_leader, find_response, is_asked_again
-from negotiation.poll.visibility import Visibility
-from negotiation.records import build_record
+from negotiation.poll.state import Poll
+from negotiation.poll.view import PollView
+from negotiation.records import build_record, describe_for_person
 from negotiation.shared.deadline import find_deadline, is_closing
 from negotiation.shared.parsing.interface import QuestionParser
-from negotiation.shared.reader import Reader
-from negotiation.shared.state import RoomHistory
+from negotiation.shared.reader import Reader, VisibleRoom
+from negotiation.shared.state import RoomHistory, Round
 from negotiation.shared.understanding import Understanding, describe_understanding
 from negotiation.summary import count_answers
+from parley.context import ProjectContext
 from parley.cost import PricedCost
 from parley.events.room import (
     ActionRecorded,
@@ -32,10 +33,8 @@ from parley.events.room import (
     Submitted,
 )
 from parley.identity import PersonId, ProjectId, RoomId
-from parley.issues import Issue
-from parley.issues.request import IssueRequest
 from parley.journal import StoredEvent, select
-from parley.options import Option
+from parley.options import Option, OptionList
 from parley.rooms.config import CloseReason, RoomConfig, RoomStatus
 from parley.rooms.outcomes import Awaited, Outcome, PersonResponse, Turnout
 from parley.rooms.public import (
@@ -43,19 +42,19 @@ from parley.rooms.public import (
     FailureFrame,
     Frame,
     MessageFrame,
-    OptionTotal,
     OwnPart,
-    PublicBallot,
     PublicConfig,
     PublicMessage,
+    PublicPendingCheck,
     PublicResult,
     ResultFrame,
     RoundFrame,
     SubmissionFrame,
-    VoteGrid,
 )
 from parley.rooms.public_debate import PublicDebate
-from parley.rooms.question import format_option
+from parley.rooms.public_poll import PublicPoll
+from parley.rooms.requests import ListRequest
+from parley.rooms.results import Result
 from parley.rooms.submissions import (
     CountRetried,
     NoteCorrected,
@@ -123,9 +122,8 @@ class RoomPeople(_Shown):
 class YourPart(_Shown):
     """What only the caller is shown of a room, and what they may do there."""
 
-    ballot: PublicBallot | None = Field(description="Yours, once it is counted.")
-    response: PersonResponse = Field(description="Your answer, if it holds for what leads. Your twin gives none.")
-    is_asked_again: bool = Field(description="You have answered before, but not on what leads now.")
+    response: PersonResponse = Field(description="Your answer, if it still holds. Your twin gives none.")
+    is_asked_again: bool = Field(description="You have answered before, but the proposal or the options have changed.")
     for_you: list[str] = Field(description="What the result or what leads means for you: your tasks, time and price.")
     debate: OwnPart | None = Field(description="Null unless you take part, and the room has a debate.")
     is_guest: bool = Field(description="You may read this room, but nothing else of its project.")
@@ -155,12 +153,9 @@ class RoomState(_Shown):
     winner: str | None = Field(description="The winning option's label, or null if there is none.")
     record: DecisionRecord
     debate: PublicDebate | None = Field(description="The proposal and how it stands. Null in a poll.")
+    poll: PublicPoll | None = Field(description="The options and how they fare. Null in a debate.")
     result: PublicResult | None
     conversation: list[PublicMessage] = Field(description="Positions, replies and comments, oldest first.")
-    grid: VoteGrid | None = Field(description="The votes cast by hand, unless they are secret.")
-    issues: list[Issue]
-    options: list[Option]
-    totals: list[OptionTotal] = Field(description="Coarse totals over all ballots.")
     understanding: Understanding
     config: PublicConfig
     people: RoomPeople
@@ -172,7 +167,7 @@ class RoomState(_Shown):
 class RoomView:
     """One room as one reader may see it.
 
-    The events and the state behind it hold every ballot and every hidden word, so it hands out neither.
+    The events and the state behind it hold every verdict and every hidden word, so it hands out neither.
     """
 
     def __init__(self, events: Sequence[StoredEvent], reader: Reader | None = None) -> None:
@@ -181,9 +176,14 @@ class RoomView:
         self.reader = reader or Reader()
 
     @cached_property
-    def _shown(self) -> Visibility:
-        """The filter that decides which of the room's options, messages, votes and results the reader sees."""
-        return Visibility(self._history, self.reader)
+    def _shown(self) -> VisibleRoom:
+        """The filter that decides which of the room's options, messages and votes the reader sees."""
+        return VisibleRoom(self._history, self.reader)
+
+    @property
+    def _round(self) -> Round:
+        """The latest count. It is empty before the first, and while a secret poll is open."""
+        return self._history.published or Round(self._history.current.number, self._history.version)
 
     @property
     def id(self) -> str:
@@ -232,13 +232,12 @@ class RoomView:
 
     @property
     def own(self) -> OwnView:
-        """What the room holds of the reader's own: their ballot, questions and messages."""
+        """What the room holds of the reader's own: their verdicts, questions and messages."""
         return OwnView(self._history, self.reader)
 
-    async def read_correction(self, issues: Sequence[IssueRequest], parser: QuestionParser) -> Sequence[Issue]:
-        """Parse the issues that an organiser would put in place of the room's. Raises RequestError (400, 409)."""
-        correction = await read_correction(self._history, issues, parser)
-        return correction.issues
+    async def read_correction(self, lists: Sequence[ListRequest], parser: QuestionParser) -> Sequence[OptionList]:
+        """Read the lists that an organiser would put in place of the room's. Raises RequestError (400)."""
+        return await read_correction(self.config, lists, parser)
 
     def show_to(self, reader: Reader) -> "RoomView":
         """Return the same room as another reader may see it."""
@@ -268,21 +267,81 @@ class RoomView:
         """Return the room's result in words, with the reasons that the reader may see."""
         return build_record(self._history, self.reader)
 
-    def describe_for_reader(self, record: DecisionRecord, timezone: str | None = None) -> list[str]:
-        """Return sentences on what the decision, or what leads, means for the reader beyond its record's headline."""
-        if self.config.has_debate:
-            return self._view_debate(timezone).describe_for_reader()
-
-        result = self._shown.round.result
+    def describe_for_reader(self, timezone: str | None = None) -> list[str]:
+        """Return what the decision, or what leads, asks of the reader: their hours, costs and tasks."""
+        question = self.config.question
         person = self.reader.person
-        if result is None or person is None or person not in self.config.question.participants:
+        if person is None or person not in question.participants:
             return []
 
-        winner = result.winner if self.status == "closed" else find_leader(self._history)
-        if self._shown.publish_option(winner) is None:
-            return []
-        asked = self._history.get_config(self._shown.round).question
-        return describe_for_person(asked, result, person, timezone or asked.timezone, record.headline)
+        result = self._round.result
+        if self.config.has_debate:
+            proposal = self._view_debate(timezone).proposal
+            winner = proposal.resolution if proposal else None
+        else:
+            winner = self._show_winner(result) if result else None
+
+        zone = ZoneInfo(timezone or question.timezone)
+        return describe_for_person(question, winner, result.absent if result else {}, person, zone) if winner else []
+
+    def _show_winner(self, result: Result) -> Option | None:
+        """Return a result's winner, unless the reader may not see a part of it."""
+        return result.winner if all(map(self._shown.shows_option, result.adopted)) else None
+
+    def _publish_result(self, round: Round) -> PublicResult | None:
+        """Return a round's result, unless a secret poll withholds it. If its winner is hidden, it is `incomplete`."""
+        result = round.result
+        if result is None or self._history.is_withheld(round):
+            return None
+        if result.adopted and self._show_winner(result) is None:
+            return PublicResult(round=round.number, outcome="incomplete", winner=None)
+
+        hidden = self._history.list_hidden_questions()
+        own = [asked for asked in result.questions if asked.person == self.reader.person and asked.id not in hidden]
+        public = PublicResult(
+            round=round.number,
+            outcome=result.outcome,
+            winner=result.winner,
+            adopted=result.adopted,
+            turnout=result.turnout,
+            provisional=result.provisional,
+            best_guess=result.is_best_guess,
+            pending=self._publish_pending(result),
+            llm_failure=result.llm_failure,
+            questions=tuple(asked.place_in(self.id, self.config.short_title) for asked in own),
+        )
+        if result.tally is None:
+            return public
+
+        poll = PollView(self._history, self.reader)
+        offers = [poll.publish_attendance(offer, round) for offer in result.best_attended]
+        return public.replace(ruled_out=poll.list_ruled_out(round), best_attended=offers)
+
+    def _publish_pending(self, result: Result) -> tuple[PublicPendingCheck, ...]:
+        """Return what keeps a result provisional, naming only the reader and, unless it is secret, absent twins.
+
+        Neither the number nor the order of anonymous doubts may tell whose they are.
+        """
+        checks: set[PublicPendingCheck] = set()
+        for pending in result.pending:
+            is_technical = pending.kind == "absent" and not self._history.is_secret
+            is_named = is_technical or pending.person == self.reader.person
+            checks.add(PublicPendingCheck(kind=pending.kind, person=pending.person if is_named else None))
+        return tuple(sorted(checks, key=lambda check: (check.kind, check.person or "")))
+
+    def _restrict_config(self, config: RoomConfig) -> RoomConfig:
+        """Return a configuration as the reader may see it. A guest gets nothing of the project."""
+        if not self.reader.is_guest:
+            return config
+        question = config.question.replace(context=(), description="", project_context=ProjectContext())
+        return config.replace(question=question)
+
+    def _find_response(self, debate: PublicDebate | None) -> tuple[PersonResponse, bool]:
+        """Return the reader's answer, and whether they have given one that no longer holds."""
+        if debate:
+            return (debate.you.response, debate.you.is_asked_again) if debate.you else ("none", False)
+        poll = Poll(self._history)
+        return poll.find_response(self.reader.person or ""), poll.is_asked_again(self.reader.person or "")
 
     def _view_debate(self, timezone: str | None) -> DebateView:
         return DebateView(Debate(self._history), self.reader, timezone)
@@ -295,17 +354,14 @@ class RoomView:
         """
         history = self._history
         shown = self._shown
-        record = self.build_record()
-        config = history.get_config(shown.round)
+        config = history.get_config(self._round)
         latest = history.get_config()
         question = config.question
-        result = shown.result
-        person = self.reader.person or ""
+        result = self._publish_result(self._round)
         votes = filter(shown.shows_author, history.get_submissions().select(Vote))
 
         debate = self._view_debate(timezone).build_state() if latest.has_debate else None
-        own = debate.you if debate else None
-        has_votes = not debate or (shown.round.result is not None and shown.round.result.rests_on_ballots)
+        response, is_asked_again = self._find_response(debate)
         return RoomState(
             room_id=question.room,
             project=question.project,
@@ -313,17 +369,14 @@ class RoomView:
             question=question.text,
             status=history.status,
             phase=history.phase,
-            winner=format_option(result.winner, question.issues) if result and result.winner else None,
-            record=record,
+            winner=result.winner.label if result and result.winner else None,
+            record=self.build_record(),
             debate=debate,
             result=result,
             conversation=shown.list_messages(),
-            grid=shown.votes.build_grid() if shown.shows_votes and has_votes else None,
-            issues=shown.list_issues(),
-            options=shown.options,
-            totals=shown.list_totals(),
-            understanding=describe_understanding(shown.restrict_config(latest)),
-            config=PublicConfig.pick(shown.restrict_config(config)),
+            poll=None if debate else PollView(history, self.reader, timezone).build_state(),
+            understanding=describe_understanding(self._restrict_config(latest)),
+            config=PublicConfig.pick(self._restrict_config(config)),
             people=RoomPeople(
                 participants=list(latest.question.participants),
                 names=dict(latest.names),
@@ -342,10 +395,9 @@ class RoomView:
             ),
             follow_up=FollowUp(actions=_list_actions(self._events)),
             you=YourPart(
-                ballot=shown.find_own_ballot(),
-                response=own.response if own else find_response(history, person),
-                is_asked_again=own.is_asked_again if own else is_asked_again(history, person),
-                for_you=self.describe_for_reader(record, timezone),
+                response=response,
+                is_asked_again=is_asked_again,
+                for_you=self.describe_for_reader(timezone),
                 debate=shown.find_own_part(),
                 is_guest=self.reader.is_guest,
             ),
@@ -358,11 +410,6 @@ class RoomView:
     def count_messages(self) -> int:
         """Return how many messages the reader sees."""
         return len(self._conversation)
-
-    def label_options(self) -> dict[str, str]:
-        """Return the labels of the options that the reader sees, by ID. An assignment's label includes its task."""
-        issues = self._history.get_config(self._shown.round).question.issues
-        return {option.id: format_option(option, issues) for option in self._shown.options}
 
     def list_frames(self, after: int = 0) -> list[tuple[str, Frame | ActionOut | None]]:
         """Return the event stream as (name, frame), without its first `after` events. A hidden one has no frame."""
@@ -397,7 +444,7 @@ class RoomView:
             case RoundStarted(number=number):
                 return RoundFrame(at=at, number=number)
             case ResultReached(closed_by=closed_by):
-                result = self._shown.publish_result(self._history.find_record(stored.version))
+                result = self._publish_result(self._history.find_round(stored.version))
                 return ResultFrame(at=at, closed_by=closed_by, **dict(result)) if result else None
             case RoundFailed(code=code, error=error):
                 return FailureFrame(at=at, code=code, error=error)
@@ -410,7 +457,7 @@ class RoomView:
         """Return whether readers may know that this event happened.
 
         They may know of the opening, submissions, rounds, actions and the closing and, unless the poll is
-        secret, of interim results and failures. Of ballots and private submissions, such as answers
+        secret, of interim results and failures. Of verdicts and private submissions, such as answers
         and profile changes, they notice only that the room counts again.
         """
         match stored.event:
@@ -448,18 +495,17 @@ class RoomView:
 
     def _summarise_rounds(self) -> Iterator[RoundSummary]:
         """Yield the outcome of each finished count, oldest first, except for those that a secret poll withholds."""
-        issues = self._history.get_config(self._shown.round).question.issues
-        for record in self._history.rounds:
-            if record.result_event is None or self._history.is_withheld(record):
+        for round in self._history.rounds:
+            if round.result_event is None or self._history.is_withheld(round):
                 continue
-            result = record.result_event.event.result
-            winner = self._shown.publish_option(result.winner)
+            result = round.result_event.event.result
+            winner = self._show_winner(result)
             yield RoundSummary(
-                round=record.number,
-                at=record.result_event.occurred_at,
+                round=round.number,
+                at=round.result_event.occurred_at,
                 outcome="incomplete" if result.winner and not winner else result.outcome,
-                winner=format_option(winner, issues) if winner else None,
-                closed_by=record.closed_by,
+                winner=winner.label if winner else None,
+                closed_by=round.closed_by,
             )
 
 

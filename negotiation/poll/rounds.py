@@ -1,34 +1,41 @@
 """One round of a poll.
 
-statements, without an LLM -> ballots -> count -> if it closes, ballots on the latest limits
+days and positions -> verdicts -> in a deadlock, further options -> count -> if it closes, the latest limits
 """
 
 import asyncio
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from functools import partial
+from itertools import compress
 
-from negotiation.poll.questions import keep_most_urgent
-from negotiation.poll.statements import Statements
-from negotiation.poll.tally import Count, count_room
-from negotiation.poll.turnout import has_doubted_vote
+from negotiation.poll.count import Count, ask_blindly, list_overruled
+from negotiation.poll.days import list_free_days
+from negotiation.poll.lists import ListCount
+from negotiation.poll.state import Poll
+from negotiation.shared.deadline import may_add_options
 from negotiation.shared.ending import RoundEnd, find_close_reason
 from negotiation.shared.journal import RoomJournal, RoundSuperseded
-from negotiation.shared.lifecycle import list_lasting_questions
-from negotiation.shared.panel import Panel
-from negotiation.shared.state import Round, RoomHistory
-from negotiation.shared.turns import Chat
-from parley.events.room import BallotCounted, PoolBuilt, RoomEvent
-from parley.rooms.ballots import CountedBallot
+from negotiation.shared.panel import MAX_RENEWALS, Panel
+from negotiation.shared.turns import Chat, list_heard, list_speakers, run_together
+from parley.events.room import OptionsAdded, VerdictsGiven
+from parley.journal import select
+from parley.options import OptionList
 from parley.rooms.config import CloseReason
 from parley.rooms.results import Result
-from parley.rooms.submissions import ProfileChanged, Reopened, Vote
+from parley.rooms.submissions import LeftToTwin, ProfileChanged, Reopened, Vote
+from parley.rooms.verdicts import Draft
+
+_NEWS_FOR_ALL = frozenset({"understanding", "context", "retry", "reopen", "withdrawal", "guests"})
+"""The kinds of submission after which every twin judges again. A closed room is not told of changed profiles."""
+_NEWS_FOR_ONE = frozenset({"memory", "join", "optional", "required"})
+_SEAT_CHANGES = frozenset({"join", "leave", "remove"})
 
 
-class Poll:
-    """Decides the journal's current round by a count of ballots on listed options.
+class PollRound:
+    """Decides the journal's current round by a count of verdicts and marks.
 
     Args:
-        twins: Asks the twins, and journals their answers.
+        twins: Asks the twins.
         members: The IDs of the people who have access to the room.
         chat: Orders the turns of the twins that speak.
     """
@@ -36,56 +43,208 @@ class Poll:
     def __init__(self, journal: RoomJournal, twins: Panel, members: Collection[str], chat: Chat) -> None:
         self._journal = journal
         self._history = journal.history
-        self._config = journal.history.get_config(journal.history.current)
+        self._round = journal.history.current
+        self._config = journal.history.get_config(self._round)
+        self._people = self._config.question.participants
         self._twins = twins
         self._members = members
         self._chat = chat
-        self._counts: dict[int, Count] = {}  # by stream version
 
     async def decide(self) -> RoundEnd:
-        """Count the round, and journal what has changed in its count. A vote alone asks no twin for a ballot.
+        """Ask the twins what the journal lacks, and count. A vote alone asks no twin again.
 
         Raises:
             RoundSuperseded: Something has come in meanwhile that calls for a new round.
         """
-        if self._config.has_statements:
-            await Statements(self._history, self._twins, self._members, self._is_deadlocked).post(self._chat)
+        await self._list_days()
+        await self._post_positions()
+        await self._judge(self._list_stale())
+        await self._break_deadlocks()
 
-        count = await self._count()
-        if self._find_close_reason(count.result):
-            await self._twins.renew_outdated_ballots()
-            count = await self._count()
-
+        result = await self._count()
+        if self._find_close_reason(result) and await self._renew_checks():
+            result = await self._count()
         if self._is_superseded():
             raise RoundSuperseded
 
-        if changes := _list_changes(self._history.current, count):
-            await self._journal.write(*changes)
-
-        result = count.result
         closed_by = self._find_close_reason(result)
-        questions = list_lasting_questions(result, closed_by) if closed_by else result.interim_questions
-        return RoundEnd(result.replace(questions=keep_most_urgent(questions)), closed_by)
+        if self._config.is_secret and closed_by is None:
+            result = result.replace(questions=list(ask_blindly(self._read_poll())))
+        return RoundEnd(result, closed_by)
+
+    def _read_poll(self) -> Poll:
+        return Poll(self._history, self._round)
+
+    # Options
+
+    async def _list_days(self) -> None:
+        """List the days for each open date. They follow people's calendars until somebody has answered."""
+        question = self._config.question
+        names = [listed.name for listed in question.lists if listed.kind == "times" and not listed.options]
+        if not (names and question.period and may_add_options(self._history)):
+            return
+
+        submissions = self._history.get_submissions()
+        has_answers = submissions.select(Vote) or any(left.options for left in submissions.select(LeftToTwin))
+        if self._round.days.keys() >= {*names} and (has_answers or not self._list_stale()):
+            return
+
+        today = self._journal.clock.now().astimezone(question.zone).date()
+        days = [day for day in question.period.list_days() if day > today] or [question.period.end]
+        busy = await self._twins.collect_busy_times(question.period)
+        options = dict.fromkeys(names, list_free_days(self._config.short_title, days, busy, question.zone))
+        if options != self._round.days:
+            await self._journal.write(OptionsAdded(options=options))
+
+    async def _post_positions(self) -> None:
+        """Let the twins that have news add to the open lists or, without an LLM, post their plain statements."""
+        lists = zip(self._config.question.lists, self._read_poll().question.lists, strict=True)
+        opened = [asked for asked, filled in lists if asked.kind == "choice" and (asked.is_open or asked != filled)]
+        if self._config.has_statements or (opened and not self._config.is_secret):
+            await self._speak([person for person in self._people if self._needs_position(person)], opened)
+
+    async def _break_deadlocks(self) -> None:
+        """Let twins add what their people like to the lists on which nothing will do, unless they have tried that."""
+        config = self._config
+        if config.is_secret or config.question.rules.options_closed or not may_add_options(self._history):
+            return
+
+        poll = self._read_poll()
+        before = Poll(self._history, self._history.rounds[-2]) if self._round.number > 1 else None
+        closed = list(filter(_may_extend, config.question.lists))
+        extended = [
+            listed for listed in closed if before and listed not in (*before.question.lists, *poll.question.lists)
+        ]
+
+        now = self._journal.clock.now()
+        deadlocked = [
+            listed for listed in closed if listed not in extended and ListCount(poll, listed, now).is_deadlocked
+        ]
+        if before and self._round.input_version not in self._round.judged_at.values():  # Only people's input is new.
+            deadlocked = [listed for listed in deadlocked if not ListCount(before, listed, now).is_deadlocked]
+        if deadlocked:
+            await self._speak(self._list_unheard(), [*extended, *deadlocked])
+            await self._judge(self._list_stale())
+
+    def _list_unheard(self) -> list[str]:
+        """Return whose twins may speak, and have not since this round's first verdicts. A restart asks nobody twice."""
+        start = self._round.first_event
+        verdicts = (stored.version for stored in select(self._history.events, VerdictsGiven))
+        since = next((version for version in verdicts if version > start), start)
+        spoke_at = self._history.conversation.opened_at
+        return [person for person in list_speakers(self._history, self._members) if spoke_at.get(person, 0) < since]
+
+    async def _speak(self, people: Sequence[str], opened: Sequence[OptionList]) -> None:
+        """Have these people's twins write their positions in the team, with ideas for the `opened` lists."""
+        question = self._config.question
+        lists = [listed.replace(takes_ideas=True) if listed in opened else listed for listed in question.lists]
+        write = partial(self._twins.write_position, question=question.replace(lists=lists))
+        if turns := {person: partial(write, person) for person in self._twins.list_present(people)}:
+            await self._chat(self._twins.list_present(self._people)).speak(list_heard(self._history), turns)
+
+    def _needs_position(self, person: str) -> bool:
+        """Return whether a twin has not spoken yet, or its profile, the lists or what stands have changed since."""
+        spoke_at = self._history.conversation.opened_at.get(person)
+        if spoke_at is None:
+            return True
+        since = self._history.find_round(spoke_at).input_version
+        return self._has_news(person, since, {"understanding", "withdrawal", "guests"})
+
+    # Verdicts
+
+    async def _judge(self, people: Sequence[str]) -> None:
+        """Ask these people's twins for their verdicts on all options, and journal each answer as it arrives."""
+        question = self._read_poll().question
+        draft = Draft(options=tuple(question.options))
+
+        async def ask(person: str) -> None:
+            response = await self._twins.judge(person, question, draft)
+            await self._journal.write_answer(VerdictsGiven(check=response.check))
+
+        await run_together(map(ask, people))
+
+    def _list_stale(self) -> list[str]:
+        """Return whose twin has not judged every option, or has news since. One that failed waits for news."""
+        options = self._read_poll().question.options
+        ids = {option.id for option in options}
+        is_shared = any(option.facts.costs or option.facts.tasks for option in options)
+        news = _NEWS_FOR_ALL | _SEAT_CHANGES if is_shared else _NEWS_FOR_ALL
+
+        stale = []
+        for person in self._people:
+            check = self._round.checks.get(person)
+            lacks_verdicts = check and not check.llm_failure and ids - {verdict.option for verdict in check.verdicts}
+            if check is None or lacks_verdicts or self._has_news(person, self._round.judged_at[person], news):
+                stale.append(person)
+        return stale
+
+    def _has_news(self, person: str, since: int, for_all: Collection[str]) -> bool:
+        """Return whether the round includes news of a person, or of the kinds `for_all`, after a stream version."""
+        for stored in reversed(self._history.submissions):
+            news = stored.event.submission
+            if stored.version <= since:
+                break
+            is_relevant = news.kind in for_all or (news.kind in _NEWS_FOR_ONE and news.person == person)
+            if is_relevant and stored.version <= self._round.input_version:
+                return True
+        return False
+
+    async def _renew_checks(self) -> bool:
+        """Ask again each twin whose check may lack a limit, as a room does before it closes. Return whether any was.
+
+        A twin that cannot keep up with its person's limits counts as absent, which makes the result provisional.
+        """
+        for renewals in range(MAX_RENEWALS + 1):
+            outdated = list(compress(self._people, await run_together(map(self._is_outdated, self._people))))
+            if not outdated:
+                return renewals > 0
+            if renewals < MAX_RENEWALS:
+                await self._judge(outdated)
+            else:
+                checks = [self._round.checks[person].replace(llm_failure="failed") for person in outdated]
+                await self._journal.write(*(VerdictsGiven(check=check) for check in checks))
+        return True
+
+    async def _is_outdated(self, person: str) -> bool:
+        """Return whether a check is older than its person's limits.
+
+        A twin is also asked once in a round if it has failed, or if its LLM has missed a comment, such as a new price.
+        """
+        check = self._round.checks[person]
+        judged_at = self._round.judged_at[person]
+        has_missed = self._config.model and self._has_news(person, judged_at, {"comment"})
+        if has_missed or (check.llm_failure and judged_at != self._round.input_version):
+            return True
+        return await self._twins.is_outdated(person, check)
+
+    # The count
+
+    async def _count(self) -> Result:
+        poll = self._read_poll()
+        count = partial(Count, poll, self._journal.clock.now(), self._members)
+        has_tasks = any(listed.kind == "tasks" for listed in poll.question.lists)
+        return (await asyncio.to_thread(count) if has_tasks else count()).build_result()
 
     def _find_close_reason(self, result: Result) -> CloseReason | None:
-        has_all_answers = _has_all_answers(self._history, result, self._members)
-        return find_close_reason(self._history, result, has_all_answers=has_all_answers)
+        return find_close_reason(self._history, result, has_all_answers=self._has_all_answers(result))
 
-    async def _count(self) -> Count:
-        """Collect the ballots that are missing or out of date, and count them with people's own votes."""
-        if self._history.version not in self._counts:
-            await self._twins.prepare_options()
-            await self._twins.collect_ballots()
+    def _has_all_answers(self, result: Result) -> bool:
+        """Return whether the room has heard enough to close: the turnout is complete, and no vote is in doubt.
 
-        version = self._history.version
-        if version not in self._counts:
-            known = [count.pool for count in self._counts.values()]
-            tally = partial(count_room, self._history, self._journal.clock.now(), self._members, known)
-            self._counts[version] = await asyncio.to_thread(tally) if self._config.question.tasks else tally()
-        return self._counts[version]
+        A reopened room that was not told to stay open needs its earlier winner, or else a complete turnout for another.
+        """
+        is_complete = result.turnout is not None and result.turnout.is_complete
+        reopenings = self._history.list_since_closing(Reopened)
+        if not reopenings:
+            poll = self._read_poll()
+            return is_complete and not any(
+                list_overruled(poll, person) for person in self._twins.list_present(self._people)
+            )
+        if not result.adopted or any(reopening.stays_open for reopening in reopenings):
+            return False
 
-    async def _is_deadlocked(self) -> bool:
-        return (await self._count()).is_deadlocked
+        decided = self._history.closings[-1].result
+        return is_complete or bool(decided and {*decided.adopted} == {*result.adopted})
 
     def _is_superseded(self) -> bool:
         """Return whether a submission awaits counting, without which this count must not be published.
@@ -97,27 +256,7 @@ class Poll:
         return any(not isinstance(submission, can_wait) for submission in self._history.list_new_submissions())
 
 
-def _has_all_answers(history: RoomHistory, result: Result, members: Collection[str]) -> bool:
-    """Return whether the room has heard enough to close: the turnout is complete, and no vote is in doubt.
-
-    A reopened room that was not told to stay open needs its earlier winner, or else a complete turnout for another.
-    """
-    is_complete = result.turnout is not None and result.turnout.is_complete
-    reopenings = history.list_since_closing(Reopened)
-    if not reopenings:
-        return is_complete and not has_doubted_vote(history, result, members)
-    if result.winner is None or any(reopening.stays_open for reopening in reopenings):
-        return False
-
-    decided = history.closings[-1].result
-    return is_complete or bool(decided and decided.winner and decided.winner.is_same_result(result.winner))
-
-
-def _list_changes(record: Round, count: Count) -> list[RoomEvent]:
-    """Return the events that bring a round's stored pool and counted ballots up to date with a count."""
-    changes: list[RoomEvent] = [] if count.pool == record.pool else [PoolBuilt(pool=count.pool)]
-    for person in sorted({*record.counted, *count.counted}):
-        ballot = count.counted.get(person)
-        if ballot != record.counted.get(person):
-            changes.append(BallotCounted(ballot=ballot or CountedBallot(person=person, ratings=())))
-    return changes
+def _may_extend(listed: OptionList) -> bool:
+    """Return whether a list takes ideas only in a deadlock: a closed choice, other than a motion or one of people."""
+    names_people = any(option.facts.tasks for option in listed.options)
+    return listed.kind == "choice" and not (listed.is_open or listed.is_motion or names_people)

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from negotiation.shared.parsing.interface import QuestionParser
-from parley.issues import Issue
+from parley.options import Option
 from parley.rooms.question import RoomQuestion
 
 
@@ -14,7 +14,7 @@ class AdviceReader:
 
     parser: QuestionParser
 
-    async def parse_options(self, asked: RoomQuestion, labels: Sequence[str]) -> tuple[Issue, Sequence[str]]:
-        """Return the options with their times, prices and goal, and what to search a large profile for."""
-        parsed = await self.parser.parse_options(asked.text, labels, asked.asked_at, asked.timezone)
-        return parsed.issues[0], parsed.searches
+    async def parse_options(self, question: RoomQuestion, labels: Sequence[str]) -> tuple[list[Option], Sequence[str]]:
+        """Return the options with their facts, and what to search a large profile for."""
+        parsed = await self.parser.parse_options(question.text, labels, question.asked_at, question.timezone)
+        return parsed.options, parsed.searches

@@ -9,29 +9,26 @@ from parley.rooms.submissions import (
     DeadlineChanged,
     GroupSizeChanged,
     GuestsAdmitted,
-    IssuesReviewed,
     Joined,
     Left,
-    ModeChanged,
+    ListsReviewed,
     Removed,
     Reopened,
     Submission,
 )
 
-_ConfigChange = IssuesReviewed | DeadlineChanged | Reopened | GroupSizeChanged | AttendanceChanged | Left | Removed
+_ConfigChange = ListsReviewed | DeadlineChanged | Reopened | GroupSizeChanged | AttendanceChanged | Left | Removed
 
 
 def apply_submissions(config: RoomConfig, submissions: Iterable[Submission]) -> RoomConfig:
     """Return the configuration after these submissions. One that lost a race and no longer applies has no effect."""
-    joins: list[Joined] = []  # applied together, because each change of the participants rebuilds the proposal
+    joins: list[Joined] = []  # applied together, because each change of the participants rebuilds the question
     for submission in submissions:
         if isinstance(submission, Joined):
             joins.append(submission)
         elif isinstance(submission, _ConfigChange):
             config = _apply_change(_apply_joins(config, joins), submission)
             joins = []
-        elif isinstance(submission, ModeChanged):
-            config = config.replace(mode=submission.mode)
         elif isinstance(submission, GuestsAdmitted):
             config = config.replace(question=config.question.replace(admits_guests=True))
     return _apply_joins(config, joins)
@@ -61,24 +58,18 @@ def _apply_joins(config: RoomConfig, joins: Sequence[Joined]) -> RoomConfig:
 
 
 def _count_seats(config: RoomConfig) -> int:
-    """Return the most participants that a room can have.
-
-    They are fewer if a task was offered to everybody, since it is offered to each newcomer too.
-    """
-    if any(len(task.candidates) == len(config.question.participants) for task in config.question.tasks):
-        return MAX_ASSIGNEES
-    return MAX_PARTICIPANTS
+    """Return the most participants that a room can have. They are fewer if the solver is to share out tasks."""
+    has_tasks = any(listed.kind == "tasks" for listed in config.question.lists)
+    return MAX_ASSIGNEES if has_tasks and not config.has_debate else MAX_PARTICIPANTS
 
 
 def _apply_change(config: RoomConfig, change: _ConfigChange) -> RoomConfig:
-    """Return the configuration after one change of its issues, its waiting or its people."""
+    """Return the configuration after one change of its lists, its waiting or its people."""
     people = set(config.question.participants)
     optional = set(config.optional)
     match change:
-        case IssuesReviewed(issues=issues, is_reversal=True):
-            return config.replace(question=config.question.with_issues(issues))
-        case IssuesReviewed(issues=issues):
-            return config.apply_review(issues)
+        case ListsReviewed(lists=lists):
+            return config.apply_review(lists)
         case GroupSizeChanged(expected=expected):
             return config.replace(expected=expected, wait_for_people=True)
         case DeadlineChanged() | Reopened(stays_open=True):
@@ -150,17 +141,16 @@ def check_can_remove(config: RoomConfig, person: str) -> None:
 
 
 def _set_participants(config: RoomConfig, people: set[str], optional: set[str]) -> RoomConfig:
-    """Return the configuration for these people, with its tasks, hours and quorum adjusted.
+    """Return the configuration for these people, with its hours and quorum adjusted.
 
     A majority quorum stays a majority. Any other stays the same number, as far as there are voters.
     """
     before = config.question
     names = {person: config.names.get(person, person) for person in sorted(people)}
-    issues = tuple(issue.regroup(before.participants, names) for issue in before.issues)
     hours = {person: limit for person, limit in before.hours.items() if person in people}
     may_miss = tuple(sorted(optional))
-    proposal = before.replace(participants=tuple(names), names=names, issues=issues, hours=hours, optional=may_miss)
+    question = before.replace(participants=tuple(names), names=names, hours=hours, optional=may_miss)
 
     is_majority = config.quorum == config.find_majority(before.participants) and not config.has_fixed_quorum
     quorum = len(people - optional) // 2 + 1 if is_majority else min(config.quorum, len(people))
-    return config.replace(question=proposal, optional=may_miss, quorum=quorum)
+    return config.replace(question=question, optional=may_miss, quorum=quorum)

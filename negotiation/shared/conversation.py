@@ -17,10 +17,9 @@ from parley.events.room import (
     Submitted,
 )
 from parley.journal import StoredEvent
-from parley.options import Candidate
+from parley.options import Option
 from parley.rooms.debate import MEDIATOR, Message, Opening, Source, SpeakingMode, Withdrawal
 from parley.rooms.proposals import PrivateQuestion, Proposal
-from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import GuestsAdmitted, NoteCorrected, Submission, WordsConfided
 
 
@@ -124,14 +123,12 @@ class Conversation:
         versions = [written.content for written in self.messages if message in written.ids]
         return {id for version in versions for id in version.cited}
 
-    def prepare_ballot(self, person: str, question: RoomQuestion) -> RoomQuestion:
-        """Return the question for a twin's ballot, with the entries that it has cited."""
-        posted = [message for message in question.messages if message.person == person and message.kind == "position"]
-        cited = [id for position in posted for id in position.used]
-        if opening := self.openings.get(person):
-            cited += opening.position.used if opening.position else ()
-            cited += (source.id for source in opening.note)
-        return question.replace(cited=cited)
+    def list_cited(self, person: str) -> list[str]:
+        """Return the IDs of the entries that a twin's position and note rest on."""
+        opening = self.openings.get(person)
+        if opening is None:
+            return []
+        return [*(opening.position.used if opening.position else ()), *(source.id for source in opening.note)]
 
     def has_hidden_since(self, version: int) -> bool:
         """Return whether any words were hidden after this stream version."""
@@ -163,8 +160,8 @@ class Conversation:
         said = {posted.content.id for posted in self.messages if posted.person == person and not posted.is_own}
         return self.get_mode(person) != "only_vote" and said.isdisjoint(self._withdrawn)
 
-    def list_proposed(self, input_version: int, end: int) -> list[Mapping[str, tuple[Candidate, ...]]]:
-        """Return the candidates that messages add to a round, by issue name. See `Contribution.stands_in`."""
+    def list_proposed(self, input_version: int, end: int) -> list[Mapping[str, tuple[Option, ...]]]:
+        """Return the options that messages add to a round, by the list's name. See `Contribution.stands_in`."""
         messages = [posted.content for posted in self.messages if posted.stands_in(input_version, end)]
         distinct = {message.id: message for message in messages}
         return [message.proposed for message in distinct.values() if message.proposed]

@@ -2,10 +2,8 @@
 
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
-from zoneinfo import ZoneInfo
 
 from negotiation.shared.state import RoomHistory
-from parley.issues.time import TimeIssue
 from parley.rooms.config import DEFAULT_WAIT
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import (
@@ -13,9 +11,10 @@ from parley.rooms.submissions import (
     CountRetried,
     DeadlineChanged,
     DeadlinePassed,
-    IssuesReviewed,
+    ListsReviewed,
     Reopened,
 )
+from parley.schedule import span_days
 
 _RETRY_PAUSES = (timedelta(minutes=5), timedelta(hours=1), timedelta(days=1))
 _LLM_PAUSES = tuple(timedelta(minutes=minutes) for minutes in (0.25, 1, 2, 5, 15, 60, 180))
@@ -40,7 +39,7 @@ def find_deadline(history: RoomHistory) -> datetime | None:
 
     listed_at = history.open_since
     for stored in history.submissions:
-        if isinstance(stored.event.submission, IssuesReviewed) and stored.event.submission.issues:
+        if isinstance(stored.event.submission, ListsReviewed) and stored.event.submission.lists:
             listed_at = max(listed_at, stored.occurred_at)
     return min([history.open_since + DEFAULT_WAIT, *_list_limits(history.get_config().question, listed_at)])
 
@@ -108,17 +107,16 @@ def _list_limits(question: RoomQuestion, listed_at: datetime) -> Iterator[dateti
 
 
 def _list_periods(question: RoomQuestion, listed_at: datetime) -> Iterator[tuple[datetime, datetime]]:
-    """Yield the start and end of each listed time, and of each short window in which a time is sought.
+    """Yield the start and end of each listed time, and of a short period in which a time is sought.
 
     Only the organiser's times count: by proposing an early one, anybody could otherwise cut the vote short.
     """
-    zone = ZoneInfo(question.timezone)
-    for issue in question.issues:
-        if isinstance(issue, TimeIssue) and not issue.candidates:
-            start = issue.not_before or listed_at
-            end = issue.not_after or listed_at
-            if end - start < _LONG_WINDOW:
-                yield start, end
-        for candidate in issue.candidates:
-            for interval in issue.find_subject(candidate).list_times(zone, listed_at)[:1]:
-                yield interval.start, interval.end
+    meetings = [meeting for option in question.options for meeting in option.facts.meetings]
+    for meeting in meetings:
+        for interval in meeting.list_times(question.zone, listed_at)[:1]:
+            yield interval.start, interval.end
+
+    if question.period and not meetings:
+        window = span_days(question.period.start, question.period.end, question.zone)
+        if window.end - window.start < _LONG_WINDOW:
+            yield window.start, window.end

@@ -8,7 +8,7 @@ from negotiation.shared.state import RoomHistory
 from parley.identity import is_sample
 from parley.rooms.config import CloseReason
 from parley.rooms.lessons import Lesson
-from parley.rooms.results import Result, Tally
+from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, GroupSizeChanged, Left, Removed
 
 
@@ -60,18 +60,3 @@ def count_expected(history: RoomHistory, members: Collection[str]) -> int | None
     present = {person for person in config.question.participants if person in members and not is_sample(person)}
     gone = departed.union(config.question.participants) - present
     return max(config.expected - len(gone), min(config.expected, len(present)))  # A newcomer may have taken a seat.
-
-
-def build_blank_tally(history: RoomHistory) -> Tally:
-    """Build the tally of a round in which no ballots were counted."""
-    config = history.get_config(history.current)
-    return Tally(
-        rule=config.rule,
-        vetoes=(),
-        absences=(),
-        quorum=config.quorum,
-        present=0,
-        seed=config.seed,
-        tied=(),
-        config_hash=config.hash,
-    )

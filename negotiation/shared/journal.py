@@ -4,34 +4,32 @@ import asyncio
 import logging
 import sys
 from collections import defaultdict
-from collections.abc import Callable, Collection, Coroutine, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Coroutine, Mapping, Sequence
 from datetime import date, datetime
+from itertools import filterfalse
 from typing import Any
 from uuid import UUID
-from zoneinfo import ZoneInfo
 
 from negotiation.shared.comments import build_copy_events
 from negotiation.shared.lifecycle import admit_submission, admit_with_reopening
-from negotiation.shared.opinions import Opinions
-from negotiation.shared.state import Round, RoomHistory, apply_event
-from negotiation.shared.tasks.problem import find_working_hours
+from negotiation.shared.state import RoomHistory, Round, apply_event
 from parley.clock import next_timestamp
 from parley.errors import Fenced, ServerError, SyncError
 from parley.events.room import RoomEvent, RoomOpened, RoundStarted, Submitted
 from parley.events.twin import TimeBooked
 from parley.identity import derive_event_id, derive_id, is_pseudonym, new_transaction, room_address, twin_address
-from parley.issues import Issue
 from parley.journal import NewEvent, StoredEvent, select
-from parley.options import MAX_FIXED_PERIOD, Candidate, Option
+from parley.options import MAX_FIXED_PERIOD, Facts, Meeting, Task
 from parley.ports import Clock, Journal, Leases
 from parley.profile.calendars import Booking, Slot, build_slot, derive_event_uid
-from parley.profile.hours import Daily, spread_hours
+from parley.profile.hours import Daily
 from parley.records import Fence
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Withdrawal
+from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
 from parley.rooms.submissions import Joined, Left, Removed, Reopened, Submission
-from parley.schedule import Period
+from parley.rooms.verdicts import Check
 from parley.system.processes import ServerFailed
 
 log = logging.getLogger(__name__)
@@ -49,7 +47,7 @@ def book_result(history: RoomHistory, result: Result, members: Collection[str]) 
     before = _list_held(history)
     wanted = {person: booking.release() for person, booking in before.items()}
     id = derive_event_id(room_address(history.get_config().question.room), f"result:{history.version + 1}")
-    decided = _Decision(history, history.current, result, id).book()
+    decided = _build_bookings(history, history.current, result, id)
     wanted |= {person: booking for person, booking in decided.items() if person in members}
 
     events = []
@@ -78,13 +76,13 @@ def _release_bookings(history: RoomHistory, submission: Submission, *, reopens: 
 
 def _list_held(history: RoomHistory) -> dict[str, Booking]:
     """Return the bookings of the last closing by person, without those that have been released since."""
-    record = history.decision
-    if record is None or record.result_event is None:
+    round = history.decision
+    if round is None or round.result_event is None:
         return {}
 
     departures = (*history.list_since_closing(Left), *history.list_since_closing(Removed))
     gone = {departure.person for departure in departures}
-    booked = _Decision(history, record, record.result_event.event.result, record.result_event.id).book()
+    booked = _build_bookings(history, round, round.result_event.event.result, round.result_event.id)
     return {person: booking for person, booking in booked.items() if person not in gone}
 
 
@@ -96,101 +94,58 @@ def _build_booking_event(history: RoomHistory, person: str, booking: Booking) ->
     return NewEvent(stream=twin_address(person), key=key, occurred_at=at, event=TimeBooked(booking=booking))
 
 
-def _merge_overlapping(tasks: Sequence[tuple[Period, float]]) -> list[tuple[Period, float]]:
-    """Join the (period, hours) pairs whose periods overlap, adding up their hours."""
-    merged: list[tuple[Period, float]] = []
-    for period, hours in sorted(tasks, key=lambda task: task[0].start):
-        if merged and period.start <= merged[-1][0].end:
-            earlier, more = merged.pop()
-            period = earlier.replace(end=max(earlier.end, period.end))
-            hours = hours + more
-        merged.append((period, hours))
-    return merged
+def _build_bookings(history: RoomHistory, round: Round, result: Result, id: UUID) -> dict[str, Booking]:
+    """Build by person the bookings of the meetings and work that a round adopts, in the event with this `id`.
+
+    A meeting that takes none of a person's time still has its UID booked, so that a copy is no appointment.
+    """
+    config = history.get_config(round)
+    question = config.question
+    facts = result.winner.facts if result.winner else Facts()
+    meetings = dict(enumerate(facts.meetings, 1))
+
+    bookings: dict[str, Booking] = {}
+    for person in filterfalse(is_pseudonym, question.participants):
+        own = facts.select(person)
+        slots: list[Slot] = []
+        for number, meeting in meetings.items():
+            if meeting in own.meetings and person not in result.absent.get(number, ()):
+                slots += _list_slots(meeting, question)
+
+        check = round.checks.get(person) or Check(person=person)
+        booking = Booking(
+            room=question.room,
+            project=question.project,
+            title=config.short_title,
+            slots=tuple(dict.fromkeys(slots)),
+            uids=tuple(derive_event_uid(question.room, number) for number in meetings),
+            checked_version=check.booking_version,
+            work=_spread_work(own.tasks, check),
+            decision=str(id),
+            replaces=result.replaces if facts.tasks else (),
+        )
+        if booking.uids or booking.work or booking.replaces:
+            bookings[person] = booking
+    return bookings
 
 
-class _Decision:
-    """The result with which one round closes its room. `id` is that of its event."""
+def _list_slots(meeting: Meeting, question: RoomQuestion) -> list[Slot]:
+    """Return the calendar slots that a meeting takes. A whole month takes none."""
+    times = meeting.list_times(question.zone, question.asked_at)
+    return [build_slot(time, question.zone) for time in times if time.end - time.start <= MAX_FIXED_PERIOD]
 
-    def __init__(self, history: RoomHistory, record: Round, result: Result, id: UUID) -> None:
-        self._id = str(id)
-        self._record = record
-        self._result = result
-        self._config = history.get_config(record)
-        self._proposal = result.frame(self._config.question)
 
-    def book(self) -> dict[str, Booking]:
-        """Build each participant's booking of the winner's times and work.
-
-        An event that takes none of a person's time still has its UID booked, so that a copy is no appointment.
-        """
-        proposal = self._proposal
-        winner = self._result.winner
-        if winner is None:
-            return {}
-
-        has_work = bool(proposal.tasks)
-        parts = list(self._list_timed_parts(winner))
-        ballots = self._record.verdicts if self._result.resolution else self._record.ballots
-        absent = {uid: self._result.list_absent(issue.name, candidate.id) for uid, issue, candidate, _ in parts}
-
-        bookings: dict[str, Booking] = {}
-        for person in proposal.participants:
-            if is_pseudonym(person):
-                continue
-
-            own: dict[str, list[Slot]] = {}
-            for uid, issue, candidate, slots in parts:
-                attends = issue.commits(person, candidate) and person not in absent[uid]
-                own[uid] = slots if attends else []
-            bookings[person] = Booking(
-                room=proposal.room,
-                project=proposal.project,
-                title=self._config.short_title,
-                slots=tuple(dict.fromkeys(slot for slots in own.values() for slot in slots)),
-                uids=tuple(own),
-                checked_version=ballots[person].booking_version if person in ballots else None,
-                work=self._spread_work(person, winner) if has_work else {},
-                decision=self._id,
-                replaces=self._result.replaces if has_work else (),
-            )
-
-        return {
-            person: booking for person, booking in bookings.items() if booking.uids or booking.work or booking.replaces
-        }
-
-    def _spread_work(self, person: str, winner: Option) -> Daily:
-        """Return a person's hours of work by day, each task spread evenly over its days."""
-        proposal = self._proposal
-        work: defaultdict[date, float] = defaultdict(float)
-        if proposal.period and (tasks := proposal.list_work(winner.choices, person)):
-            hours = find_working_hours(person, Opinions(proposal, self._record.ballots), proposal.period)
-            if hours.if_need_be and hours.is_exceeded(tasks):
-                hours = hours.if_need_be
-            for period, needed in _merge_overlapping(tasks):
-                work.update(spread_hours(needed, hours.select(period)))
-        return {day: hours for day, hours in sorted(work.items()) if hours}
-
-    def _list_timed_parts(self, winner: Option) -> Iterator[tuple[str, Issue, Candidate, list[Slot]]]:
-        """Yield the calendar UID, issue, candidate and slots of each part of the winner that has a time."""
-        issues = {issue.name: issue for issue in self._proposal.issues}
-        for choice in winner.choices:
-            issue = issues[choice.issue]
-            for number, candidate in enumerate(choice.candidates, start=1):
-                slots = self._list_slots(issue, candidate, winner)
-                if slots or candidate.start:
-                    yield derive_event_uid(self._proposal.room, issue.name, number), issue, candidate, slots
-
-    def _list_slots(self, issue: Issue, candidate: Candidate, option: Option) -> list[Slot]:
-        """Return the calendar slots that a winning candidate takes.
-
-        A month takes no time, and nor does the day on which a menu is served or a task is due.
-        """
-        subject = issue.find_subject(candidate)
-        zone = ZoneInfo(self._proposal.timezone)
-        times = subject.list_times(zone, self._proposal.asked_at)
-        slots = [build_slot(interval, option, zone) for interval in times]
-        short = [slot for slot in slots if slot.end - slot.start <= MAX_FIXED_PERIOD]
-        return [slot for slot in short if issue.decides_time or not slot.all_day]
+def _spread_work(tasks: Sequence[Task], check: Check) -> Daily:
+    """Return a person's hours of work by day, each task spread evenly over those of its days on which they work."""
+    working_hours = check.workload.working_hours if check.workload else None
+    work: defaultdict[date, float] = defaultdict(float)
+    for task in tasks:
+        if task.days and task.hours:
+            free = working_hours.select(task.days) if working_hours else {}
+            days = [day for day, hours in free.items() if hours] or task.days.list_days()
+            for day in days:
+                work[day] += task.hours / len(days)
+    return dict(sorted(work.items()))
 
 
 class RoundSuperseded(Exception):

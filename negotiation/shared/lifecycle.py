@@ -7,7 +7,6 @@ draft --confirm--> open --close--> closed        any state --cancel--> cancelled
 from datetime import datetime
 
 from negotiation.shared.deadline import find_deadline
-from negotiation.shared.opinions import Opinions, has_passed
 from negotiation.shared.state import RoomHistory
 from parley.errors import RequestError
 from parley.rooms.config import CloseReason
@@ -16,13 +15,12 @@ from parley.rooms.outcomes import Question
 from parley.rooms.results import Result
 from parley.rooms.submissions import (
     Agreed,
-    BallotAccepted,
     CloseRequested,
     ContextChanged,
     DeadlineChanged,
     GuestsAdmitted,
-    IssuesReviewed,
-    ModeChanged,
+    LeftToTwin,
+    ListsReviewed,
     Objected,
     PassRequested,
     PlanSubmitted,
@@ -41,12 +39,10 @@ def list_lasting_questions(result: Result, closed_by: CloseReason) -> list[Quest
 
     All are about limits. Where people had their chance to answer, they are only those on which the outcome rests.
     """
-    if closed_by == "twins":
-        return [question for question in result.questions if question.is_about_limit]
-    binding = [question for question in result.questions if question.is_binding]
-    if not result.winner:
-        return binding
-    return [question for question in binding if result.provisional and not question.disputed_evidence]
+    about_limits = [question for question in result.questions if question.is_about_limit]
+    if closed_by == "twins" or not result.adopted:
+        return about_limits
+    return [question for question in about_limits if result.provisional and not question.is_veto]
 
 
 def admit_submission(history: RoomHistory, submission: Submission, now: datetime) -> list[Submission]:
@@ -88,7 +84,7 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
 
 def _is_mark(submission: Submission) -> bool:
     """Return whether a submission marks options, or accepts a twin's marks."""
-    return isinstance(submission, Vote) or (isinstance(submission, BallotAccepted) and not submission.is_delegated)
+    return isinstance(submission, Vote) or (isinstance(submission, LeftToTwin) and submission.options is not None)
 
 
 def _check_guests(history: RoomHistory) -> None:
@@ -96,8 +92,7 @@ def _check_guests(history: RoomHistory) -> None:
 
     An adopted wording is never hidden, and may rest on what only members know.
     """
-    winners = [closing.result.winner for closing in history.closings if closing.result]
-    if any(winner and winner.wording for winner in winners):
+    if history.get_config().has_debate and history.list_adopted():
         raise RequestError(
             "This room's decision was written for the project's members, so guests cannot join it.",
             409,
@@ -120,7 +115,7 @@ def _check_acceptable(history: RoomHistory, option: str) -> None:
     """
     result = history.last_count.result
     is_hidden = history.status == "open" and history.is_secret
-    offered = (*result.best_attended, result.accepted) if result and not is_hidden else ()
+    offered = (*result.best_attended, history.find_accepted(history.current)) if result and not is_hidden else ()
     if not any(offer and offer.option == option for offer in offered):
         raise RequestError("That is not one of the best attended options.", 409, "Choose one that the result offers.")
 
@@ -128,7 +123,7 @@ def _check_acceptable(history: RoomHistory, option: str) -> None:
 def _admit_while_open(history: RoomHistory, submission: Submission, now: datetime) -> list[Submission]:
     """Return what an open room appends: anything but a reopening.
 
-    A comment costs its author's ballot, so the room counts what their twin learns from it before it closes by itself.
+    After a comment, its author's twin judges again, so that the room counts what it has learned before closing.
 
     Raises:
         RequestError: Voting has ended (409).
@@ -157,11 +152,8 @@ def has_begun(history: RoomHistory, now: datetime) -> bool:
     """
     result = history.current.result
     assert result is not None
-    if result.winner is None:
-        return False
-    opinions = Opinions(result.frame(history.build_proposal(history.current)), {}, now)
-    ends = [candidate.end for choice in result.winner.choices for candidate in choice.candidates if candidate.end]
-    return has_passed(result.winner, opinions) or (bool(ends) and max(ends) <= now)
+    zone = history.get_config().question.zone
+    return any(option.has_begun(now, zone) for option in result.adopted)
 
 
 def _admit_while_closed(history: RoomHistory, submission: Submission, now: datetime) -> list[Submission]:
@@ -182,13 +174,13 @@ def _admit_while_closed(history: RoomHistory, submission: Submission, now: datet
         case RoomAnswer() if _is_about_limit(history, submission):
             return reopened
         case CloseRequested(accept=accept):
-            accepts_time = accept is not None and not history.has_result
+            accepts_time = accept is not None and history.find_accepted(history.current) is None
             return reopened if accepts_time else []
-        case IssuesReviewed() if not _needs_recount(history, submission, now):
+        case ListsReviewed() if not _needs_recount(history, submission, now):
             return []
-        case IssuesReviewed():
+        case ListsReviewed():
             raise RequestError("The room is closed.", 409, "Send `reopen` with your change to have it counted again.")
-        case Vote() | Agreed() | Objected() | RoomAnswer() | DeadlineChanged() | PlanSubmitted() | ModeChanged():
+        case Vote() | Agreed() | Objected() | RoomAnswer() | DeadlineChanged() | PlanSubmitted():
             raise RequestError("The room is closed.", 409, _HOW_TO_REOPEN)
         case _:
             return [submission]
@@ -201,21 +193,21 @@ def admit_with_reopening(history: RoomHistory, submission: Submission, now: date
     """
     if history.status != "closed" or isinstance(submission, Reopened):
         return admit_submission(history, submission, now)
-    if not isinstance(submission, IssuesReviewed):
+    if not isinstance(submission, ListsReviewed):
         return [Reopened(person=submission.person), submission]
 
-    stays_open = bool(submission.issues) and history.get_config().wait_for_people
+    stays_open = bool(submission.lists) and history.get_config().wait_for_people
     return [Reopened(stays_open=stays_open), submission] if _needs_recount(history, submission, now) else []
 
 
-def _needs_recount(history: RoomHistory, review: IssuesReviewed, now: datetime) -> bool:
-    """Return whether a review changes a closed room's issues, or confirms what keeps its result provisional."""
-    if review.issues and review.issues != history.get_config().question.issues:
+def _needs_recount(history: RoomHistory, review: ListsReviewed, now: datetime) -> bool:
+    """Return whether a review changes a closed room's lists, or confirms what keeps its result provisional."""
+    if review.lists and review.lists != history.get_config().question.lists:
         return True
 
     result = history.current.result
     assert result is not None
-    return any(pending.kind in ("unused", "context") for pending in result.pending) and not has_begun(history, now)
+    return any(pending.kind == "unused" for pending in result.pending) and not has_begun(history, now)
 
 
 def _takes_note(history: RoomHistory, now: datetime) -> bool:

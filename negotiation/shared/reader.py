@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 
 from negotiation.shared.state import RoomHistory
+from parley.options import Option
 from parley.rooms.debate import MEDIATOR, Message
 from parley.rooms.public import OwnPart, PublicMessage, publish_message
 from parley.rooms.submissions import Submission, Vote, is_signed
@@ -36,8 +37,18 @@ class VisibleRoom:
         self._conversation = history.conversation
         self._config = history.get_config()
         self._is_admitted = self._config.question.admits_guests or not reader.is_guest
+        self._lost = history.list_lost_options()
         self.shows_prose = reader.insider and self._is_admitted
         self.shows_votes = reader.insider and not history.is_secret
+
+    def shows_option(self, option: Option) -> bool:
+        """Return whether the reader may see an option or a resolution. What was adopted outlasts any withdrawal."""
+        if option.id in self._lost:
+            return False
+        if self._is_admitted:
+            return True
+        lasting = (*self._config.question.options, *self.history.list_adopted())
+        return not self._config.has_debate and option in lasting
 
     def list_messages(self) -> list[PublicMessage]:
         """Return the conversation, oldest first. A withdrawn or hidden message leaves a placeholder."""

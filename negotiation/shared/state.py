@@ -1,35 +1,29 @@
 """A room's state, as a pure function of its events. Nothing here reads a store or a clock, or calls a parser.
 
-A room consists of rounds: a submission leads to a new one. A round takes over the ballots of the one before.
+A room consists of rounds: a submission leads to a new one. A round takes over the verdicts of the one before.
 """
 
 from bisect import bisect_right
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping, Sequence
 from copy import copy
 from dataclasses import dataclass, field, replace
 from datetime import datetime
+from itertools import chain
 from typing import Literal, assert_never
 
-from negotiation.shared.candidates import fill_issues
 from negotiation.shared.config_changes import apply_submissions
-from negotiation.shared.consent import ConsentLog
 from negotiation.shared.conversation import Conversation
 from negotiation.shared.submissions import Submissions
 from parley.context import ProjectContext
-from parley.errors import LlmFailure
 from parley.events.room import (
     ActionRecorded,
-    BallotCast,
-    BallotCounted,
-    CandidatesParsed,
     ContextRead,
-    DaysProposed,
     MessageWritten,
     NoteExtended,
+    OptionsAdded,
     PassEnded,
     PassStarted,
     PersonAsked,
-    PoolBuilt,
     PositionWritten,
     ProposalMade,
     ResultReached,
@@ -39,47 +33,40 @@ from parley.events.room import (
     RoundFailed,
     RoundStarted,
     Submitted,
-    TwinAbsent,
-    VerdictGiven,
+    VerdictsGiven,
 )
-from parley.issues import Issue
 from parley.journal import StoredEvent
-from parley.options import Candidate, Option
-from parley.rooms.ballots import Absence, Ballot, CountedBallot
+from parley.options import MAX_OPTIONS, Option
 from parley.rooms.config import CloseReason, RoomConfig, RoomStatus
-from parley.rooms.context_checks import apply_context
 from parley.rooms.outcomes import Attendance, Awaited, Question
-from parley.rooms.proposals import Verdict
 from parley.rooms.question import RoomQuestion
-from parley.rooms.results import Pool, Result
+from parley.rooms.results import Result
 from parley.rooms.submissions import (
-    CandidateAnswer,
     CloseRequested,
-    IssuesReviewed,
+    ListsReviewed,
     Removed,
     Reopened,
     RoomCancelled,
     Submission,
     Vote,
 )
+from parley.rooms.verdicts import Check
 
 RoomPhase = Literal["understanding", "debate", "ballots", "recount", "done"]
 
 
 @dataclass
 class Round:
-    """One count of a room. Mappings are by person ID.
+    """One count of a room.
 
     Attributes:
-        number: The round number, from 1.
+        number: From 1.
         input_version: The round includes the submissions up to this stream version.
         first_event: The stream version at which it began.
         context: The project context, if this round read it.
-        days: What twins have proposed for open time issues, by issue name.
-        parsed: The issues in which the parser completed added candidates.
-        verdicts: In a debate, the latest that each twin has given.
-        bases: What each twin was last asked, as a hash.
-        asked: Whose twins were asked for a ballot in this very round.
+        days: What code has listed for a poll's open dates, by the list's name.
+        checks: The latest verdicts of each twin, by person ID.
+        judged_at: The `input_version` of the round in which each of those was given.
         questions: What the round asked people, by question ID.
     """
 
@@ -87,23 +74,12 @@ class Round:
     input_version: int = 0
     first_event: int = 1
     context: ProjectContext | None = None
-    days: dict[str, dict[str, tuple[Candidate, ...]]] = field(default_factory=dict)
-    parsed: tuple[Issue, ...] = ()
-    ballots: dict[str, Ballot] = field(default_factory=dict)
-    verdicts: dict[str, Verdict] = field(default_factory=dict)
-    absences: dict[str, Absence] = field(default_factory=dict)
-    bases: dict[str, str] = field(default_factory=dict)
-    asked: set[str] = field(default_factory=set)
-    pool: Pool | None = None
-    counted: dict[str, CountedBallot] = field(default_factory=dict)
+    days: Mapping[str, tuple[Option, ...]] = field(default_factory=dict)
+    checks: dict[str, Check] = field(default_factory=dict)
+    judged_at: dict[str, int] = field(default_factory=dict)
     questions: dict[str, Question] = field(default_factory=dict)
     failures: tuple[RoundFailed, ...] = ()
     result_event: StoredEvent[ResultReached] | None = None
-
-    @property
-    def options(self) -> list[Option]:
-        """The options put to the vote; empty until the pool is built."""
-        return list(self.pool.options) if self.pool else []
 
     @property
     def result(self) -> Result | None:
@@ -114,15 +90,6 @@ class Round:
     def closed_by(self) -> CloseReason | None:
         """Why the round closed the room, or None if it did not."""
         return self.result_event.event.closed_by if self.result_event else None
-
-    def list_vetoers(self, option: Option) -> set[str]:
-        """Return who vetoed an option. Without a ballot on it, a veto against a part counts."""
-        ratings = {person: ballot.find_rating(option.id) for person, ballot in self.counted.items()}
-        vetoers = {person for person, rating in ratings.items() if rating and rating.veto}
-        for person, ballot in self.ballots.items():
-            if ratings.get(person) is None and _vetoes_part(ballot, option):
-                vetoers.add(person)
-        return vetoers
 
 
 class RoomHistory:
@@ -146,12 +113,11 @@ class RoomHistory:
         self.open_since: datetime | None = None
         self.changed_version = 0
         self.summary_version = 0
-        self.consents = ConsentLog()
         self.conversation = Conversation()
 
         self._included: dict[int, Submissions] = {}  # both caches are by the number of submissions
         self._configs: dict[int, RoomConfig] = {}
-        self._proposals: dict[int, RoomQuestion] = {}  # by the number of a complete round
+        self._lost_later: set[str] = set()  # see `hide_words_as_in`
 
         for stored in events:
             apply_event(self, stored)
@@ -169,34 +135,32 @@ class RoomHistory:
     @property
     def completed_rounds(self) -> list[Round]:
         """The rounds that reached a result, oldest first."""
-        return [record for record in self.rounds if record.result]
+        return [round for round in self.rounds if round.result]
 
     @property
     def last_count(self) -> Round:
         """The latest round with a result, or else the current one. Readers may know only of the `published` one."""
-        return next((record for record in reversed(self.rounds) if record.result), self.current)
+        return next((round for round in reversed(self.rounds) if round.result), self.current)
 
     @property
     def closings(self) -> list[Round]:
         """The rounds that closed the room, oldest first. A cancellation is one."""
-        return [record for record in self.rounds if record.closed_by]
+        return [round for round in self.rounds if round.closed_by]
 
     @property
     def decision(self) -> Round | None:
         """The round that last closed the room. It holds while the room is reopened."""
-        return next((record for record in reversed(self.rounds) if record.closed_by), None)
+        return next((round for round in reversed(self.rounds) if round.closed_by), None)
 
     @property
     def has_result(self) -> bool:
         """Whether the room last closed with a winner."""
-        decision = self.decision
-        return decision is not None and decision.result is not None and decision.result.winner is not None
+        return bool(self.decision and self.decision.result and self.decision.result.adopted)
 
     @property
     def is_under_review(self) -> bool:
         """Whether it is a plan that was neither put to the people nor ever adopted, and so notifies nobody."""
-        is_adopted = any(closing.result and closing.result.winner for closing in self.closings)
-        return self.get_config().is_under_review and not is_adopted
+        return self.get_config().is_under_review and not self.list_adopted()
 
     @property
     def closed_by(self) -> CloseReason | None:
@@ -218,13 +182,6 @@ class RoomHistory:
         """What the latest count of an open room lacked, apart from people's answers."""
         result = self.last_count.result
         return result.waiting_for if result and self.status == "open" else None
-
-    def find_llm_failure(self) -> LlmFailure | None:
-        """Return why the current round lacks an answer of the LLM. An outage comes first."""
-        failures = {ballot.llm_failure for ballot in self.current.ballots.values()}
-        if "unavailable" in failures:
-            return "unavailable"
-        return "failed" if "failed" in failures else None
 
     @property
     def is_settled(self) -> bool:
@@ -253,9 +210,9 @@ class RoomHistory:
         """Whether the room is a secret poll."""
         return self._get_opening().is_secret
 
-    def is_withheld(self, record: Round) -> bool:
+    def is_withheld(self, round: Round) -> bool:
         """Return whether a round's count is kept from every reader: a secret poll shows only those that close it."""
-        return self.is_secret and record.closed_by is None
+        return self.is_secret and round.closed_by is None
 
     @property
     def published(self) -> Round | None:
@@ -282,128 +239,89 @@ class RoomHistory:
         gone = set(self.get_config(self.current).veto_holders).difference(self.get_config().question.participants)
         return [removal for removal in self.list_since_closing(Removed) if removal.person in gone]
 
-    def find_record(self, version: int) -> Round:
+    def find_round(self, version: int) -> Round:
         """Return the round in which the event with this stream version occurred."""
-        return self.rounds[bisect_right(self.rounds, version, key=lambda record: record.first_event) - 1]
+        return self.rounds[bisect_right(self.rounds, version, key=lambda round: round.first_event) - 1]
 
-    def get_option(self, id: str, record: Round) -> Option:
-        """Return an option of a round, or else of the latest one before it that had this ID."""
-        latest_first = reversed(self.rounds[: record.number])
-        return next(option for earlier in latest_first for option in earlier.options if option.id == id)
-
-    def get_submissions(self, record: Round | None = None) -> Submissions:
+    def get_submissions(self, round: Round | None = None) -> Submissions:
         """Return the submissions that a round includes, or all if None."""
-        count = self._count_submissions(record)
+        count = self._count_submissions(round)
         if count not in self._included:
             by_id = {str(stored.id): stored.event.submission for stored in self.submissions[:count]}
-            self._included[count] = Submissions(by_id, self.consents)
+            self._included[count] = Submissions(by_id)
         return self._included[count]
 
-    def get_config(self, record: Round | None = None) -> RoomConfig:
+    def get_config(self, round: Round | None = None) -> RoomConfig:
         """Return the configuration with its corrections and participants as of a round, or the latest if None."""
-        count = self._count_submissions(record)
+        count = self._count_submissions(round)
         if count not in self._configs:
             known = max((cached for cached in self._configs if cached < count), default=0)
             later = (stored.event.submission for stored in self.submissions[known:count])
             self._configs[count] = apply_submissions(self._configs.get(known) or self._get_opening(), later)
 
         config = self._configs[count]
-        context = self.get_context(record)
+        context = self.get_context(round)
         if context is config.question.project_context:
             return config
         self._configs[count] = config.replace(question=config.question.with_context(context))
         return self._configs[count]
 
-    def get_context(self, record: Round | None = None) -> ProjectContext:
+    def get_context(self, round: Round | None = None) -> ProjectContext:
         """Return the project context as it was last read up to a round, or in any round if None."""
         context = self._get_opening().question.project_context
-        for earlier in self.rounds[: (record or self.current).number]:
+        for earlier in self.rounds[: (round or self.current).number]:
             context = earlier.context or context
         return context
 
-    def build_proposal(self, record: Round) -> RoomQuestion:
-        """Build the question that a round votes on: all candidates, less those that the project's context rules out."""
-        if record.result is None:
-            return apply_context(self.merge_candidates(record))
-        if record.number not in self._proposals:
-            self._proposals[record.number] = apply_context(self.merge_candidates(record))
-        return self._proposals[record.number]
+    def build_question(self, round: Round) -> RoomQuestion:
+        """Build the question of a round, with the options that code, people and twins had added to its lists."""
+        end = round.result_event.version if round.result_event else self.version
+        ideas = [vote.proposed for vote in self.get_submissions(round).select(Vote)]
+        added = [round.days, *ideas, *self.conversation.list_proposed(round.input_version, end)]
+        return _add_options(self.get_config(round).question, added)
 
-    def merge_candidates(self, record: Round) -> RoomQuestion:
-        """Build a round's question, with every candidate that twins and people had added."""
-        merged = self.merge_unparsed_candidates(record)
-        if not record.parsed:
-            return merged
+    def list_adopted(self) -> list[Option]:
+        """Return all that the room has ever adopted."""
+        return [option for closing in self.closings if closing.result for option in closing.result.adopted]
 
-        parsed = {(issue.name, candidate.id): candidate for issue in record.parsed for candidate in issue.candidates}
-        issues = []
-        for issue in merged.issues:
-            candidates = [parsed.get((issue.name, candidate.id), candidate) for candidate in issue.candidates]
-            issues.append(issue.with_candidates(candidates))
-        return merged.with_issues(issues)
-
-    def merge_unparsed_candidates(self, record: Round) -> RoomQuestion:
-        """Build a round's question with all added candidates as they were proposed, without parsed times or prices."""
-        end = record.result_event.version if record.result_event else self.version
-        added = [*record.days.values(), *self.conversation.list_proposed(record.input_version, end)]
-        submissions = self.get_submissions(record).values()
-        added += [submission.proposed for submission in submissions if isinstance(submission, Vote | CandidateAnswer)]
-        return fill_issues(self.get_config(record).question, added)
-
-    def find_lost_candidates(self, record: Round) -> dict[str, str]:
-        """Return the labels, by ID, of a round's candidates that a withdrawal has taken off the ballot since."""
-        if not self.conversation.has_hidden_since(record.input_version):
-            return {}
-
-        now = self.merge_unparsed_candidates(Round(record.number, self.version, days=record.days))
-        kept = {candidate.id for issue in now.issues for candidate in issue.candidates}
-        if record.closed_by and record.result and record.result.winner:
-            kept.update(id for _, id in record.result.winner.parts)
-
-        then = self.merge_candidates(record)
-        candidates = [candidate for issue in then.issues for candidate in issue.candidates]
-        return {candidate.id: candidate.label for candidate in candidates if candidate.id not in kept}
+    def list_lost_options(self) -> set[str]:
+        """Return the IDs of the proposals and options that only hidden words put forward, and that were not adopted."""
+        lost = self.conversation.list_hidden_texts()
+        for posted in self.conversation.messages:
+            if posted.hidden_at:
+                lost.update(option.id for options in posted.content.proposed.values() for option in options)
+        if lost:
+            standing = self.build_question(Round(self.current.number, self.version)).options
+            lost.difference_update(option.id for option in (*standing, *self.list_adopted()))
+        return lost | self._lost_later
 
     def find_question(self, id: str) -> Question | None:
         """Return the question with this ID as it was last asked, or None if no round asked it."""
-        return next((record.questions[id] for record in reversed(self.rounds) if id in record.questions), None)
+        return next((round.questions[id] for round in reversed(self.rounds) if id in round.questions), None)
 
     def list_open_questions(self, person: str | None = None) -> list[Question]:
         """Return one person's or all unanswered questions from the latest complete round."""
         over = {*self.get_submissions().answered_questions, *self.list_hidden_questions()}
         seated = set(self.get_config().question.participants)
-        lost = self.find_lost_candidates(self.last_count)
-
-        asked = list(self.last_count.questions.values())
-        if self.last_count.closed_by:  # Up to 0.3, a closing kept other questions too.
-            asked = [question for question in asked if question.is_about_limit]
-        standing = (question for question in asked if question.person in seated and not _names_any(question, lost))
+        standing = (question for question in self.last_count.questions.values() if question.person in seated)
         return [question for question in standing if person in (None, question.person) and question.id not in over]
 
     def list_hidden_questions(self) -> set[str]:
-        """Return the IDs of the questions that are hidden, or that quote a hidden proposal which was not adopted."""
-        hidden = self.conversation.list_hidden_texts()
-        if not hidden:
-            return set()
+        """Return the IDs of the questions that are hidden, or that quote a lost proposal or option."""
+        lost = self.list_lost_options()
+        asked = (question for round in self.rounds for question in round.questions.values())
+        return {question.id for question in asked if question.id in lost or question.option in lost}
 
-        hidden -= {closing.result.winner.id for closing in self.closings if closing.result and closing.result.winner}
-        found = set()
-        for record in self.rounds:
-            for id, question in record.questions.items():
-                if id in hidden or any(part.candidate in hidden for part in question.parts):
-                    found.add(id)
-        return found
-
-    def find_accepted(self, record: Round) -> Attendance | None:
+    def find_accepted(self, round: Round) -> Attendance | None:
         """Return the best attended option that the organiser has accepted by a round, as it was offered to them.
 
-        It lapses when they correct the issues, or reopen the room to wait for more answers.
+        It lapses when they correct the lists, or reopen the room to wait for more answers.
         """
-        for stored in reversed(self.submissions[: self._count_submissions(record)]):
+        for stored in reversed(self.submissions[: self._count_submissions(round)]):
             match stored.event.submission:
                 case CloseRequested(accept=str(option)):
                     return self._find_offer(option, stored.version)
-                case IssuesReviewed(issues=[_, *_]) | Reopened(stays_open=True):
+                case ListsReviewed(lists=[_, *_]) | Reopened(stays_open=True):
                     return None
                 case _:
                     continue
@@ -426,12 +344,12 @@ class RoomHistory:
         later = copy(self)
         later.rounds = [*self.rounds[:-1], replace(self.current, result_event=stored, questions=questions)]
         later.last = stored
-        later._proposals = dict(self._proposals)  # noqa: SLF001
         _advance_status(later, stored)
         return later
 
     def hide_words_as_in(self, later: "RoomHistory") -> None:
         """Hide, in this earlier state of a room, the words that have been hidden or replaced by a `later` one."""
+        self._lost_later = later.list_lost_options()
         for then, now in zip(self.conversation.contributions, later.conversation.contributions, strict=False):
             then.hidden_at = now.hidden_at
             then.withdrawal = now.withdrawal
@@ -443,8 +361,8 @@ class RoomHistory:
 
     def _find_offer(self, option: str, before_version: int) -> Attendance | None:
         """Return an option's attendance as the last result before a stream version offered it, or None."""
-        for record in reversed(self.rounds):
-            stored = record.result_event
+        for round in reversed(self.rounds):
+            stored = round.result_event
             if stored and stored.version < before_version:
                 return next((offer for offer in stored.event.result.best_attended if offer.option == option), None)
         return None
@@ -455,22 +373,21 @@ class RoomHistory:
             raise LookupError("the room has not been opened")
         return self.opening
 
-    def _count_submissions(self, record: Round | None) -> int:
+    def _count_submissions(self, round: Round | None) -> int:
         """Count the submissions that a round includes, or all if None."""
-        if record is None:
+        if round is None:
             return len(self.submissions)
-        return bisect_right(self.submissions, record.input_version, key=lambda stored: stored.version)
+        return bisect_right(self.submissions, round.input_version, key=lambda stored: stored.version)
 
 
 def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
     """Advance a room's state by the next event of its stream."""
     history.events.append(stored)
     history.last = stored
-    history.consents.record(stored)
     history.conversation.record(stored)
 
     event = stored.event
-    record = history.current
+    round = history.current
     if not isinstance(event, RoomEvent):  # it has been erased
         return
 
@@ -481,36 +398,19 @@ def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
         case RoomOpened(config=config):
             history.opening = config
         case ContextRead(context=context):
-            record.context = context
-        case DaysProposed(person=person, candidates=candidates):
-            record.days[person] = candidates
-        case CandidatesParsed(issues=issues):
-            record.parsed = issues
-        case BallotCast(ballot=ballot, basis=basis):
-            record.ballots[ballot.person] = ballot
-            record.bases[ballot.person] = basis
-            record.absences.pop(ballot.person, None)
-            record.asked.add(ballot.person)
-        case TwinAbsent(absence=absence, basis=basis):
-            record.absences[absence.person] = absence
-            record.bases[absence.person] = basis
-            record.ballots.pop(absence.person, None)
-            record.asked.add(absence.person)
-        case VerdictGiven(verdict=verdict):
-            record.verdicts[verdict.person] = verdict
+            round.context = context
+        case OptionsAdded(options=options):
+            round.days = options
+        case VerdictsGiven(check=check):
+            round.checks[check.person] = check
+            round.judged_at[check.person] = round.input_version
         case PassStarted() | NoteExtended() | ProposalMade() | PersonAsked() | PassEnded():
             pass  # `negotiation.debate.state` reads them
-        case PoolBuilt(pool=pool):
-            record.pool = pool
-        case BallotCounted(ballot=ballot) if ballot.ratings:
-            record.counted[ballot.person] = ballot
-        case BallotCounted(ballot=ballot):
-            record.counted.pop(ballot.person, None)
         case RoundFailed():
-            record.failures += (event,)
+            round.failures += (event,)
         case ResultReached(result=result):
-            record.result_event = stored.narrow(ResultReached)
-            record.questions |= {question.id: question for question in result.questions}
+            round.result_event = stored.narrow(ResultReached)
+            round.questions |= {question.id: question for question in result.questions}
         case PositionWritten() | MessageWritten():
             pass  # the conversation has them
         case ActionRecorded() | RoomSummarised():
@@ -518,7 +418,7 @@ def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
         case Submitted():
             history.submissions.append(stored.narrow(Submitted))
         case RoundStarted():
-            history.rounds.append(_begin_round(history, event, stored.version))
+            history.rounds.append(_begin_round(round, event, stored.version))
         case _:
             assert_never(event)
 
@@ -526,7 +426,7 @@ def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
 def _advance_status(history: RoomHistory, stored: StoredEvent) -> None:
     """Open, close or cancel the room if the event does so."""
     match history.status, stored.event:
-        case "draft", RoomOpened(config=RoomConfig(confirm=False)) | Submitted(submission=IssuesReviewed()):
+        case "draft", RoomOpened(config=RoomConfig(confirm=False)) | Submitted(submission=ListsReviewed()):
             history.status = "open"
             history.open_since = stored.occurred_at
         case "closed", Submitted(submission=Reopened()):
@@ -547,30 +447,24 @@ def _track_summary(history: RoomHistory, stored: StoredEvent) -> None:
             history.changed_version = stored.version
 
 
-def _names_any(question: Question, labels: dict[str, str]) -> bool:
-    """Return whether a question mentions any of the candidates whose `labels` are given by ID."""
-    ids = {question.candidate, *(part.candidate for part in question.parts)}
-    return any(id in ids or label in question.answers for id, label in labels.items())
+def _begin_round(last: Round, event: RoundStarted, first_event: int) -> Round:
+    """Build a new round that takes over the last one's days and verdicts."""
+    checks = dict(last.checks)
+    judged_at = dict(last.judged_at)
+    return Round(event.number, event.input_version, first_event, days=last.days, checks=checks, judged_at=judged_at)
 
 
-def _begin_round(history: RoomHistory, event: RoundStarted, first_event: int) -> Round:
-    """Build a new round that takes over the last one's options, and the ballots of those who are still seated."""
-    last = history.current
-    record = Round(event.number, event.input_version, first_event, parsed=last.parsed, pool=last.pool)
-
-    seated = set(history.get_config(record).question.participants)
-    record.ballots = {person: ballot for person, ballot in last.ballots.items() if person in seated}
-    record.absences = {person: absence for person, absence in last.absences.items() if person in seated}
-    record.verdicts = dict(last.verdicts)
-    record.days = dict(last.days)
-    record.bases = dict(last.bases)
-    record.counted = dict(last.counted)
-    return record
-
-
-def _vetoes_part(ballot: Ballot, option: Option) -> bool:
-    """Return whether a ballot vetoes any candidate of an option."""
-    for issue in ballot.ratings:
-        if any(rating.veto and (issue.issue, rating.option) in option.parts for rating in issue.ratings):
-            return True
-    return False
+def _add_options(question: RoomQuestion, added: Sequence[Mapping[str, Sequence[Option]]]) -> RoomQuestion:
+    """Add options to a question's lists, by name, as far as there is room. Of those with one label, the first holds."""
+    labels = {option.label.casefold() for option in question.options}
+    lists = []
+    for listed in question.lists:
+        new = []
+        for option in chain.from_iterable(by_list.get(listed.name, ()) for by_list in added):
+            if option.label.casefold() not in labels and len(listed.options) + len(new) < MAX_OPTIONS:
+                labels.add(option.label.casefold())
+                new.append(option)
+        if listed.kind == "choice":  # Their order must not depend on which twin was quicker.
+            new.sort(key=lambda option: option.label.casefold())
+        lists.append(listed.replace(options=(*listed.options, *new), takes_ideas=listed.is_open))
+    return question.replace(lists=lists)

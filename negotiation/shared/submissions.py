@@ -4,32 +4,21 @@ from collections.abc import Iterator, Mapping
 from itertools import pairwise
 from typing import override
 
-from negotiation.shared.consent import ConsentLog
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import (
-    ContextChanged,
-    IssuesReviewed,
     Left,
     ProfileChanged,
     Removed,
     RoomAnswer,
     Submission,
-    Vote,
 )
 
 
 class Submissions(Mapping[str, Submission]):
-    """A room's submissions up to some point, by journal ID and oldest first.
+    """A room's submissions up to some point, by journal ID and oldest first."""
 
-    Attributes:
-        log: What each vote and answer was about.
-        version: How often the issues have been edited.
-    """
-
-    def __init__(self, by_id: Mapping[str, Submission], log: ConsentLog) -> None:
+    def __init__(self, by_id: Mapping[str, Submission]) -> None:
         self._by_id = by_id
-        self.log = log
-        self.version = sum(bool(review.issues) for review in self.select(IssuesReviewed))
         self._by_person: dict[str | None, dict[str, Submission]] = {}
         for id, submission in by_id.items():
             self._by_person.setdefault(submission.person, {})[id] = submission
@@ -66,10 +55,6 @@ class Submissions(Mapping[str, Submission]):
                 given.append(submission)
         return given
 
-    def list_votes(self, person: str | None) -> list[Vote]:
-        """Return a person's own votes, oldest first. `OwnVote` says what still counts."""
-        return [submission for submission in self.get_own(person).values() if isinstance(submission, Vote)]
-
     @property
     def answered_questions(self) -> set[str]:
         """The IDs of the questions that have been answered. Leaving a room takes one's answers back."""
@@ -80,10 +65,3 @@ class Submissions(Mapping[str, Submission]):
             elif isinstance(submission, Left) or (isinstance(submission, Removed) and submission.discards_vetoes):
                 answered = {id: person for id, person in answered.items() if person != submission.person}
         return set(answered)
-
-    @property
-    def has_confirmed_context(self) -> bool:
-        """Whether the planner has reviewed the room since the project's context last changed."""
-        steps = [step for step in self._by_id.values() if isinstance(step, IssuesReviewed | ContextChanged)]
-        last = steps[-1] if steps else None
-        return isinstance(last, IssuesReviewed) and not last.is_reversal

@@ -3,7 +3,7 @@
 Only options without a veto are counted. Ties go to the higher total score, then to a seeded random order.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import combinations, product
@@ -12,7 +12,7 @@ from random import Random
 import numpy as np
 from numpy.typing import NDArray
 
-from parley.rooms.ballots import CountedBallot
+from parley.options import NO_OPINION
 
 FloatArray = NDArray[np.float64]
 
@@ -22,7 +22,7 @@ APPROVAL_THRESHOLD = 3.0
 
 @dataclass(frozen=True)
 class BallotMatrix:
-    """Ballots as they were cast: `scores` from 0 to 5, with shape (people, options). IDs are sorted."""
+    """Everybody's ratings: `scores` from 0 to 5, with shape (people, options). IDs are sorted."""
 
     people: tuple[str, ...]
     options: tuple[str, ...]
@@ -76,29 +76,12 @@ class TieBreaker:
         return min(options, key=self.get_rank)
 
 
-def build_matrix(options: Sequence[str], ballots: Sequence[CountedBallot]) -> BallotMatrix:
-    """Build the matrix for those option IDs that no ballot vetoes.
-
-    Raises:
-        ValueError: A ballot has no rating on one of them.
-    """
-    people = sorted(ballots, key=lambda ballot: ballot.person)
-    vetoed = {rating.option for ballot in people for rating in ballot.ratings if rating.veto is not None}
-    feasible = sorted(set(options) - vetoed)
-    rows = [_read_row(ballot, feasible) for ballot in people]
-    return BallotMatrix(
-        people=tuple(ballot.person for ballot in people),
-        options=tuple(feasible),
-        scores=np.array(rows, dtype=np.float64).reshape(len(people), len(feasible)),
-    )
-
-
-def _read_row(ballot: CountedBallot, options: Sequence[str]) -> list[float]:
-    """Return a ballot's scores in the order of these option IDs. Raises ValueError if one is missing."""
-    given = {rating.option: rating.score for rating in ballot.ratings}
-    if missing := [option for option in options if option not in given]:
-        raise ValueError(f"the ballot of {ballot.person} has no rating on {missing[0]}")
-    return [given[option] for option in options]
+def build_matrix(options: Iterable[str], ratings: Mapping[str, Mapping[str, float]]) -> BallotMatrix:
+    """Build the matrix for these option IDs from `ratings` by person and option. A missing one counts as 2.5."""
+    people = tuple(sorted(ratings))
+    columns = tuple(sorted(options))
+    rows = [[ratings[person].get(option, NO_OPINION) for option in columns] for person in people]
+    return BallotMatrix(people, columns, np.array(rows, dtype=np.float64).reshape(len(people), len(columns)))
 
 
 def tally_star(matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:

@@ -8,9 +8,10 @@ from zoneinfo import ZoneInfo
 from pydantic import Field
 
 from parley.attributes import Price, RoomRules, Topic
-from parley.issues import Issue
-from parley.issues.request import IssueRequest, OptionRequest
+from parley.options import Option, OptionList
 from parley.records import Value
+from parley.rooms.question import RoomQuestion
+from parley.rooms.requests import ListRequest
 from parley.schedule import Period
 
 
@@ -19,7 +20,7 @@ class ParseRequest(Value):
 
     Attributes:
         question: The planner's text, with its line breaks.
-        issues: Issues that the planner gave. They are typed and returned in order, and no others are added.
+        lists: What the planner gave. They are returned in order with their facts, and no others are added.
         participants: Names by person ID.
         asked_at: The time that relative dates count from.
         timezone: The IANA time zone, unless the question names another.
@@ -27,7 +28,7 @@ class ParseRequest(Value):
     """
 
     question: str
-    issues: tuple[IssueRequest, ...] = ()
+    lists: tuple[ListRequest, ...] = ()
     participants: Mapping[str, str] = Field(default_factory=dict)
     asked_at: datetime
     timezone: str = "UTC"
@@ -43,14 +44,17 @@ class ParseRequest(Value):
         """The local date on which the question was asked."""
         return self.asked_at.astimezone(self.zone).date()
 
-    def in_zone(self, timezone: str) -> "ParseRequest":
-        """Return the request with its times read in this IANA zone."""
-        return self if timezone == self.timezone else self.replace(timezone=timezone)
-
-    def about(self, text: str, *issues: IssueRequest) -> "ParseRequest":
-        """Return a request to parse another text, for the same people and time, without project context."""
-        return ParseRequest(
-            question=text, issues=issues, participants=self.participants, asked_at=self.asked_at, timezone=self.timezone
+    def to_question(self) -> RoomQuestion:
+        """Return it as the question of a room that is not open yet, and has no lists."""
+        return RoomQuestion(
+            id="unopened",
+            room="unopened",
+            project="unopened",
+            text=" ".join(self.question.split()),
+            participants=tuple(self.participants),
+            names=dict(self.participants),
+            asked_at=self.asked_at,
+            timezone=self.timezone,
         )
 
     def find_participant(self, name: str) -> str | None:
@@ -63,66 +67,63 @@ class ParseRequest(Value):
         return found[0] if len(found) == 1 else None
 
 
-class Budget(Value):
-    """The most that the group will spend, and the words of the question that say so."""
-
-    limit: Price
-    quote: str
-
-
 class ParsedQuestion(Value):
     """What a question asks for.
 
     Attributes:
-        issues: At least one.
         timezone: The time zone of the room.
         parsed_by: Whether an LLM has read it.
+        lists: What it names to choose from, if anything.
         title: A short name for the matter, such as "Dinner". Offline, only if the question starts with one.
+        period: The days that it is about, if it states them.
+        involves_time: People's calendars matter, also if it states no days.
         topics: Whether it is about food, and about a place or an activity.
         rules: Rules that the result must keep.
         hours: The most hours of tasks, by person ID.
-        period: The days over which the tasks are to be done.
         optional: The IDs of the participants who need not attend.
         budget: The group's spending limit.
         unused: Parts of the question that may matter but are in none of the other fields.
         searches: What the LLM would look for in a large profile.
     """
 
-    issues: tuple[Issue, ...]
     timezone: str
     parsed_by: Literal["rules", "model"]
+    lists: tuple[OptionList, ...] = ()
     title: str = ""
+    period: Period | None = None
+    involves_time: bool = False
     topics: tuple[Topic, ...] = ()
     rules: RoomRules = RoomRules()
     hours: dict[str, float] = Field(default_factory=dict)
-    period: Period | None = None
     optional: tuple[str, ...] = ()
-    budget: Budget | None = None
+    budget: Price | None = None
     unused: tuple[str, ...] = ()
     searches: tuple[str, ...] = ()
 
+    @property
+    def options(self) -> list[Option]:
+        """The options of all its lists, in order."""
+        return [option for listed in self.lists for option in listed.options]
+
 
 class QuestionParser(Protocol):
-    """Turns a question into typed issues, with an LLM or offline."""
+    """Reads a question, with an LLM or offline."""
 
     async def parse(self, request: ParseRequest) -> ParsedQuestion:
-        """Parse a question into issues, or add times, prices and other details to the given ones. Given values stay.
+        """Find a question's lists, or the facts of the given ones. What is given stays.
 
         Raises:
-            RequestError: The given issues are invalid, or the question cannot be put to a room.
-            LlmError: The LLM failed, and no issues are given.
+            RequestError: The question cannot be put to a room.
+            LlmError: The LLM failed, and no lists are given.
         """
 
     async def parse_options(self, question: str, labels: Sequence[str], now: datetime, timezone: str) -> ParsedQuestion:
-        """Parse the labels of given options into candidates with typed attributes, such as times and prices.
-
-        The result has one issue, whose candidates have the IDs "0", "1" and so on.
+        """Read the facts of bare labels. The result's `options` has one for each, in order.
 
         Args:
-            question: The question that the options answer.
+            question: What they answer. It may fix a time for all of them.
             now: The time from which relative dates count.
             timezone: The IANA zone of times that name none.
         """
-        options = tuple(OptionRequest.from_text(str(index), label) for index, label in enumerate(labels))
-        issue = IssueRequest(name="choice", options=options)
-        return await self.parse(ParseRequest(question=question, issues=(issue,), asked_at=now, timezone=timezone))
+        listed = ListRequest(name="choice", options=tuple(labels))
+        return await self.parse(ParseRequest(question=question, lists=(listed,), asked_at=now, timezone=timezone))

@@ -1,15 +1,14 @@
-"""The `parse` job: turn a question into issues."""
+"""The `parse` job: read a question."""
 
 from dataclasses import dataclass
 from typing import override
 
 from negotiation.shared.parsing.ability import check_ability
 from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
-from negotiation.shared.parsing.llm import request_issues, take_as_given
+from negotiation.shared.parsing.lists import take_as_given
+from negotiation.shared.parsing.llm import read_question
 from parley.errors import LlmError, LlmRefusal, RequestError
-from parley.issues.yes_no import YesNoIssue
 from parley.llm.job import Job
-from parley.options import Candidate
 from parley.ports import ChatModel
 
 
@@ -21,25 +20,26 @@ class LlmParser(QuestionParser):
 
     @override
     async def parse(self, request: ParseRequest) -> ParsedQuestion:
-        """Parse with the model. Raises LlmError if that fails, unless the issues are given."""
+        """Parse with the model. Raises LlmError if that fails, unless the lists are given."""
         try:
             return await PARSE.run(self.model, request)
         except LlmRefusal:
             advice = "Reword it, so that the twins can read it."
             raise RequestError("The LLM's provider refuses this question or one of its options.", 422, advice) from None
         except LlmError:
-            if not request.issues:
+            if not request.lists:
                 raise
-        return take_as_given(request)  # People can vote on listed options, also during an outage.
+
+        # People can vote on listed options, also during an outage.
+        return take_as_given(request).replace(unused=("any time, price or rule, since the LLM could not read them",))
 
 
 class PlanParser(QuestionParser):
-    """Stands in for the parser: a plan asks only whether to adopt it, and its room reads the facts of each version."""
+    """Stands in for the parser: a plan lists nothing, and its room reads the facts of each version."""
 
     @override
     async def parse(self, request: ParseRequest) -> ParsedQuestion:
-        issue = YesNoIssue(name="plan", subject=Candidate(id="plan", label=request.question))
-        return ParsedQuestion(issues=(issue,), timezone=request.timezone, parsed_by="model")
+        return ParsedQuestion(timezone=request.timezone, parsed_by="model")
 
 
-PARSE = Job("parse", llm=request_issues, test=check_ability)
+PARSE = Job("parse", llm=read_question, test=check_ability)

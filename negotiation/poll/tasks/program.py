@@ -18,11 +18,11 @@ class Solution:
 
     Attributes:
         values: The value of each variable. Empty if no solution was found.
-        bound: No solution costs less. Infinity proves that there is none.
+        is_impossible: It is proven that there is none. A search that was cut short proves nothing.
     """
 
-    values: Sequence[float]
-    bound: float
+    values: Sequence[float] = ()
+    is_impossible: bool = False
 
     def select[Key](self, variables: Mapping[Key, int]) -> list[Key]:
         """Return the keys of the binary variables that are 1."""
@@ -65,20 +65,13 @@ class Program:
         weights = np.fromiter(terms.values(), np.float64)
         self._highs.addRow(least, most, len(terms), variables, weights)
 
-    def forbid(self, variables: Sequence[int]) -> None:
-        """Keep these binary variables from all being 1."""
-        self.require(dict.fromkeys(variables, 1.0), most=len(variables) - 1)
-
-    def solve(self, gap: float = 0.0, seconds: float = MAX_SECONDS) -> Solution:
+    def solve(self, gap: float) -> Solution:
         """Search until a solution costs at most `gap` more than the best, or a limit is reached. This blocks."""
         self._highs.setOptionValue("mip_abs_gap", gap)
         self._highs.setOptionValue("mip_max_nodes", MAX_NODES)
-        self._highs.setOptionValue("time_limit", max(0.0, seconds))
+        self._highs.setOptionValue("time_limit", MAX_SECONDS)
         self._highs.run()
 
-        if self._highs.getModelStatus() == self._infeasible:
-            return Solution((), inf)
         found = self._highs.getSolution()
-        if not found.value_valid:
-            return Solution((), -inf)
-        return Solution(list(found.col_value), self._highs.getInfo().mip_dual_bound)
+        is_impossible = self._highs.getModelStatus() == self._infeasible
+        return Solution(list(found.col_value) if found.value_valid and not is_impossible else (), is_impossible)

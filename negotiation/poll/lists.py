@@ -1,0 +1,203 @@
+"""Decide one list of a poll: set aside what cannot win, apply the voting rule, and see whether the unknown matters."""
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from functools import cached_property
+
+from negotiation.poll.answers import NO_BELOW
+from negotiation.poll.rules.methods import TieBreaker, build_matrix
+from negotiation.poll.rules.registry import select_winner
+from negotiation.poll.state import Poll
+from negotiation.poll.tasks.split import split_tasks
+from parley.options import MAX_RATING, NO_OPINION, Option, OptionList
+from parley.rooms.budgets import find_broken_budget
+from parley.rooms.outcomes import Attendance, Outcome
+from parley.rooms.results import ListResult, SetAsideReason
+from parley.rooms.verdicts import Verdict
+
+MAX_BEST_ATTENDED = 3
+
+type Ratings = Mapping[str, Mapping[str, float]]
+"""From 0 to 5, by person and option ID. An unknown one is missing."""
+
+
+@dataclass(frozen=True)
+class ListDecision:
+    """What one list adopts.
+
+    Attributes:
+        adopted: The options that it picks, in the same order. A task has its owner here.
+        decisive: The people whose unknown ratings could change that, or bring it about.
+    """
+
+    result: ListResult
+    adopted: Sequence[Option] = ()
+    decisive: Collection[str] = ()
+
+
+class ListCount:
+    """The count of one list.
+
+    Args:
+        now: Earlier times cannot win.
+        accepted: The best attended option that the organiser has accepted, if any.
+    """
+
+    def __init__(self, poll: Poll, listed: OptionList, now: datetime, accepted: Attendance | None = None) -> None:
+        self._poll = poll
+        self._listed = listed
+        self._now = now
+        self._accepted = accepted
+        self._options = {option.id: option for option in listed.options}
+        self._tie_breaker = TieBreaker(list(self._options), poll.config.make_rng("lot"))
+
+    @cached_property
+    def _verdicts(self) -> dict[str, dict[str, Verdict]]:
+        """By option ID and person. They include those of removed people, of which only the vetoes count."""
+        people = self._poll.config.veto_holders
+        options = self._options.items()
+        return {id: {person: self._poll.get_verdict(person, option) for person in people} for id, option in options}
+
+    @cached_property
+    def _ratings(self) -> Ratings:
+        ratings: dict[str, dict[str, float]] = {person: {} for person in self._poll.voters}
+        for id, verdicts in self._verdicts.items():
+            for person, known in ratings.items():
+                if (rating := verdicts[person].rating) is not None:
+                    known[id] = rating
+        return ratings
+
+    @cached_property
+    def _set_aside(self) -> dict[str, SetAsideReason]:
+        reasons = {id: self._find_obstacle(option) for id, option in self._options.items()}
+        return {id: reason for id, reason in reasons.items() if reason}
+
+    @property
+    def is_deadlocked(self) -> bool:
+        """Whether each option is set aside, or has more people against it than for it."""
+        for id in self._list_left():
+            verdicts = [self._verdicts[id][person] for person in self._poll.voters]
+            if sum(verdict.is_for for verdict in verdicts) >= sum(verdict.is_against for verdict in verdicts):
+                return False
+        return True
+
+    def decide(self) -> ListDecision:
+        """Pick the best of the options that are left. On a list of tasks, this may block for seconds."""
+        if not self._options:
+            return self._fail("no_options")
+        if len(self._poll.voters) < self._poll.config.quorum:
+            return self._fail("no_quorum")
+        if self._listed.kind == "tasks":
+            return self._share_out()
+
+        left = self._list_left()
+        if not left:
+            return self._fail("all_vetoed" if "vetoed" in self._set_aside.values() else "none_acceptable")
+        unrated = [person for person, known in self._ratings.items() if any(id not in known for id in left)]
+        has_free_days = self._listed.name in self._poll.round.days  # Code has listed them, so any of them will do.
+        if not (self._set_aside or has_free_days or any(self._ratings.values())):
+            return self._fail("no_opinion", unrated)
+
+        picked, tied = self._pick(left, self._ratings, self._listed.picks)
+        worst_picked, worst_tied = self._pick(left, self._turn_against(picked, left), self._listed.picks)
+        is_safe = {*picked} <= {*worst_picked, *worst_tied}
+        outcome = "tied" if tied else "decided"
+        result = ListResult(
+            name=self._listed.name, outcome=outcome, picked=picked, set_aside=self._set_aside, tied=tied
+        )
+        return ListDecision(result, [self._options[id] for id in picked], () if is_safe else unrated)
+
+    def list_best_attended(self) -> list[Attendance]:
+        """Return the options that the fewest required people would miss, ranked by the voting rule.
+
+        Only their time may be in the way, and for at most half of those people.
+        """
+        question = self._poll.question
+        required = {*question.participants} - {*question.optional}
+        absent = {}
+        for id, reason in self._set_aside.items():
+            vetoes = {person: verdict.vetoes for person, verdict in self._verdicts[id].items() if verdict.vetoes}
+            kinds = {breach.kind for breaches in vetoes.values() for breach in breaches}
+            if reason == "vetoed" and kinds == {"time"} and 2 * len(vetoes) <= len(required | vetoes.keys()):
+                absent[id] = tuple(sorted(vetoes))
+
+        fewest = min(map(len, absent.values()), default=0)
+        best, _ = self._pick([id for id in absent if len(absent[id]) == fewest], self._ratings, MAX_BEST_ATTENDED)
+        return [Attendance(option=id, label=self._options[id].label, cannot_come=absent[id]) for id in best]
+
+    def _list_left(self) -> list[str]:
+        return [id for id in self._options if id not in self._set_aside]
+
+    def _fail(self, outcome: Outcome, decisive: Collection[str] = ()) -> ListDecision:
+        set_aside = {} if self._listed.kind == "tasks" else self._set_aside
+        return ListDecision(ListResult(name=self._listed.name, outcome=outcome, set_aside=set_aside), (), decisive)
+
+    def _find_obstacle(self, option: Option) -> SetAsideReason | None:
+        """Return why an option cannot win. No majority is needed against a motion, which the voting rule decides."""
+        question = self._poll.question
+        if option.has_begun(self._now, question.zone):
+            return "past"
+        if find_broken_budget(question, option):
+            return "budget"
+
+        excused = self._list_excused(option)
+        for person, verdict in self._verdicts[option.id].items():
+            if any(person not in excused or breach.kind != "time" for breach in verdict.vetoes):
+                return "vetoed"
+
+        away = {*excused, *(question.optional if option.facts.meetings else ())}
+        ratings = [known.get(option.id, NO_OPINION) for person, known in self._ratings.items() if person not in away]
+        is_refused = 2 * sum(rating < NO_BELOW for rating in ratings) > len(ratings)
+        return "refused" if is_refused and not self._listed.is_motion else None
+
+    def _list_excused(self, option: Option) -> Collection[str]:
+        """Return without whom an option may go ahead, if it is the accepted one or another list's at its time."""
+        accepted = self._accepted
+        if accepted is None or (accepted.option in self._options and accepted.option != option.id):
+            return ()
+        times = [listed.facts.meetings for listed in self._poll.question.options if listed.id == accepted.option]
+        return accepted.cannot_come if option.facts.meetings in times else ()
+
+    def _pick(self, options: Sequence[str], ratings: Ratings, number: int) -> tuple[tuple[str, ...], tuple[str, ...]]:
+        """Return the IDs of the best `number` of options, best first, and of those between which a lot decided.
+
+        A tied motion fails. Of times that everybody rates alike, the first is taken.
+        """
+        picked: list[str] = []
+        draws: list[tuple[str, ...]] = []
+        while len(picked) < number:
+            left = [id for id in options if id not in picked]
+            result = select_winner(build_matrix(left, ratings), self._poll.config.rule, self._tie_breaker)
+            if result is None:
+                break
+
+            drawn = [id for id in left if id in result.drawn]
+            are_alike = all(len({known.get(id, NO_OPINION) for id in drawn}) == 1 for known in ratings.values())
+            if drawn and self._listed.is_motion:
+                picked.append(drawn[-1])
+            elif are_alike and self._listed.kind == "times":
+                picked.append(drawn[0])
+            else:
+                picked.append(result.winner)
+                draws.append(result.drawn)
+        return tuple(picked), next((draw for draw in reversed(draws) if not {*draw} <= {*picked}), ())
+
+    def _turn_against(self, picked: Collection[str], options: Sequence[str]) -> Ratings:
+        """Return the ratings as they would be if each unknown one were 0 for what is `picked`, and 5 for its rivals."""
+        worst = {id: 0.0 if id in picked else MAX_RATING for id in options}
+        return {person: {**worst, **known} for person, known in self._ratings.items()}
+
+    def _share_out(self) -> ListDecision:
+        """Have the solver give each task an owner. That is a guess where the owner's rating of it is unknown."""
+        poll = self._poll
+        checks = {}
+        for person in poll.voters:
+            verdicts = [self._verdicts[option.id][person] for option in self._listed.options]
+            checks[person] = poll.get_check(person).replace(verdicts=verdicts)
+
+        split = split_tasks(poll.question, self._listed, checks, poll.config.make_rng("tasks"))
+        owners = {id: option.facts.tasks[0].owner for id, option in zip(self._options, split.options, strict=False)}
+        unrated = {owner for id, owner in owners.items() if owner and id not in self._ratings[owner]}
+        result = ListResult(name=self._listed.name, outcome=split.outcome, picked=tuple(owners), note=split.note)
+        return ListDecision(result, split.options, unrated if len(checks) > 1 else ())

@@ -1,0 +1,99 @@
+"""The facts of an option as an LLM writes them, with names and local times, and their conversion to `Facts`."""
+
+from collections.abc import Mapping, Sequence
+from datetime import date, datetime
+from zoneinfo import ZoneInfo
+
+from pydantic import Field
+
+from parley.attributes import Price, PriceUnit
+from parley.options import Dish, Expense, Facts, Meeting, Task
+from parley.profile.base import parse_amount
+from parley.records import Value
+from parley.schedule import Period
+
+
+class WrittenMeeting(Value):
+    """Hours that members must attend."""
+
+    label: str
+    start: str = Field(description="Local time, as 2027-06-12T14:00")
+    end: str
+    repeats: str = Field(default="", description="For a series, its RRULE. The times are those of its first meeting")
+    members: tuple[str, ...] = ()
+
+
+class WrittenCost(Value):
+    """What members pay themselves."""
+
+    label: str
+    amount: float
+    currency: str | None = Field(default=None, description="ISO 4217")
+    per: PriceUnit = Field(description="`person` and `group` are paid once. A period is per person")
+    members: tuple[str, ...] = ()
+
+
+class WrittenTask(Value):
+    """Work that one member does once."""
+
+    label: str
+    owner: str | None = None
+    hours: float | None = None
+    first_day: date | None = None
+    last_day: date | None = None
+
+
+class WrittenFacts(Value):
+    """What code checks and books."""
+
+    meetings: tuple[WrittenMeeting, ...] = ()
+    costs: tuple[WrittenCost, ...] = ()
+    dishes: tuple[Dish, ...] = ()
+    tasks: tuple[WrittenTask, ...] = ()
+
+
+def read_facts(written: WrittenFacts, names: Mapping[str, str], now: datetime, zone: ZoneInfo) -> Facts:
+    """Convert the facts that a model wrote. `names` are by person ID. Raises ValueError for a wrong name or value."""
+    meetings = []
+    for item in written.meetings:
+        start = _parse_time(item.start, zone)
+        end = _parse_time(item.end, zone)
+        if end <= start:
+            raise ValueError(f"{item.label!r} needs an `end` that is after its `start`")
+        people = find_people(names, item.members)
+        meetings.append(Meeting(label=item.label, start=start, end=end, repeats=item.repeats, people=people))
+        meetings[-1].find_series(zone)  # It raises ValueError now for a rule that could not be checked later.
+
+    costs = []
+    for cost in written.costs:
+        price = Price(amount=parse_amount(cost.amount), currency=cost.currency, per=cost.per)
+        costs.append(Expense(label=cost.label, price=price, people=find_people(names, cost.members)))
+
+    tasks = []
+    for task in written.tasks:
+        days = None
+        if task.last_day:
+            days = Period(start=task.first_day or min(now.astimezone(zone).date(), task.last_day), end=task.last_day)
+        owner = find_person(names, task.owner) if task.owner else None
+        tasks.append(Task(label=task.label, owner=owner, hours=task.hours or None, days=days))
+    return Facts(meetings=tuple(meetings), costs=tuple(costs), dishes=written.dishes, tasks=tuple(tasks))
+
+
+def find_person(names: Mapping[str, str], name: str) -> str:
+    """Return the ID of the person with this name. Raises ValueError if there is none."""
+    for person, known in names.items():
+        if known.casefold() == name.strip().casefold():
+            return person
+    raise ValueError(f"{name!r} is not among the `members`; give a name exactly as it is listed")
+
+
+def find_people(names: Mapping[str, str], written: Sequence[str]) -> tuple[str, ...]:
+    """Return the IDs of the people with the `written` names, or none if that is everybody. Raises ValueError."""
+    people = {find_person(names, name) for name in written}
+    return () if people == set(names) else tuple(sorted(people))
+
+
+def _parse_time(text: str, zone: ZoneInfo) -> datetime:
+    """Read an ISO time, which is local unless it has an offset. JSON Schema's `date-time` would demand one."""
+    time = datetime.fromisoformat(text)
+    return time if time.tzinfo else time.replace(tzinfo=zone)
