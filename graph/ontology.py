@@ -1,7 +1,7 @@
 """The graph's schema: node labels, relations, and constructors for entities."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from enum import StrEnum
 
 from parley.records import Attribute, Entity, Fact
@@ -177,22 +177,23 @@ def vote(
     *,
     choice: str = "",
     confidence: float = 0.0,
-    scores: Sequence[tuple[str, float]] = (),
+    scores: Mapping[str, float] | None = None,
 ) -> Entity:
-    """Build the node of one twin's ballot.
+    """Build the node of a twin's verdicts, or of a person's own answer.
 
     Args:
         person: The voter's ID.
-        proposal_id: The proposal voted on.
-        number: Tells the person's ballots on this proposal apart.
-        choice: The ID of the preferred option, or empty for none or a tie.
-        confidence: The probability that the person is on the side that the scores say. 0 without scores.
-        scores: Pairs of option ID and score from 0 to 5, stored as two parallel lists.
+        proposal_id: The ID of the room's question.
+        number: Tells the person's votes on this question apart.
+        choice: In a debate "for", "against" or "neutral", and in a poll the favourite's ID. Empty if there is none.
+        confidence: From 0 to 1: how far a twin's ratings are from having no opinion. A person's own answer has 1.
+        scores: Ratings from 0 to 5 by option ID, stored as two parallel lists.
     """
+    scores = scores or {}
     attributes: dict[str, Attribute] = {"person": person, "proposal": proposal_id, "choice": choice}
     attributes["confidence"] = float(confidence)
-    attributes["options"] = tuple(option for option, _ in scores)
-    attributes["scores"] = tuple(float(score) for _, score in scores)
+    attributes["options"] = tuple(scores)
+    attributes["scores"] = tuple(map(float, scores.values()))
     key = f"{person}:{proposal_id}:{number}"
     return Entity(label=Label.VOTE, key=key, name=f"{person}'s vote", attributes=attributes)
 

@@ -6,6 +6,9 @@ votes, outcomes, messages and shared documents, with journal IDs as evidence.
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import UTC, datetime
+from functools import partial
+from statistics import fmean
+from typing import Literal
 
 from graph.ontology import Label, Relation, document, named_entity, proposal, topic, twin, user, vote
 from graph.rows import AS_OF, PRECEDENCE
@@ -20,18 +23,11 @@ from parley.events.imports import (
     LocatedEntity,
 )
 from parley.events.project import DocumentShared, MessagePosted
-from parley.events.room import (
-    BallotCounted,
-    PoolBuilt,
-    ProposalMade,
-    ResultReached,
-    RoomOpened,
-    Submitted,
-    VerdictGiven,
-)
+from parley.events.room import ProposalMade, ResultReached, RoomOpened, Submitted, VerdictsGiven
 from parley.events.twin import ChoiceMade, Corrected, PreferenceStated
 from parley.identity import person_group, project_group, twin_address
 from parley.journal import StoredEvent, select
+from parley.options import MAX_RATING, NO_OPINION
 from parley.profile.base import Edge, EdgeKind
 from parley.profile.calendars import Busy
 from parley.profile.conditions import TextLimit
@@ -39,10 +35,10 @@ from parley.profile.decisions import OwnChoice
 from parley.profile.entries import Statement
 from parley.profile.tastes import Preference
 from parley.records import Attribute, Entity, Fact
-from parley.rooms.ballots import CastBy, CountedBallot
-from parley.rooms.proposals import Verdict
+from parley.rooms.config import RoomConfig
 from parley.rooms.question import RoomQuestion
-from parley.rooms.submissions import Agreed, Objected
+from parley.rooms.submissions import Agreed, Left, LeftToTwin, Objected, Removed, Vote
+from parley.rooms.verdicts import AGAINST_BELOW, FOR_FROM
 from parley.text.quotation import escape_label
 
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
@@ -68,14 +64,11 @@ _VERBS = {
 }
 """Each relation's verb for non-negative and for negative polarity."""
 
-_BALLOT_TEXTS: dict[CastBy, str] = {
-    "twin": "{name}'s twin, not {name} in person, favoured {options}",
-    "person": "{name} voted for {options}",
-    "both": "{name} answered in part, and with their twin's ratings that favoured {options}",
-}
+type CastBy = Literal["twin", "person"]
+type Ratings = Mapping[str, float]
+"""From 0 to 5, by the option's ID. A veto is 0, and what a twin does not know is left out."""
 
-_VERDICT_TEXTS = {"for": "was for", "against": "was against", "neutral": "did not mind", "": "could not judge"}
-_ANSWER_TEXTS = {"for": "agreed in person to", "against": "objected in person to"}
+_VOTERS: dict[CastBy, str] = {"twin": "{name}'s twin, not {name} in person,", "person": "{name} in person"}
 
 _MAX_TIED_LABELS = 3
 _MAX_QUESTION_CHARS = 200
@@ -296,7 +289,7 @@ def build_project_facts(
 
     Args:
         project: The project's ID.
-        events: Events of the project, or of one room together with its opening, its pools and its proposals.
+        events: Events of the project, or of one room together with its opening and its proposals.
         names: Display names by person ID.
     """
     events = list(events)
@@ -311,71 +304,122 @@ def build_project_facts(
             facts.append(_build_said_fact(project, author, post))
 
     for opening in select(events, RoomOpened):
-        asked = opening.event.config.question
-        labels = _label_options(asked, select(events, PoolBuilt))
-        for ballot in () if asked.is_secret else select(events, BallotCounted):
-            facts += _build_vote_facts(asked, ballot, labels, names)
-        for stored in _list_debate_votes(events):
-            facts += _build_debate_vote_facts(asked, stored, names)
+        for stored in _list_votes(opening.event.config, events):
+            facts += _build_vote_facts(opening.event.config, stored, names)
     return facts
 
 
 def find_voter(event: Event) -> str | None:
-    """Return whose vote an event is: a poll's counted ballot, a twin's verdict, or a person's answer to a proposal."""
+    """Return whose vote an event may cast or end: their twin's verdicts, their own answer, or the loss of a seat."""
     match event:
-        case BallotCounted(ballot=cast) | VerdictGiven(verdict=cast):
-            return cast.person
-        case Submitted(submission=Agreed(person=person) | Objected(person=person)):
-            return person
+        case VerdictsGiven(check=check):
+            return check.person
+        case Submitted(submission=Vote() | Agreed() | Objected() | LeftToTwin() | Left() | Removed() as answer):
+            return answer.person
         case _:
             return None
 
 
 def name_answer_slot(proposal_id: str) -> str:
-    """Return the slot of a person's own answers in a debate. Their twin's verdicts do not end them."""
+    """Return the slot of a person's own answers in a room. Their twin's verdicts have the slot `proposal_id`."""
     return f"{proposal_id}:person"
 
 
-def _list_debate_votes(events: Sequence[StoredEvent]) -> list[StoredEvent]:
-    """Return one room's answers and verdicts, without those on a proposal that was never posted."""
+def _list_votes(config: RoomConfig, events: Sequence[StoredEvent]) -> list[StoredEvent]:
+    """Return one room's votes, without those in a secret poll or on a proposal that was never posted."""
     votes = []
-    is_posted = False
+    is_posted = not config.has_debate
     for stored in sorted(events, key=lambda stored: stored.version):
-        match stored.event:
-            case ProposalMade(is_blocked=is_blocked):
-                is_posted = not is_blocked
-            case VerdictGiven() | Submitted(submission=Agreed() | Objected()) if is_posted:
-                votes.append(stored)
-    return votes
+        if isinstance(stored.event, ProposalMade):
+            is_posted = not stored.event.is_blocked
+        elif is_posted and find_voter(stored.event):
+            votes.append(stored)
+    return [] if config.is_secret else votes
 
 
-def _build_debate_vote_facts(asked: RoomQuestion, stored: StoredEvent, names: Mapping[str, str] | None) -> list[Fact]:
-    """Build the facts of a verdict or an answer. A proposal can be withdrawn, so they hold none of its words."""
-    event = stored.event
-    voter = _build_twin_node(find_voter(event) or "", names)
-    if isinstance(event, VerdictGiven):
-        choice = _name_side(event.verdict)
-        rating = event.verdict.rating
-        scores = [] if rating is None else [("proposal", rating)]
-        node = vote(voter.key, asked.id, stored.version, choice=choice, scores=scores)
-        text = f"{voter.name}'s twin, not {voter.name} in person, {_VERDICT_TEXTS[choice]} a proposal"
-        return _link_vote(asked, stored, voter, node, text, {"choice": choice, "predicted": True, "cast_by": "twin"})
+def _read_votes(event: Event, config: RoomConfig) -> dict[CastBy, Ratings | None]:
+    """Return the ratings that an event casts, by who casts them. None only ends their last vote."""
+    match event:
+        case VerdictsGiven(check=check) if check.verdicts:
+            ratings = {verdict.option: 0.0 if verdict.vetoes else verdict.rating for verdict in check.verdicts}
+            return {"twin": {option: rating for option, rating in ratings.items() if rating is not None}}
+        case VerdictsGiven():
+            return {"twin": None}
+        case Submitted(submission=Vote(marks=marks)):
+            return {"person": {mark.option: mark.rating for mark in marks} or None}
+        case Submitted(submission=Agreed(proposal=option)):
+            return {"person": {option: MAX_RATING}}
+        case Submitted(submission=Objected(proposal=option)):
+            return {"person": {option: 0.0}}
+        case Submitted(submission=LeftToTwin()):  # In a poll, their marks stand.
+            return {"person": None} if config.has_debate else {}
+        case _:
+            return {"twin": None, "person": None}
 
-    choice = "for" if isinstance(stored.narrow(Submitted).event.submission, Agreed) else "against"
-    node = vote(voter.key, asked.id, stored.version, choice=choice, confidence=1)
-    text = f"{voter.name} {_ANSWER_TEXTS[choice]} a proposal"
-    attributes = {"choice": choice, "predicted": False, "cast_by": "person"}
-    voted, on = _link_vote(asked, stored, voter, node, text, attributes)
-    return [voted.replace(slot=name_answer_slot(asked.id)), on]
+
+def _build_vote_facts(config: RoomConfig, stored: StoredEvent, names: Mapping[str, str] | None) -> list[Fact]:
+    """Build two facts for each vote in an event: from the twin to the vote's node, and from that to the question."""
+    asked = config.question
+    voter = _build_twin_node(find_voter(stored.event) or "", names)
+    question = escape_label(asked.text[:_MAX_QUESTION_CHARS])
+    build = partial(Fact, group=project_group(asked.project), valid_at=stored.occurred_at, evidence_id=str(stored.id))
+
+    facts = []
+    for cast_by, cast in _read_votes(stored.event, config).items():
+        ratings = cast or {}
+        choice, words = _choose_side(ratings) if config.has_debate else _choose_favourite(asked, ratings)
+        is_own = cast_by == "person"
+        confidence = 1.0 if is_own else _measure_confidence(ratings)
+        node = vote(voter.key, asked.id, stored.version, choice=choice, confidence=confidence, scores=ratings)
+
+        voted = build(
+            source=voter,
+            relation=Relation.VOTED,
+            target=node,
+            text=f"{_VOTERS[cast_by].format(name=voter.name)} {words} on: {question}",
+            slot=name_answer_slot(asked.id) if is_own else asked.id,
+            invalid_at=stored.occurred_at if cast is None else None,
+            attributes={"choice": choice, "cast_by": cast_by, PRECEDENCE: stored.version},
+        )
+        on = build(source=node, relation=Relation.ON, target=proposal(asked.id), text=f"a vote of {voter.name}")
+        facts += [voted, on]
+    return facts
 
 
-def _name_side(verdict: Verdict) -> str:
-    """Return "for", "against" or "neutral", or "" if the twin does not know."""
-    if verdict.vetoes or verdict.is_against:
-        return "against"
-    if verdict.rating is None:
-        return ""
-    return "for" if verdict.is_for else "neutral"
+def _choose_side(ratings: Ratings) -> tuple[str, str]:
+    """Return a vote's choice in a debate, and that in words. A proposal can be withdrawn, so they hold none of it."""
+    rating = next(iter(ratings.values()), None)
+    if rating is None:
+        return "", "could not judge a proposal"
+    if rating < AGAINST_BELOW:
+        return "against", "was against a proposal"
+    return ("for", "was for a proposal") if rating >= FOR_FROM else ("neutral", "did not mind a proposal")
+
+
+def _choose_favourite(asked: RoomQuestion, ratings: Ratings) -> tuple[str, str]:
+    """Return the ID of a vote's one favourite in a poll, or "" for none or a tie, and its favourites in words.
+
+    An option that was added in the room can be withdrawn, so the graph gets none of its words.
+    """
+    ratings = dict(ratings)
+    for yes, no in (listed.options for listed in asked.lists if listed.is_motion):
+        ratings[no.id] = MAX_RATING - ratings.get(yes.id, NO_OPINION)
+
+    best = max([FOR_FROM, *ratings.values()])
+    favourites = [option for option, rating in ratings.items() if rating == best]
+    labels = {option.id: escape_label(option.label) for option in asked.options}
+    named = " and ".join(labels.get(option, "an option that was added in the room") for option in favourites)
+
+    if len(favourites) == 1:
+        return favourites[0], f"favoured {named}"
+    if len(favourites) > _MAX_TIED_LABELS:
+        named = f"{len(favourites)} options"
+    return "", f"favoured {named} equally" if favourites else "favoured none of the options"
+
+
+def _measure_confidence(ratings: Ratings) -> float:
+    """Return how far a twin's ratings are from having no opinion, on average, from 0 to 1."""
+    return round(fmean(abs(rating / NO_OPINION - 1) for rating in ratings.values()), 3) if ratings else 0.0
 
 
 def _build_said_fact(project: str, author: Entity, post: StoredEvent[MessagePosted]) -> Fact:
@@ -406,19 +450,6 @@ def build_proposal_nodes(events: Sequence[StoredEvent]) -> list[Entity]:
     return nodes
 
 
-def _label_options(asked: RoomQuestion, pools: Sequence[StoredEvent[PoolBuilt]]) -> dict[str, str]:
-    """Return the labels of a room's options by ID, with a placeholder for those that were added in the room.
-
-    They can be withdrawn, so the graph gets none of their words.
-    """
-    labels = {}
-    for stored in pools:
-        for option in stored.event.pool.options:
-            is_listed = all(asked.find_candidate(*part) for part in option.parts)
-            labels[option.id] = option.label if is_listed else "an option that was added in the room"
-    return labels
-
-
 def _build_proposal_node(asked: RoomQuestion, stored: StoredEvent, **attributes: Attribute) -> Entity:
     """Build the node of a room's question, with attributes that are dated by an event."""
     return proposal(asked.id, asked.text, **{AS_OF: stored.occurred_at.astimezone(UTC).isoformat()}, **attributes)
@@ -427,79 +458,6 @@ def _build_proposal_node(asked: RoomQuestion, stored: StoredEvent, **attributes:
 def _build_twin_node(person: str, names: Mapping[str, str] | None) -> Entity:
     """Build the node of a person's twin, with their display name from `names`, or else their ID."""
     return twin(person, (names or {}).get(person, person))
-
-
-def _build_vote_facts(
-    asked: RoomQuestion, stored: StoredEvent[BallotCounted], labels: Mapping[str, str], names: Mapping[str, str] | None
-) -> list[Fact]:
-    """Build a counted ballot's facts. One without ratings only ends the person's last vote."""
-    ballot = stored.event.ballot
-    node = _build_vote_node(ballot, asked.id, stored.version)
-    voter = _build_twin_node(ballot.person, names)
-    attributes = {"choice": ballot.choice, "predicted": ballot.predicted, "cast_by": ballot.cast_by}
-    voted, on = _link_vote(asked, stored, voter, node, _describe_ballot(voter.name, ballot, labels), attributes)
-    return [voted if ballot.ratings else voted.replace(invalid_at=stored.occurred_at), on]
-
-
-def _link_vote(
-    asked: RoomQuestion,
-    stored: StoredEvent,
-    voter: Entity,
-    node: Entity,
-    text: str,
-    attributes: Mapping[str, Attribute],
-) -> list[Fact]:
-    """Build a vote's two facts: from the twin to the vote's `node`, and from that to the question."""
-    group = project_group(asked.project)
-    question = escape_label(asked.text[:_MAX_QUESTION_CHARS])
-    evidence = str(stored.id)
-
-    voted = Fact(
-        group=group,
-        source=voter,
-        relation=Relation.VOTED,
-        target=node,
-        text=f"{text} on: {question}",
-        slot=asked.id,
-        valid_at=stored.occurred_at,
-        evidence_id=evidence,
-        attributes=dict(attributes),
-    )
-
-    on = Fact(
-        group=group,
-        source=node,
-        relation=Relation.ON,
-        target=proposal(asked.id),
-        text=f"a vote of {voter.name}",
-        valid_at=stored.occurred_at,
-        evidence_id=evidence,
-    )
-    return [voted, on]
-
-
-def _describe_ballot(name: str, ballot: CountedBallot, labels: Mapping[str, str]) -> str:
-    """Say who favoured what in a ballot. A tie stays a tie."""
-    favoured = [escape_label(labels.get(rating.option, rating.option)) for rating in ballot.favourites]
-    if len(favoured) > _MAX_TIED_LABELS:
-        options = f"{len(favoured)} options equally"
-    elif len(favoured) > 1:
-        options = f"{' and '.join(favoured)} equally"
-    else:
-        options = favoured[0] if favoured else "none of the options"
-    return _BALLOT_TEXTS[ballot.cast_by].format(name=name, options=options)
-
-
-def _build_vote_node(ballot: CountedBallot, proposal_id: str, number: int) -> Entity:
-    """Build the node of a ballot, with its scores. `number` tells one person's ballots on the question apart.
-
-    Its confidence is that in the chosen option, or the mean over all options if none was chosen.
-    """
-    chosen = ballot.find_rating(ballot.choice)
-    considered = [chosen] if chosen else list(ballot.ratings)
-    confidence = sum(rating.confidence for rating in considered) / max(1, len(considered))
-    scores = [(rating.option, rating.score) for rating in ballot.ratings]
-    return vote(ballot.person, proposal_id, number, choice=ballot.choice, confidence=confidence, scores=scores)
 
 
 def _build_mention_facts(group: str, stored: StoredEvent, event: EntitiesFound) -> list[Fact]:

@@ -69,7 +69,7 @@ class ReconciliationReport(Value):
     person: str
     at: datetime
     mem0: ProjectionCounts
-    index: ProjectionCounts = ProjectionCounts(held=0, missing=0, stray=0)  # Reports of 0.4.0 have none.
+    index: ProjectionCounts
     graph: ProjectionCounts
     consistent: bool
 

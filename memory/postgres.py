@@ -19,7 +19,7 @@ from pydantic import BaseModel
 from pydantic_core import from_json
 
 from memory.jobs import NewJob, enqueue, migrate_queue
-from memory.stored_format import require_database_format
+from memory.stored_format import BASELINE, LAST_OF_BASELINE, describe_too_old
 from parley.errors import BookingConflict, ClosingConflict, RequestError, SyncError
 from parley.identity import new_transaction
 from parley.system.concurrency import Batcher, LivenessMonitor, PeerUnresponsive, SingleFlight
@@ -394,9 +394,14 @@ async def migrate(connection: Connection) -> None:
     )
     cursor = await connection.execute("SELECT name FROM migration")
     applied = {name for (name,) in await cursor.fetchall()}
+    if LAST_OF_BASELINE in applied:
+        await connection.execute("DELETE FROM migration WHERE name <> %s", [LAST_OF_BASELINE])
+        await connection.execute("UPDATE migration SET name = %s", [BASELINE])
+        applied = {BASELINE}
+    if applied and BASELINE not in applied:
+        raise ServerFailed(describe_too_old("The database"))
 
     files = sorted(MIGRATIONS.glob("[0-9]*.sql"))
-    require_database_format(applied)
     if newer := sorted(applied - {file.name for file in files}):
         raise ServerFailed(
             f"A newer Parley made these tables (this one does not know {', '.join(newer)}). "

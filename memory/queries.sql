@@ -133,26 +133,18 @@ WITH given AS (
 SELECT address, before, (
     SELECT pg_notify('journal', address) FROM given
     WHERE stream = address AND kind NOT IN ('message_sent', 'message_answered', 'extraction_finished', 'disclosed',
-                                            'explained', 'project_context', 'ballot', 'pool', 'counted') LIMIT 1
+                                            'explained', 'project_context', 'options', 'verdicts') LIMIT 1
 ) FROM moved;
 
 -- name: room_events
--- A result lasts if it closed the room or is the latest. `counted_at` is the next such one.
-WITH marked AS (
-    SELECT *, payload #>> '{ballot,person}' AS voter,
-           min(version) FILTER (WHERE kind = 'result' AND (payload ->> 'closed_by' IS NOT NULL
-               OR version = (SELECT result_version FROM room WHERE stream = %(stream)s)))
-               OVER (ORDER BY version DESC) AS counted_at
-    FROM event WHERE stream = %(stream)s
-), ranked AS (
-    SELECT *, max(version) OVER (PARTITION BY kind, voter, counted_at) AS last_alike FROM marked
-)
+-- A result stays whole if it closed the room or is the latest.
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id,
-       CASE WHEN kind = 'result' AND version < counted_at
-            THEN jsonb_set((payload - 'summary') #- '{result,blind_questions}', '{result,questions}',
+       CASE WHEN kind = 'result' AND payload ->> 'closed_by' IS NULL
+                 AND version < (SELECT result_version FROM room WHERE stream = %(stream)s)
+            THEN jsonb_set(payload - 'summary', '{result,questions}',
                            jsonb_path_query_array(payload, '$.result.questions[*] ? (@.kind != "ballot")'))
             ELSE payload END
-FROM ranked WHERE kind <> 'counted' OR version = last_alike ORDER BY version;
+FROM event WHERE stream = %(stream)s ORDER BY version;
 
 -- name: room_is_counting
 SELECT status NOT IN ('draft', 'closed')
@@ -233,16 +225,17 @@ ORDER BY n, e.version;
 SELECT greatest((SELECT max(ts) FROM chat_message WHERE person = %(person)s),
                 (SELECT max(occurred_at) FROM event WHERE stream = 'twin/' || %(person)s AND kind IN ('choice_made', 'words_posted')));
 
--- A round takes over the ballots and positions of the one before, so only a new one, a request for one or a closing ends
+-- A round takes over the verdicts and positions of the one before, so only a new one, a request for one or a closing ends
 -- the wait.
 -- name: awaiting_import
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
-FROM event e JOIN person p ON p.uid = coalesce(e.payload #>> '{ballot,person}', e.payload #>> '{opening,person}')
+FROM event e JOIN person p ON p.uid = coalesce(e.payload #>> '{check,person}', e.payload #>> '{opening,person}')
 WHERE e.stream = ANY(ARRAY(SELECT stream FROM room WHERE met_import AND status = 'open'))
-  AND e.kind IN ('ballot', 'position') AND e.payload @@ '$.*.importing == true' AND NOT EXISTS (
+  AND e.kind IN ('verdicts', 'position') AND 'true' IN (e.payload #> '{check,is_reading}', e.payload #> '{opening,importing}')
+  AND NOT EXISTS (
     SELECT FROM event later
-    WHERE later.stream = e.stream AND later.version > e.version AND later.kind IN ('ballot', e.kind, 'submission')
-      AND later.payload -> replace(later.kind, 'position', 'opening') ->> 'person' = p.uid
+    WHERE later.stream = e.stream AND later.version > e.version AND later.kind IN ('verdicts', e.kind, 'submission')
+      AND coalesce(later.payload -> 'check', later.payload -> 'opening', later.payload -> 'submission') ->> 'person' = p.uid
       AND (later.kind <> 'submission' OR later.payload #>> '{submission,kind}' IN ('memory', 'leave', 'remove')));
 
 -- The sum keeps the planner from walking the whole stream in order.
@@ -285,15 +278,16 @@ FROM event
 WHERE kind = 'recommended' AND key = %(key)s;
 
 -- name: twin_scores
-SELECT b.stream, ballot ->> 'person',
-       (SELECT jsonb_object_agg(s ->> 'option', s -> 'score') FROM jsonb_array_elements(ballot -> 'ratings') s)
+-- Only polls have several verdicts to compare. An unknown rating counts as 2.5, as it does there.
+SELECT e.stream, e.payload #>> '{check,person}',
+       (SELECT jsonb_object_agg(verdict ->> 'option', coalesce(verdict ->> 'rating', '2.5')::float8)
+        FROM jsonb_array_elements(e.payload #> '{check,verdicts}') verdict)
 FROM (SELECT stream, version FROM room_participant seat,
            LATERAL (SELECT version FROM event WHERE kind = 'result' AND stream = seat.stream ORDER BY version LIMIT 1) result
       WHERE person = %(person)s ORDER BY opened_at DESC, stream LIMIT %(most)s) first_count
-JOIN event b ON b.stream = first_count.stream AND b.kind = 'counted' AND b.version < first_count.version,
-     jsonb_extract_path(b.payload, 'ballot') AS ballot
-WHERE ballot -> 'own' = 'false' AND ballot -> 'ratings' <> '[]'
-ORDER BY b.stream, b.version;
+JOIN event e ON e.stream = first_count.stream AND e.kind = 'verdicts' AND e.version < first_count.version
+WHERE jsonb_array_length(e.payload #> '{check,verdicts}') > 1
+ORDER BY e.stream, e.version;
 
 -- ──────────────────────────────────────────────────────────────── listings ──
 
@@ -431,7 +425,7 @@ DELETE FROM outbox WHERE starts_with(stream, %(prefix)s);
 -- name: outbox_refill
 WITH decisions AS (
     INSERT INTO decision_backlog (project, source, transaction_id)
-    SELECT coalesce(payload #>> '{config,proposal,project}', split_part(stream, '/', 2)),
+    SELECT coalesce(payload #>> '{config,question,project}', split_part(stream, '/', 2)),
            CASE kind WHEN 'opened' THEN stream ELSE id::text END, %(transaction_id)s
     FROM event WHERE starts_with(stream, %(prefix)s) AND kind IN ('opened', 'note_added')
     ORDER BY recorded_at, stream, version

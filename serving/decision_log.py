@@ -5,19 +5,19 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from itertools import batched
 from math import sumprod
-from zoneinfo import ZoneInfo
 
 from actors.chat.decisions import BEST, MAX_DECISIONS, NEWEST, FoundDecision
 from graph.decisions import build_decision_facts
 from graph.ontology import Relation
 from graph.projection import EPOCH
 from memory.journal.decisions import DecisionRows, DecisionStore
-from negotiation.poll.record import label_winner
+from negotiation.poll.headline import label_adopted
 from negotiation.records import state_result
-from negotiation.shared.state import Round, RoomHistory
+from negotiation.shared.state import RoomHistory, Round
 from parley.decisions import END_OF_TIME, LinkedDecision, LogEntry, LoggedDecision
 from parley.identity import derive_id, project_group, room_address
 from parley.journal import StoredEvent
+from parley.options import Facts
 from parley.ports import Embedder, FactGraph
 from parley.records import Fact
 from parley.rooms.question import RoomQuestion
@@ -158,8 +158,8 @@ def derive_entries(events: Sequence[StoredEvent]) -> list[LogEntry]:
     """Return a log entry for each closing of a room that decided something. `events` are its whole stream."""
     history = RoomHistory(events)
     entries: list[LogEntry] = []
-    for record in history.closings:
-        closing = record.result_event
+    for round in history.closings:
+        closing = round.result_event
         assert closing is not None
         replaced = []
         if entries and entries[-1].decision.invalid_at is None:
@@ -167,7 +167,7 @@ def derive_entries(events: Sequence[StoredEvent]) -> list[LogEntry]:
             replaced = [entries[-1].decision.id]
 
         if closing.event.result.winner:
-            entry = _build_entry(history, record)
+            entry = _build_entry(history, round)
             entries.append(entry.replace(replaces=(*replaced, *entry.replaces)))
     return entries
 
@@ -185,10 +185,10 @@ def _end(entry: LogEntry, successor: StoredEvent) -> LogEntry:
     return entry.replace(decision=entry.decision.replace(invalid_at=_get_time(successor)))
 
 
-def _build_entry(history: RoomHistory, record: Round) -> LogEntry:
+def _build_entry(history: RoomHistory, round: Round) -> LogEntry:
     """Build the log entry for the count with which a room closed."""
-    closing = record.result_event
-    config = history.get_config(record)
+    closing = round.result_event
+    config = history.get_config(round)
     assert closing is not None
     result = closing.event.result
     question = config.question
@@ -198,8 +198,8 @@ def _build_entry(history: RoomHistory, record: Round) -> LogEntry:
         id=str(closing.id),
         room_id=question.room,
         question=question.text,
-        result=label_winner(result.winner, question),
-        wording=result.winner.wording,
+        result=label_adopted(result.adopted),
+        wording=result.winner.text if config.has_debate else "",
         items=_list_items(question, result),
         binding=result.is_firm,
         valid_at=_get_time(closing),
@@ -210,13 +210,12 @@ def _build_entry(history: RoomHistory, record: Round) -> LogEntry:
 
 
 def _list_items(question: RoomQuestion, result: Result) -> tuple[str, ...]:
-    """Return the texts of a result's parts. Empty if there is only one, or if an adopted wording is the decision."""
-    if result.winner is None or result.winner.wording:
-        return ()
+    """Return a line for each option that a poll has adopted, or for its task. Empty if there is only one option."""
+    lists = result.tally.lists if result.tally else ()
+    names = {id: f"{listed.name}: " for listed in lists for id in listed.picked if len(lists) > 1}
 
-    choices = {choice.issue: choice for choice in result.winner.choices}
-    items: list[str] = []
-    for issue in question.issues:
-        if issue.name in choices:
-            items += issue.list_decided(choices[issue.name], ZoneInfo(question.timezone))
-    return tuple(items) if len(items) > 1 else ()
+    items = []
+    for option in result.adopted:
+        tasks = Facts(tasks=option.facts.tasks).describe(question.get_name, question.zone)
+        items += tasks or [names.get(option.id, "") + option.label]
+    return tuple(items) if len(result.adopted) > 1 else ()

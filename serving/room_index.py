@@ -37,7 +37,7 @@ class Heading(BaseModel, frozen=True):
     id: str
     room: str
     project: str
-    question: str
+    text: str
     asked_at: datetime
     opened_by: str | None
     title: str
@@ -74,7 +74,7 @@ class ListedRoom:
     @property
     def title(self) -> str:
         """The same as `RoomConfig.short_title`."""
-        return shorten_title(self.asked.title or self.asked.question)
+        return shorten_title(self.asked.title or self.asked.text)
 
     @cached_property
     def closings(self) -> tuple[Closing, ...]:
@@ -101,23 +101,17 @@ class ListedRoom:
     async def find_conflict(
         self, person: str, ask_twin: AskTwin, journal: Journal, now: datetime
     ) -> RoomConflict | None:
-        """Return the conflict that a person's twin sees with this room's decision or with their vote, if any.
+        """Return the conflict that a person's twin sees with this room's decision, if any.
 
-        The room's events are read only if the person has voted, or once the twin objects to the decision.
+        The room's events are read only once the twin objects.
         """
-        summary = self.summary
-        if person not in summary.participants:
+        if self.summary.status != "closed" or person not in self.summary.participants:
             return None
 
-        asked = None
-        causes = ()
-        if summary.status == "closed" and (config := await read_config(journal, self.stream)):
-            asked = build_decision_query(self.closings[-1], config.question, person, now)
-            if asked.choices:
-                causes = await ask_twin(asked)
-            if not causes:
-                return None
-        elif summary.status != "open" or person not in summary.voters:
+        config = await read_config(journal, self.stream)
+        asked = config and build_decision_query(self.closings[-1], config.question, person, now)
+        causes = await ask_twin(asked) if asked and asked.options else ()
+        if not causes:
             return None
 
         async def ask_once(query: ConflictQuery) -> Sequence[ConflictCause]:

@@ -92,7 +92,7 @@ FROM event WHERE id = ANY(%(ids)s::uuid[]) AND kind = 'preference_stated';
 -- name: statements_of
 SELECT id FROM event WHERE stream = %(stream)s AND kind = 'preference_stated';
 
--- Earlier explanations of a ballot would show in place of the latest, so they go with it.
+-- Earlier explanations for a room would show in place of the latest, so they go with it.
 -- name: reasoned_events
 WITH later AS (
     SELECT stream, id, payload ->> 'room' AS room FROM event
@@ -153,8 +153,8 @@ SELECT id FROM erased;
 -- name: rooms_of
 SELECT DISTINCT stream FROM referring_to('person/' || %(person)s) AS e
 WHERE stream ^@ 'room/' AND (
-    payload #> '{config,proposal,participants}' ? %(person)s
-    OR %(person)s IN (payload #>> '{config,proposal,opened_by}', payload ->> 'person', payload #>> '{submission,person}')
+    payload #> '{config,question,participants}' ? %(person)s
+    OR %(person)s IN (payload #>> '{config,question,opened_by}', payload ->> 'person', payload #>> '{submission,person}')
     OR (SELECT 'project/' || project FROM room WHERE stream = e.stream) = ANY(%(projects)s));
 
 -- The running rooms of these projects and of this person.
@@ -164,7 +164,7 @@ SELECT address FROM lease WHERE NOT released AND address LIKE 'room/%%' AND (
 
 -- name: openings_quoting
 SELECT DISTINCT id FROM unnest(%(notes)s::text[]) AS note, referring_to('note/' || md5(note))
-WHERE 'project/' || (payload #>> '{config,proposal,project}') = ANY(%(projects)s);
+WHERE 'project/' || (payload #>> '{config,question,project}') = ANY(%(projects)s);
 
 -- name: projects_of_rooms
 SELECT DISTINCT 'project/' || project FROM room WHERE stream = ANY(%(rooms)s);
@@ -422,15 +422,16 @@ ON CONFLICT DO NOTHING;
 
 -- ────────────────────────────────────────────────────────── export and import ──
 
--- Only events with a single author, and the person's private questions. A counted ballot is left out, because its options follow from the others' votes.
+-- Only events with a single author, and the person's private questions.
 -- name: room_contributions
 SELECT id FROM event
 WHERE stream = ANY(%(rooms)s) AND %(person)s = CASE
-    WHEN kind IN ('ballot', 'verdict', 'absence', 'submission') THEN payload -> kind ->> 'person'
+    WHEN kind = 'submission' THEN payload #>> '{submission,person}'
+    WHEN kind = 'verdicts' THEN payload #>> '{check,person}'
     WHEN kind = 'position' THEN payload #>> '{opening,person}'
     WHEN kind = 'reply' THEN payload #>> '{message,person}'
     WHEN kind = 'person_asked' THEN payload #>> '{question,person}'
-    WHEN kind IN ('note_extended', 'days', 'action') THEN payload ->> 'person'
+    WHEN kind IN ('note_extended', 'action') THEN payload ->> 'person'
 END;
 
 -- The withdrawals that a person's export must respect: in these rooms, of what their twin's answers or these others cite,

@@ -19,7 +19,7 @@ from parley.events import JournalEvent
 from parley.events.base import is_event_id
 from parley.events.chat import WITHDRAWN_ANSWER, ChatTurn, MessageAnswered, MessageSent
 from parley.events.project import PassagesReplaced, ProjectEvent, ProjectText, QuestionRaised, SentencesWithheld
-from parley.events.room import BallotCounted, ResultReached, RoomOpened, Submitted, VerdictGiven
+from parley.events.room import ResultReached, RoomOpened, Submitted, VerdictsGiven
 from parley.events.twin import ChoiceMade, Disclosed, DisclosureWithdrawn, Explained, Recommended, TwinEvent
 from parley.identity import new_transaction
 from parley.journal import NewEvent, StoredEvent, select
@@ -37,7 +37,7 @@ _UNPROJECTED = (
     SentencesWithheld,
     QuestionRaised,
 )
-_ProjectedRoomEvent = RoomOpened | BallotCounted | VerdictGiven | ResultReached | Submitted
+_ProjectedRoomEvent = RoomOpened | VerdictsGiven | ResultReached | Submitted
 PROJECTED_KINDS: frozenset[str] = frozenset(
     kind.get_kind() for kind in get_args(TwinEvent | ProjectEvent | _ProjectedRoomEvent) if kind not in _UNPROJECTED
 )
@@ -216,7 +216,7 @@ class PostgresJournal:
         return list(map(parse_stored_event, rows))
 
     async def read_room(self, stream: str) -> list[StoredEvent]:
-        """Return a room's events without the ballots, requests to mark them, and summaries of superseded counts."""
+        """Return a room's events without the summaries of superseded counts, and their requests to mark the options."""
         return await self.query_events("room_events", stream=stream)
 
     async def is_counting(self, stream: str) -> bool:
@@ -327,7 +327,7 @@ class PostgresJournal:
         """Return a twin's explanations or its person's choices, as `kind` says, about one matter, oldest first.
 
         For explanations, `subject` is a room's ID. For choices, it is what was decided, such as "room/ID", without any
-        "#issue".
+        "#list".
         """
         rows = await self._postgres.fetch_batched("events_about", stream=stream, subject=subject)
         return select(map(parse_stored_event, rows), kind)
@@ -352,7 +352,7 @@ class PostgresJournal:
         return await self._postgres.fetch_all("listed_rooms", streams=list(streams)) if streams else []
 
     async def list_awaiting_import(self) -> list[StoredEvent]:
-        """List open rooms' ballots and positions that date from an import, and have not been asked for again."""
+        """List open rooms' verdicts and positions that date from an import, and have not been asked for again."""
         return list(parse_valid_events(await self._postgres.fetch_all("awaiting_import")))
 
     def listen(self) -> AsyncGenerator[str]:

@@ -37,10 +37,9 @@ _CAUTIONS: dict[Caution, str] = {
         "A newer file has replaced this one, and uploading it again does not bring it back. "
         "Undo the import of the newer file, or tell your twin what counts again."
     ),
-    "extractor_error": "Some passages could not be read for your profile.",
     "not_compared": (
         "During this import, the LLM could not compare some entries with the rest of your profile. "
-        "They count in your ballots. Your twin tries again later, and until then does not say them, "
+        "They count in your rooms. Your twin tries again later, and until then does not say them, "
         "in case one repeats a secret."
     ),
 }

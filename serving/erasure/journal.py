@@ -53,12 +53,12 @@ _ADOPTED = (
     "what was erased. Its organiser can erase a room."
 )
 _KEPT_IN_ROOMS = (
-    "In earlier rooms: sealed scores and vetoes, and the messages and notes that people typed themselves, even if "
+    "In earlier rooms: sealed ratings and vetoes, and the messages and notes that people typed themselves, even if "
     "they repeat what was erased."
 )
 _KEPT_OF_PERSON = (
-    "In earlier rooms: ballots under a pseudonym, shown to nobody; questions that the person asked; and what others "
-    "wrote about them. In a small room, others can tell whose that was."
+    "In earlier rooms: verdicts and marks under a pseudonym, shown to nobody; questions that the person asked; "
+    "and what others wrote about them. In a small room, others can tell whose that was."
 )
 _KEPT_BY_TWINS = "Each participant's own votes, comments, confidences and disclosure log, in their own twin."
 _KEPT_IN_OTHER_UPLOADS = "A file that you imported more than once, until its other imports are undone too."

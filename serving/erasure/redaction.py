@@ -1,44 +1,44 @@
 """Delete a room's hidden words, or a person's identity, from its events.
 
-Every event keeps its place and its scores, so the stream replays as before. An adopted decision keeps its wording.
+Every event keeps its place and its ratings, and every option its ID, so the stream replays as before.
+An adopted decision keeps its wording.
 """
 
 import re
-from collections.abc import Callable, Collection, Iterator, Mapping
-from uuid import uuid4
+from collections.abc import Callable, Collection, Mapping
+from itertools import chain
+from zoneinfo import ZoneInfo
 
-from memory.erasure.payloads import Payload, dump_event, map_texts, walk_objects
+from memory.erasure.payloads import dump_event, map_texts, walk_objects
 from negotiation.shared.state import RoomHistory
 from parley.events import JournalEvent
 from parley.events.room import (
     ActionRecorded,
-    BallotCast,
     MessageWritten,
     NoteExtended,
+    OptionsAdded,
     PersonAsked,
     PositionWritten,
     ProposalMade,
     ResultReached,
+    RoomOpened,
     Submitted,
-    VerdictGiven,
+    VerdictsGiven,
 )
-from parley.journal import StoredEvent
-from parley.options import Candidate
-from parley.records import Value
+from parley.journal import StoredEvent, select_events
+from parley.options import Option, OptionList
 from parley.rooms.debate import Message, Source
-from parley.rooms.proposals import Breach
-from parley.rooms.submissions import CandidateAnswer, LimitAnswered, NoteCorrected, Vote, WordsConfided
+from parley.rooms.submissions import LimitAnswered, ListsReviewed, NoteCorrected, Vote, WordsConfided
 from parley.text.words import split_words
 
 _FORMER_MEMBER = "A former member"
 ERASED = "(erased)"
 
-_CODE_FIELDS = ("rule", "code", "project", "room", "timezone", "model", "source", "currency", "rrule")
+_CODE_FIELDS = ("rule", "code", "project", "room", "timezone", "model", "source", "currency", "rrule", "repeats")
 """Never changed, even if a person's UID is "star"."""
-_ID_FIELDS = ("id", "option", "candidate", "candidates", "parts")
-_LABEL_FIELDS = ("label", "text", "answers", "unknowns")
+_LABEL_FIELDS = ("label", "text")
 """Where code repeats the label of an option."""
-_MAX_LENGTHS = {"label": 300, "issue": 200}  # also where they are copied, so that references still match
+_MAX_NAME_LENGTH = 200  # also where a list's name is copied, so that references still match
 _HAS_OWN_TEXT = PositionWritten | MessageWritten | Submitted | ActionRecorded
 
 
@@ -56,16 +56,13 @@ class HiddenWords:
         self._standing = {posted.version: posted.content.id for posted in said.messages if not posted.hidden_at}
         self._hidden_questions = history.list_hidden_questions()
 
-        kept, lost = _partition_proposals(history, erased)
-        self._placeholders: dict[str, Candidate] = {}
-        kept_labels = {candidate["id"]: candidate["label"] for candidate in _find_candidates(kept)}
-        labels: dict[str, str] = {}
-        for candidate in _find_candidates(lost):
-            if candidate["id"] not in kept_labels:
-                placeholder = _build_placeholder(Candidate.model_validate(candidate), len(self._placeholders) + 1)
-                labels[candidate["label"]] = self._placeholders.setdefault(candidate["id"], placeholder).label
+        kept, lost = _partition_options(history, erased)
+        kept_ids = {option.id for option in kept}
+        gone = {option.id: option.label for option in lost if option.id not in kept_ids}
+        self._placeholders = {id: f"Withdrawn option {number}" for number, id in enumerate(gone, 1)}
 
-        spared = {label: label for label in kept_labels.values()}  # one that stays may contain one that goes
+        labels = {label: self._placeholders[id] for id, label in gone.items()}
+        spared = {option.label: option.label for option in kept}  # one that stays may contain one that goes
         self._relabel = _build_replacer(labels | spared)
 
     def redact(self, stored: StoredEvent) -> JournalEvent:
@@ -80,18 +77,13 @@ class HiddenWords:
         if not self._placeholders:
             return event
 
-        def replace(field: str, text: str) -> str:
-            """Replace a withdrawn option's ID or label in the text of one field."""
-            if field in _ID_FIELDS:
-                return self._placeholders[text].id if text in self._placeholders else text
-            return self._relabel(text) if field in _LABEL_FIELDS and not isinstance(event, _HAS_OWN_TEXT) else text
+        def relabel(field: str, text: str) -> str:
+            return self._relabel(text) if field in _LABEL_FIELDS else text
 
-        by_new_id = {placeholder.id: placeholder for placeholder in self._placeholders.values()}
-        payload = dump_event(map_texts(event, replace))
-        for candidate in _find_candidates(payload):
-            if placeholder := by_new_id.get(candidate["id"]):
-                candidate.clear()
-                candidate.update(placeholder.model_dump(mode="json"))
+        payload = dump_event(event if isinstance(event, _HAS_OWN_TEXT) else map_texts(event, relabel))
+        for part in walk_objects(payload):
+            if "facts" in part and part.get("id") in self._placeholders:
+                part |= {"text": self._placeholders[part["id"]], "facts": {}}
         return event.model_validate(payload)
 
     def _remove_words(self, event: JournalEvent, version: int) -> JournalEvent:
@@ -105,14 +97,14 @@ class HiddenWords:
         match event:
             case PositionWritten(opening=opening):
                 if opening.position and version not in self._standing:
-                    opening = opening.replace(position=_erase_message(opening.position))
+                    opening = opening.replace(position=opening.position.replace(text=ERASED))
                 if version in self._hidden_notes:
                     opening = opening.replace(note=_blank(opening.note))
                 return PositionWritten(opening=opening)
             case MessageWritten(message=message):
-                return event.replace(message=_erase_message(message))
+                return event.replace(message=message.replace(text=ERASED))
             case Submitted(submission=Message() as message):
-                return event.replace(submission=_erase_message(message))
+                return event.replace(submission=message.replace(text=ERASED))
             case Submitted(submission=NoteCorrected() | WordsConfided() as words):
                 return event.replace(submission=words.replace(text=ERASED))
             case NoteExtended(entries=entries):
@@ -125,36 +117,20 @@ class HiddenWords:
                 return event
 
 
-def _erase_message(message: Message) -> Message:
-    """Return a message without its words, and without what they were for or against."""
-    return message.replace(text=ERASED, stances=())
-
-
 def remove_evidence(event: JournalEvent, person: str, erased: Collection[str]) -> JournalEvent:
-    """Drop these evidence IDs from a person's ballots and verdicts, and from questions and answers about limits.
+    """Blank these evidence IDs in a person's verdicts and marks, and in questions and answers about limits.
 
     Ratings and vetoes stay. An open room asks their twin again.
     """
 
-    def blank(breach: Breach) -> Breach:
-        return Breach(evidence_id=ERASED, lines=breach.lines) if breach.evidence_id in erased else breach
-
-    def blank_id(_field: str, text: str) -> str:
+    def blank(_field: str, text: str) -> str:
         return ERASED if text in erased else text
 
     match event:
-        case BallotCast(ballot=ballot) if ballot.person == person:
-            limits = {id: limit for id, limit in ballot.sum_limits.items() if id not in erased}
-            return event.replace(ballot=ballot.replace(sum_limits=limits), basis="")
-        case VerdictGiven(verdict=verdict) if verdict.person == person:
-            vetoes = list(map(blank, verdict.vetoes))
-            doubts = list(map(blank, verdict.doubts))
-            against = [id for id in verdict.against if id not in erased]
-            return event.replace(verdict=verdict.replace(vetoes=vetoes, doubts=doubts, against=against))
-        case Submitted(submission=LimitAnswered() as answer) if answer.person == person:
-            return event.replace(submission=map_texts(answer, blank_id))
+        case VerdictsGiven(check=own) | Submitted(submission=Vote() | LimitAnswered() as own) if own.person == person:
+            return map_texts(event, blank)
         case ResultReached(result=result):
-            questions = [map_texts(question, blank_id) for question in result.questions]
+            questions = [map_texts(question, blank) for question in result.questions]
             return event.replace(result=result.replace(questions=questions))
         case _:
             return event
@@ -171,10 +147,10 @@ class Pseudonym:
         name = names.get(person, person)
         own = [name, *(word for word in name.split() if word.istitle() and word[2:])]
 
-        issues = [issue for record in history.rounds for issue in history.merge_candidates(record).issues]
-        self._issue_names = {issue.name for issue in (*issues, *history.get_config().question.issues)}
-        candidates = [candidate for issue in issues for candidate in issue.candidates]
-        spared = [candidate.label for candidate in candidates if _is_date(candidate)]
+        lists = _list_asked(history)
+        self._list_names = {listed.name for listed in lists}
+        dated = [option for listed in lists for option in listed.options] + _list_days(history)
+        spared = [option.label for option in dated if _is_date(option, history.get_config().question.zone)]
         spared += [other for other in names.values() if other != name]
         self._rename = _build_replacer(dict.fromkeys(own, _FORMER_MEMBER) | {text: text for text in spared})
 
@@ -186,15 +162,17 @@ class Pseudonym:
             asked = event.result.questions
             kept = [question for question in asked if (question.person, question.kind) != (self._person, "private")]
             event = event.replace(result=event.result.replace(questions=kept))
-        if isinstance(event, BallotCast) and event.ballot.person == self._person:
-            event = event.replace(ballot=event.ballot.replace(sum_limits={}, working_hours=None, coarse_hours=None))
+        if isinstance(event, VerdictsGiven) and event.check.person == self._person:
+            workload = event.check.workload and event.check.workload.replace(working_hours=None)
+            event = event.replace(check=event.check.replace(workload=workload, known_limits=()))
         if isinstance(event, ActionRecorded) and event.person == self._person and event.note:
             event = event.replace(note=ERASED)
         return map_texts(event, self._replace_text, self._replace_key)
 
     def _replace_key(self, key: str) -> str:
-        """Pseudonymise a mapping's key if it is the person's UID or an issue's name. Other keys stay."""
-        return self._replace_text("issue", key) if key == self._person or key in self._issue_names else key
+        """Pseudonymise a mapping's key if it is the person's UID or a list's name. Other keys stay."""
+        is_named = key == self._person or key in self._list_names
+        return self._replace_text("name", key) if is_named else key
 
     def _replace_text(self, field: str, text: str) -> str:
         """Replace the person's UID or name in the text of one field, unless the field holds a code."""
@@ -202,71 +180,53 @@ class Pseudonym:
             return text
         if text == self._person:
             return self._pseudonym
-        if field in _ID_FIELDS:
-            return text
-        limit = _MAX_LENGTHS.get(field)
-        has_limit = limit is not None and len(text) <= limit  # The label of an agreement is the whole wording.
-        return self._rename(text)[: limit if has_limit else None]
+        return self._rename(text)[: _MAX_NAME_LENGTH if field == "name" else None]
 
 
-def _partition_proposals(history: RoomHistory, erased: str | None) -> tuple[list[Payload], list[Payload]]:
-    """Split everything that proposes options in a room into what stays and what goes, both as JSON.
+def _partition_options(history: RoomHistory, erased: str | None) -> tuple[list[Option], list[Option]]:
+    """Split the options of a room into those that stay and those that go. One that is in both lists stays.
 
-    Hidden contributions go, and so do the ideas of the `erased` person that are not part of the current winner. An
-    option that is in both lists stays.
+    What hidden messages proposed goes, and so do the ideas of the `erased` person, unless they lead.
     """
-    results = [closing.result for closing in history.closings if closing.result]
-    kept: list[Value] = [result.winner for result in results if result.winner]
-    for record in history.rounds:
-        kept += history.get_config(record).question.issues
-        for own_days in record.days.values():
-            for days in own_days.values():
-                kept += days
+    kept = [option for listed in _list_asked(history) for option in listed.options] + _list_days(history)
+    kept += history.list_adopted()
+    lost: list[Option] = []
 
-    lost: list[Value] = []
     for contribution in history.conversation.contributions:
         if isinstance(contribution.content, Message):
             side = lost if contribution.hidden_at else kept
-            side.append(contribution.content)
+            side += chain(*contribution.content.proposed.values())
 
     count = history.last_count.result
-    leading = count.winner.parts if count and count.winner else ()
-    for person, issue, idea in _list_ideas(history):
-        if person == erased and (issue, idea.id) not in leading:
-            lost.append(idea)
-        else:
-            kept.append(idea)
-
-    return [value.model_dump(mode="json") for value in kept], [value.model_dump(mode="json") for value in lost]
-
-
-def _list_ideas(history: RoomHistory) -> Iterator[tuple[str, str, Candidate]]:
-    """Yield the person, the issue's name and the candidate for each one that people proposed themselves."""
-    for submission in history.get_submissions().values():
-        if isinstance(submission, Vote | CandidateAnswer):
-            for issue, ideas in submission.proposed.items():
-                for idea in ideas:
-                    yield submission.person, issue, idea
+    leading = {option.id for option in count.adopted} if count else set()
+    for submitted in select_events(history.events, Submitted):
+        if isinstance(vote := submitted.submission, Vote):
+            for idea in chain(*vote.proposed.values()):
+                side = lost if vote.person == erased and idea.id not in leading else kept
+                side.append(idea)
+    return kept, lost
 
 
-def _build_placeholder(lost: Candidate, number: int) -> Candidate:
-    """Build the numbered "Withdrawn option" that takes the place of an erased candidate.
+def _list_asked(history: RoomHistory) -> list[OptionList]:
+    """Return the lists with which a room opened, and those of each correction."""
+    lists: list[OptionList] = []
+    for stored in history.events:
+        match stored.event:
+            case RoomOpened(config=config):
+                lists += config.question.lists
+            case Submitted(submission=ListsReviewed() as review):
+                lists += review.lists
+    return lists
 
-    It gets a new ID if the old one may spell out its label. The time stays, and with it people's vetoes of that time.
-    """
-    id = lost.id if lost.id.startswith("erased-") else f"erased-{uuid4().hex}"
-    label = f"Withdrawn option {number}"
-    return Candidate(id=id, label=label, start=lost.start, end=lost.end)
+
+def _list_days(history: RoomHistory) -> list[Option]:
+    """Return all options that code has listed for a room's open dates."""
+    return [day for added in select_events(history.events, OptionsAdded) for day in chain(*added.options.values())]
 
 
 def _blank(sources: Collection[Source]) -> list[Source]:
     """Return the sources with their text erased."""
     return [source.replace(text=ERASED) for source in sources]
-
-
-def _find_candidates(tree: object) -> Iterator[Payload]:
-    """Yield the dicts in a JSON tree that are serialised candidates."""
-    return (node for node in walk_objects(tree) if {"id", "label", "attributes"} <= node.keys())
 
 
 def _build_replacer(replacements: Mapping[str, str]) -> Callable[[str], str]:
@@ -276,8 +236,8 @@ def _build_replacer(replacements: Mapping[str, str]) -> Callable[[str], str]:
     return lambda text: pattern.sub(lambda found: replacements[found[0]], text)
 
 
-def _is_date(candidate: Candidate) -> bool:
-    """Whether the label is only a date, which is kept even if a person is called June."""
-    moments = [moment for moment in (candidate.start, candidate.end) if moment]
+def _is_date(option: Option, zone: ZoneInfo) -> bool:
+    """Whether the label is only a date, which is kept even if a person is called June. `zone` is the room's."""
+    moments = [moment.astimezone(zone) for meeting in option.facts.meetings for moment in (meeting.start, meeting.end)]
     names = split_words(" ".join(f"{moment:%A %a %B %b}" for moment in moments))
-    return bool(moments) and all(word in names or word[0].isdigit() for word in split_words(candidate.label))
+    return bool(moments) and all(word in names or word[0].isdigit() for word in split_words(option.label))

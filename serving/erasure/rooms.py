@@ -3,12 +3,12 @@
 from collections.abc import Collection, Sequence
 
 from memory.erasure.dependents import erase_answers
-from memory.erasure.payloads import collect_strings, dump_event, get_event_id, map_texts, walk_objects
+from memory.erasure.payloads import dump_event, get_event_id, map_texts, walk_objects
 from memory.erasure.rewrite import JournalRewrite
 from negotiation.admission import build_withdrawal
 from negotiation.shared.state import RoomHistory
 from parley.events import JournalEvent
-from parley.events.room import BallotCast, RoomOpened, VerdictGiven
+from parley.events.room import RoomOpened, VerdictsGiven
 from parley.events.twin import WordsPosted
 from parley.identity import new_pseudonym, parse_owner
 from parley.journal import StoredEvent, select, select_events
@@ -29,10 +29,6 @@ async def erase_sources(
         await rewrite.fence([stream])
 
     used = _collect_ids(history, person, is_erasure=is_erasure)
-    for cast in select_events(room, BallotCast):
-        if cast.ballot.person == person:
-            used.update(cast.ballot.sum_limits, collect_strings(dump_event(cast)))
-
     sources = sorted(id for id in used if get_event_id(id) in erased)
     if sources:
         for stored in room:
@@ -115,9 +111,9 @@ def _collect_ids(history: RoomHistory, person: str, *, is_erasure: bool = False)
     """Return the IDs of a person's messages and notes, and of all that their twin cited or, if `is_erasure`, read."""
     own = [contribution for contribution in history.conversation.contributions if contribution.person == person]
     ids = {id for contribution in own for id in contribution.list_ids(is_erasure=is_erasure)}
-    for given in select_events(history.events, VerdictGiven):
-        if given.verdict.person == person:
-            ids |= given.verdict.cited
+    checks = [given.check for given in select_events(history.events, VerdictsGiven) if given.check.person == person]
+    for verdict in (verdict for check in checks for verdict in check.verdicts):
+        ids.update(verdict.limits, verdict.supporting, verdict.against)
     return ids
 
 

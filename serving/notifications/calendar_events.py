@@ -1,20 +1,16 @@
 """Converts a room's decided times to iCalendar events (RFC 5545 and RFC 7986)."""
 
-from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
-from datetime import UTC, date, datetime, time, timedelta
+from datetime import UTC, date, datetime, timedelta
 from typing import TYPE_CHECKING, Literal
 from zoneinfo import ZoneInfo
 
-from parley.identity import sanitize_title
-from parley.issues import Issue
-from parley.issues.yes_no import YesNoIssue
-from parley.options import Candidate, Choice, Option
+from parley.identity import derive_id, sanitize_title
+from parley.options import Meeting
 from parley.profile.calendars import build_slot, derive_event_uid
-from parley.rooms.question import format_option
 from parley.rooms.summary import Closing
-from parley.schedule import Interval, write_rule
+from parley.schedule import write_rule
 from serving.room_index import ListedRoom
 
 if TYPE_CHECKING:
@@ -94,54 +90,41 @@ class RoomCalendar:
 
 
 def _build_events(closing: Closing, title: str) -> Iterator[tuple[FeedEvent, set[str]]]:
-    """Yield a calendar event for each winning candidate that has a time, with the people who attend it.
+    """Yield a calendar event for each meeting that was adopted, with the people who attend it.
 
-    UIDs depend on the room and issue, so a new date moves an event.
+    UIDs depend on the room and the meeting's number, so a new date moves an event.
     """
     question = closing.question
     winner = closing.winner
     if winner is None:
         return
 
-    zone = ZoneInfo(question.timezone)
-    issues = {issue.name: issue for issue in question.issues}
-    times = [
-        (choice.issue, candidate, _find_first_time(candidate, winner, zone))
-        for choice in winner.choices
-        for candidate in _list_attended(choice, issues[choice.issue])
-    ]
-    several = sum(first is not None for _, _, first in times) > 1
-
-    positions: Counter[str] = Counter()
-    for issue, candidate, first in times:
-        positions[issue] += 1
-        if first is not None:
-            name = candidate.label if closing.resolution else issue
+    meetings = winner.facts.meetings
+    for number, meeting in enumerate(meetings, 1):
+        if first := _find_first_time(meeting, question.zone):
+            series = meeting.find_series(question.zone)
             event = FeedEvent(
-                derive_event_uid(question.room, issue, positions[issue]),
-                sanitize_title(name, title) if several else title,
-                sanitize_title(format_option(winner, question.issues), ""),
+                derive_event_uid(question.room, number),
+                sanitize_title(meeting.label, title) if len(meetings) > 1 else title,
+                sanitize_title(winner.label, ""),
                 *first,
                 status="TENTATIVE" if closing.provisional else "CONFIRMED",
                 changed_at=closing.at,
-                rrule=write_rule(candidate.series, zone) if candidate.series else None,
+                rrule=write_rule(series, question.zone) if series else None,
             )
-            invited = set(question.participants)
-            yield event, invited - closing.list_absent(issue, candidate.id)
+            yield event, set(meeting.people or question.participants).difference(closing.absent.get(number, ()))
 
 
 def _build_due_dates(closing: Closing) -> Iterator[tuple[FeedEvent, set[str]]]:
-    """Yield a calendar event on the last day of each task that a debate has adopted, with its owner."""
-    resolution = closing.resolution
-    if resolution is None:
-        return
-
-    for number, task in enumerate(resolution.facts.tasks, 1):
-        if task.days:
+    """Yield a calendar event on the last day of each task that was adopted, with its owner."""
+    tasks = [(option, task) for option in closing.adopted for task in option.facts.tasks]
+    for number, (option, task) in enumerate(tasks, 1):
+        is_shift = any(meeting.label == task.label for meeting in option.facts.meetings)  # which has its own event
+        if task.days and task.owner and not is_shift:
             event = FeedEvent(
-                derive_event_uid(closing.question.room, "task", number),
+                str(derive_id("calendar", closing.question.room, "task", number)),
                 sanitize_title(f"Due: {task.label}", ""),
-                sanitize_title(resolution.headline, ""),
+                sanitize_title(option.label, ""),
                 task.days.end,
                 task.days.end + timedelta(days=1),
                 status="TENTATIVE" if closing.provisional else "CONFIRMED",
@@ -151,32 +134,16 @@ def _build_due_dates(closing: Closing) -> Iterator[tuple[FeedEvent, set[str]]]:
             yield event, {task.owner}
 
 
-def _list_attended(choice: Choice, issue: Issue) -> Sequence[Candidate]:
-    """Return the candidates to put in a calendar: the chosen ones or, for a "yes", what was asked about.
-
-    The "yes" to "Shall we meet every Monday?" stands for that meeting.
-    """
-    if isinstance(issue, YesNoIssue) and choice.label.casefold() == "yes":
-        return [issue.subject]
-    return choice.candidates
-
-
-def _find_first_time(candidate: Candidate, option: Option, zone: ZoneInfo) -> tuple[date, date | None] | None:
-    """Return the start and end of a candidate's first occurrence, as in `FeedEvent`, or None if it has no time."""
-    if candidate.start and candidate.end and candidate.start < candidate.end:
-        slot = build_slot(Interval(start=candidate.start, end=candidate.end), option, zone)
-        start = slot.start
-        end = slot.end
-        return (start.date(), end.date()) if slot.all_day else (start.astimezone(UTC), end.astimezone(UTC))
-
-    if candidate.start:
-        return candidate.start.astimezone(UTC), None
-
-    if not (times := candidate.list_times(zone)):
+def _find_first_time(meeting: Meeting, zone: ZoneInfo) -> tuple[date, date] | None:
+    """Return the start and end of a meeting's first occurrence, as in `FeedEvent`, or None if it never takes place."""
+    times = meeting.list_times(zone)
+    if not times:
         return None
-    start = times[0].start
-    end = times[0].end
-    return (start.date(), end.date()) if start.time() == end.time() == time.min else (start, end)
+
+    slot = build_slot(times[0], zone)
+    if slot.all_day:
+        return slot.start.date(), slot.end.date()
+    return (slot.start, slot.end) if meeting.repeats else (slot.start.astimezone(UTC), slot.end.astimezone(UTC))
 
 
 def render_icalendar(events: Iterable[FeedEvent], feed_name: str | None = None) -> bytes:

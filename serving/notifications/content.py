@@ -13,14 +13,14 @@ from memory.journal.registry import Registry
 from memory.notifications.inbox import Notification
 from negotiation.debate.state import Debate
 from negotiation.debate.view import DebateView
-from negotiation.poll.personal import describe_for_person
+from negotiation.records import describe_for_person
 from negotiation.shared.deadline import find_deadline
 from negotiation.shared.reader import Reader
 from negotiation.shared.state import RoomHistory
 from parley.identity import sanitize_title
+from parley.options import Option
 from parley.ports import Journal
 from parley.records import Value
-from parley.rooms.question import format_option
 from parley.rooms.summary import Closing
 from serving.notifications.calendar_events import RoomCalendar
 from serving.room_index import ListedRoom, read_listed_room
@@ -35,6 +35,7 @@ _PROJECT_WORDS = {
     "message": ("New messages", "Somebody has written in this project's conversation."),
 }
 _ACCEPT = "No time suits everybody. You can accept the best attended one, or offer others."
+_WITHOUT_YOU = "It goes ahead without you, as you or your twin said no to it. Nothing is booked for you."
 _MAX_CHANGED_LINES = 5
 _MAX_QUESTION_CHARS = 300
 _FIXED_WORDS = {
@@ -42,7 +43,7 @@ _FIXED_WORDS = {
     "seat": ("Seat requested", "Somebody wants to take part. They wait for your approval."),
     "conflict": (
         "Please check",
-        "Something that your twin knows may conflict with this decision or with your vote. "
+        "Something that your twin knows may conflict with this decision. "
         "Only you are told. The room shows you what it is, and what you can do.",
     ),
     "reopen_request": ("Asked to reopen", "A participant asks you to reopen this decision. It stands unless you do."),
@@ -85,7 +86,7 @@ async def describe_notification(
     if notification.kind in ("proposed", "question") and room.summary.status == "open" and room.summary.has_debate:
         # A proposal can be withdrawn, so no summary holds it.
         history = RoomHistory(await read_listed_room(journal, room.stream))
-        if history.opening and history.get_config().has_debate:  # It may have become a poll since its summary.
+        if history.opening:
             if (words := describe_debate(notification.kind, notification.person, history, timezone)) is None:
                 return None
             heading, text = words
@@ -104,14 +105,16 @@ def describe_debate(kind: str, person: str, history: RoomHistory, timezone: str)
         return "Question for you", "Only you see this question. Your answer could change the proposal."
     if kind == "question":
         return ("No proposal", f"{debate.notice} You can try again, or hold a poll.") if debate.has_failed else None
-    if debate.proposal is None or debate.you is None:
+    if view.proposal is None or debate.proposal is None or debate.you is None:
         return None
 
     lines = [debate.proposal.headline]
     if debate.you.is_asked_again:
         lines += _list_changes("New", [line for line in debate.proposal.added if line != debate.proposal.headline])
         lines += _list_changes("Dropped", debate.proposal.removed)
-    lines += [f"For you: {line}" for line in view.describe_for_reader()]
+    question = history.get_config().question
+    own = describe_for_person(question, view.proposal.resolution, {}, person, ZoneInfo(timezone))
+    lines += [f"For you: {line}" for line in own]
     lines.append(describe_wait(find_deadline(history), timezone))
     return "Changed since you answered" if debate.you.is_asked_again else "Proposal", "\n".join(lines)
 
@@ -147,7 +150,8 @@ def _describe_room(notification: Notification, room: ListedRoom, timezone: str) 
             return "Question for you", describe_wait(summary.closes_at, timezone)
         case "proposed":
             lead = f"In the lead: {summary.winner}." if summary.winner else "The options have changed."
-            return "Changed since you answered", "\n".join([lead, *summary.work.get(person, ())])
+            work = [f"For you: {line}" for line in summary.work.get(person, ())]
+            return "Changed since you answered", "\n".join([lead, *work])
         case "deadline":
             return "Deadline near", describe_wait(summary.closes_at, timezone)
         case "reopened":
@@ -166,7 +170,7 @@ def _describe_room(notification: Notification, room: ListedRoom, timezone: str) 
 
 def _quote_question(room: ListedRoom) -> str:
     """Return a line with a room's question, or "" if its title says the same."""
-    question = shorten(room.asked.question, _MAX_QUESTION_CHARS, placeholder="…")
+    question = shorten(room.asked.text, _MAX_QUESTION_CHARS, placeholder="…")
     return "" if question == room.title else f"The question: “{question}”\n"
 
 
@@ -195,7 +199,7 @@ def _describe_result(notification: Notification, room: ListedRoom, timezone: str
         return "No decision", text
 
     events = RoomCalendar(room).list_events(person)
-    text = "\n".join([text, *describe_for_person(closing.question, closing, person, timezone, headline=text)])
+    text = "\n".join([text, *_describe_own_part(closing, closing.winner, person, ZoneInfo(timezone))])
     if person not in (*closing.question.participants, room.asked.opened_by):
         text += " You got your seat after it closed, so no vote of yours was counted and nothing is booked for you."
         text += " If it is not possible, tell your twin why."
@@ -212,26 +216,28 @@ def _describe_result(notification: Notification, room: ListedRoom, timezone: str
     return "Changed" if notification.kind == "changed" and is_change else "Decided", text
 
 
+def _describe_own_part(closing: Closing, winner: Option, person: str, zone: ZoneInfo) -> list[str]:
+    """Return lines on what a decision asks of a participant, and on whether it goes ahead without them."""
+    if person not in closing.question.participants:
+        return []
+    lines = [f"For you: {line}" for line in describe_for_person(closing.question, winner, closing.absent, person, zone)]
+    is_absent = any(person in absent for absent in closing.absent.values())
+    return [*lines, _WITHOUT_YOU] if is_absent and not closing.list_meetings(person) else lines
+
+
 def _compare_closings(before: Closing, after: Closing, zone: ZoneInfo) -> list[str]:
     """Return lines on how a room's decision differs from its previous one. There are none if either has no winner."""
-    if before.winner is None or after.winner is None:
+    old = _list_adopted_lines(before, zone)
+    new = _list_adopted_lines(after, zone)
+    if not (old and new):
         return []
 
-    if before.resolution:
-        old = _list_adopted_lines(before, zone)
-        new = _list_adopted_lines(after, zone)
-        added = [line for line in new[1:] if line not in old]  # The notification opens with the headline.
-        return [*_list_changes("New", added), *_list_changes("Dropped", [line for line in old if line not in new])]
-
-    kept = {(choice.issue, choice.label) for choice in after.winner.choices}
-    replaced = [choice for choice in before.winner.choices if (choice.issue, choice.label) not in kept]
-    if not replaced:
-        return []
-    return [f"Before: {format_option(before.winner.replace(choices=replaced), before.question.issues)}"]
+    labels = [option.label for option in after.adopted]  # The notification opens with them.
+    added = [line for line in new if line not in (*old, *labels)]
+    return [*_list_changes("New", added), *_list_changes("Dropped", [line for line in old if line not in new])]
 
 
 def _list_adopted_lines(closing: Closing, zone: ZoneInfo) -> list[str]:
-    """Return the headline, the decision and the facts that a debate has adopted. A poll has none."""
-    if closing.resolution is None:
-        return []
-    return closing.resolution.list_lines(closing.question.replace(timezone=zone.key))
+    """Return the distinct lines of the texts and facts that a room has adopted."""
+    lines = (line for option in closing.adopted for line in option.list_lines(closing.question.get_name, zone))
+    return list(dict.fromkeys(lines))

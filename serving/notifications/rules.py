@@ -2,25 +2,26 @@
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
+from functools import partial
 
 from memory.notifications.outbox import NewNotification, RoomNotifications
 from negotiation.conflicts import is_current
 from negotiation.debate.count import find_response
 from negotiation.debate.schedule import has_failed
 from negotiation.debate.state import Debate
-from negotiation.poll.responses import find_leader, is_asked_again
-from negotiation.poll.turnout import get_turnout, list_answered
+from negotiation.poll.state import Poll
+from negotiation.poll.view import find_leader
 from negotiation.shared.deadline import find_deadline
-from negotiation.shared.state import Round, RoomHistory
+from negotiation.shared.state import RoomHistory, Round
 from negotiation.summary import list_offered_times
 from parley.events.room import ProposalMade, ResultReached, Submitted
 from parley.journal import StoredEvent, select
 from parley.options import Option
 from parley.rooms.submissions import (
     DeadlineChanged,
-    IssuesReviewed,
     Joined,
     Left,
+    ListsReviewed,
     Removed,
     Reopened,
     Vote,
@@ -109,13 +110,15 @@ def _propose(history: RoomHistory) -> Iterator[NewNotification]:
         if made.is_blocked or not made.proposal or made.proposal.resolution.id != debate.proposal.resolution.id:
             break
         version = stored.version
-    for person in _list_silent(debate):
+    for person in _list_silent(history):
         yield NewNotification(person=person, kind="proposed", version=version)
 
 
-def _list_silent(debate: Debate) -> list[str]:
-    """Return the participants who have neither answered a debate's proposal nor left it to their twin."""
-    return [person for person in debate.config.question.participants if find_response(debate, person) == "none"]
+def _list_silent(history: RoomHistory) -> list[str]:
+    """Return the participants who have no answer that holds, not even that they leave it to their twin."""
+    config = history.get_config()
+    find = partial(find_response, Debate(history)) if config.has_debate else Poll(history).find_response
+    return [person for person in config.question.participants if find(person) == "none"]
 
 
 def _tell_of_lead(history: RoomHistory) -> Iterator[NewNotification]:
@@ -124,13 +127,13 @@ def _tell_of_lead(history: RoomHistory) -> Iterator[NewNotification]:
     The others are not told, because a poll's lead moves with every vote.
     """
     leader = find_leader(history)
-    if leader is None or history.last_count.closed_by or get_turnout(history) is None:
+    if leader is None or history.last_count.closed_by or not history.get_config().wait_for_people:
         return
 
-    participants = history.get_config().question.participants
+    poll = Poll(history)
     version = _find_start_of_lead(history, leader)
-    for person in participants:
-        if is_asked_again(history, person):
+    for person in history.get_config().question.participants:
+        if poll.is_asked_again(person):
             yield NewNotification(person=person, kind="proposed", version=version)
 
 
@@ -141,7 +144,7 @@ def _find_start_of_lead(history: RoomHistory, leader: Option) -> int:
         assert count.result_event is not None
         result = count.result_event.event.result
         winner = None if result.outcome == "tied" else result.winner
-        if count.closed_by or (winner and not winner.is_same_result(leader)):
+        if count.closed_by or (winner and winner.id != leader.id):
             break
         if winner:
             version = count.result_event.version
@@ -179,20 +182,11 @@ def _ask(events: Sequence[StoredEvent], history: RoomHistory, told: set[str]) ->
 
 def _remind(history: RoomHistory) -> Iterator[NewNotification]:
     """Yield a reminder for each participant who has not answered. Each deadline has only one."""
-    record = history.last_count
-    if record.result is None:
+    if history.last_count.result is None or (history.get_config().has_debate and Debate(history).proposal is None):
         return
 
-    if history.get_config().has_debate:
-        debate = Debate(history)
-        silent = _list_silent(debate) if debate.proposal else []
-    else:
-        counted = set(history.get_config(record).question.participants)
-        counted = counted.intersection(history.get_config().question.participants)
-        silent = counted - list_answered(history, record, record.result)
-
     version = _find_latest(history, Reopened, DeadlineChanged)
-    for person in silent:
+    for person in _list_silent(history):
         yield NewNotification(person=person, kind="deadline", version=version)
 
 
@@ -204,7 +198,7 @@ def _tell_removed(history: RoomHistory) -> Iterator[NewNotification]:
 
     for stored in history.submissions:
         match stored.event.submission:
-            case IssuesReviewed():
+            case ListsReviewed():
                 is_draft = False
             case Removed(person=person, from_project=False) if not is_draft:
                 removed[person] = stored.version
@@ -256,7 +250,7 @@ def _replay_results(events: Sequence[StoredEvent], history: RoomHistory) -> Iter
             case ResultReached(closed_by=str()):
                 is_closed = True
                 has_closed = True
-                for person, result in _identify_results(history, history.find_record(stored.version)):
+                for person, result in _identify_results(history, history.find_round(stored.version)):
                     yield stored.version, person, result
             case Submitted(submission=Reopened()):
                 is_closed = False
@@ -268,28 +262,21 @@ def _replay_results(events: Sequence[StoredEvent], history: RoomHistory) -> Iter
                 yield stored.version, person, _GONE
 
 
-def _list_readers(history: RoomHistory, record: Round | None = None) -> set[str]:
-    """Return the UIDs of a room's participants and its opener, at the count `record` or else now."""
-    config = history.get_config(record)
+def _list_readers(history: RoomHistory, round: Round | None = None) -> set[str]:
+    """Return the UIDs of a room's participants and its opener, at the count `round` or else now."""
+    config = history.get_config(round)
     return set(filter(None, (*config.question.participants, config.opened_by)))
 
 
-def _identify_results(history: RoomHistory, record: Round) -> Iterator[tuple[str, object]]:
+def _identify_results(history: RoomHistory, round: Round) -> Iterator[tuple[str, object]]:
     """Yield each participant and the opener at a closing, with a value that changes only if their result does.
 
     It stands for what happens, how firmly, and what they attend.
     """
-    result = record.result
+    result = round.result
     assert result is not None
 
-    chosen: set[object] = set()
-    absences = [set(result.not_attending)]
-    for choice in result.winner.choices if result.winner else ():
-        for candidate in choice.candidates:
-            chosen.add((choice.issue, candidate.label, candidate.start, candidate.end))
-            absences.append(result.list_absent(choice.issue, candidate.id))
-
-    outcome = result.resolution.id if result.resolution else chosen or result.outcome
-    for person in _list_readers(history, record):
-        missed = [person in absent for absent in absences]
+    outcome = {option.id for option in result.adopted} or result.outcome
+    for person in _list_readers(history, round):
+        missed = {number for number, absent in result.absent.items() if person in absent}
         yield person, (outcome, result.provisional, missed)

@@ -22,10 +22,10 @@ from parley.clock import SystemClock
 from parley.events.room import ResultReached
 from parley.identity import derive_id
 from parley.journal import StoredEvent
-from parley.options import Choice
+from parley.options import Option
 from parley.records import Value
+from parley.rooms.config import RoomConfig
 from parley.rooms.outcomes import Outcome
-from parley.rooms.question import RoomQuestion
 from parley.system.concurrency import Backoff
 
 log = logging.getLogger(__name__)
@@ -39,7 +39,8 @@ _TIMEOUT_S = 15.0
 class DecisionPayload(Value):
     """A result without anybody's reasons. Of a room's decisions, the highest `round` applies.
 
-    Of a debate, `winner` is the headline, `wording` all that it has adopted, and `choices` are its facts.
+    `adopted` has what each list of a poll picks, or a debate's resolution, with their facts. `winner` joins their
+    labels, and `wording` is a debate's whole text.
     """
 
     room_id: str
@@ -51,7 +52,7 @@ class DecisionPayload(Value):
     best_guess: bool
     winner: str | None
     wording: str
-    choices: tuple[Choice, ...]
+    adopted: tuple[Option, ...]
     round: int
 
 
@@ -110,7 +111,7 @@ class WebhookSender:
             await self._webhooks.record_result(delivery, "The result no longer exists.", None)
             return
 
-        event = _build_event(result.narrow(ResultReached), opening.event.config.question)
+        event = _build_event(result.narrow(ResultReached), opening.event.config)
         body = event.model_dump_json().encode()
         try:
             async with WebClient(self._fetcher) as client:
@@ -135,9 +136,10 @@ class WebhookSender:
         await self._webhooks.record_result(delivery, error, delay_s)
 
 
-def _build_event(stored: StoredEvent[ResultReached], question: RoomQuestion) -> RoomDecidedEvent:
+def _build_event(stored: StoredEvent[ResultReached], config: RoomConfig) -> RoomDecidedEvent:
     """Build the body of the webhook request for a room's result."""
     result = stored.event.result
+    question = config.question
     decision = DecisionPayload(
         room_id=question.room,
         proposal_id=question.id,
@@ -147,8 +149,8 @@ def _build_event(stored: StoredEvent[ResultReached], question: RoomQuestion) -> 
         provisional=result.provisional,
         best_guess=result.is_best_guess,
         winner=result.winner.label if result.winner else None,
-        wording=result.winner.wording if result.winner else "",
-        choices=result.winner.choices if result.winner else (),
+        wording=result.winner.text if result.winner and config.has_debate else "",
+        adopted=result.adopted,
         round=stored.event.round,
     )
     return RoomDecidedEvent(timestamp=stored.occurred_at, data=decision)

@@ -23,7 +23,7 @@ from memory.journal.outbox import Outbox, OutboxBatch
 from memory.journal.registry import Registry
 from parley.errors import ServerError, SyncError
 from parley.events.project import DocumentShared, MessagePosted, MessageWithdrawn
-from parley.events.room import PoolBuilt, ProposalMade, ResultReached, RoomOpened
+from parley.events.room import ProposalMade, ResultReached, RoomOpened
 from parley.events.twin import Forgotten, Retracted
 from parley.identity import derive_id, parse_owner, project_address, project_group, twin_address
 from parley.journal import StoredEvent, select
@@ -255,7 +255,7 @@ class Projector:
         if not (votes or closings or is_new):
             return
 
-        frame = await self._deps.journal.read_kinds(stream, [RoomOpened, PoolBuilt, ProposalMade])
+        frame = await self._deps.journal.read_kinds(stream, [RoomOpened, ProposalMade])
         if not select(frame, RoomOpened):
             raise SyncError(f"{stream} has no config event")
         project = frame[0].narrow(RoomOpened).event.config.question.project

@@ -29,7 +29,7 @@ from negotiation.shared.turns import list_heard
 from parley.errors import InvalidEventError, RequestError, VoteError
 from parley.events.base import Event
 from parley.events.imports import AppointmentImported, CalendarCovered, FileUnread
-from parley.events.room import BallotCast, PositionWritten, ResultReached, Submitted
+from parley.events.room import PositionWritten, ResultReached, Submitted, VerdictsGiven
 from parley.events.twin import (
     ChoiceMade,
     ConsentChanged,
@@ -45,17 +45,16 @@ from parley.events.twin import (
     ValueRejected,
     ValueStated,
 )
-from parley.identity import derive_id, is_pseudonym, new_transaction, parse_owner, room_address
-from parley.journal import StoredEvent, select_events
+from parley.identity import is_pseudonym, new_transaction, parse_owner, room_address
+from parley.journal import StoredEvent, select, select_events
 from parley.llm.cause import Cause, Priority, bind_cause, limit_llm_time
+from parley.options import Facts
 from parley.ports import Clock
 from parley.posts import derive_post_id
 from parley.profile.agenda import Span
 from parley.profile.unread import ReadingStatus
-from parley.rooms.ballots import Ballot, Rating
-from parley.rooms.facts import Facts
-from parley.rooms.proposals import Draft, Verdict
 from parley.rooms.submissions import Joined, Left, ProfileChanged, Removed, Reopened
+from parley.rooms.verdicts import Check, Draft, Verdict
 from parley.system.concurrency import BATCH_SIZE, Batcher, share_calls
 from serving.auth.payers import build_room_cause
 from serving.room_index import ListedRoom, load_listed_rooms, query_rooms, read_config, read_listed_room
@@ -69,7 +68,7 @@ _CHANGES_CALENDAR = AppointmentImported | CalendarCovered | TimeBooked | Retract
 _MATTERS_BY_LIMITS = AppointmentImported | CalendarCovered | TimeBooked | FileUnread | EntriesLinked | MessageUnread
 """Calendars and the twin's own bookkeeping. They matter to a debate only if they change the digest of limits."""
 
-_MIN_SCORE_CHANGE = 0.25  # points of 5. An LLM does not repeat its scores exactly.
+_MIN_RATING_CHANGE = 0.25  # points of 5. An LLM does not repeat its ratings exactly.
 _AFFECTS_ROOMS = (
     PreferenceStated
     | AppointmentImported
@@ -88,7 +87,7 @@ _AFFECTS_ROOMS = (
 
 @dataclass(frozen=True)
 class ConflictNotifier:
-    """Tells people when what their twin knows conflicts with a decision or with their vote.
+    """Tells people when what their twin knows conflicts with a decision.
 
     Its methods are idempotent, and raise transient errors for the caller to retry.
     """
@@ -118,7 +117,7 @@ class ConflictNotifier:
     async def follow_twin(self, person: str, events: Sequence[Event], informed: str | None) -> None:
         """Update a person's notifications of conflicts after new limits, answers or calendar changes in their twin.
 
-        It checks their open rooms and the decisions that may be affected. Rooms beyond `_ROOMS_AT_ONCE` are left to a
+        It checks the decisions that may be affected. Rooms beyond `_ROOMS_AT_ONCE` are left to a
         job.
 
         Args:
@@ -137,9 +136,7 @@ class ConflictNotifier:
 
         find = partial(self.journal.find_rooms, person=person, now=self.clock.now())
         conflicts = "rooms_with_conflict" if has_new_limits else "settled_rooms"
-        streams = await find("open_rooms", projects=[])
-        if has_new_limits and digest:
-            streams += await find("current_rooms", limit=None)
+        streams = await find("current_rooms", limit=None) if has_new_limits and digest else []
         if times := [span for event in events for span in _list_times(event)]:
             starts = [start for start, _ in times]
             ends = [end for _, end in times]
@@ -261,7 +258,7 @@ class RecountScheduler:
     async def _can_wait(self, person: str, learned: Sequence[StoredEvent]) -> bool:
         """Return whether rooms need not hear of what a twin has read until it has finished a long history.
 
-        Only a new hard limit cannot wait. Otherwise each batch would cost a ballot in each room.
+        Only a new hard limit cannot wait. Otherwise each batch would cost a call in each room.
         """
         twin = self.twin(person)
         reading = await twin.call(TwinMemory.check_reading)
@@ -278,37 +275,37 @@ class RecountScheduler:
         has_unread = await twin.call(TwinMemory.has_unread_text)
         for room in await self.journal.find_rooms("open_rooms", projects=[], person=person):
             history = await self._load_room(room)
-            if history.opening and history.get_config().has_debate:
-                await self._follow_reading_in_debate(history, person, reading, has_unread=has_unread)
-                continue
-
-            ballot = history.current.ballots.get(person)
-            if ballot is None:
-                continue
-
-            is_in_doubt = has_unread and await twin.call(Twin.may_need_unread, history.build_proposal(history.current))
-            has_news = reading.is_long or (ballot.has_unread != is_in_doubt and not reading.is_awaited)
-            is_stale = _has_stopped_reading(ballot, reading) if ballot.importing else has_news
-            if is_stale:
-                await self._request_recount(room, person, _make_reading_key(person, history.current.bases[person]))
+            given = [stored for stored in select(history.events, VerdictsGiven) if stored.event.check.person == person]
+            if given and await self._has_other_text(history, given[-1].event.check, reading, has_unread=has_unread):
+                await self._request_recount(room, person, given[-1].id.hex)
 
         if not reading.is_long:
             with bind_cause(Cause(person, Priority.ROOM)):
                 await self.conflicts.follow_twin(person, (), None)
 
-    async def _follow_reading_in_debate(
-        self, history: RoomHistory, person: str, reading: ReadingStatus, *, has_unread: bool
-    ) -> None:
-        """Have a twin that has stopped reading check a proposal again, if unread text has come or gone."""
-        debate = Debate(history)
-        verdict = debate.get_verdict(person)
-        asked = debate.config.question
-        if verdict is None or reading.is_running:
-            return
-        draft = Draft(proposal=debate.checked)
-        if verdict.has_unread != (has_unread and await self.twin(person).call(Twin.may_need_unread, asked, draft)):
-            key = _make_reading_key(person, str(history.current.number))
-            await self._submit(asked.room, ProfileChanged(person=person), key)
+    async def _has_other_text(
+        self, history: RoomHistory, check: Check, reading: ReadingStatus, *, has_unread: bool
+    ) -> bool:
+        """Return whether a twin has begun or stopped reading since a check, or unread text has come or gone.
+
+        A debate hears nothing until the twin has stopped.
+        """
+        if check.is_reading:
+            return _has_stopped_reading(check, reading)
+
+        question = history.build_question(history.current)
+        options = question.options
+        if history.get_config().has_debate:
+            proposal = Debate(history).checked
+            if proposal is None or reading.is_running:
+                return False
+            options = [proposal.resolution]
+        elif reading.is_long or reading.is_awaited:
+            return reading.is_long
+
+        draft = Draft(options=tuple(options), is_proposal=history.get_config().has_debate)
+        is_in_doubt = has_unread and await self.twin(check.person).call(Twin.may_need_unread, question, draft)
+        return check.has_unread != is_in_doubt
 
     async def _reopen_for_missed_answer(self, room: str) -> None:
         """Have a room that has just closed count again, if somebody's confirmation of limits missed its last count."""
@@ -357,10 +354,9 @@ class RecountScheduler:
         """
         for stored in await self.journal.list_awaiting_import():
             match stored.event:
-                case BallotCast(ballot=ballot, basis=basis):
-                    if _has_stopped_reading(ballot, await check_reading(ballot.person)):
-                        key = _make_reading_key(ballot.person, basis)
-                        await self._request_recount(stored.stream, ballot.person, key)
+                case VerdictsGiven(check=check):
+                    if _has_stopped_reading(check, await check_reading(check.person)):
+                        await self._request_recount(stored.stream, check.person, stored.id.hex)
                 case PositionWritten(opening=opening):
                     if not (await check_reading(opening.person)).is_awaited:
                         await self._request_recount(stored.stream, opening.person, stored.id.hex)
@@ -385,43 +381,39 @@ class RecountScheduler:
         if not all(isinstance(event, _MATTERS_BY_LIMITS) for event in news):
             return True
 
-        verdict = debate.get_verdict(person)
-        if verdict is None or not any(_may_touch(event, debate, verdict) for event in news):
+        check = debate.get_check(person)
+        if check is None or not any(_may_touch(event, debate, person) for event in news):
             return False
-        return await self.twin(person).call(Twin.digest_limits) != verdict.limits_version
+        return await self.twin(person).call(Twin.digest_limits) != check.limits_version
 
     async def _is_affected(self, history: RoomHistory, person: str, at: datetime) -> bool:
-        """Return whether a twin missed the last count, or would now cast another ballot or offer other days.
+        """Return whether a twin would now judge a poll's options differently, or code may list other days.
 
         `at` is when their profile changed.
         """
-        record = history.current
-        twin = self.twin(person)
-        if person not in record.ballots:
-            # Its first ballot may be on its way, without the change. A room that then closes is checked for conflicts.
-            config = history.get_config()
-            is_racing = at > config.question.asked_at and not history.completed_rounds
-            return person in record.absences or (is_racing and config.wait_for_people)
+        config = history.get_config()
+        before = history.current.checks.get(person)
+        if before is None:
+            # Its first check may be on its way, without the change. A room that then closes is checked for conflicts.
+            return config.wait_for_people and at > config.question.asked_at and not history.completed_rounds
 
-        briefing = await load_briefing(self.project, history.get_config(record))
-        question = history.build_proposal(record).replace(messages=list_heard(history), briefing=briefing)
-        ballot = await twin.call(Twin.preview_ballot, history.conversation.prepare_ballot(person, question))
-        if has_changed(record.ballots[person], ballot):
-            return True
-
-        asked = history.get_config(record).question
-        if not any(issue.subject_kind == "time" for issue in asked.open_issues):
-            return False
-        return await twin.call(Twin.propose_days, asked) != record.days.get(person, {})
+        question = history.build_question(history.current).replace(
+            messages=list_heard(history),
+            briefing=await load_briefing(self.project, config),
+            cited=history.conversation.list_cited(person),
+        )
+        now = await self.twin(person).call(Twin.preview_verdicts, question)
+        has_new_calendar = now.limits_version != before.limits_version and bool(history.current.days)
+        return has_new_calendar or has_changed(before, now)
 
 
-def _may_touch(event: Event, debate: Debate, verdict: Verdict) -> bool:
+def _may_touch(event: Event, debate: Debate, person: str) -> bool:
     """Return whether an event can bear on a debate's proposal. An appointment must be near one of its meetings."""
     times = _list_times(event)
-    if not isinstance(event, AppointmentImported | TimeBooked) or verdict.vetoes or verdict.doubts:
+    if not isinstance(event, AppointmentImported | TimeBooked) or debate.get_verdict(person).limits:
         return True  # It may also have set a time free.
 
-    facts = debate.checked.resolution.facts.select(verdict.person) if debate.checked else Facts()
+    facts = debate.checked.resolution.facts.select(person) if debate.checked else Facts()
     if facts.tasks:
         return True
     for meeting in facts.meetings:
@@ -430,14 +422,9 @@ def _may_touch(event: Event, debate: Debate, verdict: Verdict) -> bool:
     return False
 
 
-def _has_stopped_reading(ballot: Ballot, reading: ReadingStatus) -> bool:
-    """Return whether a twin no longer reads what it was reading when it cast this ballot."""
-    return not (reading.is_awaited if ballot.is_awaited else reading.is_long)
-
-
-def _make_reading_key(person: str, basis: str) -> str:
-    """Return the key of the one recount that replaces a person's ballot with this `basis`, whoever requests it."""
-    return derive_id("reading", person, basis).hex
+def _has_stopped_reading(check: Check, reading: ReadingStatus) -> bool:
+    """Return whether a twin no longer reads what it was reading when it gave this check."""
+    return not (reading.is_awaited if check.awaits_text else reading.is_long)
 
 
 def _comes_from_reading(event: Event) -> bool:
@@ -454,39 +441,20 @@ def _closes_unconfirmed(event: Event) -> bool:
     return any(check.kind == "unread" for check in event.result.pending)
 
 
-def has_changed(before: Ballot, now: Ballot) -> bool:
-    """Return whether the ballot that a twin would cast `now` calls for a recount of a room that has `before`.
-
-    It does if the limits differ, or if a rating has other obstacles, another basis or a score that moved by
-    `_MIN_SCORE_CHANGE`.
-    """
-    if _list_limits(before) != _list_limits(now):
+def has_changed(before: Check, now: Check) -> bool:
+    """Return whether the check that a twin would give `now` calls for a recount of a room that has `before`."""
+    if (before.workload, before.has_unread, before.llm_failure) != (now.workload, now.has_unread, now.llm_failure):
         return True
-    old = before.index_ratings()
-    new = now.index_ratings()
-    return any(_has_moved(old[key], new[key]) for key in old.keys() & new.keys())
+    return any(_has_moved(before.get_verdict(verdict.option), verdict) for verdict in now.verdicts)
 
 
-def _list_limits(ballot: Ballot) -> list[object]:
-    """Return the parts of a ballot that state limits, in a form that can be compared with another's."""
-    clashes = {(clash.parts, clash.limits, clash.is_certain) for clash in ballot.clashes}
-    return [
-        ballot.hours,
-        ballot.max_tasks,
-        ballot.working_hours,
-        ballot.sum_limits,
-        ballot.has_unread,
-        clashes,
-    ]
-
-
-def _has_moved(old: Rating, new: Rating) -> bool:
-    """Return whether a rating has changed enough for a recount: in its obstacles, its basis or its score."""
-    if old.obstacles != new.obstacles or (not old.struck and old.violations != new.violations):
+def _has_moved(old: Verdict, new: Verdict) -> bool:
+    """Return whether a verdict has changed enough for a recount: in what stands in its way, or in its rating."""
+    if (old.limits, bool(old.vetoes), old.misses) != (new.limits, bool(new.vetoes), new.misses):
         return True
-    if old.is_opinion and new.is_opinion:
-        return abs(old.score - new.score) >= _MIN_SCORE_CHANGE or old.basis != new.basis
-    return old.is_opinion != new.is_opinion
+    if old.rating is None or new.rating is None:
+        return old.rating != new.rating
+    return abs(old.rating - new.rating) >= _MIN_RATING_CHANGE
 
 
 def may_affect_rooms(event: Event) -> bool:
