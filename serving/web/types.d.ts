@@ -30,9 +30,6 @@ declare global {
     name: (uid: string) => string;
   }
 
-  /** One thing to decide, of any kind. */
-  type Issue = Api.RoomState["issues"][number];
-
   /** An open chat. */
   interface Conversation {
     me: Session;

@@ -6,7 +6,7 @@ import { path, post, put } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
 import { actions, button, form, personBadge, quietButton, tag, toast } from "../lib/widgets.js";
 import { finishJoining } from "../privacy/choice.js";
-import { acceptBallot, createBallot, describeSending } from "../room/ballot.js";
+import { createBallot, describeSending } from "../room/ballot.js";
 import { renderProposal } from "../room/proposal.js";
 import { AGREEMENT_IS_COUNTED, renderObjectionFields, sendObjection } from "../room/response.js";
 import { describeTurnout } from "../room/status.js";
@@ -107,10 +107,10 @@ function renderJoinForm(me, token, invitation) {
   };
   /** @param {Api.InvitationOut} current */
   const show = (current) => {
-    const { ballot: sections, version, notice, secret, timezone } = current;
+    const { ballot: sections, notice, secret, timezone } = current;
     proposal = current.proposal;
     fill(proposed, proposal && [h("p.kicker", "Proposal"), renderProposal(proposal, [], true)]);
-    ballot.show({ sections, version, notice, secret }, timezone);
+    ballot.show({ sections, notice, secret }, timezone);
   };
   /** @param {string} name */
   const register = async (name) =>
@@ -122,15 +122,14 @@ function renderJoinForm(me, token, invitation) {
   );
   const showMore = () => navigate(path`#/join/${token}`);
   let { uid } = me;
-  /** @returns {{ agree?: string, objects?: boolean, vote?: Api.VoteIn, accepts?: boolean }} */
+  /** @returns {{ agree?: string, objects?: boolean, vote?: Api.VoteIn }} */
   const readAnswer = () => {
     if (proposal) return isAgreeing() ? { agree: proposal.id } : { objects: true };
-    if (ballot.isLeftToTwin()) return { accepts: true };
     return ballot.isEmpty() ? {} : { vote: ballot.read() };
   };
   /** @param {Fields} data */
   const join = async (data) => {
-    const { agree, objects, vote, accepts } = readAnswer();
+    const { agree, objects, vote } = readAnswer();
     uid ??= await register(data.get("name"));
     const joined = await put("/projects/{id}/members/{uid}", {
       id: invitation.project,
@@ -142,8 +141,7 @@ function renderJoinForm(me, token, invitation) {
       throw error;
     });
     if (joined.role === "waiting") return hasMore ? showMore() : navigate();
-    if (accepts) await acceptBallot(invitation.room, uid, ballot);
-    else if (objects) await sendObjection(invitation.room, uid, proposal.id, data);
+    if (objects) await sendObjection(invitation.room, uid, proposal.id, data);
     else if (agree) toast("You have agreed.");
     else if (vote && !joined.vote_counts)
       toast("The room closed before your answer arrived, so it was not counted.", "bad");

@@ -95,3 +95,10 @@ function createBriefFormat(timestamp, more) {
  */
 export const formatDay = (day, parts = { dateStyle: "full" }) =>
   new Date(day).toLocaleDateString(LOCALE, { ...parts, timeZone: "UTC" }).replace(",", "");
+
+/**
+ * "4 Jan to 8 Jan".
+ * @param {Api.Period} period
+ */
+export const formatDays = ({ start, end }) =>
+  [...new Set([start, end])].map((day) => formatDay(day, { day: "numeric", month: "short" })).join(" to ");

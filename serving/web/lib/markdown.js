@@ -92,3 +92,10 @@ function renderSpan(span) {
   if (span.startsWith("**")) return h("strong", renderSpans(span.slice(2, -2)));
   return h("em", linkAddresses(span.slice(1, -1)));
 }
+
+/** A single line of a list or a table cannot be rendered as Markdown. @param {string} line */
+export function dropMarkup(line) {
+  const cells = line.replace(/^\s*([-*>]|#+) |\*\*/g, "").split("|");
+  const filled = cells.map((cell) => cell.trim()).filter((cell) => /[^-:]/.test(cell));
+  return filled.join(" · ");
+}

@@ -4,17 +4,16 @@ import { textBox } from "../conversation/conversation.js";
 import { path, post } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
 import { capitalise } from "../lib/format.js";
-import { actions, button, checkbox, field, form, input, openDialog, toast } from "../lib/widgets.js";
+import { actions, button, checkbox, field, form, openDialog, toast } from "../lib/widgets.js";
 import { WHERE, renderReleaseQuestion } from "../privacy/releases.js";
-import { findSubject } from "../room/marks.js";
-import { withLocalTimes } from "../room/times.js";
+import { describeOption } from "../room/marks.js";
 import { renderChangesQuestion } from "../twin/links.js";
 
 /** @typedef {(answer: Omit<Api.AnswerIn, "question">) => Promise<unknown>} Send */
 
 /** @param {Api.Question} question */
-function writeHeading({ kind, answers, title }) {
-  if (kind === "conflict") return answers.length ? "A decision may not work for you" : "Check your vote";
+function writeHeading({ kind }) {
+  if (kind === "conflict") return "A decision may not work for you";
   if (kind === "private") return "The mediator asks you in private";
   if (kind === "release") return WHERE;
   if (kind === "changes") return "Has this changed?";
@@ -60,10 +59,11 @@ export function renderQuestion(question, onAnswered, room) {
   return element;
 }
 
-/** @param {Room | undefined} room @param {{ issue?: string, candidate?: string }} about */
-function findOption(room, { issue, candidate }) {
-  const listed = room?.issues.find(({ name }) => name === issue);
-  return findSubject(listed, candidate);
+/** The time and details of the poll's option that a question is about. @param {Room} room @param {string} id */
+function describeAsked({ poll, config }, id) {
+  const listed = poll?.lists.find(({ rows }) => rows.some(({ option }) => option.id === id));
+  const row = listed?.rows.find(({ option }) => option.id === id);
+  return row && describeOption(row, { ...listed, kind: "choice", rows: [row] }, config.question.timezone).at(-1);
 }
 
 /**
@@ -97,23 +97,18 @@ function renderPrivateQuestion({ text, sentence, answers }, send) {
 
 /** @param {Api.Question} question @param {Send} send @param {Room} [room] */
 function renderAnswers(question, send, room) {
-  const option = findOption(room, question);
-  const text = option ? withLocalTimes(question.text, [option], room) : question.text;
-  const words = h(".spread", input("words", { required: true, "aria-label": text }), h("button", "Answer"));
   const limitsForm = room ? path`#/limits/${room.room_id}` : "#/limits";
   const addLimit = question.kind === "limits" && h("a.button", { href: limitsForm }, "Add a limit");
   const toBallot = path`#/rooms/${question.room}`;
   const openBallot = question.kind === "ballot" && h("a.button.primary", { href: toBallot }, "Mark my ballot");
   return [
-    text.split("\n").map((line) => h("p", line)),
-    option?.text && h("p", `It reads: “${option.text}”`),
-    question.answers.length
-      ? actions(
-          openBallot,
-          question.answers.map((answer) => button(capitalise(answer), () => send({ answer }))),
-          addLimit,
-        )
-      : question.kind === "opinion" && form((data) => send({ answer: data.get("words") }), words),
+    question.text.split("\n").map((line) => h("p", line)),
+    room && describeAsked(room, question.option),
+    actions(
+      openBallot,
+      question.answers.map((answer) => button(capitalise(answer), () => send({ answer }))),
+      addLimit,
+    ),
   ];
 }
 

@@ -116,7 +116,7 @@ export async function sharingView(context) {
 export async function roomSharingView(context) {
   const { me, id: room } = context;
   const { config, you } = await get("/rooms/{id}/details", { id: room, person: me.owner ? me.uid : null });
-  const place = { id: config.proposal.project, title: "this project", room: you.is_guest ? room : null };
+  const place = { id: config.question.project, title: "this project", room: you.is_guest ? room : null };
   return renderStep(context, place, path`#/rooms/${room}`);
 }
 

@@ -39,7 +39,7 @@ function renderItem(item, project) {
   const { at, brief, asked_by, audience_names, words, named, checked } = item;
   const asker = asked_by && `${brief ? "asked" : "opened"} by ${asked_by}`;
   const others = !brief && audience_names.length > 0 && `with ${formatNames(audience_names)}`;
-  const lacksWords = brief ? !words.said.length : !item.question; // They were erased, or 0.3.0 kept none.
+  const lacksWords = brief ? !words.said.length : !item.question; // They were erased.
   const isSilent = lacksWords ? !named.length : !(words.said.length || words.has_hidden);
   return h(
     ".stack.disclosed",

@@ -6,7 +6,7 @@ import { slugify } from "../lib/format.js";
 import { formatNames, isSample } from "../lib/people.js";
 import { actions, button, field, form, input, quietButton, submitButton } from "../lib/widgets.js";
 import { isNamed, renderTitle } from "../room/title.js";
-import { createIssueEditor } from "./issues.js";
+import { createListEditor } from "./lists.js";
 import { renderSummary } from "./summary.js";
 import {
   createModeSwitch,
@@ -19,11 +19,9 @@ import {
   renderTopics,
 } from "./terms.js";
 
-/** @typedef {{ me: Session, question: string, project: string, earlier?: Api.RoomState, listed: Api.IssueRequest[], sharesLink: boolean } & Pick<Api.ProjectDetails, "names" | "guests">} Asking */
+/** @typedef {{ me: Session, question: string, project: string, earlier?: Api.RoomState, listed: Api.ListRequest[], sharesLink: boolean } & Pick<Api.ProjectDetails, "names" | "guests">} Asking */
 
 const MAX_TITLE = 60; // characters
-/** @type {Api.OptionRequest} */
-const ABSTAIN = { label: "Abstain", attributes: { stands_for: "abstention" } };
 /** @type {Api.GroupQuestion | undefined} */
 let handedOver;
 
@@ -95,7 +93,7 @@ export async function askView({ me, id }, earlier) {
   /** @param {Fields} data */
   const readQuestion = async (data) => {
     const labels = (data.get("options") ?? "").split("\n").filter((line) => line.trim());
-    const options = labels.map((label) => ({ label: label.trim() }));
+    const options = labels.map((label) => label.trim());
     reading = new AbortController();
     try {
       await showPreview(data.get("question"), options.length ? [{ name: "choice", options }] : []);
@@ -132,14 +130,14 @@ export async function askView({ me, id }, earlier) {
           groupLinks,
         ),
     );
-  /** @param {string} question @param {Api.IssueRequest[]} issues */
-  const showPreview = async (question, issues) => {
+  /** @param {string} question @param {Api.ListRequest[]} lists */
+  const showPreview = async (question, lists) => {
     const { names, guests } = await loadPeople(me, id, earlier);
     const who = earlier ? { follows: earlier.room_id } : { participants: Object.keys(names) };
     const sharesLink = !earlier && me.may_invite && Object.keys(names).every((uid) => uid === me.uid);
     const within = id ? { project: id, wait_for_people: true, admits_guests: sharesLink } : {};
     const preview = await post("/rooms/preview", {
-      body: { question, issues, ...who, ...within },
+      body: { question, lists, ...who, ...within },
       signal: reading.signal,
     });
     fill(
@@ -148,7 +146,7 @@ export async function askView({ me, id }, earlier) {
       h(
         ".card",
         renderPreview(
-          { me, question, project: id, earlier, names, guests, listed: issues, sharesLink },
+          { me, question, project: id, earlier, names, guests, listed: lists, sharesLink },
           preview,
           votingRules,
           () => showQuestion(question),
@@ -188,7 +186,7 @@ function renderPreview(
   const attempt = randomId(); // A retry finds the same room.
   const others = Object.keys(names).filter((uid) => uid !== me.uid);
   const awaitsMembers = sharesLink && Boolean(existing) && Object.keys(guests).length === 0;
-  const editor = createIssueEditor(understanding, { question, zone: preview.timezone, now: preview.asked_at });
+  const editor = createListEditor(understanding, { question, zone: preview.timezone, now: preview.asked_at });
   /** @param {Fields} data */
   const ask = async (data) => {
     const needsLink = sharesLink || data.has("guests");
@@ -207,13 +205,12 @@ function renderPreview(
     if (earlier) request.follows = earlier.room_id;
     else if (participants.length < size) request.participants = participants;
     request.optional = data.getAll("optional").filter((uid) => participants.includes(uid));
-    const isEdited = editor.isChanged() || data.has("abstention");
-    // An LLM may not read the question the same way twice, so the room gets its reading or the issues.
+    const isEdited = editor.isChanged();
+    // An LLM may not read the question the same way twice, so the room gets its reading or the lists.
     if (preview.reading && !isEdited && participants.length === preview.participants.length) {
       request.reading = preview.reading;
-      request.issues = listed;
-    } else if (listed.length || isEdited || understanding.read_by === "model")
-      request.issues = editor.read().map((issue) => applyTerms(issue, participants, data.has("abstention")));
+      request.lists = listed;
+    } else if (listed.length || isEdited || understanding.read_by === "model") request.lists = editor.read();
     if (!existing)
       await put("/projects/{id}", { id: project, body: { title: data.get("project_name"), members: [me.uid] } });
     const room = await openRoom(request, understanding, attempt);
@@ -224,7 +221,7 @@ function renderPreview(
 
   const size = Object.keys(names).length;
   // A room for members knows whom it awaits. One with a link closes by itself only if it has a number.
-  const asksGuestsAgain = size > 1 && earlier?.config.proposal.admits_guests;
+  const asksGuestsAgain = size > 1 && earlier?.config.question.admits_guests;
   const expected = expectedField(asksGuestsAgain ? size : null);
   const mayAddGuests = size > 1 && me.may_invite && !earlier && !isSample(project);
   const projectName = input("project_name", { required: true, maxlength: 200, value: projectTitle });
@@ -281,19 +278,9 @@ async function ensureProjectLink(id) {
   if (!links.some(({ role }) => role === "member")) await post("/projects/{id}/links", { id, body: {} });
 }
 
-/** @param {Api.IssueRequest} issue @param {string[]} participants @param {boolean} offersAbstention */
-function applyTerms(issue, participants, offersAbstention) {
-  const { kind, options } = issue;
-  if (kind === "assignment") return { ...issue, options: options.filter(({ id }) => participants.includes(id)) };
-  const lacksAbstention =
-    options.length > 0 && options.every((option) => option.attributes?.stands_for !== "abstention");
-  if (offersAbstention && kind === "choice" && lacksAbstention) return { ...issue, options: [...options, ABSTAIN] };
-  return issue;
-}
-
 /** @param {Api.Understanding} understanding */
-const joinLabels = ({ issues }) =>
-  issues.flatMap(({ name, candidates }) => [name, ...(candidates ?? []).map(({ label }) => label)]).join("\n");
+const joinLabels = ({ lists }) =>
+  lists.flatMap(({ name, options }) => [name, ...options.map(({ text }) => text)]).join("\n");
 
 /**
  * Open a room and return its ID. It stays a draft if it leaves out a part that the preview did not show as `unused`,
@@ -302,7 +289,7 @@ const joinLabels = ({ issues }) =>
  */
 async function openRoom(request, shown, key) {
   const { unused } = shown;
-  const confirm = unused.length > 0 || Boolean(request.issues);
+  const confirm = unused.length > 0 || Boolean(request.lists);
   const { room_id, understanding } = await post("/rooms", {
     body: { ...request, confirm },
     headers: { "idempotency-key": key },

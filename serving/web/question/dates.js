@@ -1,25 +1,27 @@
 // The date picker: days from a month's grid, each with optional hours.
 
 import { fill, findAll, h } from "../lib/dom.js";
-import { formatInterval } from "../lib/format.js";
+import { formatDays } from "../lib/format.js";
 import { iconButton } from "../lib/widgets.js";
 import { readClock } from "../lib/zones.js";
+import { describeExtras, getLabel, getMeetings } from "../room/marks.js";
 import { createMonthGrid } from "./month.js";
 import { describeDays, describeSlot, renderHours, toInterval, toSlot } from "./slots.js";
 
-/** @import { Setting } from "./issues.js" */
+/** @import { Setting } from "./lists.js" */
 /** @typedef {import("./slots.js").Slot & { option?: Api.OptionRequest }} Row */
 
 /**
  * Options that are not a single time, such as "Mondays at 10", can only be kept or removed.
  * @param {Api.OptionRequest[]} options
- * @param {Pick<Api.TimeIssue, "not_before" | "not_after">} window Where days are proposed if none is chosen.
  * @param {Setting} setting
  */
-export function createDatePicker(options, { not_before, not_after }, { zone, now }) {
+export function createDatePicker(options, { zone, now, period }) {
+  /** @param {Api.OptionRequest} option */
+  const isSingle = (option) => getMeetings(option).length === 1 && !getMeetings(option)[0].repeats;
   /** @type {Row[]} */
-  let rows = options.filter(({ start }) => start).map((option) => ({ ...toSlot(option, zone), option }));
-  const undated = new Set(options.filter(({ start }) => !start));
+  let rows = options.filter(isSingle).map((option) => ({ ...toSlot(getMeetings(option)[0], zone), option }));
+  const undated = new Set(options.filter((option) => !isSingle(option)));
   const list = h("ul.slots", { tabindex: -1 });
   const hint = h("small");
 
@@ -51,7 +53,7 @@ export function createDatePicker(options, { not_before, not_after }, { zone, now
         "span",
         h("b", describeDays(row, { weekday: "short", day: "numeric", month: "short" })),
         " ",
-        h("small", row.option?.facts?.join(", ")),
+        h("small", row.option && describeExtras(row.option)),
       ),
       renderHours(row),
       iconButton("+", "Add a time on this day", () => addTime(row)),
@@ -61,15 +63,15 @@ export function createDatePicker(options, { not_before, not_after }, { zone, now
   const renderUndated = (option) =>
     h(
       "li",
-      { "aria-label": option.label },
-      h("span", h("b", option.label)),
+      { "aria-label": getLabel(option) },
+      h("span", h("b", getLabel(option))),
       iconButton("×", "Remove", () => remove(null, option)),
     );
   /** @param {Row[]} changed */
   const show = (changed) => {
     rows = changed.toSorted((one, other) => one.day.localeCompare(other.day));
     fill(list, rows.map(renderRow), [...undated].map(renderUndated));
-    const window = not_before && not_after ? ` in ${formatInterval(not_before, not_after, zone)}` : "";
+    const window = period ? ` from ${formatDays(period)}` : "";
     fill(
       hint,
       list.children.length
@@ -80,11 +82,11 @@ export function createDatePicker(options, { not_before, not_after }, { zone, now
   };
   const read = () => {
     const chosen = rows.map((row) => toOption(row, zone));
-    const distinct = new Map(chosen.map((option) => [option.id ?? option.label, option]));
+    const distinct = new Map(chosen.map((option) => [option.text, option]));
     return [...distinct.values(), ...undated];
   };
 
-  const start = rows[0]?.day ?? readClock(not_before ?? now, zone).day;
+  const start = rows[0]?.day ?? period?.start ?? readClock(now, zone).day;
   const month = createMonthGrid({ start, today: readClock(now, zone).day, isChosen, toggle });
   show(rows);
   return { element: h(".stack.date-picker", month.element, list, hint), read };
@@ -98,8 +100,8 @@ export function createDatePicker(options, { not_before, not_after }, { zone, now
 function toOption(row, zone) {
   const { option } = row;
   const label = describeSlot(row);
-  if (option?.label && describeSlot(toSlot(option, zone)) === label) return option;
-  /** @type {Api.OptionRequest["attributes"]} */
-  const attributes = { ...option?.attributes, categories: ["time"] };
-  return { label, ...toInterval(row, zone), facts: option?.facts, attributes };
+  const [meeting] = option ? getMeetings(option) : [];
+  if (meeting && describeSlot(toSlot(meeting, zone)) === label) return option;
+  const meetings = [{ label: meeting?.label ?? label, ...toInterval(row, zone) }];
+  return { text: label + (option?.text.slice(getLabel(option).length) ?? ""), facts: { ...option?.facts, meetings } };
 }

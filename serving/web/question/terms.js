@@ -95,7 +95,6 @@ export function renderTerms(members, votingRules, earlier, extra) {
         extra,
         size > 1 && !earlier && renderParticipants(members),
         field("Voting rule of a poll", select("rule", [["", "Automatic"], ...Object.entries(votingRules)])),
-        checkbox("Add “Abstain” to lists of options", { name: "abstention" }),
       ),
     ),
   ];

@@ -4,9 +4,9 @@ import { Problem, post } from "../lib/api.js";
 import { h, randomId, redraw } from "../lib/dom.js";
 import { field, input, quietButton, tag, toast } from "../lib/widgets.js";
 import { capitalise } from "../lib/format.js";
-import { describeOption, isLong, renderMarks } from "./marks.js";
+import { describeOccasion, describeOption, isLong, isYesNo, nameRow, renderMarks } from "./marks.js";
 
-/** @typedef {Pick<Api.OwnBallot, "sections" | "version" | "notice" | "secret">} Paper */
+/** @typedef {Pick<Api.OwnBallot, "sections" | "notice" | "secret">} Paper */
 
 const IDEA_HINT =
   "These exact words become an option that everybody votes on. For a wish or a diet, write a comment in the room.";
@@ -25,22 +25,17 @@ export function createBallot(onChange) {
   const marked = new Map();
   /** @type {Map<string, HTMLInputElement>} */
   const ideas = new Map();
-  /** @type {number} */
-  let version;
   /** @type {Api.BallotSection[]} */
   let shown = [];
-  /** @param {string} issue @param {Api.BallotRow} row */
-  const keyOf = (issue, { option }) =>
-    JSON.stringify([issue, option.id, option.label, option.start, option.end, option.facts]);
-  /** @param {string} issue @param {Api.BallotRow} row */
-  const findAnswer = (issue, row) => marked.get(keyOf(issue, row)) ?? row.answer;
+  /** @param {Api.BallotRow} row */
+  const findAnswer = (row) => marked.get(row.option.id) ?? row.answer;
 
   /** @param {Api.BallotSection} section @param {Api.BallotRow} row @param {string} timezone */
-  const renderRow = ({ issue, kind }, row, timezone) => {
+  const renderRow = (section, row, timezone) => {
     const name = randomId();
-    const key = keyOf(issue, row);
+    const key = row.option.id;
     if (marked.get(key) === row.answer) marked.delete(key); // Once it is stored, the server says whether it still holds.
-    const isTwins = !findAnswer(issue, row) && Boolean(row.suggested);
+    const isTwins = !findAnswer(row) && Boolean(row.suggested);
     // A click on the twin's own answer changes no radio button, and yet makes that answer the person's.
     /** @param {ControlEvent} event */
     const onclick = ({ target }) => {
@@ -50,39 +45,40 @@ export function createBallot(onChange) {
     };
     const group = h(
       ".mark-row",
-      { role: "radiogroup", "aria-label": row.option.label, onclick },
+      { role: "radiogroup", "aria-label": nameRow(row.option, section), onclick },
       h(
         "div",
-        describeOption(row.option, kind, timezone),
+        describeOption(row, section, timezone),
         row.ruled_out && h("small", tag("Ruled out", "bad"), " It is not possible for somebody."),
         isTwins && h("small.suggested", "From your twin"),
         row.in_doubt && h("small.caution", IN_DOUBT),
       ),
-      renderMarks(name, findAnswer(issue, row) ?? row.suggested),
+      renderMarks(name, findAnswer(row) ?? row.suggested),
     );
     group.classList.toggle("long", isLong(row.option));
     group.classList.toggle("from-twin", isTwins);
     return group;
   };
   /** @param {Api.BallotSection} section */
-  const renderIdea = ({ issue, rows }) => {
-    if (!ideas.has(issue)) ideas.set(issue, input("ideas", { maxlength: 100 }));
-    return field(rows.length ? "Another idea (optional)" : "What do you suggest?", ideas.get(issue), IDEA_HINT);
+  const renderIdea = ({ name, rows }) => {
+    if (!ideas.has(name)) ideas.set(name, input("ideas", { maxlength: 100 }));
+    return field(rows.length ? "Another idea (optional)" : "What do you suggest?", ideas.get(name), IDEA_HINT);
   };
 
   /** @param {Api.BallotSection[]} sections @param {string} timezone */
   const render = (sections, timezone) => {
-    shown = sections.filter((section) => section.rows.length || section.accepts_ideas);
+    shown = sections.filter((section) => section.rows.length || section.takes_ideas);
     /** @param {Api.BallotSection} section */
     const titleOf = (section) => {
-      if (section.kind === "assignment") return "Would you take this on?";
-      if (shown.length > 1) return capitalise(section.issue);
+      if (section.kind === "tasks") return "Would you take this on?";
+      if (shown.length > 1) return isYesNo(section) ? "Yes or no?" : capitalise(section.name);
       return "What works for you?";
     };
     /** @param {Api.BallotSection} section */
     const renderSection = (section) => [
+      describeOccasion(section, timezone) && h("p", describeOccasion(section, timezone)),
       section.rows.map((row) => renderRow(section, row, timezone)),
-      section.accepts_ideas && renderIdea(section),
+      section.takes_ideas && renderIdea(section),
     ];
     return [...new Set(shown.map(titleOf))].map((title) =>
       h(
@@ -93,17 +89,17 @@ export function createBallot(onChange) {
     );
   };
 
-  /** @returns {Api.VoteIn} */
+  /** @param {string[][]} entries */
+  const keepFilled = (entries) => Object.fromEntries(entries.filter(([, value]) => value));
+  /** What the twin has filled in is accepted, unless the person has marked that row. @returns {Api.VoteIn} */
   const collect = () => {
-    /** @type {Api.VoteIn} */
-    const vote = { answers: {}, ideas: {}, version };
-    for (const { issue, rows } of shown) {
-      const answers = rows.map((row) => [row.option.id, findAnswer(issue, row)]).filter(([, answer]) => answer);
-      if (answers.length) vote.answers[issue] = Object.fromEntries(answers);
-      const idea = ideas.get(issue)?.value.trim();
-      if (idea) vote.ideas[issue] = idea;
-    }
-    return vote;
+    const rows = shown.flatMap(({ rows }) => rows);
+    const left = rows.filter((row) => !findAnswer(row) && (row.suggested || row.in_doubt));
+    return {
+      answers: keepFilled(rows.map((row) => [row.option.id, findAnswer(row)])),
+      ideas: keepFilled(shown.map(({ name }) => [name, ideas.get(name)?.value.trim()])),
+      accepted: left.map(({ option }) => option.id),
+    };
   };
   const isMarked = () => {
     const vote = collect();
@@ -111,16 +107,15 @@ export function createBallot(onChange) {
   };
   /** Whether sending it would only accept what the twin has filled in. */
   const isLeftToTwin = () => {
-    const rows = shown.flatMap(({ rows }) => rows).filter(({ option }) => !option.attributes.stands_for);
+    const rows = shown.flatMap(({ rows }) => rows);
     return !isMarked() && rows.some((row) => row.suggested) && rows.every((row) => row.suggested || row.in_doubt);
   };
   const read = () => {
-    if (!isMarked()) throw new Problem({ detail: "Give at least one answer." });
+    if (!isMarked() && !isLeftToTwin()) throw new Problem({ detail: "Give at least one answer." });
     return collect();
   };
   /** @param {Paper} paper @param {string} timezone */
   const show = (paper, timezone) => {
-    version = paper.version;
     redraw(element, [paper.sections, paper.notice], () => [
       render(paper.sections, timezone),
       shown.length > 0 && renderTerms(paper),
@@ -129,22 +124,16 @@ export function createBallot(onChange) {
   };
   const clearIdeas = () => ideas.forEach((control) => (control.value = ""));
   const isEmpty = () => !shown.length;
-  return { element, show, read, clearIdeas, isEmpty, isLeftToTwin, getVersion: () => version };
+  return { element, show, read, clearIdeas, isEmpty, isLeftToTwin };
 }
 
 /** @param {ReturnType<typeof createBallot>} ballot */
 export const describeSending = (ballot) => (ballot.isLeftToTwin() ? "Looks right" : "Send my answer");
 
-/** @param {string} id @param {string} uid @param {ReturnType<typeof createBallot>} ballot */
-export async function acceptBallot(id, uid, ballot) {
-  await post("/rooms/{id}/ballots/{uid}/accept", { id, uid, version: ballot.getVersion() });
-  toast("Your answer is in.");
-}
-
 /** @param {string} id @param {string} uid @param {Action} reload */
 export const renderDelegation = (id, uid, reload) =>
   quietButton("Leave it to my twin", async () => {
-    await post("/rooms/{id}/ballots/{uid}/accept", { id, uid, delegate: true }).finally(reload);
+    await post("/rooms/{id}/ballots/{uid}/accept", { id, uid, delegate: true, body: {} }).finally(reload);
     toast("Your twin answers for you.");
   });
 
@@ -157,7 +146,7 @@ function renderTerms({ sections, notice, secret }) {
       "What your twin has filled in counts, and stays secret. Whatever you mark yourself becomes a vote.",
     notice,
     hasDoubts && !secret && PUBLIC_VETO,
-    sections.some(({ kind }) => kind === "day") &&
+    sections.some(({ kind }) => kind === "times") &&
       "“No” to a time means “I cannot”. If you would only rather not, choose “If need be”.",
   ];
   return h(

@@ -1,9 +1,9 @@
 // What an organiser does with a room: confirm, correct, steer, close, reopen, cancel and delete it.
 
-import { del, patch, path, post, put } from "../lib/api.js";
+import { del, patch, path, post } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
 import { actions, button, form, openFormDialog, quietButton, section, submitButton, toast } from "../lib/widgets.js";
-import { createIssueEditor } from "../question/issues.js";
+import { createListEditor } from "../question/lists.js";
 import { deadlineField, expectedField, readDeadline, readExpected } from "../question/terms.js";
 import { announceChange, isActive, isBusy } from "./status.js";
 
@@ -14,19 +14,13 @@ export const changeRoom = ({ room_id, status }, body) =>
 /** @param {Room} state @param {Api.CloseIn} body */
 export const closeRoom = ({ room_id }, body) => post("/rooms/{id}/close", { id: room_id, body }).then(announceChange);
 
-/**
- * Whether options can only be added and removed. Secret votes do not show whether somebody has voted.
- * @param {Room} state
- */
-const areOptionsFixed = ({ voted, config, status }) => voted.length > 0 || (config.is_secret && status !== "draft");
-
 /** @param {Room} state */
 function createEditor(state) {
   const { understanding, question, config, rounds } = state;
-  const now = rounds.at(-1)?.at ?? config.proposal.asked_at;
-  const setting = { question, zone: config.proposal.timezone, now, isFixed: areOptionsFixed(state) };
-  const editor = createIssueEditor(understanding, setting);
-  const save = () => changeRoom(state, editor.isChanged() ? { issues: editor.read() } : { confirmed: true });
+  const now = rounds.at(-1)?.at ?? config.question.asked_at;
+  const setting = { question, zone: config.question.timezone, now };
+  const editor = createListEditor(understanding, setting);
+  const save = () => changeRoom(state, editor.isChanged() ? { lists: editor.read() } : { confirmed: true });
   return { element: editor.element, save };
 }
 
@@ -46,15 +40,16 @@ export function renderControls(state) {
     status === "closed" && state.isParticipant && !may_reopen && renderReopenRequest(state),
     may_manage && isActive(state) && button("Change the options", () => openCorrectionDialog(state)),
     managesOpenRoom && config.wait_for_people && button("Change when it closes", () => openClosingTermsDialog(state)),
-    may_manage && isActive(state) && state.debate?.proposal?.author !== "planner" && renderModeControls(state),
+    may_manage &&
+      isActive(state) &&
+      state.debate &&
+      state.debate.proposal?.author !== "planner" &&
+      renderDebateControls(state),
   ];
 }
 
 /** @param {Room} state */
 const requestPass = ({ room_id }) => post("/rooms/{id}/passes", { id: room_id }).finally(announceChange);
-
-/** @param {Room} state @param {Api.PublicConfig["mode"]} mode */
-const switchMode = ({ room_id }, mode) => put("/rooms/{id}/mode", { id: room_id, body: { mode } }).then(announceChange);
 
 /** @param {Room} state */
 async function followWithPoll(state) {
@@ -62,20 +57,23 @@ async function followWithPoll(state) {
   navigate(path`#/rooms/${room_id}`);
 }
 
+/** A debate without a proposal gives way to its poll, so that the question is decided once. @param {Room} state */
+function openPollDialog({ room_id: id }) {
+  const replace = async () => {
+    const { room_id } = await post("/rooms/{id}/poll", { id, headers: { "idempotency-key": `instead-of-${id}` } });
+    await patch("/rooms/{id}", { id, body: { cancelled: true } });
+    navigate(path`#/rooms/${room_id}`);
+  };
+  const consequence = h("p", "The same people are asked to vote on the options, and this debate is cancelled.");
+  openFormDialog("Hold a poll instead?", replace, consequence, submitButton("Open the poll"));
+}
+
 /** @param {Room} state */
-function renderModeControls(state) {
-  const { status, debate, config, turnout } = state;
-  const isOpen = status === "open";
-  const isUnanswered = isOpen && !turnout?.answered;
-  if (!debate) {
-    const mayDebate = isUnanswered && Boolean(config.model) && !config.is_secret;
-    return mayDebate && button("Switch to a debate", () => switchMode(state, "debate"));
-  }
+function renderDebateControls(state) {
+  const isOpen = state.status === "open";
   return [
-    isOpen && debate.proposal && button("Debate again", () => requestPass(state)),
-    isUnanswered
-      ? button("Switch to a poll", () => switchMode(state, "poll"))
-      : (isOpen || state.result?.winner) && button("Follow with a poll", () => followWithPoll(state)),
+    isOpen && state.debate.proposal && button("Debate again", () => requestPass(state)),
+    (isOpen || state.result?.winner) && button("Follow with a poll", () => followWithPoll(state)),
   ];
 }
 
@@ -88,7 +86,7 @@ export function renderMediation(state) {
   if (status === "closed" && !state.result?.winner) return button("Follow with a poll", () => followWithPoll(state));
   if (status !== "open") return null;
   const primary = { class: "primary" };
-  const holdPoll = button("Hold a poll", () => (debate.proposal ? followWithPoll(state) : switchMode(state, "poll")));
+  const holdPoll = button("Hold a poll", () => (debate.proposal ? followWithPoll(state) : openPollDialog(state)));
   if (state.waiting_for === "llm") return holdPoll;
   if (debate.has_failed) return [button("Try again", () => requestPass(state), primary), holdPoll];
   if (debate.is_under_review)
@@ -110,28 +108,11 @@ export function renderNextStep(state) {
   return me.uid && h("a.button", { href: path`#/ask-again/${room_id}` }, "Ask them something else");
 }
 
-/**
- * Reverse what winning is assumed to mean. With several issues, or none that lists options, that takes the editor.
- * @param {Room} state
- */
-export function renderReversal(state) {
-  const [issue, ...others] = state.understanding.issues;
-  const reverse = () => {
-    if (others.length || !issue.candidates.length) return openCorrectionDialog(state);
-    return changeRoom(state, { goal: issue.goal === "give_up" ? "take" : "give_up" });
-  };
-  return quietButton(`Reverse the assumption and ${state.status === "closed" ? "reopen" : "ask again"}`, reverse);
-}
-
 /** @param {Room} state */
 function openCorrectionDialog(state) {
   const { element, save } = createEditor(state);
-  const hint =
-    areOptionsFixed(state) &&
-    h(
-      "small",
-      "Voting has begun, so an option cannot be edited. Remove it and add another. Its votes lapse, but a veto stays with that time or label.",
-    );
+  const mayHaveVotes = state.voted.length > 0 || state.config.is_secret;
+  const hint = mayHaveVotes && h("small", "An edited option is a new one, so everybody is asked about it again.");
   openFormDialog(
     "Change the options",
     save,
@@ -213,7 +194,7 @@ export function renderEndings(state, remove) {
     quietButton("Delete the room", () =>
       confirm(
         "Delete this room?",
-        "Its question, ballots, debate and record are erased for everybody.",
+        "Its question, votes, debate and record are erased for everybody.",
         "Delete permanently",
         () => remove(() => del("/rooms/{id}", { id: state.room_id })),
       ),

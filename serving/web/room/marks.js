@@ -1,7 +1,12 @@
-// An option and its answers, as ballots and the grid show them.
+// An option and its answers, as ballots, the grid and the editor show them.
 
 import { h } from "../lib/dom.js";
 import { capitalise, formatInterval, joinParts } from "../lib/format.js";
+import { dropMarkup } from "../lib/markdown.js";
+
+/** @typedef {Pick<Api.OptionRequest, "text" | "facts">} AnyOption */
+/** @typedef {Pick<Api.PollRow, "option" | "fact_lines">} Row */
+/** @typedef {Pick<Api.PollList, "name" | "kind"> & { rows: Row[] }} Listed */
 
 /** @type {{ value: Api.BallotRow["answer"], label: string, symbol: string, tone: string }[]} */
 export const ANSWERS = [
@@ -10,32 +15,88 @@ export const ANSWERS = [
   { value: "no", label: "No", symbol: "✕", tone: "bad" },
 ];
 
-/** @param {Api.Candidate} candidate */
-export const isLong = ({ label, text, facts = [] }) => [label, ...facts].join(" ").length > 50 || Boolean(text);
+/** @param {AnyOption} option */
+export const getLabel = ({ text }) => text.split("\n")[0];
+
+/** @param {AnyOption} option */
+export const getMeetings = ({ facts }) => facts?.meetings ?? [];
+
+/** @param {AnyOption} option */
+export const isLong = ({ text }) => text.length > 50;
+
+/** A room's second yes/no question has the labels "Yes (2)" and "No (2)". @param {AnyOption} option */
+const getAnswer = (option) =>
+  getLabel(option)
+    .toLowerCase()
+    .replace(/ \(\d+\)$/, "");
+
+/** Whether a list asks yes or no. Its name is then what is proposed. @param {{ options?: AnyOption[] }} listed */
+export const isMotion = ({ options = [] }) => options.map(getAnswer).join() === "yes,no";
+
+/** @param {Pick<Listed, "rows">} listed A ballot has only the row "Yes". */
+export const isYesNo = ({ rows }) => ["yes", "yes,no"].includes(rows.map(({ option }) => getAnswer(option)).join());
+
+/** The rows that people mark: of a yes/no question only "Yes". @param {Api.PollList} listed */
+export const listRows = (listed) => listed.rows.slice(0, isYesNo(listed) ? 1 : undefined);
 
 /**
- * What an answer is about. That of a "yes" or of a person's name is the issue's subject.
- * @param {Room["issues"][number] | undefined} issue @param {string} id
+ * Its times on the viewer's clock. Only the server puts the rule of a series into words, in `factLines`.
+ * @param {AnyOption} option @param {string} zone The room's. @param {string[]} factLines
  */
-export function findSubject(issue, id) {
-  const candidate = issue?.candidates.find((offered) => offered.id === id);
-  return issue && "subject" in issue && !candidate?.text ? issue.subject : candidate;
+export const describeMeetings = (option, zone, factLines = []) =>
+  getMeetings(option)
+    .map(({ label, start, end, repeats }, index) => {
+      const first = formatInterval(start, end, zone);
+      return repeats ? (factLines[index]?.slice(`${label}: `.length) ?? `a series, first on ${first}`) : first;
+    })
+    .join(" and ");
+
+/** Whether an option of this list is nothing but one time. @param {AnyOption} option @param {{ kind?: string }} listed */
+export const isOnlyTime = (option, { kind }) =>
+  kind === "times" && getMeetings(option).length > 0 && !getMeetings(option)[0].repeats;
+
+/** @param {AnyOption[]} options */
+export function shareOneTime(options) {
+  const times = options.map((option) => getMeetings(option).map(({ start, end, repeats }) => start + end + repeats));
+  return times.length > 0 && times.every((own) => own.length === 1 && own[0] === times[0][0]);
 }
 
-/**
- * Whether a candidate's label says no more than its time does.
- * @param {Api.Candidate} candidate @param {string} kind Its issue's.
- */
-export const isOnlyTime = ({ start, given_up, attributes }, kind) =>
-  kind === "day" && Boolean(start) && !given_up && attributes.categories.every((category) => category === "time");
-
-/** @param {Api.Candidate} candidate @param {string} kind Its issue's. @param {string} timezone */
-export function describeOption(candidate, kind, timezone) {
-  const { label, text, facts = [], start, end } = candidate;
-  const when = start && formatInterval(start, end, timezone);
-  if (isOnlyTime(candidate, kind)) return [h("b", when), h("small", joinParts(...facts))];
-  return [h("b", capitalise(label)), text && h("p.wording", text), h("small", joinParts(when, ...facts))];
+/** The time at which all rows of a list take place, if they share one. @param {Listed} listed @param {string} zone */
+export function describeOccasion({ kind, rows }, zone) {
+  const isShared = kind === "choice" && rows.length > 1 && shareOneTime(rows.map(({ option }) => option));
+  return isShared ? capitalise(describeMeetings(rows[0].option, zone, rows[0].fact_lines)) : "";
 }
+
+/** @param {{ amount: number | string, currency?: string, per?: string }} price */
+const describePrice = ({ amount, currency, per }) =>
+  [Number(amount), currency, per && `per ${per}`].filter((part) => part != null).join(" ");
+
+/** @param {AnyOption} option */
+export const describeCosts = ({ facts }) =>
+  (facts?.costs ?? []).map(({ price }) => describePrice(price)).join(" plus ");
+
+/** What an option says beyond its label and its time. A price that its text states is not repeated. @param {AnyOption} option */
+export function describeExtras(option) {
+  const { text, facts: { costs = [], dishes = [], tasks = [] } = {} } = option;
+  const unstated = costs.filter(({ price }) => !text.includes(String(Number(price.amount))));
+  const contents = new Set(dishes.flatMap(({ contains = [] }) => contains));
+  return joinParts(
+    ...text.split("\n").slice(1).map(dropMarkup),
+    describeCosts({ text, facts: { costs: unstated } }),
+    contents.size > 0 && `with ${[...contents].join(", ")}`,
+    ...tasks.map(({ hours }) => hours && !text.includes(`${hours} h`) && `${hours} h`),
+  );
+}
+
+/** Its title and its details, without its list's occasion. @param {Row} row @param {Listed} listed @param {string} zone */
+export function describeOption({ option, fact_lines }, listed, zone) {
+  const when = !describeOccasion(listed, zone) && describeMeetings(option, zone, fact_lines);
+  if (isOnlyTime(option, listed)) return [h("b", when), h("small", describeExtras(option))];
+  return [h("b", capitalise(nameRow(option, listed))), h("small", joinParts(when, describeExtras(option)))];
+}
+
+/** A "Yes" goes by what it agrees to. @param {Api.Option} option @param {{ name: string }} listed */
+export const nameRow = (option, { name }) => (getAnswer(option) === "yes" ? name : getLabel(option));
 
 /**
  * The answers, as radio buttons.

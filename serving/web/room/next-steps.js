@@ -5,16 +5,14 @@ import { fill, h, redraw } from "../lib/dom.js";
 import { createFoldedCard } from "../lib/widgets.js";
 import { renderEmailForm } from "../notifications/email.js";
 import { isActive } from "./status.js";
-import { isDated } from "./times.js";
 
 /**
  * Whether an allergy, a busy time or a budget could bear on a room.
  * @param {Room} state
  */
-function touchesLimits({ understanding, issues }) {
-  const options = issues.flatMap(({ candidates }) => candidates);
-  if (understanding.topics.length || issues.some(({ kind }) => !["choice", "subset"].includes(kind))) return true;
-  return options.some((option) => isDated(option) || option.attributes.prices.length > 0);
+function touchesLimits({ understanding: { topics, period, lists } }) {
+  const facts = lists.flatMap(({ options }) => options).map((option) => option.facts);
+  return Boolean(topics.length || period) || facts.some((own) => Object.values(own).flat().length > 0);
 }
 
 /**

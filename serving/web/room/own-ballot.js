@@ -3,7 +3,7 @@
 import { get, put } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { actions, createFoldedCard, form, quietButton, tag, toast } from "../lib/widgets.js";
-import { acceptBallot, createBallot, describeSending, renderDelegation } from "./ballot.js";
+import { createBallot, describeSending, renderDelegation } from "./ballot.js";
 import { ASKED_AGAIN } from "./response.js";
 import { announceChange } from "./status.js";
 import { openVoteDialog } from "./vote.js";
@@ -12,7 +12,7 @@ import { openVoteDialog } from "./vote.js";
 const ANSWERED = { accepted: "Accepted", delegated: "Left to your twin" };
 
 /**
- * Return the `element`, `update(state)`, `unfold()` and `isInUse()`.
+ * Return the `element`, `update(state)` and `isInUse()`.
  * @param {Room} first
  */
 export function createOwnBallot(first) {
@@ -40,17 +40,12 @@ export function createOwnBallot(first) {
     ballot.clearIdeas();
     toast("Your answer is in.");
   };
-  const submit = () => {
-    if (current.status !== "open" || !ballot.isLeftToTwin()) return cast(ballot.read());
-    return acceptBallot(ids.id, ids.uid, ballot).finally(announceChange);
-  };
   const giveScores = () => {
-    const version = ballot.getVersion();
-    openVoteDialog(current, (vote) => cast({ ...vote, version }).then(finish));
+    openVoteDialog(current, (vote) => cast(vote).then(finish));
   };
 
   const buttons = actions(send, delegation, quietButton("Give exact scores", giveScores));
-  const voting = form(() => submit().then(finish), askedAgain, ballot.element, buttons);
+  const voting = form(() => cast(ballot.read()).then(finish), askedAgain, ballot.element, buttons);
   const card = createFoldedCard([h("h2", "Your answer"), " ", progress], voting);
 
   /** @param {Room} state */
@@ -67,19 +62,17 @@ export function createOwnBallot(first) {
     const lacksOpinions = state.closed_by === "twins" && !state.winner;
     askedAgain.hidden = !(isAwaited && state.is_asked_again);
     delegation.hidden = !isAwaited;
-    ballot.show(paper, config.proposal.timezone);
+    ballot.show(paper, config.question.timezone);
     fill(progress, renderProgress(response, paper));
     card.present(!ballot.isEmpty(), isAwaited || isInUse || lacksOpinions);
   };
-  return { element: card.element, update, unfold: card.unfold, isInUse: () => isInUse };
+  return { element: card.element, update, isInUse: () => isInUse };
 }
 
 /** @param {Room["response"]} response @param {Api.OwnBallot} paper */
 function renderProgress(response, { sections }) {
-  if (response === "none") return null;
-  if (response !== "voted") return tag(ANSWERED[response], "good");
-  const open = sections
-    .flatMap(({ rows }) => rows)
-    .filter(({ answer, suggested, option }) => !answer && !suggested && !option.attributes.stands_for);
-  return open.length ? tag(`${open.length} not answered`, "fair") : tag("Sent", "good");
+  if (response !== "none") return tag(ANSWERED[response] ?? "Sent", "good");
+  const rows = sections.flatMap(({ rows }) => rows);
+  const open = rows.filter(({ answer }) => !answer);
+  return open.length < rows.length && tag(`${open.length} not answered`, "fair");
 }

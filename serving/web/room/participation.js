@@ -67,7 +67,7 @@ export function createParticipation(showsLink) {
 
 /** @param {Room} state */
 function warnOfGuests(state) {
-  if (state.config.proposal.admits_guests || !state.debate) return "";
+  if (state.config.question.admits_guests || !state.debate) return "";
   const hiding =
     "A link permanently hides what the twins and the mediator have written here, as it may be for members only.";
   if (state.status === "closed") return `${hiding} Votes and any decision stay.`;

@@ -1,7 +1,7 @@
 // A debate's proposal as people read it: in its room, in the inbox and on an invitation.
 
 import { h } from "../lib/dom.js";
-import { renderMarkdown } from "../lib/markdown.js";
+import { dropMarkup, renderMarkdown } from "../lib/markdown.js";
 import { renderTypedText } from "../lib/typed-text.js";
 import { tag } from "../lib/widgets.js";
 
@@ -53,13 +53,6 @@ export function renderChanges({ added, removed }) {
 function renderChanged(change, lines) {
   const worded = lines.map(dropMarkup).filter(Boolean);
   return worded.map((line) => h("li", { dir: "auto" }, h(change, line)));
-}
-
-/** A single line of a list or a table cannot be rendered as Markdown. @param {string} line */
-function dropMarkup(line) {
-  const cells = line.replace(/^\s*([-*>]|#+) |\*\*/g, "").split("|");
-  const filled = cells.map((cell) => cell.trim()).filter((cell) => /[^-:]/.test(cell));
-  return filled.join(" · ");
 }
 
 /** @param {Api.OwnAnswer["twin"]} twin */

@@ -8,13 +8,11 @@ import { renderReasoning } from "../twin/evidence.js";
 import { hasRecord, renderReasons } from "./record.js";
 import { isActive } from "./status.js";
 
-const NO_OPINION = 2.5;
-
 /** Return the `element` and `update(state)`. The twin's reasons have their own fold, and load when it opens. */
 export function createWhy() {
   const shared = h(".stack");
   const own = h(".stack");
-  const heading = h("summary", h("h3.kicker", "Your twin’s ballot"), " ", tag("Only you see this"));
+  const heading = h("summary", h("h3.kicker", "Your twin’s view"), " ", tag("Only you see this"));
   const sealed = h("details.own-reasons", heading, own);
   const element = h("details.why", h("summary", h("h2", "Why?")), h(".stack", shared, sealed));
   /** @type {Room} */
@@ -22,11 +20,15 @@ export function createWhy() {
   const loadOwn = async () => {
     const state = current;
     if (!(sealed.open && state.isParticipant && isActive(state))) return;
-    const { ratings } = await get("/rooms/{id}/ballots/{uid}", { id: state.room_id, uid: state.me.uid, reasons: true });
+    const { verdicts } = await get("/rooms/{id}/ballots/{uid}", {
+      id: state.room_id,
+      uid: state.me.uid,
+      reasons: true,
+    });
     if (state !== current) return;
-    redraw(own, ratings, () => {
-      const known = ratings.filter(({ score, status }) => score !== NO_OPINION || status === "unknown");
-      const rows = known.map((rating) => renderRating(state, rating));
+    redraw(own, verdicts, () => {
+      const known = verdicts.filter(({ rating, status }) => rating !== null || status !== "possible");
+      const rows = known.map((verdict) => renderVerdict(state, verdict));
       return rows.length ? h("ul.stack", rows) : h("p", "Your twin has no view of these options.");
     });
   };
@@ -42,19 +44,18 @@ export function createWhy() {
   return { element, update };
 }
 
-/** @param {Room} state @param {Api.OwnRating} rating */
-function renderRating({ me }, rating) {
-  const { label, score, status, reasons } = rating;
-  const evidence = reasons.map((reason) => reason.evidence);
+/** @param {Room} state @param {Api.OwnVerdict} verdict */
+function renderVerdict({ me }, { label, rating, status, reason, limits, evidence }) {
+  const quotes = [...limits, ...evidence].map((cited) => cited.evidence);
   return h(
     "li.stack.entry",
     { "aria-label": label },
     h(
       ".spread",
       h("h3", label),
-      status === "unknown" && tag("may not work", "fair"),
-      status === "violated" ? tag("ruled out", "bad") : h("small", `${formatNumber(score)} of 5`),
+      status === "in_doubt" && tag("may not work", "fair"),
+      status === "vetoed" ? tag("ruled out", "bad") : rating !== null && h("small", `${formatNumber(rating)} of 5`),
     ),
-    renderReasoning(me, rating, evidence),
+    renderReasoning(me, reason, quotes),
   );
 }

@@ -5,12 +5,12 @@ import { h } from "../lib/dom.js";
 import { capitalise } from "../lib/format.js";
 import { renderMarkdown } from "../lib/markdown.js";
 import { actions, button, openFormDialog, quietButton, submitButton, tag } from "../lib/widgets.js";
-import { changeRoom, closeRoom, renderMediation, renderNextStep, renderReversal } from "./manage.js";
+import { changeRoom, closeRoom, renderMediation, renderNextStep } from "./manage.js";
+import { describeMeetings, getMeetings } from "./marks.js";
 import { renderForYou, renderImpossible, renderProposal } from "./proposal.js";
 import { mayAnswer, renderCautions } from "./response.js";
 import { isActive } from "./status.js";
 import { renderTimeline } from "./timeline.js";
-import { describeTime, isDated } from "./times.js";
 
 const OUTCOME = ["decision", "open_points", "next_steps"];
 const REASONS = ["reasons", "alternatives", "dissent", "notes"]; // The conversation has the positions.
@@ -22,12 +22,12 @@ const REASONS = ["reasons", "alternatives", "dissent", "notes"]; // The conversa
 export function renderHeadline(state) {
   const { record, for_you, debate } = state;
   if (debate?.proposal) return renderDebated(state);
-  const times = new Set(listChosen(state).map((candidate) => describeTime(candidate, state)));
+  const time = state.result?.winner && describeMeetings(state.result.winner, state.config.question.timezone);
   return [
     h("h2.headline", { dir: "auto" }, record.headline),
     state.status !== "open" && h("p.count", { dir: "auto" }, record.count),
     renderForYou(for_you),
-    !state.isParticipant && [...times].map((time) => h("p", capitalise(time))),
+    !state.isParticipant && time && h("p", time),
   ];
 }
 
@@ -66,9 +66,8 @@ function describeAnswers({ status, debate, record, next_pass_at, participants })
  */
 export function renderOutcome(state) {
   const { record, result, status, debate, room_id: id } = state;
-  const chosen = listChosen(state);
   const action = state.actions.at(-1);
-  const isBooked = status === "closed" && chosen.some(isDated);
+  const isBooked = status === "closed" && result?.winner && getMeetings(result.winner).length > 0;
   /** @param {Api.RecordSection} section */
   const repeatsHeadline = ({ name, lines }) =>
     name === "decision" && lines.every((line) => record.headline.toLowerCase().includes(line.toLowerCase()));
@@ -77,7 +76,7 @@ export function renderOutcome(state) {
     debate?.proposal && h("p.count", describeAnswers(state)),
     isBooked && actions(button("Add to my calendar", saveEvent, { class: "primary" })),
     record.sections.filter((section) => OUTCOME.includes(section.name) && !repeatsHeadline(section)).map(renderSection),
-    result?.timeline.length > 0 && renderTimeline(state),
+    result?.winner && renderTimeline(state),
     action && h("p", tag(capitalise(action.status), "good"), " ", action.note),
     state.may_manage && actions(debate ? renderMediation(state) : renderRemedies(state), renderNextStep(state)),
   ];
@@ -93,17 +92,12 @@ export const hasRecord = ({ record }) => Boolean(record.count || record.text || 
 export function renderReasons(state) {
   const { record, room_id: id } = state;
   const proposal = state.debate?.proposal;
-  const { assumption } = state.understanding;
-  const mayReverse =
-    state.may_manage && Boolean(assumption) && record.written_by === "code" && Boolean(state.result?.winner);
-  const isStated = record.sections.some(({ lines }) => lines.includes(assumption));
   const saveRecord = () => download("/rooms/{id}/record.md", { id }, "decision.md");
   return [
     proposal?.explanation && renderMarkdown(proposal.explanation),
     record.written_by === "mediator" && h("small", "Written by the mediator, an AI, and checked by the twins."),
     record.sections.filter(({ name }) => REASONS.includes(name)).map(renderSection),
-    mayReverse && !isStated && h("p", h("small", assumption)),
-    actions(hasRecord(state) && quietButton("Download the record", saveRecord), mayReverse && renderReversal(state)),
+    actions(hasRecord(state) && quietButton("Download the record", saveRecord)),
   ];
 }
 
@@ -111,18 +105,6 @@ export function renderReasons(state) {
 function renderSection({ name, title, lines }) {
   const items = lines.map((line) => h("li", { dir: "auto" }, line));
   return h("div", { "data-section": name }, h("h3.kicker", title), h("ul", { "aria-label": title }, items));
-}
-
-/**
- * The winner's candidates. A "yes" stands for what it agrees to.
- * @param {Room} state
- */
-function listChosen({ result, issues }) {
-  const motions = issues.filter((issue) => issue.kind === "yes_no");
-  return (result?.winner?.choices ?? []).flatMap(({ issue, candidates }) => {
-    const subject = motions.find(({ name }) => name === issue)?.subject;
-    return candidates.map((candidate) => (candidate.id === "yes" && subject ? subject : candidate));
-  });
 }
 
 /**
@@ -144,6 +126,5 @@ function renderRemedies(state) {
   return [
     state.result.best_attended.map((alternative) => button(`Accept ${alternative.label}`, () => accept(alternative))),
     pending.includes("unused") && button("Decide without that part", confirm),
-    pending.includes("context") && button("It fits the project’s context", confirm),
   ];
 }

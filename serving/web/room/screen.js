@@ -38,11 +38,11 @@ export function renderBackLink({ isParticipant, is_guest, project }) {
 export function createScreen(first, remove) {
   const isAlone = first.participants.length === 1; // The organiser has come for the link.
   const expected = first.config.expected ?? Infinity;
-  const awaitsGuests = first.config.proposal.admits_guests && first.participants.length < expected;
+  const awaitsGuests = first.config.question.admits_guests && first.participants.length < expected;
   const ballot = createOwnBallot(first);
   const shared = createSharedParts(remove);
   const participation = createParticipation(isAlone || awaitsGuests);
-  const own = createPrivateParts(ballot.unfold);
+  const own = createPrivateParts();
   const nextSteps = createNextSteps();
   const position = createOwnPosition();
   const offers = createReleaseOffers();
@@ -146,7 +146,7 @@ function createSharedParts(remove) {
   };
   /** @param {Room} state */
   const update = (state) => {
-    const { status, result, understanding, record, grid, debate } = state;
+    const { status, result, understanding, record, poll, debate } = state;
     redraw(parts.status, state.fingerprint, () => renderStatus(state));
     redraw(parts.draft, [status, understanding], () => status === "draft" && renderDraft(state));
     redraw(
@@ -159,7 +159,7 @@ function createSharedParts(remove) {
     redraw(parts.response, answer, () => answer && renderResponse(state, state.me.uid, announceChange));
     const progress = [state.actions, state.closed_by, state.next_pass_at, state.waiting_for, isDebating(state)];
     redraw(parts.outcome, [record, result, debate, progress], () => renderOutcome(state));
-    redraw(parts.grid, [grid, status, result], () => grid && renderGrid(state));
+    redraw(parts.grid, [poll, status, result], () => poll && renderGrid(state));
     const terms = [status, state.may_reopen, state.closes_at, state.config, state.voted.length > 0];
     redraw(parts.controls, [terms, understanding, state.turnout, debate], () => renderControls(state));
     redraw(parts.cost, state.cost, () => {
@@ -171,11 +171,8 @@ function createSharedParts(remove) {
   return { ...parts, update };
 }
 
-/**
- * What the reader's twin has to say to them. It may need an LLM, so the room does not wait for it.
- * @param {Action} unfoldBallot
- */
-function createPrivateParts(unfoldBallot) {
+/** What the reader's twin has to say to them. It may need an LLM, so the room does not wait for it. */
+function createPrivateParts() {
   const parts = {
     conflicts: h(".stack"),
     questions: h(".stack"),
@@ -192,17 +189,15 @@ function createPrivateParts(unfoldBallot) {
     const render = (question) => renderQuestion(question, announceChange, state);
     const others = asked.filter(({ kind }) => ["private", "unknown", "limits"].includes(kind));
     const conflicts = asked.filter(({ kind }) => kind === "conflict");
-    redraw(parts.questions, [others, state.status, state.result?.id], () => others.map(render));
+    redraw(parts.questions, [others, state.status, state.result?.winner?.id], () => others.map(render));
     redraw(parts.conflicts, conflicts, () => conflicts.map(render));
-    const lacksMarks = state.response === "voted" && asked.some(({ kind }) => kind === "ballot");
-    if ((conflicts.length || lacksMarks) && state.status === "open") unfoldBallot();
   };
   /** @param {Room} state */
   const update = async (state) => {
     const { me, room_id: id } = state;
     const takesPart = state.isParticipant && isActive(state);
     redraw(parts.notices, [takesPart, state.rounds.length], () => takesPart && renderNotices(me, id));
-    const hasNewResult = state.result?.id !== current?.result?.id; // It can be agreed to during a count too.
+    const hasNewResult = state.result?.winner?.id !== current?.result?.winner?.id; // It can be agreed to during a count too.
     if (takesPart && state.phase !== "done" && !hasNewResult) return;
     current = state;
     if (!takesPart) return draw(state, []);

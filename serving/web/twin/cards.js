@@ -56,11 +56,11 @@ function renderComment(room, person, text) {
 export function renderGroupQuestion({ me, session, projects }, { project, room, question, options }, messageId) {
   if (room) return renderComment(room, me.uid, question);
   const groups = projects.filter(({ id, members }) => members.length > 1 && (!project || id === project));
-  const issues = options.length ? [{ name: "choice", options: options.map((label) => ({ label })) }] : [];
+  const lists = options.length ? [{ name: "choice", options }] : [];
   /** @param {string} group */
   const ask = async (group) => {
     const room = await post("/rooms", {
-      body: { project: group, question, issues, wait_for_people: true },
+      body: { project: group, question, lists, wait_for_people: true },
       headers: { "idempotency-key": path`${session}:${messageId}` }, // Another tap finds the same room.
     });
     navigate(path`#/rooms/${room.room_id}`);

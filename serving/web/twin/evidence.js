@@ -72,10 +72,10 @@ export function renderQuotes(me, evidence, visible = 3) {
 }
 
 /**
- * A twin's reason, how sure it is, and its evidence. A reason that only repeats a quote is shown as that quote.
- * @param {Session} me @param {{ explanation: string, certainty: string }} estimate @param {Api.Evidence[]} evidence
+ * A twin's reason and its evidence. A reason that only repeats a quote is shown as that quote.
+ * @param {Session} me @param {string} reason @param {Api.Evidence[]} evidence
  */
-export function renderReasoning(me, { explanation, certainty }, evidence) {
-  const isQuote = evidence.length > 0 && explanation.endsWith(`“${evidence[0].quote}”`);
-  return [!isQuote && explanation && h("p", explanation), h("small", certainty), renderQuotes(me, evidence, 1)];
+export function renderReasoning(me, reason, evidence) {
+  const isQuote = evidence.length > 0 && reason.endsWith(`“${evidence[0].quote}”`);
+  return [!isQuote && reason && h("p", reason), renderQuotes(me, evidence, 1)];
 }

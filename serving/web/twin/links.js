@@ -29,7 +29,7 @@ export function renderChangesQuestion({ text, parts, answers }, send) {
   return form(
     (data) => send({ answer: data.getAll("agreed").join(",") || keepAll }),
     h("p", text.split("\n")[0]),
-    parts.map(({ label, candidate }) => checkbox(label, { name: "agreed", value: candidate })),
+    parts.map((label, index) => checkbox(label, { name: "agreed", value: index + 1 })),
     h("small", "Tick the changes that you agree to. The other entries stay as they are."),
     submitButton("Save"),
   );
