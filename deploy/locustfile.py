@@ -63,8 +63,8 @@ class ParleyUser(HttpUser):
         """Open a room for the group and wait for its result."""
         people = list(self.group)
         self.client.put(f"/projects/{self.uid}", json={"title": "Lunch", "members": people}, name="/projects/{id}")
-        issues = [{"name": "dish", "options": [{"id": dish, "label": dish} for dish in DISHES]}]
-        body = {"project": self.uid, "question": "What do we eat?", "participants": people, "issues": issues}
+        lists = [{"name": "dish", "options": DISHES}]
+        body = {"project": self.uid, "question": "What do we eat?", "participants": people, "lists": lists}
         with self.measure("room until result"):
             room = self.client.post("/rooms", json=body).json()["room_id"]
             assert self.poll("/rooms/{id}/details", room, "result")["result"]["winner"], "nothing was decided"

@@ -6,18 +6,18 @@ from textwrap import shorten
 from zoneinfo import ZoneInfo
 
 from actors.chat.workspace import OfferComment, OfferGroupQuestion, ParticipantReport, Recommend, ToolResult, ToolTarget
-from negotiation.poll.personal import describe_work
 from negotiation.view import RoomState, RoomView
 from parley.chat import Answer, GroupQuestion, OptionCard, PageLink, PickList
 from parley.errors import RequestError
 from parley.identity import derive_event_id, room_address, twin_address
+from parley.options import Facts
 from parley.records import Evidence
 from parley.rooms.outcomes import Question
 from parley.text.quotation import join_sentences
 from serving.api.conflicts import report_conflicts
 from serving.api.notifications import NotificationOut, load_inbox
 from serving.api.people import get_person
-from serving.api.privacy import OwnRating, list_own_ratings
+from serving.api.privacy import OwnVerdict, list_own_verdicts
 from serving.api.projects import ProjectSummary, list_projects
 from serving.api.questions import list_questions
 from serving.api.recommendations import ChoiceIn, Recommendation, RecommendationIn, choose, recommend
@@ -40,7 +40,7 @@ _RESPONSES = {
     "agreed": "You have agreed to this proposal yourself.",
     "objected": "You have objected to this proposal yourself.",
     "voted": "You have voted yourself.",
-    "accepted": "You have accepted your twin's ballot.",
+    "accepted": "You have accepted your twin's marks.",
     "delegated": "You have left it to your twin.",
 }
 _VERDICTS = {
@@ -74,7 +74,7 @@ class ChatWorkspace:
         return projects + [_describe_target(room, timezone) for room in await self._list_recent(person)]
 
     async def report_room(self, person: str, room: str | None) -> ParticipantReport:
-        """Report a room's record and messages as the person may read them, and their ballot with its reasons.
+        """Report a room's record and messages as the person may read them, and their verdicts with the reasons.
 
         By default it is their newest room with a result. Raises RequestError (404) if they may read no such room.
         """
@@ -82,21 +82,18 @@ class ChatWorkspace:
         state = view.build_state()
         listed = await load_listed_room(self._journal, state.room_id)
 
-        ballot = view.own.find_counted_ballot()
-        labels = view.label_options()
-        ratings = ballot.ratings if ballot else ()
-        options = {labels[rating.option]: rating for rating in ratings if rating.option in labels}
-
         warning = await self._warn_if_superseded(listed)
         record = _cite_room(_write_record(state, warning), listed)
-        twins_ratings = await list_own_ratings(self._services, self._act_as(person), person, view)
-        reasons = [_cite_reason(rating, listed) for rating in twins_ratings if rating.explanation]
+        verdicts = await list_own_verdicts(self._services, self._act_as(person), person, view)
+        reasons = [_cite_reason(verdict, listed) for verdict in verdicts if verdict.reason]
+        judged = view.own.list_verdicts() if state.poll else []
+        marks = view.own.list_marks()
         own = state.debate.you if state.debate else None
         return ParticipantReport(
             replace(record, quoted_rooms={state.room_id: view.version}),
-            view.own.split_by_issue(options),
-            voted_in_person=person in state.people.voted or (ballot is not None and ballot.own),
-            words=[*reasons[:_MAX_REASONS], *(_cite_room(text, listed) for text in _list_words(state))],
+            verdicts={option.label: verdict for option, verdict in judged},
+            marks={option.label: marks[option.id] for option, _ in judged if option.id in marks},
+            words=[*reasons[:_MAX_REASONS], *(_cite_room(text, listed) for text in _list_words(state, person))],
             verdict=f"{_RESPONSES[own.response]} {_VERDICTS[own.twin]}" if own else "",
             against=own.evidence if own else (),
         )
@@ -140,7 +137,8 @@ class ChatWorkspace:
         for room in await self._list_current(person):
             if len(results) == _MAX_ADOPTED_TEXTS:
                 break
-            if room.summary.status == "closed" and room.closings[-1].resolution and await self._still_holds(room):
+            is_adopted = room.summary.status == "closed" and room.summary.has_debate and room.closings[-1].adopted
+            if is_adopted and await self._still_holds(room):
                 record = (await self._load_room(person, room.asked.room)).build_record()
                 day = room.closings[-1].at.astimezone(zone).date()
                 heading = f"Adopted for “{room.title}” on {day}, perhaps with steps for you:"
@@ -148,7 +146,7 @@ class ChatWorkspace:
         return results
 
     async def report_conflicts(self, person: str, entries: Collection[str]) -> Sequence[ToolResult]:
-        """Describe the decisions and votes that conflict with the entries with these IDs, newest room first.
+        """Describe the decisions that conflict with the entries with these IDs, newest room first.
 
         The person then counts as notified of them.
         """
@@ -173,7 +171,7 @@ class ChatWorkspace:
         # Each line cites the stored recommendation, so that the answer is erased with it.
         event_id = derive_event_id(twin_address(person), f"recommendation:{ranking.id}")
         stored = Evidence(id=str(event_id), source="profile", quote=f"Advice: {tool.question}", whose="record")
-        possible = [advice for advice in ranking.recommendations if advice.status != "violated"]
+        possible = [advice for advice in ranking.recommendations if advice.status != "vetoed"]
         picks = PickList(
             action="choose",
             keys=tuple(f"{ranking.id}:{advice.option}" for advice in possible),
@@ -181,7 +179,7 @@ class ChatWorkspace:
             cards=tuple(_build_card(advice, ranking.recommended) for advice in possible),
         )
 
-        results = [ToolResult(f"{ranking.summary} {ranking.assumption}".strip(), (stored,))]
+        results = [ToolResult(ranking.summary, (stored,))]
         results += [ToolResult(f"\n{advice.summary}", (*advice.evidence, stored)) for advice in ranking.recommendations]
         if possible:
             question = "\n".join(["\nWhich do you take?", *picks.lines])
@@ -298,10 +296,10 @@ def _build_card(advice: Recommendation, recommended: str | None) -> OptionCard:
     return OptionCard(
         label=advice.option,
         is_recommended=advice.option == recommended,
-        score=None if advice.basis == "unknown" else advice.score,
-        proposal=advice.proposal,
+        score=advice.rating,
+        proposal=advice.details,
         explanation=advice.explanation,
-        to_check=tuple(advice.unknowns) if advice.status == "unknown" else (),
+        to_check=tuple(advice.obstacles),
         replaces=advice.summary,
     )
 
@@ -340,12 +338,13 @@ def _describe_tasks(room: ListedRoom, person: str, timezone: str) -> str:
         return ""
     closing = room.closings[-1]
     winner = closing.winner
-    if winner is None or not any((task.name, person) in winner.parts for task in closing.question.tasks):
+    tasks = tuple(task for task in winner.facts.tasks if task.owner == person) if winner else ()
+    if not tasks:
         return ""
 
     caveat = ", which is not firm yet" if closing.provisional or closing.is_best_guess else ""
-    work = describe_work(closing.question, winner, person, ZoneInfo(timezone))
-    return f"From the decision on “{room.title}”{caveat}: {' '.join(work)}"
+    work = Facts(tasks=tasks).describe(lambda _: "you", ZoneInfo(timezone))
+    return f"From the decision on “{room.title}”{caveat}: {'; '.join(work)}"
 
 
 def _write_record(state: RoomState, warning: str) -> str:
@@ -365,13 +364,14 @@ def _write_record(state: RoomState, warning: str) -> str:
     return "\n".join(lines)
 
 
-def _cite_reason(rating: OwnRating, room: ListedRoom) -> ToolResult:
-    """Say how the twin rated a candidate and why, whatever its person has voted since."""
-    text = f"As your twin, I gave “{rating.label}” {rating.score:.2g} of 5. {rating.explanation} {rating.certainty}"
-    return _cite_room(text, room, *(reason.evidence for reason in rating.reasons))
+def _cite_reason(verdict: OwnVerdict, room: ListedRoom) -> ToolResult:
+    """Say how the twin rated an option and why, whatever its person has voted since."""
+    rating = "no rating" if verdict.rating is None else f"{verdict.rating:.2g} of 5"
+    text = f"As your twin, I gave “{verdict.label}” {rating}. {verdict.reason}"
+    return _cite_room(text, room, *(reason.evidence for reason in (*verdict.limits, *verdict.evidence)))
 
 
-def _list_words(state: RoomState) -> Iterator[str]:
+def _list_words(state: RoomState, person: str) -> Iterator[str]:
     """Yield the person's response, private questions and note, and then the room's messages, newest first.
 
     The most important come first, because what does not fit into a prompt is cut from the end.
@@ -379,7 +379,7 @@ def _list_words(state: RoomState) -> Iterator[str]:
     if state.debate and state.debate.you:
         for question in state.debate.you.questions:
             yield f"You are asked in private, and can answer in the room: {question.describe()}"
-    elif state.you.ballot:
+    elif person in state.people.participants:
         yield _RESPONSES[state.you.response]
     if state.you.debate and state.you.debate.note:
         yield f"Your confidential note to the mediator: {state.you.debate.note}"
@@ -408,7 +408,7 @@ def _describe_target(room: ListedRoom, timezone: str) -> ToolTarget:
         "in project": room.asked.project,
         "asked": f"{room.asked.asked_at.astimezone(ZoneInfo(timezone)):%Y-%m-%d}",
         "title": room.title,
-        "question": shorten(room.asked.question, 300),
+        "question": shorten(room.asked.text, 300),
         "options": list(room.summary.options),
         "status": room.summary.status,
     }
@@ -425,7 +425,7 @@ def _cite_room(text: str, room: ListedRoom, *more: Evidence) -> ToolResult:
 
     It cites the latest result, or else the opening, so that erasing or redacting the room erases the answer.
     """
-    question = room.asked.question
+    question = room.asked.text
     evidence = Evidence(
         id=room.evidence_id, source="result", quote=f"Room: {question}", whose="record", valid_from=room.evidence_at
     )

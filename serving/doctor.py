@@ -213,14 +213,13 @@ def _list_tests(settings: Settings) -> dict[str, AbilityTest]:
     """Return the tests of an LLM's abilities by name: its context length, and one for each main job."""
     # These imports are slow, and only a configured LLM needs them.
     from actors.chat.job import ANSWER
-    from actors.checking import CHECK_PROPOSAL
-    from actors.matching.job import MATCH
+    from actors.judging.llm import JUDGE
     from ingestion.extraction.job import EXTRACT
     from negotiation.debate.mediator_llm import PROPOSE
     from negotiation.shared.parsing.job import PARSE
 
     context = partial(check_context, tokens=settings.model.evidence_tokens + _CHAT_PROMPT_TOKENS)
-    jobs = (EXTRACT, MATCH, CHECK_PROPOSAL, PARSE, PROPOSE, ANSWER)
+    jobs = (EXTRACT, JUDGE, PARSE, PROPOSE, ANSWER)
     return {"context length": context, **{job.name: job.test for job in jobs if job.test}}
 
 

@@ -6,7 +6,8 @@ Nothing else knows both. `offline` is imported inside the branches that need it,
 from actors.chat.interface import AnswerGenerator
 from actors.chat.job import LlmAnswerer
 from actors.jobs import LlmTwinJobs, TwinJobs
-from actors.matching.job import LlmMatcher
+from actors.judging.llm import LlmMatcher
+from actors.judging.request import OptionMatcher
 from ingestion.extraction.job import LlmExtractor
 from negotiation.debate.mediator import Mediator
 from negotiation.debate.mediator_llm import LlmMediator
@@ -14,7 +15,6 @@ from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest, Q
 from negotiation.shared.parsing.job import LlmParser
 from parley.ports import ChatModel, Embedder
 from parley.profile.extraction import PreferenceExtractor
-from parley.profile.matching import OptionMatcher
 from parley.settings.groups import EVIDENCE_TOKENS
 
 
@@ -28,7 +28,7 @@ def build_extractor(model: ChatModel | None) -> PreferenceExtractor:
 
 
 def build_parser(model: ChatModel | None) -> QuestionParser:
-    """Return what turns a question into issues."""
+    """Return what turns a question into lists of options."""
     if model:
         return LlmParser(model)
     from offline.questions.parser import OfflineQuestionParser
@@ -37,7 +37,7 @@ def build_parser(model: ChatModel | None) -> QuestionParser:
 
 
 def build_matcher(model: ChatModel | None) -> OptionMatcher:
-    """Return what rates options for a person, and checks them against their hard limits."""
+    """Return what gives a person's verdicts on options."""
     if model:
         return LlmMatcher(model)
     from offline.matching.matcher import OfflineMatcher

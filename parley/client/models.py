@@ -97,36 +97,6 @@ class Allergy(Model):
     allergen: str
 
 
-class AssignedTask(Model):
-    """Work that its `owner` does once, within its `days`."""
-
-    label: str
-    owner: str
-    hours: float | None = None
-    days: parley.schedule.Period | None = None
-
-
-class AssignmentIssue(Model):
-    """A task, which is its `subject`. Its candidates have the IDs and names of those who may do it.
-
-    Attributes:     hours: The effort of the task, if known.     period: The days on which it may be done. With
-    one, the result has dates.     due: The last day for it, if that is earlier.     after: The names of the
-    tasks that must be finished before it starts.     not_same_person: The names of the tasks that somebody else
-    must do.
-    """
-
-    name: str
-    candidates: list[parley.options.Candidate] = Field(default_factory=list)
-    goal: Literal["take", "give_up"] = "take"
-    subject: parley.options.Candidate
-    kind: Literal["assignment"] = "assignment"
-    hours: float | None = None
-    period: parley.schedule.Period | None = None
-    due: date | None = None
-    after: list[str] = Field(default_factory=list)
-    not_same_person: list[str] = Field(default_factory=list)
-
-
 class AuthSettingsOut(Model):
     """How to sign in to this server."""
 
@@ -168,26 +138,27 @@ class Availability(Model):
 
 
 class BallotRow(Model):
-    """One thing to answer."""
+    """One option for a person to mark. Nobody else sees it."""
 
-    option: parley.options.Candidate
+    option: parley.options.Option
+    fact_lines: list[str]
     answer: Literal["yes", "if_need_be", "no"] | None
     """What the person answered."""
     suggested: Literal["yes", "if_need_be", "no"] | None
     """What their twin would answer, if it knows."""
-    in_doubt: bool = False
-    """It may conflict with one of their hard limits, so `no` is a veto."""
-    ruled_out: bool = False
+    in_doubt: bool
+    """It may break one of their hard limits, so `no` is a veto."""
+    ruled_out: bool
     """It is not possible for somebody, so it cannot win."""
 
 
 class BallotSection(Model):
-    """The rows of one issue. A task and a yes/no question have a single row."""
+    """The rows of one list."""
 
-    issue: str
-    kind: Literal["choice", "subset", "day", "assignment", "yes_no"]
+    name: str
+    kind: Literal["choice", "times", "tasks"]
+    takes_ideas: bool
     rows: list[BallotRow]
-    accepts_ideas: bool
 
 
 class BotCode(Model):
@@ -207,7 +178,7 @@ class Brief(Model):
     """Those that stand. Of many, the most relevant."""
     decisions_left_out: int | None
     """Null if the decision log could not be read."""
-    open_questions: list[OpenProposal]
+    open_questions: list[OpenQuestion]
     agreements: list[BriefPoint]
     differences: list[BriefPoint]
     members: list[MemberBrief]
@@ -352,17 +323,6 @@ class ChatSessionPreview(Model):
     at: datetime
 
 
-class ChoiceIssue(Model):
-    """One of several candidates, such as the restaurant."""
-
-    name: str
-    candidates: list[parley.options.Candidate] = Field(default_factory=list)
-    goal: Literal["take", "give_up"] = "take"
-    budget: float | None = None
-    occasion: parley.schedule.Interval | parley.schedule.Recurrence | None = None
-    kind: Literal["choice"] = "choice"
-
-
 class ChoiceOut(Model):
     """A recorded choice. `matched` is true if it was the twin's top recommendation."""
 
@@ -505,18 +465,6 @@ class CorrectionOut(Model):
     """With decisions or own votes. Show them: they count as told."""
 
 
-class DatedTask(Model):
-    """A task that `person` does from `start` to `end`, both included, once the tasks in `after` are finished."""
-
-    task: str
-    person: str
-    name: str
-    hours: float | None
-    start: date
-    end: date
-    after: list[str]
-
-
 class DeadLetterOut(Model):
     """A job that failed permanently. POST /dead-letters/redrive queues it again."""
 
@@ -535,7 +483,7 @@ class DecisionRecord(Model):
     """What a room decided and why. It holds nothing that only its reader may know.
 
     Attributes:     byline: The date and the participants.     headline: The result and how firm it is, or what
-    leads.     count: One line on the ballots, if any.     sections: Those of a poll, in plain text.     text:
+    leads.     count: One line on who took part, if any.     sections: Those of a poll, in plain text.     text:
     That of a debate, in Markdown.
     """
 
@@ -586,13 +534,6 @@ class DisclosureOut(Model):
     """What the mediator may be told in confidence."""
     kept: list[parley.rooms.debate.Source]
     """What nobody hears there, worded as it would be for an audience."""
-
-
-class Dish(Model):
-    """A dish of the menu, with the allergens and meats that it `contains`, in English."""
-
-    label: str
-    contains: list[str] = Field(default_factory=list)
 
 
 class EmailSettingsOut(Model):
@@ -718,25 +659,8 @@ class Excerpt(Model):
     after: str
 
 
-class Expense(Model):
-    """What people pay themselves. `people` is empty for everybody."""
-
-    label: str
-    price: parley.attributes.Price
-    people: list[str] = Field(default_factory=list)
-
-
-class Facts(Model):
-    """All that code knows of a proposal. Whatever is missing here is for the twins' LLM to judge."""
-
-    meetings: list[Meeting] = Field(default_factory=list)
-    costs: list[Expense] = Field(default_factory=list)
-    dishes: list[Dish] = Field(default_factory=list)
-    tasks: list[AssignedTask] = Field(default_factory=list)
-
-
 class Faithfulness(Model):
-    """How well a twin's ballots and recommendations match its person's latest 200 decisions. Null means no data."""
+    """How well a twin's verdicts and recommendations match its person's latest 200 decisions. Null means no data."""
 
     decisions: int
     top1: float | None
@@ -856,26 +780,10 @@ class GoogleConsentOut(Model):
 
 
 class GridCell(Model):
-    """One person's `score` (0 to 5), and the `answer` of the ballot that it stands for, if any."""
+    """One person's own `rating` (0 to 5), and the `answer` that it stands for, if any."""
 
-    score: float
+    rating: float
     answer: Literal["yes", "if_need_be", "no"] | None
-
-
-class GridRow(Model):
-    """One row of the ballot, with its `votes` by person ID.
-
-    If it is `ruled_out`, it is not possible for somebody, who is not named.
-    """
-
-    issue: str
-    option: str
-    label: str
-    votes: dict[str, GridCell]
-    yes: int
-    if_need_be: int
-    no: int
-    ruled_out: bool
 
 
 class Health(Model):
@@ -993,8 +901,6 @@ class InvitationOut(Model):
     """The one that the other fields describe."""
     status: Literal["draft", "open", "closed", "cancelled"] | None = None
     mode: Literal["debate", "poll"] | None = None
-    version: int | None = None
-    """The ballot's. Send it with the vote."""
     question: str | None = None
     timezone: str | None = None
     turnout: parley.rooms.outcomes.Turnout | None = None
@@ -1014,32 +920,6 @@ class InvitedRoom(Model):
     title: str
     question: str
     progress: Literal["invited", "waiting", "joined", "answered"]
-
-
-class IssueRequest(Model):
-    """One thing to decide, such as the day or the venue. Fields that its kind does not have are ignored."""
-
-    name: str
-    kind: Literal["choice", "subset", "day", "assignment", "yes_no"] | None = None
-    """If omitted, inferred from the name and the options."""
-    options: list[OptionRequest] = Field(default_factory=list)
-    """If there are none, the twins propose some."""
-    goal: Literal["take", "give_up"] | None = None
-    """`give_up` if the winner is to be dropped or cancelled."""
-    hours: float | None = None
-    """For a task: how long it takes."""
-    period: parley.schedule.Period | None = None
-    """For a task: when it may be done, if not in the whole period."""
-    due: date | None = None
-    """For a task: the last day for it."""
-    after: list[str] = Field(default_factory=list)
-    """For a task: the names of those that must be finished first."""
-    not_same_person: list[str] = Field(default_factory=list)
-    """For a task: the names of those that somebody else must do."""
-    seats: int | None = None
-    """For a subset: how many items to select."""
-    personal: bool = False
-    """For a subset: each person may skip an item, so contested items become optional."""
 
 
 class JobsOut(Model):
@@ -1118,6 +998,20 @@ class LinkOut(Model):
     """Somebody was removed or declined, so each new seat needs approval."""
 
 
+class ListRequest(Model):
+    """One thing to decide, such as the day or the venue. What is left out is read from it and from the question."""
+
+    name: str
+    kind: Literal["choice", "times", "tasks"] | None = None
+    """`times` has nothing but days or hours. All of a list of `tasks` are shared out."""
+    options: list[str | OptionRequest] = Field(default_factory=list)
+    """If there are none, the room finds some."""
+    picks: int | None = None
+    """How many of the best options it takes."""
+    takes_ideas: bool | None = None
+    """Whether twins and people may add options."""
+
+
 class LlmIn(Model):
     """A chat model."""
 
@@ -1188,20 +1082,6 @@ class Manner(Model):
     length: float = 0.0
     formality: float = 0.0
     greeting: float = 0.0
-
-
-class Meeting(Model):
-    """Hours that people must attend, from `start` until `end`.
-
-    Attributes:     repeats: An RFC 5545 rule, such as `FREQ=WEEKLY;BYDAY=TU`, if this is the first of a series.
-    people: Who must attend. Empty for everybody.
-    """
-
-    label: str
-    start: datetime
-    end: datetime
-    repeats: str = ""
-    people: list[str] = Field(default_factory=list)
 
 
 class MemberBrief(Model):
@@ -1308,7 +1188,7 @@ class Offer(Model):
     subject: str | None = None
 
 
-class OpenProposal(Model):
+class OpenQuestion(Model):
     """The question of an open room."""
 
     proposal_id: str
@@ -1333,27 +1213,12 @@ class Opinion(Model):
 
 
 class OptionRequest(Model):
-    """One possible answer to an issue."""
+    """One option of a list."""
 
-    id: str | None = None
-    """Defaults to the label in lower case."""
-    label: str
-    start: datetime | None = None
-    end: datetime | None = None
-    facts: list[str] = Field(default_factory=list)
-    fallback: bool = False
-    """A second choice, all else being equal."""
-    attributes: parley.attributes.OptionAttributes | None = None
-    """Takes precedence over the label and the facts."""
-
-
-class OptionTotal(Model):
-    """All ballots on one option. `mean_score` (0 to 5) is rounded to `step`, or None if it reveals one."""
-
-    option: str
-    ruled_out: bool
-    mean_score: float | None
-    step: float
+    text: str
+    """A label on one line, such as `Lotus`. Further lines may give details."""
+    facts: parley.options.Facts | None = None
+    """Each kind of facts that is given, even as an empty list, replaces what is read from the text."""
 
 
 class OwnAnswer(Model):
@@ -1379,15 +1244,11 @@ class OwnBallot(Model):
     """One person's ballot. Nobody else can read it."""
 
     sections: list[BallotSection]
-    version: int
-    """How often the options have been edited. Send it back with the vote."""
     secret: bool
     notice: str
     """Who will see the vote. Always show it."""
-    ratings: list[OwnRating] | None = None
-    """With `reasons`: the twin's score for each candidate."""
-    vetoes: list[OwnVeto] | None = None
-    """With `reasons`: the person's vetoes in the latest result."""
+    verdicts: list[OwnVerdict] | None = None
+    """With `reasons`: the twin's, also in a debate."""
 
 
 class OwnPart(Model):
@@ -1401,26 +1262,8 @@ class OwnPart(Model):
     note: str
 
 
-class OwnRating(Model):
-    """A twin's score for one candidate, with the reasons."""
-
-    issue: str
-    candidate: str
-    label: str
-    score: float
-    """From 0 to 5; 2.5 is no opinion."""
-    basis: Literal["stated", "inferred", "unknown"]
-    confidence: float
-    certainty: str
-    """`basis` and `confidence` in plain words."""
-    explanation: str
-    """The twin's reason. Forgetting or an erasure empties it until the next count."""
-    status: Literal["met", "violated", "unknown"]
-    reasons: list[OwnReason]
-
-
 class OwnReason(Model):
-    """One piece of evidence behind a score."""
+    """One piece of evidence behind a verdict."""
 
     description: str
     """The profile entry in words; empty for a passage or an appointment."""
@@ -1446,12 +1289,21 @@ class OwnReport(Model):
     ballot: ReportedBallot | None
 
 
-class OwnVeto(Model):
-    """One of your vetoes. Nobody else learns whose it is. `evidence` is null if you vetoed in person."""
+class OwnVerdict(Model):
+    """A twin's verdict on one option, with its reasons. Nobody else learns whose veto it is."""
 
     option: str
+    """Its ID."""
     label: str
-    evidence: parley.records.Evidence | None
+    rating: float | None
+    """From 0 to 5. Null if the twin knows nothing that bears on it."""
+    status: Literal["possible", "in_doubt", "vetoed"]
+    reason: str
+    """The twin's. Forgetting or an erasure empties it until the next count."""
+    evidence: list[OwnReason]
+    """What speaks for or against it."""
+    limits: list[OwnReason]
+    """The limits and appointments that it breaks, or may."""
 
 
 class PeriodEstimate(Model):
@@ -1526,6 +1378,47 @@ class Planner(Model):
     """`planner_id` in the planner's own GET /me"""
     admitted_by: str | None
     """The admission ends when this member leaves. Null for the owner."""
+
+
+class PollList(Model):
+    """One list, with the options that twins, people and code have added."""
+
+    name: str
+    kind: Literal["choice", "times", "tasks"]
+    picks: int
+    takes_ideas: bool
+    outcome: (
+        Literal[
+            "decided",
+            "tied",
+            "no_opinion",
+            "no_options",
+            "all_vetoed",
+            "none_acceptable",
+            "no_quorum",
+            "incomplete",
+            "failed",
+            "cancelled",
+        ]
+        | None
+    )
+    """Null before the first count, and while a secret poll is open."""
+    rows: list[PollRow]
+
+
+class PollRow(Model):
+    """One option, and how it fares."""
+
+    option: parley.options.Option
+    fact_lines: list[str]
+    """Its facts in words, with times in your zone."""
+    is_picked: bool
+    set_aside: Literal["vetoed", "past", "budget", "refused"] | None
+    """Why it cannot win. Nobody is named."""
+    marks: dict[str, GridCell]
+    """Those made by hand, unless they are secret."""
+    mean_rating: float | None
+    """Rounded. Null if it would reveal a twin's verdict."""
 
 
 class Preference(Model):
@@ -1819,7 +1712,7 @@ class ProjectionLag(Model):
 
 
 class ProposalStatus(Model):
-    """A proposal's outcome and visible votes at one point in time."""
+    """A question's outcome and visible votes at one point in time."""
 
     proposal_id: str
     room_id: str
@@ -1832,14 +1725,6 @@ class ProposalStatus(Model):
     winner: str | None
 
 
-class PublicAbsence(Model):
-    """A twin's failure to cast a ballot."""
-
-    person: str
-    code: Literal["INGESTION_ERROR", "NER_ERROR", "RETRIEVAL_ERROR", "LLM_ERROR", "VOTE_ERROR", "SYNC_ERROR"]
-    reason: str
-
-
 class PublicAttendance(Model):
     """An option that is possible without those who `cannot_come`. If it `misses_others`, they are not named."""
 
@@ -1849,18 +1734,10 @@ class PublicAttendance(Model):
     misses_others: bool
 
 
-class PublicBallot(Model):
-    """The reader's ballot as it was counted. An `own` ballot includes their own vote or answer."""
-
-    person: str
-    ratings: list[PublicRating]
-    own: bool
-
-
 class PublicConfig(Model):
     """The terms with which a room was opened, and what the server added to them."""
 
-    proposal: PublicProposal
+    question: PublicQuestion
     title: str
     names: dict[str, str]
     opened_by: str | None
@@ -1890,7 +1767,7 @@ class PublicDebate(Model):
     notice: str
     """Why there is no proposal, or why it is not firm. Otherwise empty."""
     has_failed: bool
-    """No proposal came about. The organiser can try again, or hold a poll."""
+    """No proposal came about. The organiser can try again."""
     is_under_review: bool
     """It is a plan that has yet to be put to the people."""
     impossible: list[ImpossibleLine]
@@ -1899,24 +1776,6 @@ class PublicDebate(Model):
     """How many have agreed in person. Their names would show whose veto it is."""
     you: OwnAnswer | None
     """Null unless you take part."""
-
-
-class PublicIneligible(Model):
-    """A candidate of `issue` that cannot win, or a whole option if that is empty."""
-
-    issue: str
-    id: str
-    label: str
-    reason: Literal["past", "refused"]
-
-
-class PublicMember(Model):
-    """The result for one item of a `subset` issue. An `optional` one is offered to those who want it."""
-
-    issue: str
-    id: str
-    label: str
-    status: Literal["in", "optional", "out"]
 
 
 class PublicMessage(Model):
@@ -1943,18 +1802,33 @@ class PublicMessage(Model):
 class PublicPendingCheck(Model):
     """Why a result is provisional. A doubt has no `person`, unless that is the reader."""
 
-    kind: Literal["limit", "import", "absent", "unrated", "unused", "context", "unread"]
+    kind: Literal["limit", "absent", "unused", "unread"]
     person: str | None
 
 
-class PublicProposal(Model):
+class PublicPoll(Model):
+    """Where a poll stands. `present` of the `quorum` took part; `seed` and `config_hash` repeat any random draw."""
+
+    lists: list[PollList]
+    voters: list[str]
+    """Whose marks you see."""
+    rule: str
+    quorum: int
+    present: int | None
+    seed: int
+    config_hash: str
+
+
+class PublicQuestion(Model):
     """The question as it was asked. `names` and the opener's limits on `hours` are by person ID."""
 
     id: str
     room: str
     project: str
-    question: str
-    issues: list[ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue]
+    text: str
+    lists: list[parley.options.OptionList]
+    period: parley.schedule.Period | None
+    budget: parley.attributes.Price | None
     participants: list[str]
     optional: list[str]
     asked_at: datetime
@@ -1967,35 +1841,23 @@ class PublicProposal(Model):
     admits_guests: bool
 
 
-class PublicRating(Model):
-    """The reader's `score` (0 to 5, neutral at 2.5) for an option, which may violate the `unknown_limits`."""
-
-    option: str
-    score: float
-    confidence: float
-    basis: Literal["stated", "inferred", "unknown"]
-    evidence: list[str]
-    veto: PublicVeto | None
-    unknown_limits: list[str]
-
-
 class PublicResult(Model):
     """The result of one round, as typed values. The record has it in words.
 
-    Attributes:     id: It identifies the winner, with the dates of its tasks. None without a winner.
-    provisional: The winner may be impossible for somebody. `pending` says why, and never whose doubt it is.
-    best_guess: Plausible errors in the twins' guesses would change the winner.     questions: What the round
-    asked the reader.     ruled_out: The labels of what is not possible for somebody.     best_attended: If no
-    time suits everybody, what the organiser may accept. The winner is then `accepted`.
+    Attributes:     winner: All that is adopted, as one option. A debate has none until it closes.     adopted:
+    Its parts: in a poll, what each list picks, and each task with its owner.     provisional: The winner may be
+    impossible for somebody. `pending` says why, and never whose doubt it is.     best_guess: Unknown ratings
+    could change the winner.     questions: What the round asked the reader.     ruled_out: The labels of a
+    poll's options that are not possible for somebody.     best_attended: If no time suits everybody, what the
+    organiser may accept.
     """
 
     round: int
     outcome: Literal[
         "decided",
-        "decided_by_few",
         "tied",
         "no_opinion",
-        "no_candidates",
+        "no_options",
         "all_vetoed",
         "none_acceptable",
         "no_quorum",
@@ -2004,40 +1866,15 @@ class PublicResult(Model):
         "cancelled",
     ]
     winner: parley.options.Option | None
-    tally: PublicTally
-    id: str | None
+    adopted: list[parley.options.Option]
     turnout: parley.rooms.outcomes.Turnout | None
     provisional: bool
     best_guess: bool
     pending: list[PublicPendingCheck]
     llm_failure: Literal["unavailable", "failed"] | None
     questions: list[parley.rooms.outcomes.Question]
-    members: list[PublicMember]
     ruled_out: list[str]
-    ineligible: list[PublicIneligible]
     best_attended: list[PublicAttendance]
-    accepted: PublicAttendance | None
-    context: list[parley.context.ContextCheck]
-    tasks: list[TaskShare]
-    timeline: list[DatedTask]
-
-
-class PublicTally(Model):
-    """How the count was made: from `present` ballots, of which `quorum` are required."""
-
-    rule: str
-    absences: list[PublicAbsence]
-    quorum: int
-    present: int
-    seed: int
-    config_hash: str
-
-
-class PublicVeto(Model):
-    """Why the reader cannot accept an option."""
-
-    kind: Literal["dealbreaker", "calendar"]
-    evidence_id: str
 
 
 class RatingOut(Model):
@@ -2068,33 +1905,23 @@ class ReadingEstimate(Model):
 
 
 class Recommendation(Model):
-    """One option, with its score and the evidence for it."""
+    """One option, with the twin's verdict and the evidence for it."""
 
     option: str
+    """Its label."""
     summary: str
-    """The option, its score and its reasons in one line, as the chat gives them."""
-    proposal: str
-    """What to do, if the twin proposed the option and its label does not say all."""
+    """The option, its rating and its reasons in one line, as the chat gives them."""
+    details: str
+    """What to do, if the twin suggested the option and its label does not say all."""
     explanation: str
     """Why, in the LLM's words or the person's own. Empty if nothing is known."""
-    basis: Literal["stated", "inferred", "unknown"]
-    certainty: str
-    """`basis` and `confidence` in plain words."""
-    score: float
-    """2.5 means no opinion, and 0 ruled out."""
-    confidence: float
-    """The probability that the person is on the same side of 2.5."""
-    reasons: list[str]
+    rating: float | None
+    """From 0 to 5. Null if the twin knows nothing that bears on it."""
+    status: Literal["possible", "in_doubt", "vetoed"]
+    """The project's budget can rule it out too."""
+    obstacles: list[str]
+    """The limits, appointments and budgets that rule it out, or may."""
     evidence: list[parley.records.Evidence]
-    unknowns: list[str]
-    predicted: bool = False
-    """Whether it is an LLM's guess from general knowledge."""
-    status: Literal["met", "violated", "unknown"] = "met"
-    """The worst status in `checks` and `context`."""
-    checks: list[parley.attributes.LimitCheck] = Field(default_factory=list)
-    """One per hard limit and conflicting appointment."""
-    context: list[parley.context.ContextCheck] = Field(default_factory=list)
-    """The project context that bears on the option."""
 
 
 class RecommendationsOut(Model):
@@ -2109,10 +1936,7 @@ class RecommendationsOut(Model):
     needs_rating: bool
     """The twin does not know. Send `ratings` as the person's choice."""
     recommendations: list[Recommendation]
-    """By score. Show a winner only if it is `recommended`."""
-    goal: Literal["take", "give_up"] = "take"
-    assumption: str = ""
-    """What coming first means, if in doubt. Set `goal` to reverse it."""
+    """By rating. Show a winner only if it is `recommended`."""
     importing: bool = False
     """Whether some of the person's text was still waiting to be read."""
     group_question: parley.chat.GroupQuestion | None = None
@@ -2125,7 +1949,7 @@ class ReconciliationReport(Model):
     person: str
     at: datetime
     mem0: ProjectionCounts
-    index: ProjectionCounts | None = None
+    index: ProjectionCounts
     graph: ProjectionCounts
     consistent: bool
 
@@ -2175,7 +1999,8 @@ class ReportedBallot(Model):
     options: list[ReportedOption]
     notice: str
     """Who will see the vote. Always show it."""
-    version: int
+    id: str
+    """It changes with the options."""
 
 
 class ReportedMessage(Model):
@@ -2291,10 +2116,9 @@ class RoomReport(Model):
     outcome: (
         Literal[
             "decided",
-            "decided_by_few",
             "tied",
             "no_opinion",
-            "no_candidates",
+            "no_options",
             "all_vetoed",
             "none_acceptable",
             "no_quorum",
@@ -2330,8 +2154,8 @@ class RoomReport(Model):
     """The reasons for a poll's result."""
     votes: list[str]
     """Those cast by hand in a public poll, by option."""
-    timeline: list[DatedTask]
-    """A poll's tasks, if they have dates."""
+    facts: list[str]
+    """The times, costs and tasks of a poll's winner."""
     conversation: list[ReportedMessage]
     """The latest 50 messages, oldest first."""
     message_count: int
@@ -2356,15 +2180,11 @@ class RoomState(Model):
     record: DecisionRecord
     debate: PublicDebate | None
     """The proposal and how it stands. Null in a poll."""
+    poll: PublicPoll | None
+    """The options and how they fare. Null in a debate."""
     result: PublicResult | None
     conversation: list[PublicMessage]
     """Positions, replies and comments, oldest first."""
-    grid: VoteGrid | None
-    """The votes cast by hand, unless they are secret."""
-    issues: list[ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue]
-    options: list[parley.options.Option]
-    totals: list[OptionTotal]
-    """Coarse totals over all ballots."""
     understanding: Understanding
     config: PublicConfig
     people: RoomPeople
@@ -2386,10 +2206,9 @@ class RoomSummary(Model):
     outcome: (
         Literal[
             "decided",
-            "decided_by_few",
             "tied",
             "no_opinion",
-            "no_candidates",
+            "no_options",
             "all_vetoed",
             "none_acceptable",
             "no_quorum",
@@ -2416,10 +2235,9 @@ class RoundSummary(Model):
     at: datetime
     outcome: Literal[
         "decided",
-        "decided_by_few",
         "tied",
         "no_opinion",
-        "no_candidates",
+        "no_options",
         "all_vetoed",
         "none_acceptable",
         "no_quorum",
@@ -2513,7 +2331,7 @@ class ShownProposal(Model):
     """Markdown."""
     explanation: str
     """Reasons, alternatives, dissent, open points and next steps, in Markdown."""
-    facts: Facts
+    facts: parley.options.Facts
     fact_lines: list[str]
     """The facts in words, with times in your zone."""
     picks: list[str]
@@ -2607,38 +2425,12 @@ class SubmissionOut(Model):
     """Its event ID, or null if it had no effect. It has been counted once the room's phase is `done`."""
 
 
-class SubsetIssue(Model):
-    """Some of several candidates, such as a menu or the fields of a profile.
-
-    Attributes:     seats: How many candidates are selected.     personal: Each person may skip items of the
-    selected subset.
-    """
-
-    name: str
-    candidates: list[parley.options.Candidate] = Field(default_factory=list)
-    goal: Literal["take", "give_up"] = "take"
-    budget: float | None = None
-    occasion: parley.schedule.Interval | parley.schedule.Recurrence | None = None
-    kind: Literal["subset"] = "subset"
-    seats: int | None = None
-    personal: bool = False
-
-
 class SummaryOut(Model):
     """The summary after a confirmation or a correction."""
 
     summary: TwinSummary
     conflicts: list[parley.rooms.outcomes.Question]
     """With decisions or own votes. Show them: they count as told."""
-
-
-class TaskShare(Model):
-    """One person's part of a task split. `hours` is None unless the effort of all their tasks is known."""
-
-    person: str
-    name: str
-    tasks: list[str]
-    hours: float | None
 
 
 class TextLimit(Model):
@@ -2654,23 +2446,6 @@ class TextLimit(Model):
     topic: Literal["food", "access", "time", "money", "travel", "other"] = "other"
     excludes: list[str] = Field(default_factory=list)
     skippable: bool = False
-
-
-class TimeIssue(Model):
-    """One of several times. If none is listed, twins propose every whole day on which they may be free.
-
-    Attributes:     not_before: The start of the window for proposed times.     not_after: The end of that
-    window, exclusive.
-    """
-
-    name: str
-    candidates: list[parley.options.Candidate] = Field(default_factory=list)
-    goal: Literal["take", "give_up"] = "take"
-    budget: float | None = None
-    occasion: parley.schedule.Interval | parley.schedule.Recurrence | None = None
-    kind: Literal["day"] = "day"
-    not_before: datetime | None = None
-    not_after: datetime | None = None
 
 
 class ToolIn(Model):
@@ -2751,13 +2526,12 @@ class Understanding(Model):
 
     read_by: Literal["planner", "rules", "model"]
     text: str
-    """One line per issue, then the rules that apply to all of them."""
-    issues: list[ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue]
-    """With the options as they were listed, whatever the `goal`."""
-    assumption: str = ""
-    """What winning means, if in doubt. Set `goal` to reverse it."""
+    """One line for each list, then the rules that apply to all of them."""
+    lists: list[parley.options.OptionList]
+    period: parley.schedule.Period | None = None
+    """The days that it is about, if it involves time."""
     notes: list[str] = Field(default_factory=list)
-    """The lines of `text` with rules, warnings and context."""
+    """The lines of `text` with rules and warnings."""
     rules: parley.attributes.RoomRules | None = None
     topics: list[Literal["food", "place"]] = Field(default_factory=list)
     """Whether it counts as about `food`, and about a `place` or an activity."""
@@ -2765,8 +2539,6 @@ class Understanding(Model):
     """Parts of the question that the room does not apply; the result is provisional until the planner confirms or
     corrects the understanding.
     """
-    context: list[parley.context.ContextCheck] = Field(default_factory=list)
-    """The options that exceed the project's budget."""
 
 
 class UploadOut(Model):
@@ -2847,28 +2619,21 @@ class ValueStatement(Model):
     confirmed: bool = False
 
 
-class VoteGrid(Model):
-    """Who answered what by hand, in a public poll."""
-
-    voters: list[str]
-    rows: list[GridRow]
-
-
 class VoteIn(Model):
     """A person's own vote: a filled ballot, or a favourite and scores by option ID or label.
 
-    Omitted options keep the twin's scores.
+    Omitted options keep the twin's verdicts.
     """
 
     option: str | None = None
     """Gets 5 points; its rivals get at most 2.5."""
     scores: dict[str, float] = Field(default_factory=dict)
-    answers: dict[str, dict[str, Literal["yes", "if_need_be", "no"]]] = Field(default_factory=dict)
-    """The ballot, by issue name and option ID. They score 5, 3 and 0; see also `in_doubt`."""
+    answers: dict[str, Literal["yes", "if_need_be", "no"]] = Field(default_factory=dict)
+    """The ballot, by option ID or label. They score 5, 3 and 0; see also `in_doubt`."""
     ideas: dict[str, str] = Field(default_factory=dict)
-    """A new option by issue name."""
-    version: int | None = None
-    """That of the ballot. If the options have been edited since: 409."""
+    """A new option by list name."""
+    accepted: list[str] = Field(default_factory=list)
+    """The IDs of the ballot's other options, on which your twin's marks look right."""
     why: str | None = None
     """For your twin only, unless you set `post_why`."""
     post_why: bool = False
@@ -2881,12 +2646,11 @@ class VoteOut(Model):
     """A vote as stored in the graph, with its period of validity."""
 
     person: str
-    cast_by: str | None
-    """`twin`, `person` or `both`. Null in a graph of 0.3.0."""
+    cast_by: str
+    """`twin` or `person`."""
     choice: str
     """The favourite option's ID, or `for`, `against` or `neutral`. Empty if none."""
     label: str
-    confidence: float
     scores: dict[str, float]
     valid_from: datetime
     invalid_at: datetime | None
@@ -2942,25 +2706,13 @@ class WritingStyle(Model):
     emoji: float = 0
 
 
-class YesNoIssue(Model):
-    """Whether to do one thing, its `subject`. Every candidate but "no" commits everybody to it."""
-
-    name: str
-    candidates: list[parley.options.Candidate] = Field(default_factory=list)
-    goal: Literal["take", "give_up"] = "take"
-    subject: parley.options.Candidate
-    kind: Literal["yes_no"] = "yes_no"
-
-
 class YourPart(Model):
     """What only the caller is shown of a room, and what they may do there."""
 
-    ballot: PublicBallot | None
-    """Yours, once it is counted."""
     response: Literal["none", "agreed", "objected", "voted", "accepted", "delegated"]
-    """Your answer, if it holds for what leads. Your twin gives none."""
+    """Your answer, if it still holds. Your twin gives none."""
     is_asked_again: bool
-    """You have answered before, but not on what leads now."""
+    """You have answered before, but the proposal or the options have changed."""
     for_you: list[str]
     """What the result or what leads means for you: your tasks, time and price."""
     debate: OwnPart | None

@@ -147,8 +147,8 @@ class Operations:
     ) -> models.SubmissionOut:
         """Answer one of your questions. An answer can be changed, and one about a limit reopens a closed room.
 
-        Whether a result replaces a decision can be changed too. Any participant of a closed room may answer
-        `ROOM:conflict` with "ask the organiser to reopen", even if their twin has found no conflict.
+        Any participant of a closed room may answer `ROOM:conflict` with "ask the organiser to reopen", even if
+        their twin has found no conflict.
         """
 
     @operation("POST", "/people/{uid}/bot-codes")
@@ -280,7 +280,7 @@ class Operations:
         """Choose how your twin represents you in a project.
 
         With `speak_for_me` it posts your position, and answers members and planners. With `only_vote` it only
-        casts sealed ballots.
+        gives sealed verdicts.
 
         It speaks from the files and connections that you release to the project: see GET
         /people/{uid}/releases. Choosing `speak_for_me` also releases what you told it, unless you took that
@@ -373,9 +373,8 @@ class Operations:
     ) -> models.RoomOut:
         """Have the twins check a plan. Nobody is told or bound until you put it to the people, or close it.
 
-        GET /rooms/{id} has their `objections` and the `impossible` lines. Without an LLM, the room is instead a
-        poll that waits for people, with a yes or no for each of at most eight `items`. Repeating a request with
-        the same `Idempotency-Key` returns the same room.
+        GET /rooms/{id} has their `objections` and the `impossible` lines. Without an LLM: 409. Repeating a
+        request with the same `Idempotency-Key` returns the same room.
         """
 
     @operation("GET", "/projects/{id}")
@@ -554,14 +553,14 @@ class Operations:
         """Remove a webhook and discard its pending deliveries. A planner may remove only its own."""
 
     @operation("GET", "/proposals/open", query=["project"])
-    def list_open_proposals(self, *, project: str | None = NOT_GIVEN) -> list[models.OpenProposal]:
-        """List the proposals of open rooms, oldest first: in all your projects or in one."""
+    def list_open_proposals(self, *, project: str | None = NOT_GIVEN) -> list[models.OpenQuestion]:
+        """List the questions of open rooms, oldest first: in all your projects or in one."""
 
     @operation("GET", "/proposals/{pid}/status", query=["as_of", "person"])
     def get_proposal_status(
         self, pid: str, *, as_of: datetime | None = NOT_GIVEN, person: str | None = NOT_GIVEN
     ) -> models.ProposalStatus:
-        """Get a proposal's outcome, and your own and your twin's vote from the graph, now or at an earlier time."""
+        """Get a question's outcome, and your own and your twin's vote from the graph, now or at an earlier time."""
 
     @operation("POST", "/recommendations/generate")
     def recommend(
@@ -571,7 +570,6 @@ class Operations:
         context: str,
         project: str | None = NOT_GIVEN,
         options: Sequence[str] | None = NOT_GIVEN,
-        goal: Literal["take", "give_up"] | None = NOT_GIVEN,
         searches: Sequence[str] = NOT_GIVEN,
     ) -> models.RecommendationsOut:
         """Rank or propose options for a person, with reasons and evidence that only they may read."""
@@ -611,7 +609,7 @@ class Operations:
         project: str,
         idempotency_key: str | None = NOT_GIVEN,
         mode: Literal["debate", "poll"] | None = NOT_GIVEN,
-        rounds: int = NOT_GIVEN,
+        max_proposals: int = NOT_GIVEN,
         optional: Sequence[str] = NOT_GIVEN,
         wait_for_people: bool = NOT_GIVEN,
         closes_at: datetime | None = NOT_GIVEN,
@@ -620,8 +618,7 @@ class Operations:
         title: str | None = NOT_GIVEN,
         participants: Sequence[str] = NOT_GIVEN,
         follows: str | None = NOT_GIVEN,
-        issues: Sequence[models.IssueRequest] | None = NOT_GIVEN,
-        goal: Literal["take", "give_up"] | None = NOT_GIVEN,
+        lists: Sequence[models.ListRequest] | None = NOT_GIVEN,
         topics: Sequence[Literal["food", "place"]] | None = NOT_GIVEN,
         supersedes: Sequence[str] = NOT_GIVEN,
         rule: str | None = NOT_GIVEN,
@@ -647,7 +644,7 @@ class Operations:
         *,
         question: str,
         mode: Literal["debate", "poll"] | None = NOT_GIVEN,
-        rounds: int = NOT_GIVEN,
+        max_proposals: int = NOT_GIVEN,
         optional: Sequence[str] = NOT_GIVEN,
         wait_for_people: bool = NOT_GIVEN,
         closes_at: datetime | None = NOT_GIVEN,
@@ -656,8 +653,7 @@ class Operations:
         title: str | None = NOT_GIVEN,
         participants: Sequence[str] = NOT_GIVEN,
         follows: str | None = NOT_GIVEN,
-        issues: Sequence[models.IssueRequest] | None = NOT_GIVEN,
-        goal: Literal["take", "give_up"] | None = NOT_GIVEN,
+        lists: Sequence[models.ListRequest] | None = NOT_GIVEN,
         topics: Sequence[Literal["food", "place"]] | None = NOT_GIVEN,
         supersedes: Sequence[str] = NOT_GIVEN,
         rule: str | None = NOT_GIVEN,
@@ -679,7 +675,7 @@ class Operations:
 
     @operation("DELETE", "/rooms/{id}")
     def delete_room(self, id: str) -> models.ErasureReceipt:
-        """Erase a room with its ballots, debate and results."""
+        """Erase a room with its verdicts, votes, debate and results."""
 
     @operation("GET", "/rooms/{id}", query=["person", "wait_s", "seen"])
     def get_room(
@@ -692,15 +688,14 @@ class Operations:
         self,
         id: str,
         *,
-        issues: Sequence[models.IssueRequest] | None = NOT_GIVEN,
-        goal: Literal["take", "give_up"] | None = NOT_GIVEN,
+        lists: Sequence[models.ListRequest] | None = NOT_GIVEN,
         confirmed: Literal[True] | None = NOT_GIVEN,
         expected: int | None = NOT_GIVEN,
         closes_at: datetime | None = NOT_GIVEN,
         cancelled: Literal[True] | None = NOT_GIVEN,
         reopen: bool = NOT_GIVEN,
     ) -> models.Understanding:
-        """Confirm, correct or reverse a room's issues, change its deadline or its expected size, or cancel it.
+        """Confirm or correct a room's lists, change its deadline or its expected size, or cancel it.
 
         Returns how the room now understands its question.
         """
@@ -723,20 +718,18 @@ class Operations:
     def get_ballot(self, id: str, uid: str, *, reasons: bool = NOT_GIVEN) -> models.OwnBallot:
         """Get your ballot, with your last answers and those that your twin suggests.
 
-        `reasons` adds your twin's scores and vetoes, explained and with evidence. Vote with PUT
-        /rooms/{id}/votes/{uid}.
+        `reasons` adds your twin's verdicts, explained and with evidence. Vote with PUT /rooms/{id}/votes/{uid}.
         """
 
-    @operation("POST", "/rooms/{id}/ballots/{uid}/accept", query=["version", "delegate"])
+    @operation("POST", "/rooms/{id}/ballots/{uid}/accept", query=["delegate"])
     def accept_ballot(
-        self, id: str, uid: str, *, version: int | None = NOT_GIVEN, delegate: bool = NOT_GIVEN
+        self, id: str, uid: str, *, delegate: bool = NOT_GIVEN, options: Sequence[str] | None = NOT_GIVEN
     ) -> models.SubmissionOut:
-        """Let your twin's ballot stand as your answer, for the options that it shows.
+        """Let your twin's verdicts stand as your answer, for the options that you were shown.
 
-        The ballot stays sealed, and its vetoes and doubts hold. You can still vote afterwards. Give the
-        ballot's `version` to get 409 if the options have changed since you read it. An empty ballot, or one
-        with blank rows, gets 409 too. With `delegate`, you leave it to your twin, whatever it knows and
-        whatever leads. It has no effect on a closed room.
+        They stay sealed, and their vetoes and doubts hold. You can still vote afterwards. If the ballot has
+        other options by now, is empty, or has blank rows: 409. With `delegate`, you leave it to your twin,
+        whatever it knows and whatever leads. It has no effect on a closed room.
         """
 
     @operation("POST", "/rooms/{id}/close")
@@ -797,10 +790,6 @@ class Operations:
 
         Their twin posts nothing in its place. Their vote, vetoes and confidential note stay.
         """
-
-    @operation("PUT", "/rooms/{id}/mode")
-    def switch_mode(self, id: str, *, mode: Literal["debate", "poll"]) -> models.SubmissionOut:
-        """Turn a debate into a poll or back, before anybody has answered or while there is no proposal."""
 
     @operation("PUT", "/rooms/{id}/notes/{uid}")
     def correct_note(self, id: str, uid: str, *, text: str) -> None:
@@ -892,9 +881,9 @@ class Operations:
         *,
         option: str | None = NOT_GIVEN,
         scores: Mapping[str, float] = NOT_GIVEN,
-        answers: Mapping[str, Mapping[str, Literal["yes", "if_need_be", "no"]]] = NOT_GIVEN,
+        answers: Mapping[str, Literal["yes", "if_need_be", "no"]] = NOT_GIVEN,
         ideas: Mapping[str, str] = NOT_GIVEN,
-        version: int | None = NOT_GIVEN,
+        accepted: Sequence[str] = NOT_GIVEN,
         why: str | None = NOT_GIVEN,
         post_why: bool = NOT_GIVEN,
         reopen: bool = NOT_GIVEN,

@@ -1,4 +1,4 @@
-"""Conflicts with decisions and with a person's own votes. Nobody but that person is told of them."""
+"""Conflicts between decisions and a person's limits. Nobody but that person is told of them."""
 
 import asyncio
 import logging
@@ -75,7 +75,7 @@ async def ask_to_reopen(services: Services, access: Access, id: Uid, uid: Uid) -
 
 
 async def check_room(room: ListedRoom, person: str, services: Services) -> RoomConflict | None:
-    """Ask a person's twin whether a room's decision, or their own vote there, conflicts with their limits.
+    """Ask a person's twin whether a room's decision conflicts with their limits.
 
     Returns None if there is no conflict. Raises VoteError if the twin is unavailable.
     """
@@ -89,22 +89,15 @@ async def check_room(room: ListedRoom, person: str, services: Services) -> RoomC
 
 
 async def ask_about_conflict(conflict: RoomConflict, person: str, services: Services, access: Access) -> Question:
-    """Build the question that tells a person of a conflict, with what they may do about it.
-
-    A conflict with their own vote offers no answers, because it is settled by voting.
-    """
+    """Build the question that tells a person of a conflict, with what they may do about it."""
     question = conflict.query.question
-    answers = ()
-    if conflict.query.against == "decision":
-        is_entitled = conflict.is_hard or await _may_reopen(question.room, person, services, access)
-        answers = (REOPEN if is_entitled else ASK_TO_REOPEN,)
-
+    is_entitled = conflict.is_hard or await _may_reopen(question.room, person, services, access)
     return Question(
         id=f"{question.room}:conflict",
         person=person,
         kind="conflict",
         text=conflict.describe(),
-        answers=answers,
+        answers=(REOPEN if is_entitled else ASK_TO_REOPEN,),
         room=question.room,
         title=conflict.title,
         evidence=tuple({cause.evidence.id: cause.evidence for cause in conflict.causes}.values()),

@@ -15,6 +15,7 @@ from actors.twin_memory import TwinMemory
 from ingestion.replacements.files import ImportedFile, group_by_file
 from memory.journal.file_queries import ALL_MINE, SELF, UNNAMED, FileAuthors, FileQueries
 from memory.journal.uploads import FileRecord, StoredUpload
+from parley.description import join_phrases
 from parley.events.imports import ChunkImported, FilesLinked, ItemImported
 from parley.events.twin import EntriesLinked, PreferenceStated, Retracted
 from parley.identity import PersonId, derive_event_id, twin_address
@@ -23,7 +24,6 @@ from parley.journal import select, select_events
 from parley.profile.access import AccessNeed
 from parley.profile.categories import describe_counts
 from parley.profile.claims import identify_view
-from parley.profile.description import join_phrases
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Allergy, Diet
 from serving.api.profile_view import ProfileEntryOut, present_entry

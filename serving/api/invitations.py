@@ -7,7 +7,6 @@ import segno
 from pydantic import ConfigDict, Field, model_validator
 
 from memory.accounts.links import LINK_DAYS, InvitationLink
-from negotiation.poll.ballot_form import BallotSection
 from negotiation.shared.config_changes import check_can_join, has_expected_size
 from negotiation.shared.reader import Reader
 from negotiation.view import RoomView
@@ -16,13 +15,14 @@ from parley.identity import PersonId, ProjectId, RoomId
 from parley.rooms.config import Mode, RoomStatus
 from parley.rooms.outcomes import Turnout
 from parley.rooms.public_debate import ShownProposal
+from parley.rooms.public_poll import BallotSection
 from parley.rooms.submissions import GuestsAdmitted, Removed
 from parley.settings import Settings
 from serving.api.operation import operation, route
 from serving.api.people import remove_from_project
 from serving.api.projects import refuse_sample
 from serving.api.schema import Schema, ShownLink, Uid
-from serving.api.submissions.ballots import VoteIn, predict_ratings
+from serving.api.submissions.ballots import VoteIn, predict_verdicts
 from serving.api.submissions.seats import JoinOut, end_guest_consent, seat_in_open_rooms, take_seat, vacate_seat
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, is_invited, is_member, is_self, manages_room, owns_project
@@ -127,7 +127,6 @@ class InvitationOut(Schema):
     room: RoomId | None = Field(default=None, description="The one that the other fields describe.")
     status: RoomStatus | None = None
     mode: Mode | None = None
-    version: int | None = Field(None, description="The ballot's. Send it with the vote.")
     question: str | None = None
     timezone: str | None = None
     turnout: Turnout | None = None
@@ -257,12 +256,11 @@ async def preview_invitation(services: Services, access: Access, body: Invitatio
             invitation.proposal = _present_proposal(view, person)
         return invitation
 
-    invitation.version = view.own.ballot_version
     invitation.secret = config.is_secret
     invitation.notice = config.poll_notice
     predicted = None
     if person and not invitation.has_joined:
-        predicted = await predict_ratings(services, person, view.own.build_ballot_question())
+        predicted = await predict_verdicts(services, person, view.own.build_ballot_question())
     invitation.ballot = view.own.fill_ballot(predicted)
     return invitation
 

@@ -1,18 +1,19 @@
 """Who takes part in a room: their seats, and the ballot that each of them is shown."""
 
-from pydantic import Field
+from pydantic import ConfigDict, Field
 
 from negotiation.commands import AcceptBallot, LeaveToTwin
-from negotiation.poll.ballot_form import BallotRow, BallotSection
 from negotiation.shared.config_changes import check_can_remove
 from negotiation.view import RoomView
 from parley.errors import RequestError
+from parley.identity import derive_id
+from parley.rooms.public_poll import BallotRow, BallotSection
 from parley.rooms.submissions import AttendanceChanged, Left, Removed
 from serving.api.operation import operation, route
-from serving.api.privacy import OwnRating, OwnVeto, list_own_ratings, list_own_vetoes
+from serving.api.privacy import OwnVerdict, list_own_verdicts
 from serving.api.rooms import SubmissionOut, load_own_room
 from serving.api.schema import Schema, Uid
-from serving.api.submissions.ballots import predict_ratings
+from serving.api.submissions.ballots import predict_verdicts
 from serving.api.submissions.seats import (
     end_consent,
     give_seat,
@@ -28,21 +29,36 @@ class OwnBallot(Schema):
     """One person's ballot. Nobody else can read it."""
 
     sections: list[BallotSection]
-    version: int = Field(description="How often the options have been edited. Send it back with the vote.")
     secret: bool
     notice: str = Field(description="Who will see the vote. Always show it.")
-    ratings: list[OwnRating] | None = Field(None, description="With `reasons`: the twin's score for each candidate.")
-    vetoes: list[OwnVeto] | None = Field(None, description="With `reasons`: the person's vetoes in the latest result.")
+    verdicts: list[OwnVerdict] | None = Field(None, description="With `reasons`: the twin's, also in a debate.")
 
-    def name_rows(self) -> dict[str, tuple[str, BallotRow]]:
-        """Map the label of each row to (issue name, row). With several issues, the labels are "ISSUE: LABEL"."""
-        rows = {}
-        for section in self.sections:
-            for row in section.rows:
-                is_clear = len(self.sections) == 1 or row.option.label == section.issue
-                label = row.option.label if is_clear else f"{section.issue}: {row.option.label}"
-                rows[label] = (section.issue, row)
-        return rows
+    @property
+    def rows(self) -> list[BallotRow]:
+        """The rows of all its sections."""
+        return [row for section in self.sections for row in section.rows]
+
+    @property
+    def option_ids(self) -> list[str]:
+        """The IDs of its options, in order."""
+        return [row.option.id for row in self.rows]
+
+    @property
+    def digest(self) -> str:
+        """A short hash of its options."""
+        return derive_id("ballot", *self.option_ids).hex[:8]
+
+
+class AcceptIn(Schema):
+    """What looks right to a person."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"options": ["5d41402abc4b2a76b9719d911017c592"]}]})
+    options: list[str] | None = Field(
+        default=None, max_length=512, description="The IDs of those that you were shown. Default: all there are now."
+    )
+
+
+_WHOLE_BALLOT = AcceptIn()
 
 
 @route("PUT /rooms/{id}/participants/{uid}", status=204, errors=[404, 409])
@@ -104,22 +120,20 @@ async def remove_participant(
 async def get_ballot(services: Services, access: Access, id: Uid, uid: Uid, reasons: bool = False) -> OwnBallot:
     """Get your ballot, with your last answers and those that your twin suggests.
 
-    `reasons` adds your twin's scores and vetoes, explained and with evidence. Vote with PUT /rooms/{id}/votes/{uid}.
+    `reasons` adds your twin's verdicts, explained and with evidence. Vote with PUT /rooms/{id}/votes/{uid}.
     """
     view = await load_own_room(uid, id, services)
-    ballot = present_ballot(view)
+    ballot = present_ballot(view, (await services.adapters.registry.get_person(uid)).timezone)
     if reasons:
-        ballot.ratings = await list_own_ratings(services, access, uid, view)
-        ballot.vetoes = await list_own_vetoes(view, uid, services)
+        ballot.verdicts = await list_own_verdicts(services, access, uid, view)
     return ballot
 
 
-def present_ballot(view: RoomView) -> OwnBallot:
-    """Return the ballot of a room's reader. It is blank if that is no person."""
+def present_ballot(view: RoomView, timezone: str | None = None) -> OwnBallot:
+    """Return the ballot of a room's reader, with times in their IANA zone. It is blank if that is no person."""
     config = view.config
-    sections = view.own.fill_ballot()
-    version = view.own.ballot_version
-    return OwnBallot(sections=sections, version=version, secret=config.is_secret, notice=config.poll_notice)
+    sections = view.own.fill_ballot(timezone=timezone)
+    return OwnBallot(sections=sections, secret=config.is_secret, notice=config.poll_notice)
 
 
 @route("POST /rooms/{id}/ballots/{uid}/accept", status=202, errors=[404, 409])
@@ -129,13 +143,13 @@ async def accept_ballot(
     access: Access,
     id: Uid,
     uid: Uid,
-    version: int | None = None,
+    body: AcceptIn = _WHOLE_BALLOT,
     delegate: bool = False,
 ) -> SubmissionOut:
-    """Let your twin's ballot stand as your answer, for the options that it shows.
+    """Let your twin's verdicts stand as your answer, for the options that you were shown.
 
-    The ballot stays sealed, and its vetoes and doubts hold. You can still vote afterwards. Give the ballot's `version`
-    to get 409 if the options have changed since you read it. An empty ballot, or one with blank rows, gets 409 too.
+    They stay sealed, and their vetoes and doubts hold. You can still vote afterwards. If the ballot has other options
+    by now, is empty, or has blank rows: 409.
     With `delegate`, you leave it to your twin, whatever it knows and whatever leads. It has no effect on a closed room.
     """
     if delegate:
@@ -145,6 +159,6 @@ async def accept_ballot(
     view = await load_own_room(uid, id, services)
     predicted = None
     if view.status == "open" and not view.own.has_twin_rated:  # They saw the ballot of their invitation.
-        predicted = await predict_ratings(services, uid, view.own.build_ballot_question())
-    receipt = await services.rooms.submit(id, AcceptBallot(uid, version, predicted))
+        predicted = await predict_verdicts(services, uid, view.own.build_ballot_question())
+    receipt = await services.rooms.submit(id, AcceptBallot(uid, body.options, predicted))
     return SubmissionOut(id=receipt.id)

@@ -21,7 +21,7 @@ from parley.text.quotation import name_or_default, quote_text
 from serving.api.decisions import explain_decisions
 from serving.api.operation import operation, route
 from serving.api.projects import list_context, require_member
-from serving.api.proposals import OpenProposal, list_open_proposals
+from serving.api.proposals import OpenQuestion, list_open_proposals
 from serving.api.schema import FreeText, Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import in_project
@@ -54,7 +54,7 @@ class BriefFacts(Schema):
     context: list[ProjectNote] = Field(description="The project's latest budgets and notes.")
     decisions: list[ExplainedDecision] = Field(description="Those that stand. Of many, the most relevant.")
     decisions_left_out: int | None = Field(description="Null if the decision log could not be read.")
-    open_questions: list[OpenProposal]
+    open_questions: list[OpenQuestion]
     agreements: list[BriefPoint]
     differences: list[BriefPoint]
     members: list[MemberBrief]

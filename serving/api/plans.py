@@ -7,10 +7,9 @@ from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 
 from negotiation.config import RoomRequest
 from negotiation.shared.parsing.job import PlanParser
-from parley.attributes import OptionAttributes, Price
+from parley.attributes import Price
 from parley.errors import RequestError
-from parley.identity import PersonId, ProjectId, Title, fit_title
-from parley.issues.request import IssueRequest, OptionRequest
+from parley.identity import PersonId, ProjectId, Title
 from parley.rooms.config import DEFAULT_WAIT, MAX_PARTICIPANTS, RoomConfig, check_deadline
 from parley.rooms.submissions import DeadlineChanged, PlanSubmitted
 from parley.schedule import Timestamp
@@ -50,20 +49,13 @@ class PlanItem(Schema):
             details.append(self.price.description)
         return f"{self.label} ({', '.join(details)})" if details else self.label
 
-    def to_issue(self) -> IssueRequest:
-        """Return it as a question of yes or no in a poll."""
-        attributes = OptionAttributes(prices=(self.price,) if self.price else ())
-        yes = OptionRequest(label="yes", start=self.start, end=self.end, attributes=attributes)
-        name = fit_title(self.describe(), _MAX_NAME_LENGTH)
-        return IssueRequest(name=name, kind="yes_no", options=(yes, OptionRequest(label="no")))
-
 
 class PlanTextIn(Schema):
     """A whole plan."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"title": "Barbecue", "text": "- Grilled corn"}]})
     title: Title = Field(min_length=3, max_length=_MAX_NAME_LENGTH, description="The plan in one sentence.")
-    text: FreeText = Field("", max_length=20_000, description="Markdown, with one point on a line. It needs an LLM.")
+    text: FreeText = Field("", max_length=20_000, description="Markdown, with one point on a line.")
     items: list[PlanItem] = Field([], max_length=100, description="Each becomes a further line of the text.")
 
     @model_validator(mode="after")
@@ -99,16 +91,19 @@ class PutPlanIn(Schema):
 _DEFAULT_DEADLINE = PutPlanIn()
 
 
-@route("POST /plans", status=202, errors=[400, 404], core=True)
+@route("POST /plans", status=202, errors=[400, 404, 409], core=True)
 @operation(in_project("body.project") & if_present(shares_project, "body.participants"), limit="rooms")
 async def submit_plan(services: Services, access: Access, body: PlanIn, idempotency_key: str | None = None) -> RoomOut:
     """Have the twins check a plan. Nobody is told or bound until you put it to the people, or close it.
 
-    GET /rooms/{id} has their `objections` and the `impossible` lines. Without an LLM, the room is instead a poll that
-    waits for people, with a yes or no for each of at most eight `items`.
+    GET /rooms/{id} has their `objections` and the `impossible` lines. Without an LLM: 409.
     Repeating a request with the same `Idempotency-Key` returns the same room.
     """
-    plan = body.to_submission() if services.adapters.model else None
+    if services.adapters.model is None:
+        advice = "Open a poll on its points instead: POST /rooms."
+        raise RequestError("Checking a plan needs an LLM, and this server has none.", 409, advice)
+
+    plan = body.to_submission()
     configure = partial(_configure_plan, body, services)
     return present_opened(await create_room(body, configure, services, access, idempotency_key, plan=plan))
 
@@ -142,7 +137,7 @@ async def _require_plan(room: str, services: Services, advice: str) -> RoomConfi
     """Return the configuration of a room in which a planner writes the proposal, or raise RequestError (409)."""
     config = (await services.rooms.view(room)).config
     if not config.is_plan:
-        raise RequestError("This room has no planner's text. Without an LLM, a plan is a poll.", 409, advice)
+        raise RequestError("This room has no planner's text.", 409, advice)
     return config
 
 
@@ -150,11 +145,5 @@ async def _configure_plan(body: PlanIn, services: Services, room: str) -> RoomCo
     """Build the configuration of a plan's room, under the ID `room`. Raises RequestError (400, 404, 422)."""
     people = body.participants or (await services.adapters.registry.get_project(body.project)).members
     request = require_group(RoomRequest(project=body.project, question=body.title, participants=tuple(people)))
-    if services.adapters.model:
-        config = await configure_room(room, request.replace(mode="debate"), PlanParser(), services)
-        return config.replace(is_plan=True, read_by="planner")
-
-    if body.text.strip():
-        raise RequestError("Reading a plan's text needs an LLM.", 422, "Give its points as `items` instead.")
-    poll = request.replace(issues=[item.to_issue() for item in body.items], wait_for_people=True)
-    return await configure_room(room, poll, services.parser, services)
+    config = await configure_room(room, request.replace(mode="debate"), PlanParser(), services)
+    return config.replace(is_plan=True, read_by="planner")

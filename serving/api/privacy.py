@@ -1,27 +1,22 @@
 """Operations for disclosure settings and private notices."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import Literal
 
 from pydantic import ConfigDict, Field
 
 from actors.profile.disclosure import DisclosureOut
 from actors.profile_editor import ProfileEditor
-from actors.rating.advice_text import describe_certainty
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
-from negotiation.shared.audit import is_journal_id
 from negotiation.shared.reader import Reader
 from negotiation.view import RoomView
-from parley.attributes import LimitStatus
 from parley.identity import ProjectId, RoomId, new_transaction
 from parley.options import Option
 from parley.profile.entries import Profile
-from parley.profile.estimates import Basis
 from parley.records import Evidence
-from parley.rooms.ballots import Rating
 from parley.rooms.debate import DisclosureChange, SpeakingMode
-from parley.rooms.question import format_option
+from parley.rooms.verdicts import Verdict
 from serving.api.operation import operation, route
 from serving.api.profile_view import load_evidence
 from serving.api.projects import require_member_or_guest
@@ -33,6 +28,8 @@ from serving.services import Services
 
 _MAX_CHECKED_ROOMS = 10
 
+Possibility = Literal["possible", "in_doubt", "vetoed"]
+
 
 class DisclosureIn(Schema):
     """How your twin represents you in a project."""
@@ -42,33 +39,22 @@ class DisclosureIn(Schema):
 
 
 class OwnReason(Schema):
-    """One piece of evidence behind a score."""
+    """One piece of evidence behind a verdict."""
 
     description: str = Field(description="The profile entry in words; empty for a passage or an appointment.")
     evidence: Evidence
 
 
-class OwnRating(Schema):
-    """A twin's score for one candidate, with the reasons."""
+class OwnVerdict(Schema):
+    """A twin's verdict on one option, with its reasons. Nobody else learns whose veto it is."""
 
-    issue: str
-    candidate: str
+    option: str = Field(description="Its ID.")
     label: str
-    score: float = Field(description="From 0 to 5; 2.5 is no opinion.")
-    basis: Basis
-    confidence: float
-    certainty: str = Field(description="`basis` and `confidence` in plain words.")
-    explanation: str = Field(description="The twin's reason. Forgetting or an erasure empties it until the next count.")
-    status: LimitStatus
-    reasons: list[OwnReason]
-
-
-class OwnVeto(Schema):
-    """One of your vetoes. Nobody else learns whose it is. `evidence` is null if you vetoed in person."""
-
-    option: str
-    label: str
-    evidence: Evidence | None
+    rating: float | None = Field(description="From 0 to 5. Null if the twin knows nothing that bears on it.")
+    status: Possibility
+    reason: str = Field(description="The twin's. Forgetting or an erasure empties it until the next count.")
+    evidence: list[OwnReason] = Field(description="What speaks for or against it.")
+    limits: list[OwnReason] = Field(description="The limits and appointments that it breaks, or may.")
 
 
 class Notice(Schema):
@@ -98,8 +84,8 @@ async def get_disclosure(services: Services, access: Access, uid: Uid, id: Uid) 
 async def change_disclosure(services: Services, access: Access, uid: Uid, id: Uid, body: DisclosureIn) -> DisclosureOut:
     """Choose how your twin represents you in a project.
 
-    With `speak_for_me` it posts your position, and answers members and planners. With `only_vote` it only casts
-    sealed ballots.
+    With `speak_for_me` it posts your position, and answers members and planners. With `only_vote` it only gives
+    sealed verdicts.
 
     It speaks from the files and connections that you release to the project: see GET /people/{uid}/releases. Choosing
     `speak_for_me` also releases what you told it, unless you took that back.
@@ -113,30 +99,19 @@ async def change_disclosure(services: Services, access: Access, uid: Uid, id: Ui
 
 
 @operation(is_self("uid"))
-async def list_own_ratings(services: Services, access: Access, uid: str, view: RoomView) -> list[OwnRating]:
-    """List a twin's score for each candidate, with its evidence, for its own person alone."""
-    rated = view.own.list_ratings()
-    if not rated:
+async def list_own_verdicts(services: Services, access: Access, uid: str, view: RoomView) -> list[OwnVerdict]:
+    """List a twin's verdict on each option, with its evidence, for its own person alone."""
+    judged = view.own.list_verdicts()
+    if not judged:
         return []
 
-    ids = {id for _, _, rating in rated for id in _collect_evidence(rating)}
-    evidence = await load_evidence(services.adapters, uid, sorted(ids))
-    descriptions = describe_entries(await services.twin(uid).call(TwinMemory.profile, ids))
-    evidence = await services.twin(uid).call(TwinMemory.remove_forgotten, evidence)
-
-    explanations = await services.twin(uid).call(Twin.load_explanations, view.id, view.own.list_hidden_messages())
+    twin = services.twin(uid)
+    ids = {id for _, verdict in judged for id in (*verdict.supporting, *verdict.against, *verdict.limits)}
+    descriptions = describe_entries(await twin.call(TwinMemory.profile, ids))
+    evidence = await twin.call(TwinMemory.remove_forgotten, await load_evidence(services.adapters, uid, sorted(ids)))
     reasons = [OwnReason(description=descriptions.get(cited.id, ""), evidence=cited) for cited in evidence]
-    return [
-        _present_rating(issue, label, rating, reasons, explanations.get(issue, {})) for issue, label, rating in rated
-    ]
-
-
-async def list_own_vetoes(view: RoomView, uid: str, services: Services) -> list[OwnVeto]:
-    """List a person's vetoes in the latest result, with the file and quote behind each, for them alone."""
-    own = view.own.list_vetoes()
-    ids = filter(is_journal_id, {cast.veto.evidence_id for cast in own})
-    evidence = {cited.id: cited for cited in await load_evidence(services.adapters, uid, ids)}
-    return [OwnVeto(option=cast.option, label=cast.label, evidence=evidence.get(cast.veto.evidence_id)) for cast in own]
+    explanations = await twin.call(Twin.load_explanations, view.id, view.own.list_hidden_messages())
+    return [_present_verdict(option, verdict, reasons, explanations.get(option.id, "")) for option, verdict in judged]
 
 
 @route("GET /people/{uid}/notices", errors=[404])
@@ -159,27 +134,23 @@ def describe_entries(profile: Profile) -> dict[str, str]:
     return entries | {id: decision.description for id, decision in profile.decisions.items()}
 
 
-def _collect_evidence(rating: Rating) -> set[str]:
-    """Return the IDs of the evidence behind a rating, and of the limits that stand or may stand in its way."""
-    return {*rating.evidence, *rating.obstacles, *rating.joint_limits}
+def find_possibility(verdict: Verdict) -> Possibility:
+    """Return whether a verdict rules its option out, doubts it, or neither."""
+    if verdict.vetoes:
+        return "vetoed"
+    return "in_doubt" if verdict.doubts else "possible"
 
 
-def _present_rating(
-    issue: str, label: str, rating: Rating, reasons: Sequence[OwnReason], explanations: Mapping[str, str]
-) -> OwnRating:
-    """Convert a rating to the form that its person sees, with those of the `reasons` that it rests on."""
-    ids = _collect_evidence(rating)
-    return OwnRating(
-        issue=issue,
-        candidate=rating.option,
-        label=label,
-        score=rating.score,
-        basis=rating.basis,
-        confidence=rating.confidence,
-        certainty=describe_certainty(rating),
-        explanation=explanations.get(rating.option, ""),
-        status=rating.status,
-        reasons=[reason for reason in reasons if reason.evidence.id in ids],
+def _present_verdict(option: Option, verdict: Verdict, reasons: Sequence[OwnReason], explanation: str) -> OwnVerdict:
+    """Convert a verdict to the form that its person sees, with those of the `reasons` that it rests on."""
+    return OwnVerdict(
+        option=option.id,
+        label=option.label,
+        rating=verdict.rating,
+        status=find_possibility(verdict),
+        reason=explanation,
+        evidence=[reason for reason in reasons if reason.evidence.id in (*verdict.supporting, *verdict.against)],
+        limits=[reason for reason in reasons if reason.evidence.id in verdict.limits],
     )
 
 
@@ -189,20 +160,21 @@ async def _list_room_notices(uid: str, room: ListedRoom, profile: Profile, servi
     question = closing.question
     winner = closing.winner
     has_unused = any(entry.unused for entry in profile.entries)
-    if winner is None or not (uid in closing.not_attending or has_unused):
+    is_absent = any(uid in absent for absent in closing.absent.values())
+    if winner is None or not (is_absent or has_unused):
         return []
 
     notices: list[Notice] = []
     descriptions = describe_entries(profile)
-    if uid in closing.not_attending:
+    if is_absent:
         view = await services.rooms.find(question.room, Reader(uid))
-        limit = view.own.find_overruled_limit(winner) if view else None
+        limit = view.own.find_overruled_limit() if view else None
         if limit is not None:
             notices.append(await _report_overruled(uid, limit, room, winner, services))
 
     for entry in await services.twin(uid).call(Twin.check_unused, question, winner):
         text = (
-            f"The room chose “{format_option(winner, question.issues)}”, which may conflict with "
+            f"The room chose “{winner.label}”, which may conflict with "
             f"“{descriptions.get(entry.id, '')}”. That did not count there, and nobody else was told. "
             "If you let your twin use it again, you may reopen the decision."
         )
@@ -220,7 +192,7 @@ async def _report_overruled(uid: str, entry: str, room: ListedRoom, winner: Opti
 
     text = (
         f"On “{room.title}”, "
-        f"the room chose “{format_option(winner, question.issues)}”, which is not possible for you{cause}. "
+        f"the room chose “{winner.label}”, which is not possible for you{cause}. "
         "Nothing is booked for you. If it is possible after all, ask the organiser to reopen the room."
     )
     return Notice(kind="overruled", room_id=question.room, project=question.project, entry=entry, text=text)

@@ -14,6 +14,7 @@ from actors.profile.citations import cite_decision, cite_statement, cite_value
 from actors.profile.link_review import EntryLink, list_links
 from actors.profile.memories import build_memories, cite_memory
 from actors.profile_editor import ProfileEditor
+from parley.description import format_period
 from parley.events.chat import MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported, CalendarCovered, ChunkImported, ItemImported
 from parley.events.twin import ChoiceMade, PreferenceStated, TimeBooked, ValueStated, ValuesWritten
@@ -25,7 +26,6 @@ from parley.profile.calendars import KnownBusy
 from parley.profile.categories import EntryCategory
 from parley.profile.claims import identify_view, list_standing, restore_reasons
 from parley.profile.decisions import OwnChoice
-from parley.profile.description import format_period
 from parley.profile.entries import EntryOrigin, Profile
 from parley.profile.values import ProfileValue
 from parley.records import Evidence

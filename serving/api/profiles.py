@@ -8,13 +8,13 @@ from typing import Annotated, Any, Self
 
 from pydantic import ConfigDict, Field, model_validator
 
+from actors.faithfulness import Faithfulness, describe_tendencies, measure_faithfulness
 from actors.profile.forms import Form
 from actors.profile.golden import GoldenFact, GoldenFactResult, build_golden_set
 from actors.profile.obstacles import may_cause_conflict
 from actors.profile.value_summary import build_summary
 from actors.profile.voice import measure_manner
 from actors.profile_editor import ProfileEditor
-from actors.rating.faithfulness import Faithfulness, describe_tendencies, measure_faithfulness
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
 from memory.journal.feedback import FeedbackStore

@@ -1,4 +1,4 @@
-"""The proposals of open rooms, and a proposal's votes as the graph stores them."""
+"""The specification's routes, which call a room's question a proposal: the open ones, and the votes on one."""
 
 from datetime import datetime
 from typing import Annotated
@@ -24,7 +24,7 @@ from serving.services import Services
 _SIDES = {"for": "for the proposal", "against": "against the proposal", "neutral": "neutral", "": "not known"}
 
 
-class OpenProposal(Schema):
+class OpenQuestion(Schema):
     """The question of an open room."""
 
     proposal_id: str
@@ -41,17 +41,16 @@ class VoteOut(Schema):
     """A vote as stored in the graph, with its period of validity."""
 
     person: PersonId
-    cast_by: str | None = Field(description="`twin`, `person` or `both`. Null in a graph of 0.3.0.")
+    cast_by: str = Field(description="`twin` or `person`.")
     choice: str = Field(description="The favourite option's ID, or `for`, `against` or `neutral`. Empty if none.")
     label: str
-    confidence: float
     scores: dict[str, float]
     valid_from: datetime
     invalid_at: datetime | None
 
 
 class ProposalStatus(Schema):
-    """A proposal's outcome and visible votes at one point in time."""
+    """A question's outcome and visible votes at one point in time."""
 
     proposal_id: str
     room_id: RoomId
@@ -66,11 +65,11 @@ class ProposalStatus(Schema):
 
 @route("GET /proposals/open", core=True)
 @operation(SIGNED_IN)
-async def list_open_proposals(services: Services, access: Access, project: Uid | None = None) -> list[OpenProposal]:
-    """List the proposals of open rooms, oldest first: in all your projects or in one."""
+async def list_open_proposals(services: Services, access: Access, project: Uid | None = None) -> list[OpenQuestion]:
+    """List the questions of open rooms, oldest first: in all your projects or in one."""
     projects = [own.id for own in await access.list_projects() if project in (None, own.id)]
     rooms = await query_rooms(services.adapters.journal, "open_rooms", projects=projects, person=access.caller.person)
-    return [_present_proposal(room) for room in rooms if project in (None, room.asked.project)]
+    return [_present_question(room) for room in rooms if project in (None, room.asked.project)]
 
 
 @route("GET /proposals/{pid}/status", errors=[404], core=True)
@@ -82,7 +81,7 @@ async def get_proposal_status(
     as_of: Annotated[Timestamp | None, Field(description="The time of interest. Defaults to now.")] = None,
     person: ReadAs = None,
 ) -> ProposalStatus:
-    """Get a proposal's outcome, and your own and your twin's vote from the graph, now or at an earlier time."""
+    """Get a question's outcome, and your own and your twin's vote from the graph, now or at an earlier time."""
     rooms = await query_rooms(services.adapters.journal, "room_of_proposal", proposal=pid)
     if not rooms:
         raise RequestError(f"There is no proposal {pid!r}.", 404, "Open a room: POST /rooms.")
@@ -100,11 +99,13 @@ async def get_proposal_status(
         for slot in (name_answer_slot(pid), pid):
             facts += await services.stores.graph.list_facts(group, at, slot=(source, Relation.VOTED, slot))
 
-    labels = _SIDES if view.config.has_debate else view.label_options()
+    labels = _SIDES
+    if state.poll:
+        labels = {row.option.id: row.option.label for listed in state.poll.lists for row in listed.rows}
     return ProposalStatus(
         proposal_id=pid,
         room_id=asked.room,
-        question=asked.question,
+        question=asked.text,
         status=state.result.outcome if state.result and state.status == "closed" else state.status,
         provisional=state.result is not None and state.result.provisional,
         best_guess=state.result is not None and state.result.best_guess,
@@ -114,14 +115,14 @@ async def get_proposal_status(
     )
 
 
-def _present_proposal(room: ListedRoom) -> OpenProposal:
+def _present_question(room: ListedRoom) -> OpenQuestion:
     """Convert an open room to an item of the list of open questions."""
-    return OpenProposal(
+    return OpenQuestion(
         proposal_id=room.asked.id,
         room_id=room.asked.room,
         project=room.asked.project,
         title=room.title,
-        question=room.asked.question,
+        question=room.asked.text,
         phase=room.summary.phase,
         closes_at=room.summary.closes_at,
         turnout=room.summary.turnout,
@@ -139,10 +140,9 @@ def _present_vote(fact: Fact, labels: dict[str, str]) -> VoteOut:
 
     return VoteOut(
         person=fact.source.key,
-        cast_by=str(fact.attributes.get("cast_by", "")) or None,
+        cast_by=str(fact.attributes["cast_by"]),
         choice=choice,
         label=labels.get(choice, "no single favourite"),
-        confidence=float(str(attributes.get("confidence", 0.0))),
         scores={str(id): float(str(score)) for id, score in zip(ids, points, strict=True)},
         valid_from=fact.valid_at,
         invalid_at=fact.invalid_at,

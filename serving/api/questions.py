@@ -14,9 +14,8 @@ from actors.profile.unread_questions import CONFIRM, TRY_AGAIN
 from actors.profile_editor import ProfileEditor
 from memory.journal.file_queries import ALL_MINE, FileAuthors
 from memory.journal.text_queue import READ_TEXT_TASK
-from negotiation.poll.confirmations import UNNAMED_CONFLICT
 from parley.errors import RequestError, VoteError
-from parley.rooms.outcomes import PendingReason, Question, QuestionKind
+from parley.rooms.outcomes import Question, QuestionKind
 from parley.text.quotation import join_sentences
 from serving.api.conflicts import ASK_TO_REOPEN, ask_about_conflict, ask_to_reopen, check_room
 from serving.api.import_review import describe_authorship, group_speakers
@@ -77,8 +76,8 @@ async def list_questions(
 async def answer_question(services: Services, access: Access, uid: Uid, body: AnswerIn) -> SubmissionOut:
     """Answer one of your questions. An answer can be changed, and one about a limit reopens a closed room.
 
-    Whether a result replaces a decision can be changed too. Any participant of a closed room may answer
-    `ROOM:conflict` with "ask the organiser to reopen", even if their twin has found no conflict.
+    Any participant of a closed room may answer `ROOM:conflict` with "ask the organiser to reopen", even if their twin
+    has found no conflict.
     """
     await services.adapters.registry.get_person(uid)
     match body.question.split(":"):
@@ -149,20 +148,19 @@ async def _add_quotes(question: Question, room: ListedRoom, services: Services) 
 
     The room never holds these quotes. A question about old limits also says what the answer does to them.
     """
-    ids = {id for part in question.parts for id in part.evidence}.difference(get_args(PendingReason))
-    evidence = await load_evidence(services.adapters, question.person, sorted(ids)) if ids else []
+    evidence = await load_evidence(services.adapters, question.person, question.limits) if question.limits else []
     quotes = " and ".join(dict.fromkeys(f"“{shorten(cited.quote, 200, placeholder='…')}”" for cited in evidence))
 
     text = question.text
     if quotes:
-        text = f"{text.removesuffix(UNNAMED_CONFLICT).rstrip()} It may conflict with {quotes}"
+        text = f"{text} It may conflict with {quotes}"
         if await find_stale_limits(question, services):
             text = join_sentences(text, STALE_NOTICE)
     return _place(question.replace(text=text, evidence=evidence), room)
 
 
 def _ask_organiser(room: ListedRoom, person: str, waiting: dict[str, str]) -> Iterator[Question]:
-    """Yield a room's questions for its organiser: on seats, replaced decisions and the best attended time.
+    """Yield a room's questions for its organiser: on seats, and the best attended time.
 
     Args:
         waiting: The names of those who wait for a seat, by UID.
@@ -215,8 +213,7 @@ def _require_answer(body: AnswerIn, answers: tuple[str, ...]) -> str:
     """Return the given answer if it is one of `answers`, or else raise RequestError (422)."""
     if body.answer in answers:
         return body.answer
-    advice = f"Give one of {list(answers)}." if answers else "Confirm or change your vote instead."
-    raise RequestError("This question does not take that answer.", 422, advice)
+    raise RequestError("This question does not take that answer.", 422, f"Give one of {list(answers)}.")
 
 
 async def _carry_out(question: Question, answer: str, services: Services, access: Access) -> None:

@@ -7,38 +7,26 @@ from uuid import uuid4
 
 from pydantic import ConfigDict, Field, model_validator
 
+from actors.advising.choices import record_choice, record_scores
+from actors.advising.text import describe_advice, explain_advice, summarise_advice, word_for_group
 from actors.brief import MemberBrief
 from actors.profile.citations import contains_words
-from actors.rating.advice_text import (
-    describe_advice,
-    describe_certainty,
-    explain_advice,
-    summarise_advice,
-    word_for_group,
-)
-from actors.rating.recommendation import (
-    build_proposal,
-    record_choice,
-    record_scores,
-)
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
-from negotiation.shared.goals import describe_assumption
-from parley.attributes import LimitCheck, LimitStatus
 from parley.chat import GroupQuestion
-from parley.context import ContextCheck, ContextCitation
+from parley.context import ContextCitation
 from parley.errors import RequestError, RetrievalError
 from parley.identity import PersonId, ProjectId, new_transaction, parse_owner
-from parley.options import NO_OPINION, Goal
+from parley.options import NO_OPINION
 from parley.people import Person, Project
 from parley.profile.decisions import OwnChoice
-from parley.profile.estimates import Basis
 from parley.records import Evidence
 from parley.rooms.recommendations import Advice, RecommendationRecord, RecommendationRequest
 from parley.text.words import split_words
 from serving.api.decisions import list_decisions
 from serving.api.operation import operation, route
 from serving.api.planning import MAX_ASKED, ask_each
+from serving.api.privacy import Possibility, find_possibility
 from serving.api.profile_view import load_evidence
 from serving.api.projects import require_member
 from serving.api.schema import FreeText, Schema, ShortText, Uid
@@ -62,37 +50,22 @@ class RecommendationIn(Schema):
     project: ProjectId | None = None
     context: FreeText = Field(min_length=1, max_length=4_000)
     options: list[str] | None = Field(None, max_length=32, description="If omitted, the twin suggests some.")
-    goal: Goal | None = Field(None, description="`give_up` ranks which of the `options` to drop.")
     searches: list[ShortText] = Field(
         default=[], max_length=32, description="What to look for in a large profile. If omitted, the LLM writes some."
     )
 
-    @model_validator(mode="after")
-    def _require_options_to_drop(self) -> Self:
-        """Reject the goal `give_up` without any options."""
-        if self.goal == "give_up" and not any(map(str.strip, self.options or ())):
-            raise ValueError("list the options that could be dropped")
-        return self
-
 
 class Recommendation(Schema):
-    """One option, with its score and the evidence for it."""
+    """One option, with the twin's verdict and the evidence for it."""
 
-    option: str
-    summary: str = Field(description="The option, its score and its reasons in one line, as the chat gives them.")
-    proposal: str = Field(description="What to do, if the twin proposed the option and its label does not say all.")
+    option: str = Field(description="Its label.")
+    summary: str = Field(description="The option, its rating and its reasons in one line, as the chat gives them.")
+    details: str = Field(description="What to do, if the twin suggested the option and its label does not say all.")
     explanation: str = Field(description="Why, in the LLM's words or the person's own. Empty if nothing is known.")
-    basis: Basis
-    certainty: str = Field(description="`basis` and `confidence` in plain words.")
-    score: float = Field(ge=0, le=5, description="2.5 means no opinion, and 0 ruled out.")
-    confidence: float = Field(description="The probability that the person is on the same side of 2.5.")
-    reasons: list[str]
+    rating: float | None = Field(description="From 0 to 5. Null if the twin knows nothing that bears on it.")
+    status: Possibility = Field(description="The project's budget can rule it out too.")
+    obstacles: list[str] = Field(description="The limits, appointments and budgets that rule it out, or may.")
     evidence: list[Evidence]
-    unknowns: list[str]
-    predicted: bool = Field(False, description="Whether it is an LLM's guess from general knowledge.")
-    status: LimitStatus = Field("met", description="The worst status in `checks` and `context`.")
-    checks: list[LimitCheck] = Field([], description="One per hard limit and conflicting appointment.")
-    context: list[ContextCheck] = Field([], description="The project context that bears on the option.")
 
 
 class RecommendationsOut(Schema):
@@ -103,9 +76,7 @@ class RecommendationsOut(Schema):
     summary: str = Field(description="What the twin recommends, or why it cannot.")
     recommended: str | None = Field(description="Null if the twin does not know, or if everything is ruled out.")
     needs_rating: bool = Field(description="The twin does not know. Send `ratings` as the person's choice.")
-    recommendations: list[Recommendation] = Field(description="By score. Show a winner only if it is `recommended`.")
-    goal: Goal = "take"
-    assumption: str = Field("", description="What coming first means, if in doubt. Set `goal` to reverse it.")
+    recommendations: list[Recommendation] = Field(description="By rating. Show a winner only if it is `recommended`.")
     importing: bool = Field(False, description="Whether some of the person's text was still waiting to be read.")
     group_question: GroupQuestion | None = Field(None, description="The possible options for a group, without reasons.")
 
@@ -149,7 +120,6 @@ async def recommend(services: Services, access: Access, body: RecommendationIn) 
         id=uuid4().hex,
         context=body.context,
         options=tuple(body.options) if body.options is not None else None,
-        goal=body.goal,
         searches=tuple(body.searches),
         project=body.project,
         asked_at=services.adapters.clock.now(),
@@ -168,7 +138,7 @@ async def recommend(services: Services, access: Access, body: RecommendationIn) 
 async def choose(services: Services, access: Access, id: Uid, body: ChoiceIn) -> ChoiceOut:
     """Record the person's choice, so that the twin learns from it. Choosing again replaces it."""
     uid, record = await _load_recommendation(id, services)
-    labels = [advice.label for advice in record.advice]
+    labels = [advice.option.label for advice in record.advice]
     if body.ratings:
         if not body.ratings.keys() <= set(labels):
             raise RequestError("An option that you rated was not shown.", 422, f"Rate any of {labels}.")
@@ -177,7 +147,7 @@ async def choose(services: Services, access: Access, id: Uid, body: ChoiceIn) ->
 
     text = " ".join((body.option or body.words or "").split())
     label = _find_label(text, labels)
-    if label is None and (body.option or record.request.goal == "give_up"):
+    if label is None and body.option:
         raise RequestError("That option was not shown.", 422, f"Give one of {labels}, or your own choice as `words`.")
     if label is None and any(contains_words(text, shown) for shown in labels):  # such as "anything but pizza"
         raise RequestError("It is not clear which option was chosen.", 422, "Pick it from the list, and give a reason.")
@@ -198,7 +168,7 @@ async def _save_choice(
     await services.adapters.journal.append(events, new_transaction())
 
     chosen = decision.best.label if decision.best.score > NO_OPINION else None
-    recommended = record.recommended.label if record.recommended else None
+    recommended = record.recommended.option.label if record.recommended else None
     matched = chosen is not None and chosen == recommended
     return ChoiceOut(id=str(events[0].id), person=uid, chosen=chosen, recommended=recommended, matched=matched)
 
@@ -259,16 +229,12 @@ async def _describe_project(project: str, services: Services, access: Access) ->
 
 async def _present_ranking(record: RecommendationRecord, uid: str, services: Services) -> RecommendationsOut:
     """Convert a twin's stored recommendation to its API form, with the evidence for each option."""
-    (issue,) = build_proposal(record.request, uid, "UTC").issues
-    is_guessed = bool(record.request.is_offline and record.request.options and record.recommended)
     return RecommendationsOut(
         id=record.request.id,
         person=uid,
         summary=summarise_advice(record),
-        recommended=record.recommended.label if record.recommended else None,
+        recommended=record.recommended.option.label if record.recommended else None,
         needs_rating=record.needs_rating,
-        goal=issue.goal,
-        assumption=describe_assumption([issue], is_guessed=is_guessed),
         recommendations=[await _present_advice(advice, uid, services) for advice in record.advice],
         importing=record.importing,
         group_question=word_for_group(record),
@@ -276,29 +242,23 @@ async def _present_ranking(record: RecommendationRecord, uid: str, services: Ser
 
 
 async def _present_advice(advice: Advice, uid: str, services: Services) -> Recommendation:
-    """Convert the advice on one option to its API form, with its evidence and its worst limit status."""
-    rating = advice.rating
-    ids = dict.fromkeys(rating.evidence + rating.unknown_limits)
-    evidence = await load_evidence(services.adapters, uid, ids)
-    evidence = await services.twin(uid).call(TwinMemory.remove_forgotten, evidence)
+    """Convert the advice on one option to its API form, with its evidence and what stands in its way."""
+    verdict = advice.verdict
+    twin = services.twin(uid)
+    ids = dict.fromkeys((*verdict.limits, *verdict.supporting, *verdict.against))
+    evidence = await twin.call(TwinMemory.remove_forgotten, await load_evidence(services.adapters, uid, ids))
     by_quote = {quoted.quote: quoted for quoted in evidence}
-
-    breaks_context = any(check.status == "violated" for check in advice.context)
-    applied = [check for check in advice.context if check.status != "not_applied"]
-    cited = {citation.source: citation for citation in (*advice.notes, *applied)}
+    limits = await twin.call(Twin.describe_evidence, verdict.limits) if verdict.limits else []
 
     return Recommendation(
-        option=advice.label,
+        option=advice.option.label,
         summary=describe_advice(advice),
-        proposal=advice.proposal,
+        details=advice.option.details,
         explanation=explain_advice(advice),
-        certainty="From the project's context." if breaks_context else describe_certainty(rating),
-        evidence=[*by_quote.values(), *map(_cite_context, cited.values())],
-        unknowns=advice.unknowns,
-        status=advice.status,
-        context=list(advice.context),
-        checks=list(advice.checks),
-        **rating.model_dump(include={"score", "confidence", "basis", "reasons", "predicted"}),
+        rating=verdict.rating,
+        status="vetoed" if advice.is_ruled_out else find_possibility(verdict),
+        obstacles=list(dict.fromkeys(filter(None, (*limits, advice.broken_budget)))),
+        evidence=[*by_quote.values(), *map(_cite_context, advice.notes)],
     )
 
 

@@ -137,7 +137,7 @@ def explain_unreleased(person: str, source: str) -> str:
 
 
 async def ask_about_releases(person: str, services: Services) -> list[Question]:
-    """List a question for each of a few sources that came without a choice: from 0.3.0, an export or a folder."""
+    """List a question for each of a few sources that came without a choice: from an export or a folder."""
     answers = await _list_answers(services, person)
     if list(answers) == [_NOWHERE]:
         return []
@@ -165,7 +165,7 @@ async def answer_release(services: Services, person: str, source: str, answer: s
 
 def _word_question(release: SourceRelease) -> str:
     """Ask where a twin may speak from a source, with its examples."""
-    lines = ["Where may your twin speak from this? It counts in your sealed ballots either way. It could say:"]
+    lines = ["Where may your twin speak from this? It counts in its sealed verdicts either way. It could say:"]
     lines += [f"“{example}”" for example in release.examples]
     if further := release.entries - len(release.examples):
         lines.append(f"and {further:,} more.")

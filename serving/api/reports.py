@@ -1,17 +1,18 @@
 """A room in short, for programs. HTTP, MCP and A2A all return this report."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from datetime import datetime
 from typing import Literal
+from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from negotiation.poll.ballot_form import IN_DOUBT, PUBLIC_VETO, BallotAnswer
 from negotiation.view import RoomState
 from parley.rooms.config import Mode, RoomStatus
 from parley.rooms.outcomes import Outcome, PersonResponse
-from parley.rooms.public import DatedTask, GridRow, Public, PublicMessage, RecordSection
+from parley.rooms.public import Public, PublicMessage, RecordSection
 from parley.rooms.public_debate import ImpossibleLine, ShownProposal, TwinView
+from parley.rooms.public_poll import Answer
 from parley.text.quotation import join_sentences
 from serving.api.operation import operation, route
 from serving.api.participants import OwnBallot, get_ballot
@@ -22,6 +23,11 @@ from serving.auth.rules import in_room
 from serving.services import Services
 
 _MAX_MESSAGES = 50
+_IN_DOUBT = "It may conflict with one of their hard limits, so `no` is a veto."
+_PUBLIC_VETO = (
+    "Others see that “No”, and may guess at a limit. "
+    "To stay unnamed, leave it blank: if it would win, a private question follows."
+)
 
 
 class ReportedMessage(Public):
@@ -45,8 +51,8 @@ class ReportedOption(Public):
     """One row of your ballot."""
 
     option: str
-    answer: BallotAnswer | None
-    twin_suggests: BallotAnswer | None
+    answer: Answer | None
+    twin_suggests: Answer | None
     caution: str
 
 
@@ -55,7 +61,7 @@ class ReportedBallot(Public):
 
     options: tuple[ReportedOption, ...]
     notice: str = Field(description="Who will see the vote. Always show it.")
-    version: int
+    id: str = Field(description="It changes with the options.")
 
 
 class OwnReport(Public):
@@ -97,7 +103,7 @@ class RoomReport(Public):
 
     record: tuple[RecordSection, ...] = Field(default=(), description="The reasons for a poll's result.")
     votes: tuple[str, ...] = Field(default=(), description="Those cast by hand in a public poll, by option.")
-    timeline: tuple[DatedTask, ...] = Field(default=(), description="A poll's tasks, if they have dates.")
+    facts: tuple[str, ...] = Field(default=(), description="The times, costs and tasks of a poll's winner.")
 
     conversation: tuple[ReportedMessage, ...] = Field(default=(), description="The latest 50 messages, oldest first.")
     message_count: int = Field(default=0, description="Send it back as `seen`.")
@@ -135,7 +141,7 @@ def _report_room(state: RoomState) -> RoomReport:
         winner=state.winner,
         closes_at=state.progress.closes_at,
         record=state.record.sections,
-        votes=tuple(describe_votes(row, state) for row in state.grid.rows if row.votes) if state.grid else (),
+        votes=tuple(describe_votes(state)),
         conversation=tuple(map(_report_message, state.conversation[-_MAX_MESSAGES:])),
         message_count=len(state.conversation),
     )
@@ -145,8 +151,11 @@ def _report_room(state: RoomState) -> RoomReport:
             outcome=result.outcome if state.status == "closed" else None,
             provisional=result.provisional,
             best_guess=result.best_guess,
-            timeline=() if state.debate else result.timeline,
         )
+    if state.poll and result and result.winner:
+        names = state.people.names
+        facts = result.winner.facts.describe(lambda uid: names.get(uid, uid), ZoneInfo(state.config.question.timezone))
+        report = report.replace(facts=facts)
     if debate := state.debate:
         report = report.replace(
             proposal=debate.proposal,
@@ -187,15 +196,19 @@ def _report_own_part(state: RoomState) -> OwnReport:
 
 def _report_ballot(ballot: OwnBallot) -> ReportedBallot:
     """Report a ballot's options with the person's answers and their twin's suggestions."""
-    warning = IN_DOUBT if ballot.secret else f"{IN_DOUBT} {PUBLIC_VETO}"
+    warning = _IN_DOUBT if ballot.secret else f"{_IN_DOUBT} {_PUBLIC_VETO}"
     options = []
-    for label, (_, row) in ballot.name_rows().items():
+    for row in ballot.rows:
+        label = row.option.label
         caution = warning if row.in_doubt else ""
         options.append(ReportedOption(option=label, answer=row.answer, twin_suggests=row.suggested, caution=caution))
-    return ReportedBallot(options=tuple(options), notice=ballot.notice, version=ballot.version)
+    return ReportedBallot(options=tuple(options), notice=ballot.notice, id=ballot.digest)
 
 
-def describe_votes(row: GridRow, state: RoomState) -> str:
-    """Write the votes on one option as a line, such as "Pizza: Ana yes, Ben no"."""
-    votes = [f"{state.people.names.get(uid, uid)} {cell.answer or cell.score}" for uid, cell in row.votes.items()]
-    return f"{row.label}: {', '.join(votes)}"
+def describe_votes(state: RoomState) -> Iterator[str]:
+    """Yield a line for each option of a poll that has public marks, such as "Pizza: Ana yes, Ben no"."""
+    names = state.people.names
+    for listed in state.poll.lists if state.poll else ():
+        for row in listed.rows:
+            if marks := [f"{names.get(uid, uid)} {cell.answer or cell.rating}" for uid, cell in row.marks.items()]:
+                yield f"{row.option.label}: {', '.join(marks)}"

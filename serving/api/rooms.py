@@ -20,7 +20,6 @@ from memory.postgres import Connection
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.records import format_markdown
 from negotiation.reopening import Role
-from negotiation.shared.parsing.given import MAX_ISSUES
 from negotiation.shared.reader import Reader
 from negotiation.shared.seats import require_seat
 from negotiation.shared.understanding import Understanding, describe_understanding
@@ -28,15 +27,13 @@ from negotiation.view import RoomState, RoomView
 from parley.attributes import RoomRules, Topic
 from parley.errors import RequestError, ServerError
 from parley.identity import PersonId, ProjectId, RoomId, Title, derive_id, new_transaction, room_address
-from parley.issues.assignment import MAX_TASKS
-from parley.issues.request import IssueRequest
 from parley.journal import NewEvent, StoredEvent
 from parley.llm.cause import bind_cause, current_cause
-from parley.options import Goal
 from parley.rooms.config import MAX_PARTICIPANTS, MAX_TITLE_CHARS, Mode, RoomConfig, RoomStatus, RoomTerms
 from parley.rooms.outcomes import Outcome, Turnout
 from parley.rooms.public_debate import OwnAnswer
 from parley.rooms.question import RoomQuestion
+from parley.rooms.requests import MAX_LISTS, ListRequest
 from parley.rooms.results import Rule
 from parley.rooms.submissions import PlanSubmitted
 from parley.schedule import Period, Timestamp
@@ -61,11 +58,9 @@ from serving.readings import ReusingParser
 from serving.room_index import ListedRoom, query_rooms
 from serving.services import Services
 
-GOAL_DESCRIPTION = "`give_up` drops the least-liked option. `take` chooses the best-liked, which offline mode assumes."
-
 WaitSeconds = Annotated[float, Field(ge=0, le=50, description="Seconds to wait until everything is counted.")]
 Seen = Annotated[int | None, Field(ge=0, description="How many messages you have seen. A new one then ends the wait.")]
-ReadAs = Annotated[PersonId | None, Field(description="Without sign-in: show this participant's ballot and note.")]
+ReadAs = Annotated[PersonId | None, Field(description="Without sign-in: show this participant's own part.")]
 _MAY_ASK = (
     in_project("body.project")
     & if_present(shares_project, "body.participants")
@@ -104,8 +99,7 @@ class _QuestionFields(RoomTerms):
         "The links that you made to it then lead to the new room too, until they expire. Repeating an "
         "earlier question or its options then replaces no decision.",
     )
-    issues: list[IssueRequest] | None = Field(None, max_length=MAX_ISSUES + MAX_TASKS)
-    goal: Goal | None = Field(None, description=GOAL_DESCRIPTION)
+    lists: list[ListRequest] | None = Field(None, max_length=MAX_LISTS, description="What there is to choose from.")
     topics: list[Topic] | None = Field(
         None,
         max_length=2,
@@ -135,7 +129,7 @@ class _QuestionFields(RoomTerms):
     hours: dict[PersonId, Annotated[float, Field(ge=0, le=10_000)]] = Field(
         {}, description="The maximum hours that each person has for tasks."
     )
-    period: Period | None = Field(None, description="The days over which tasks are spread. With it, they get dates.")
+    period: Period | None = Field(None, description="The days within which a time is to be found, or tasks done.")
     rules: RoomRules | None = Field(None, description="Take precedence over those in the question.")
     seed: int | None = Field(None, description="Seed for tie-breaks. By default derived from the room's config.")
     deadline_s: float | None = Field(
@@ -144,29 +138,29 @@ class _QuestionFields(RoomTerms):
 
 
 class RoomIn(_QuestionFields):
-    """A question for a group's twins. Without `issues`, they are parsed from the question."""
+    """A question for a group's twins. Without `lists`, they are parsed from the question."""
 
     project: ProjectId
     from_message: str | None = Field(None, max_length=200, description="The project's message that it puts to a vote.")
     reading: str | None = Field(
         None,
         max_length=1_000_000,
-        description="From a preview in the last hour. The question is then not read again, unless it, its issues, its "
+        description="From a preview in the last hour. The question is then not read again, unless it, its lists, its "
         "participants or the project's context have changed.",
     )
 
 
 class PreviewIn(_QuestionFields):
-    """The body of POST /rooms. Without a project, give only the question, its issues, and yourself as participant."""
+    """The body of POST /rooms. Without a project, give only the question, its lists, and yourself as participant."""
 
     project: ProjectId | None = None
 
     @model_validator(mode="after")
     def _check_without_project(self) -> Self:
-        """Without a project, require one participant, and reject all other fields but the question and its issues."""
-        others = self.model_fields_set - {"project", "question", "issues", "participants"}
+        """Without a project, require one participant, and reject all other fields but the question and its lists."""
+        others = self.model_fields_set - {"project", "question", "lists", "participants"}
         if self.project is None and (others or len(self.participants) != 1):
-            raise ValueError("without a project, give only the question, its issues and one participant")
+            raise ValueError("without a project, give only the question, its lists and one participant")
         return self
 
 
@@ -273,7 +267,7 @@ async def _configure(
     Its participants default to all members or, with `follows`, to the members and guests of that room. A room of one
     would only reveal that person's preferences, so only they can open it, to wait for the others.
     """
-    fields = body.model_dump(exclude={"issues", "rules", "participants", "follows", "from_message", "reading"})
+    fields = body.model_dump(exclude={"lists", "rules", "participants", "follows", "from_message", "reading"})
     people = body.participants or (await services.adapters.registry.get_project(fields["project"])).members
     guests = await services.seats.list_welcome_guests(body.follows) if body.follows else {}
     if body.follows:
@@ -282,7 +276,7 @@ async def _configure(
         fields["admits_guests"] |= earlier.admits_guests
 
     request = RoomRequest(
-        **fields, participants=tuple(people), guests=tuple(guests), rules=body.rules, issues=tuple(body.issues or ())
+        **fields, participants=tuple(people), guests=tuple(guests), rules=body.rules, lists=tuple(body.lists or ())
     )
     awaits_others = body.asks_to_wait and people and access.may_speak_as(people[0])
     return await configure_room(room, request if awaits_others else require_group(request), parser, services)
@@ -322,7 +316,7 @@ async def _configure_without_project(services: Services, body: PreviewIn, parser
     person = await services.adapters.registry.get_person(uid)
     now = services.adapters.clock.now()
 
-    request = RoomRequest(project="preview", question=body.question, issues=body.issues or (), participants=(uid,))
+    request = RoomRequest(project="preview", question=body.question, lists=body.lists or (), participants=(uid,))
     request = request.replace(admits_guests=True)  # Only a link can bring the others, and that decides the mode.
     environment = RoomEnvironment(
         room="preview",
@@ -480,7 +474,7 @@ async def stream_room_events(services: Services, access: Access, id: Uid, after:
 @route("DELETE /rooms/{id}", errors=[404])
 @operation(manages_room("id"), limit="erasures")
 async def delete_room(services: Services, access: Access, id: Uid) -> ErasureReceipt:
-    """Erase a room with its ballots, debate and results."""
+    """Erase a room with its verdicts, votes, debate and results."""
     return await services.hosts.erase(ErasureTarget(what="room", name=id))
 
 
@@ -663,7 +657,7 @@ def _present_room(room: ListedRoom, *, has_unread: bool) -> RoomSummary:
         room_id=room.asked.room,
         project=room.asked.project,
         title=room.title,
-        question=room.asked.question,
+        question=room.asked.text,
         asked_at=room.asked.asked_at,
         status=room.summary.status,
         phase=room.summary.phase,

@@ -6,8 +6,8 @@ from textwrap import shorten
 from memory.erasure.references import ERASED_ANSWER
 from parley.events.chat import WITHDRAWN_ANSWER
 from parley.identity import derive_id
-from parley.issues.request import IssueRequest, OptionRequest
 from parley.profile.sources import POSTED
+from parley.rooms.requests import ListRequest, OptionRequest
 from serving.api.chat import ChatIn, TurnOut, list_turns, send_message, stream_message
 from serving.api.messages import MessageIn, post_room_message
 from serving.api.projects import list_projects
@@ -140,8 +140,8 @@ async def pass_on(member: BotMember, _: Incoming, message_id: str, project: str)
     if offer.room:
         await member.call(post_room_message, offer.room, MessageIn(text=offer.question), message_id)
     else:
-        options = tuple(OptionRequest(label=label) for label in offer.options)
-        issues = [IssueRequest(name="choice", kind="choice", options=options)] if options else None
-        body = RoomIn(project=project, question=offer.question, issues=issues, wait_for_people=True)
+        options = tuple(OptionRequest(text=label) for label in offer.options)
+        lists = [ListRequest(name="choice", options=options)] if options else None
+        body = RoomIn(project=project, question=offer.question, lists=lists, wait_for_people=True)
         await member.call(open_room, body, message_id)
     return "It is passed on."

@@ -2,16 +2,16 @@
 
 from collections.abc import Mapping
 
-from negotiation.poll.ballot_form import BallotAnswer
 from parley.errors import RequestError
+from parley.rooms.public_poll import Answer
 from serving.api.messages import MessageIn, post_room_message, request_pass, withdraw_room_message
-from serving.api.participants import accept_ballot, get_ballot
+from serving.api.participants import AcceptIn, accept_ballot, get_ballot
 from serving.api.rooms import RoomIn, open_room, view_room
 from serving.api.submissions import votes
 from serving.api.submissions.ballots import VoteIn
 from serving.api.submissions.changes import cancel_room, close_room, reopen_room
 from serving.bot.context import OUTDATED, BotMember
-from serving.bot.messenger import Incoming, identify_button
+from serving.bot.messenger import Incoming
 from serving.bot.room_cards import MARKS
 from serving.bot.screen import Card
 
@@ -112,9 +112,9 @@ async def remark(member: BotMember, update: Incoming, room: str, proposal: str =
     return member.bot.spell(f"I have passed nothing on. {advice}")
 
 
-async def accept(member: BotMember, _: Incoming, room: str, version: str) -> str:
-    """Let the twin's marks stand as its person's vote."""
-    await member.call(accept_ballot, room, member.uid, int(version))
+async def accept(member: BotMember, _: Incoming, room: str, *options: str) -> str:
+    """Let the twin's marks on the options with these IDs stand as its person's vote."""
+    await member.call(accept_ballot, room, member.uid, AcceptIn(options=list(options)))
     return "Your twin's marks count as your vote."
 
 
@@ -125,13 +125,13 @@ async def delegate(member: BotMember, _: Incoming, room: str) -> str:
     return "You have left this to your twin."
 
 
-async def mark_option(member: BotMember, _: Incoming, room: str, version: str, row: str) -> str:
+async def mark_option(member: BotMember, _: Incoming, room: str, option: str) -> str:
     """Say yes to one option of a poll."""
-    return await _vote(member, room, version, {row: "yes"})
+    return await _vote(member, room, {option: "yes"})
 
 
-async def mark_ballot(member: BotMember, update: Incoming, room: str, version: str, *rows: str) -> str:
-    """Mark a ballot, whose `rows` were shown in this order, from a reply such as "1 yes, 2 no"."""
+async def mark_ballot(member: BotMember, update: Incoming, room: str, *rows: str) -> str:
+    """Mark a ballot, whose `rows`, by option ID, were shown in this order, from a reply such as "1 yes, 2 no"."""
     numbered = {str(number): row for number, row in enumerate(rows, 1)}
     answers = {word: answer for answer, word in MARKS.items()}
     words = [word.strip(".:;") for word in update.words.lower().replace(",", " ").split()]
@@ -139,19 +139,15 @@ async def mark_ballot(member: BotMember, update: Incoming, room: str, version: s
         marks = {numbered[number]: answers[word] for number, word in zip(words[::2], words[1::2], strict=True)}
     except (KeyError, ValueError):
         return f"Nothing is marked. After each number from 1 to {len(rows)}, write yes, maybe or no: “1 yes, 2 no”."
-    return await _vote(member, room, version, marks)
+    return await _vote(member, room, marks)
 
 
-async def _vote(member: BotMember, room: str, version: str, marks: Mapping[str, BallotAnswer]) -> str:
-    """Vote with these marks, by the hash of each row's label, and with the person's earlier ones."""
+async def _vote(member: BotMember, room: str, marks: Mapping[str, Answer]) -> str:
+    """Vote with these marks, by option ID, and with the person's earlier ones."""
     ballot = await member.call(get_ballot, room, member.uid)
-    rows = {identify_button(label): row for label, row in ballot.name_rows().items()}
-    if marks.keys() - rows.keys():
+    if marks.keys() - ballot.option_ids:
         return OUTDATED
 
-    answers: dict[str, dict[str, BallotAnswer]] = {}
-    for id, (issue, row) in rows.items():
-        if answer := marks.get(id, row.answer):
-            answers.setdefault(issue, {})[row.option.id] = answer
-    await member.call(votes.cast_vote, room, member.uid, VoteIn(answers=answers, version=int(version)))
+    answers: dict[str, Answer] = {row.option.id: row.answer for row in ballot.rows if row.answer}
+    await member.call(votes.cast_vote, room, member.uid, VoteIn(answers={**answers, **marks}))
     return "Your vote counts. Your twin answers for any option that you have not marked."

@@ -24,8 +24,7 @@ async def show_inbox(member: BotMember) -> None:
 
     cards = {}
     for question in await member.call(list_questions, member.uid):
-        is_on_ballot = question.kind == "ballot" or (question.kind == "opinion" and question.answers)
-        if not is_on_ballot:
+        if question.kind != "ballot":
             card = _build_question(member, question)
             cards[f"{question.id} {card.digest}"] = card
     await member.screen.show("questions", cards)
@@ -59,8 +58,6 @@ def _build_question(member: BotMember, question: Question) -> Card:
         blocks.append(f"The others would read: “{question.sentence}”")
     if question.kind == "private":
         blocks.append(member.bot.spell(_HOW_TO_ANSWER))
-    elif question.kind == "opinion":
-        blocks.append("Use Reply on this message to suggest options, separated by commas. Everybody will read them.")
     elif not question.answers:
         blocks.append("Reply to this message with your answer.")
 

@@ -5,12 +5,12 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
 
-from negotiation.poll.ballot_form import BallotAnswer
 from negotiation.shared.reader import Reader
 from negotiation.view import RoomState, RoomView
 from parley.errors import RequestError
 from parley.identity import derive_id, is_pseudonym, room_address
 from parley.rooms.public_debate import OwnAnswer, PublicDebate, ShownProposal
+from parley.rooms.public_poll import Answer
 from serving.api.calendars import get_room_calendar
 from serving.api.participants import OwnBallot, get_ballot, present_ballot
 from serving.api.people import get_person
@@ -18,11 +18,11 @@ from serving.api.reports import describe_votes
 from serving.api.rooms import get_room_details
 from serving.auth.tokens import OWNER
 from serving.bot.context import BotMember, ChatBot
-from serving.bot.messenger import ChatFile, ChatRefusal, identify_button
+from serving.bot.messenger import ChatFile, ChatRefusal
 from serving.bot.screen import BotAction, Card
 from serving.bot.text import Block, Markdown, Titled, list_excerpts
 
-MARKS: dict[BallotAnswer, str] = {"yes": "yes", "if_need_be": "maybe", "no": "no"}
+MARKS: dict[Answer, str] = {"yes": "yes", "if_need_be": "maybe", "no": "no"}
 """A ballot's answers, as they are typed."""
 
 _GROUP = Reader(insider=True)  # It is nobody, so the room shows it nobody's own part.
@@ -199,17 +199,15 @@ def _describe_poll(state: RoomState) -> list[Block]:
     """Describe what leads or has won, why, and the public votes."""
     blocks: list[Block] = [Titled(state.record.headline, state.record.count)]
     blocks += [Titled(section.title, "\n".join(section.lines)) for section in state.record.sections]
-    if state.grid:
-        blocks.append("\n".join(describe_votes(row, state) for row in state.grid.rows if row.votes))
-    return blocks
+    return [*blocks, "\n".join(describe_votes(state))]
 
 
 def _list_option_buttons(room: str, ballot: OwnBallot) -> dict[str, BotAction]:
     """Return a button that says yes to each option that can still win, or none if they are too many."""
     buttons: dict[str, BotAction] = {}
-    for label, (_, row) in ballot.name_rows().items():
+    for row in ballot.rows:
         if not row.ruled_out:
-            buttons[f"Yes: {label}"] = ("mark_option", room, str(ballot.version), identify_button(label))
+            buttons[f"Yes: {row.option.label}"] = ("mark_option", room, row.option.id)
     return buttons if len(buttons) <= _MAX_OPTION_BUTTONS else {}
 
 
@@ -236,13 +234,13 @@ async def build_own_card(member: BotMember, state: RoomState, own_facts: Block =
     room = state.room_id
     if state.debate is None and state.status == "open":
         ballot = await member.call(get_ballot, room, member.uid)
-        if not ballot.name_rows():
+        if not ballot.rows:
             return Card([])
         blocks = [*_describe_poll(state), *_describe_ballot(ballot)]
         buttons = _list_option_buttons(room, ballot)
-        if not any(row.is_blank for _, row in ballot.name_rows().values()):
-            buttons["Looks right"] = ("accept", room, str(ballot.version))
-        on_reply = ("mark_ballot", room, str(ballot.version), *map(identify_button, ballot.name_rows()))
+        if all(row.answer or row.suggested or row.in_doubt for row in ballot.rows):
+            buttons["Looks right"] = ("accept", room, *ballot.option_ids)
+        on_reply = ("mark_ballot", room, *ballot.option_ids)
     elif state.debate and state.debate.you and (proposal := state.debate.proposal):
         blocks = [
             _MAY_CHANGE if state.progress.text or state.progress.next_pass_at else "",
@@ -283,8 +281,8 @@ def _describe_own_answer(own: OwnAnswer, proposal: ShownProposal) -> Iterator[Bl
 def _describe_ballot(ballot: OwnBallot) -> list[Block]:
     """Describe a person's ballot as numbered lines, and how to mark them."""
     lines = []
-    for number, (label, (_, row)) in enumerate(ballot.name_rows().items(), 1):
-        line = f"{number}. {label}"
+    for number, row in enumerate(ballot.rows, 1):
+        line = f"{number}. {row.option.label}"
         if row.answer:
             line += f": {MARKS[row.answer]}"
         elif row.suggested:

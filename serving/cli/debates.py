@@ -2,7 +2,7 @@
 
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Literal
+from typing import TYPE_CHECKING, Annotated
 
 from typer import Argument, Option, Typer
 
@@ -98,21 +98,6 @@ def close(room_id: RoomId, url: Url = None, as_json: Json = False) -> None:
 
 
 @command()
-def switch(
-    room_id: RoomId,
-    mode: Annotated[Literal["debate", "poll"], Argument(help="What it is to be.")],
-    url: Url = None,
-    as_json: Json = False,
-) -> None:
-    """Turn a debate into a poll or back, before anybody has answered."""
-    with open_client(url) as client:
-        heard = list_heard(client, room_id)
-        client.switch_mode(room_id, mode=mode)
-        room = wait_for_count(client, room_id, heard=heard)
-    report(as_json, room, *describe_room(room))
-
-
-@command()
 def poll(room_id: RoomId, url: Url = None, as_json: Json = False) -> None:
     """Follow a debate with a poll on its options and its proposal, in a new room."""
     with open_client(url) as client:
@@ -126,12 +111,12 @@ def poll(room_id: RoomId, url: Url = None, as_json: Json = False) -> None:
 def submit(
     project: Annotated[str, Argument(help="A project's title or ID.")],
     title: PlanTitle,
-    file: Annotated[Path | None, Argument(help="The plan's text. It needs an LLM.")] = None,
+    file: Annotated[Path | None, Argument(help="The plan's text.")] = None,
     item: Annotated[list[str] | None, Option(help="A line of the plan. Repeatable.")] = None,
     url: Url = None,
     as_json: Json = False,
 ) -> None:
-    """Have the twins check a plan. Nobody is told or bound yet. Without an LLM, it is a poll on each item."""
+    """Have the twins check a plan. Nobody is told or bound yet. It needs an LLM."""
     from parley.client import models
 
     text = file.read_text(encoding="utf-8") if file else ""

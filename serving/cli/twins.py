@@ -143,10 +143,9 @@ def decide(
     is_debate: Annotated[
         bool | None, Option("--debate/--poll", help="Default: with an LLM a debate, unless only a time is chosen.")
     ] = None,
-    rounds: Annotated[int, Option(min=1, max=5, help="The most proposals in one pass of a debate.")] = 2,
+    max_proposals: Annotated[int, Option(min=1, max=5, help="The most proposals in one pass of a debate.")] = 2,
     rule: Annotated[str | None, Option(help="A poll's voting rule, such as star, schulze, approval or borda.")] = None,
     wait: Annotated[bool, Option("--wait", help="Keep the room open until everybody agrees or has voted.")] = False,
-    drop: Annotated[bool, Option("--drop", help="The question asks what to drop or cancel.")] = False,
     about: Annotated[
         list[str] | None, Option(help="food, place (or an activity) or neither. Repeatable. Default: what it names.")
     ] = None,
@@ -160,8 +159,11 @@ def decide(
     if not (participants or project):
         raise ValueError("Say who decides: --with PERSON, or --project for all of its members.")
 
-    candidates = [models.OptionRequest(label=label) for label in option or ()]
-    issues = [models.IssueRequest(name="choice", options=candidates)] if candidates else None
+    lists = (
+        [models.ListRequest(name="choice", options=[models.OptionRequest(text=text) for text in option])]
+        if option
+        else None
+    )
     topics = _parse_topics(about) if about else None
     mode = None
     if is_debate is not None:
@@ -175,12 +177,11 @@ def decide(
             question=question,
             title=title,
             participants=people,
-            issues=issues,
-            goal="give_up" if drop else None,
+            lists=lists,
             topics=topics,
             rule=rule,
             mode=mode,
-            rounds=rounds,
+            max_proposals=max_proposals,
             wait_for_people=wait,
             secret=secret,
         )

@@ -12,8 +12,8 @@ from serving.cli.rooms import RoomId, describe_room, wait_for_count
 from serving.cli.twins import PANEL, Person
 
 if TYPE_CHECKING:
-    from negotiation.poll.ballot_form import BallotAnswer
     from parley.client import Client, models
+    from parley.rooms.public_poll import Answer
 
 app = Typer()
 command = partial(app.command, rich_help_panel=PANEL)
@@ -54,7 +54,6 @@ def vote(
             room_id,
             person,
             answers=answers,
-            version=ballot.version,
             why=comment,
             post_why=bool(comment),
             reopen=reopen,
@@ -72,7 +71,7 @@ def accept(person: Person, room_id: RoomId, url: Url = None, as_json: Json = Fal
         ballot = client.get_ballot(room_id, person)
         show_and_confirm(_describe_ballot(ballot), "Does this look right?")
 
-        client.accept_ballot(room_id, person, version=ballot.version)
+        client.accept_ballot(room_id, person, options=[row.option.id for row in _list_rows(ballot)])
         room = wait_for_count(client, room_id)
     report(as_json, room, f"You have accepted your ballot. {room.record.headline}")
 
@@ -109,29 +108,22 @@ def _load_ballot(client: "Client", room_id: str, person: str) -> "models.OwnBall
     return client.get_ballot(room_id, person)
 
 
-def _list_rows(ballot: "models.OwnBallot") -> Iterator[tuple[str, str, "models.BallotRow"]]:
-    """Yield (label, issue name, row) for each row. With several issues, the labels are "ISSUE: LABEL"."""
-    for section in ballot.sections:
-        for row in section.rows:
-            is_clear = len(ballot.sections) == 1 or row.option.label == section.issue
-            label = row.option.label if is_clear else f"{section.issue}: {row.option.label}"
-            yield label, section.issue, row
+def _list_rows(ballot: "models.OwnBallot") -> list["models.BallotRow"]:
+    return [row for section in ballot.sections for row in section.rows]
 
 
-def _match_answers(
-    ballot: "models.OwnBallot", given: Mapping["BallotAnswer", list[str] | None]
-) -> dict[str, dict[str, "BallotAnswer"]]:
-    """Return the answers by issue name and option ID. Raises ValueError for an unknown or repeated label."""
-    targets = {label.casefold(): (issue, row.option.id) for label, issue, row in _list_rows(ballot)}
-    answers: dict[str, dict[str, BallotAnswer]] = {}
+def _match_answers(ballot: "models.OwnBallot", given: Mapping["Answer", list[str] | None]) -> dict[str, "Answer"]:
+    """Return the answers by option ID. Raises ValueError for an unknown or repeated label."""
+    ids = {row.option.label.casefold(): row.option.id for row in _list_rows(ballot)}
+    answers: dict[str, Answer] = {}
     for answer, labels in given.items():
         for label in labels or ():
-            if label.casefold() not in targets:
+            option = ids.get(label.casefold())
+            if option is None:
                 raise ValueError(f"{label!r} is not on the ballot. Write it as `parley ballot` shows it.")
-            issue, option = targets[label.casefold()]
-            if option in answers.setdefault(issue, {}):
+            if option in answers:
                 raise ValueError(f"Give only one answer for {label!r}.")
-            answers[issue][option] = answer
+            answers[option] = answer
     return answers
 
 
@@ -141,8 +133,8 @@ def _describe_ballot(ballot: "models.OwnBallot") -> Iterator[str]:
     if not ballot.secret:
         caution += " Others see that no. To stay unnamed, leave it out: if it would win, a private question follows."
 
-    for label, _, row in _list_rows(ballot):
-        yield f"- {label}{_describe_answer(row.answer, row.suggested)}"
+    for row in _list_rows(ballot):
+        yield f"- {row.option.label}{_describe_answer(row.answer, row.suggested)}"
         if row.in_doubt:
             yield caution
 

@@ -51,7 +51,7 @@ def shorten_room(room: RoomReport) -> Json:
 def report_review(room: RoomReport) -> Json:
     """Report what the twins make of a plan, without its planner's own text or the earlier reviews.
 
-    Any other room, such as the poll that a plan is without an LLM, is reported in full.
+    Any other room is reported in full.
     """
     if room.status == "counting":  # The rest may still be about the version before.
         return {"room_id": room.room_id, "status": room.status}
@@ -86,10 +86,8 @@ def report_inbox(waiting: Sequence[Question], inbox: Inbox) -> Json:
     questions = []
     for question in waiting:
         fields = {"question": question.id, "room_id": question.room, "about": question.title, "text": question.text}
-        parts = [part.label for part in question.parts]
-        questions.append(
-            _drop_empty(fields | {"sentence": question.sentence, "parts": parts, "answers": list(question.answers)})
-        )
+        offered = question.model_dump(mode="json", include={"sentence", "parts", "answers"})
+        questions.append(_drop_empty(fields | offered))
 
     unread = [notice for notice in inbox.notifications if not notice.read and notice.kind != "question"]
     news = [_drop_empty({"room_id": notice.room_id, "about": notice.title, "text": notice.text}) for notice in unread]
@@ -102,7 +100,7 @@ def report_message(message: PublicMessage) -> Json:
 
 
 def report_response(receipt: SubmissionOut) -> Json:
-    """Report whether a room took a person's word that their twin's ballot stands."""
+    """Report whether a room took a person's word that their twin's verdicts stand."""
     return {"done": True} if receipt.id else {"notice": "Nothing has changed. See get_room."}
 
 

@@ -5,9 +5,9 @@ from typing import Self
 
 from pydantic import Field, model_validator
 
-from negotiation.poll.ballot_form import BallotAnswer
 from parley.errors import RequestError, ServerError
 from parley.identity import PersonId
+from parley.rooms.public_poll import Answer
 from serving.api import (
     chat,
     messages,
@@ -49,7 +49,7 @@ _TOOLS_BY_ROUTE = {
 
 class _RowAnswer(Schema):
     option: FreeText = Field(max_length=3_000)
-    answer: BallotAnswer
+    answer: Answer
 
 
 class _Vote(Schema):
@@ -116,33 +116,23 @@ async def _read_inbox(services: Services, access: Access, uid: Uid) -> Json:
 
 
 async def _cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body: _Vote) -> SubmissionOut:
-    """Cast a person's vote, after translating its labels to the ballot's issues and option IDs.
-
-    Raises RequestError (422) for a label that is not on the ballot.
-    """
-    ballot = await participants.get_ballot(services, access, id, uid)
-    rows = ballot.name_rows()
-    labels = {label.casefold(): label for label in rows}
-
-    answers: dict[str, dict[str, BallotAnswer]] = {}
-    for given in body.answers:
-        if given.option.casefold() not in labels:
-            advice = f"Use one of: {'; '.join(rows)}." if rows else "Wait until the twins have proposed options."
-            raise RequestError(f"{given.option[:80]!r} is not on the ballot.", 422, advice)
-        issue, row = rows[labels[given.option.casefold()]]
-        answers.setdefault(issue, {})[row.option.id] = given.answer
-
-    vote = VoteIn(answers=answers, version=ballot.version, **body.model_dump(exclude={"answers"}))
+    """Cast a person's vote."""
+    vote = VoteIn(answers={row.option: row.answer for row in body.answers}, why=body.why, reopen=body.reopen)
     return await votes.cast_vote(services, access, id, uid, vote)
 
 
-async def _accept_ballot(services: Services, access: Access, id: Uid, uid: Uid, version: int) -> SubmissionOut:
+async def _accept_ballot(services: Services, access: Access, id: Uid, uid: Uid, ballot: str) -> SubmissionOut:
     """Accept the very ballot that the agent has read. Raises RequestError (409) if it has other options by now."""
-    return await participants.accept_ballot(services, access, id, uid, version)
+    current = await participants.get_ballot(services, access, id, uid)
+    if current.digest != ballot:
+        raise RequestError("The ballot has other options by now.", 409, "Show it to them again, from get_room.")
+    return await participants.accept_ballot(
+        services, access, id, uid, participants.AcceptIn(options=current.option_ids)
+    )
 
 
 async def _leave_to_twin(services: Services, access: Access, id: Uid, uid: Uid) -> SubmissionOut:
-    """Let the ballot of a person's twin stand, whatever leads."""
+    """Let the verdicts of a person's twin stand, whatever leads."""
     return await participants.accept_ballot(services, access, id, uid, delegate=True)
 
 
@@ -193,25 +183,21 @@ COMMON_TOOLS = {
         rooms.open_room,
         "adds",
         "Have the twins decide a question or share out tasks, then call get_room. If `understood` is wrong, "
-        "cancel and retry with `issues`.",
+        "cancel and retry with `lists`.",
         [
-            *("project", "question", "title", "issues.name", "issues.kind", "issues.options.label", "issues.seats"),
-            *("issues.hours", "issues.after", "issues.due", "period.start", "period.end"),
-            *("goal", "mode", "participants", "wait_for_people", "closes_at", "secret", "idempotency_key"),
+            *("project", "question", "title", "lists.name", "lists.kind", "lists.options", "lists.picks"),
+            *("period.start", "period.end", "mode", "participants", "wait_for_people", "closes_at", "secret"),
+            "idempotency_key",
         ],
         reports.report_opened_room,
         hints={
             "question": "With its options, days, prices and limits.",
             "title": "",
-            "issues": "By default, read from the question.",
-            "issues.kind": "Each task is one `assignment`.",
-            "issues.options": "By default, twins propose some.",
-            "issues.seats": "A subset's size.",
-            "issues.hours": "A task's effort.",
-            "issues.after": "Names of tasks to finish first.",
-            "issues.due": "",
-            "period": "When tasks may be done.",
-            "goal": "`give_up` drops the least-liked option.",
+            "lists": "By default, read from the question.",
+            "lists.kind": "`tasks` are all shared out.",
+            "lists.options": "With times and prices, or a task's hours and due date. By default, twins add some.",
+            "lists.picks": "How many of the best to take.",
+            "period": "When it may take place, or tasks be done.",
             "mode": "A debate ends in one proposal. By default, whichever fits.",
             "wait_for_people": "Otherwise the twins decide at once.",
             "closes_at": "",
@@ -247,12 +233,9 @@ PLANNER_TOOLS = {
         "adds",
         "Have the twins check your plan. Nobody is told or bound yet. Returns any `objections` and `impossible` "
         "lines; if still `counting`, call get_room. Then revise_plan, put_plan_to_people or close_room.",
-        ["project", "title", "text", "items.label", "participants", "idempotency_key"],
+        ["project", "title", "text", "participants", "idempotency_key"],
         reports.report_review,
-        hints={
-            "text": "One point on a line, with its times, prices, owners and hours.",
-            "items": "Instead of `text`, if the server has no LLM.",
-        },
+        hints={"text": "One point on a line, with its times, prices, owners and hours."},
     ),
     "revise_plan": AgentTool(
         _revise_plan,
@@ -294,8 +277,8 @@ ASSISTANT_TOOLS = {
         ["question", "answer", "tell_group", "person"],
         hints={
             "question": "Its ID in get_inbox.",
-            "answer": "One of its `answers`, or their own words to the mediator. To rate its `parts`, give yes, "
-            "if_need_be, no or cannot for each, in their order. Separate several with commas.",
+            "answer": "One of its `answers`, or their own words to the mediator. Or the numbers of the `parts` to "
+            "which they agree, with commas.",
         },
     ),
     "agree": AgentTool(
@@ -323,9 +306,9 @@ ASSISTANT_TOOLS = {
         _accept_ballot,
         "replaces",
         "Pass on that the `ballot` in get_room looks right to your person. It stays sealed. Show it to them first.",
-        ["room_id", "version", "person"],
+        ["room_id", "ballot", "person"],
         reports.report_response,
-        hints={"version": "That of the ballot."},
+        hints={"ballot": "Its `id` in get_room."},
     ),
     "leave_to_twin": AgentTool(
         _leave_to_twin,

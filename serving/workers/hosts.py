@@ -19,11 +19,11 @@ from actors.twin import Twin
 from memory.accounts.links import SeatStore
 from negotiation.room import Room
 from negotiation.room_actor import RoomHost
-from negotiation.shared.audit import AuditedParticipant
 from negotiation.shared.journal import RoomJournal, find_opening
 from parley.errors import Fenced, SyncError
 from parley.identity import parse_owner, room_address
 from parley.llm.cause import bind_cause
+from parley.ports import Participant
 from parley.rooms.config import RoomConfig
 from parley.settings import Settings
 from parley.system.concurrency import AsyncLazy
@@ -242,10 +242,10 @@ async def _is_llm_available(adapters: Adapters, config: RoomConfig) -> bool:
 
 async def _load_twins(
     adapters: Adapters, twins: Directory, config: RoomConfig, people: Iterable[str]
-) -> dict[str, AuditedParticipant]:
+) -> dict[str, Participant]:
     """Return the twins of those people who may still read the room, by UID. The others' are never called."""
     readers = await SeatStore(adapters.postgres).list_readers(config.question.project, config.question.room)
-    return {person: AuditedParticipant(twins.twin(person), adapters.journal) for person in people if person in readers}
+    return {person: twins.twin(person) for person in people if person in readers}
 
 
 async def _activate_twin(twins: Directory, config: RoomConfig, person: str) -> None:

@@ -7,10 +7,10 @@ from functools import partial
 from statistics import fmean
 from typing import Any
 
+from actors.faithfulness import list_likenesses
 from actors.hosting.directory import Directory, TwinHandle
 from actors.profile.golden import build_golden_set
 from actors.profile.summaries import summarise_session
-from actors.rating.faithfulness import list_likenesses
 from actors.reconciliation import ProjectionAuditor, ProjectionDifference
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory

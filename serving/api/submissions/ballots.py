@@ -1,16 +1,22 @@
-"""A vote as the API takes it, and the ratings with which a newcomer's ballot is filled in."""
+"""A vote as the API takes it, and the verdicts with which a newcomer's ballot is filled in."""
 
 import asyncio
+from collections.abc import Sequence
+from contextlib import suppress
 from typing import Annotated, Self
 
 from pydantic import ConfigDict, Field, model_validator
 
 from actors.twin import Twin
 from negotiation.commands import CastVote
-from negotiation.poll.ballot_form import BallotAnswer, Ratings
-from parley.errors import VoteError
+from negotiation.shared.parsing.interface import QuestionParser
+from parley.errors import LlmError, RequestError, VoteError
 from parley.identity import Title
+from parley.options import Option, make_option
+from parley.rooms.public_poll import Answer
 from parley.rooms.question import RoomQuestion
+from parley.rooms.requests import MAX_LISTS
+from parley.rooms.verdicts import Check
 from serving.api.schema import FreeText, Schema
 from serving.services import Services
 
@@ -20,17 +26,21 @@ _PREDICTION_TIMEOUT_S = 20
 class VoteIn(Schema):
     """A person's own vote: a filled ballot, or a favourite and scores by option ID or label.
 
-    Omitted options keep the twin's scores.
+    Omitted options keep the twin's verdicts.
     """
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"option": "Pizza", "why": "I had sushi all week."}]})
     option: FreeText | None = Field(None, max_length=3_000, description="Gets 5 points; its rivals get at most 2.5.")
     scores: dict[str, Annotated[float, Field(ge=0, le=5)]] = Field({}, max_length=512)
-    answers: dict[str, dict[str, BallotAnswer]] = Field(
-        {}, description="The ballot, by issue name and option ID. They score 5, 3 and 0; see also `in_doubt`."
+    answers: dict[str, Answer] = Field(
+        {}, max_length=512, description="The ballot, by option ID or label. They score 5, 3 and 0; see also `in_doubt`."
     )
-    ideas: dict[str, Annotated[Title, Field(max_length=100)]] = Field({}, description="A new option by issue name.")
-    version: int | None = Field(None, description="That of the ballot. If the options have been edited since: 409.")
+    ideas: dict[str, Annotated[Title, Field(max_length=100)]] = Field(
+        {}, max_length=MAX_LISTS, description="A new option by list name."
+    )
+    accepted: list[str] = Field(
+        [], max_length=512, description="The IDs of the ballot's other options, on which your twin's marks look right."
+    )
     why: FreeText | None = Field(None, max_length=2_000, description="For your twin only, unless you set `post_why`.")
     post_why: bool = Field(default=False, description="Also post `why` as a comment, with your name.")
     reopen: bool = Field(default=False, description="If the room is closed, reopen it. See `may_reopen`.")
@@ -38,24 +48,28 @@ class VoteIn(Schema):
     @model_validator(mode="after")
     def _require_one_form(self) -> Self:
         """Require a favourite or scores, or else a filled ballot, but not both."""
-        forms = bool(self.answers or self.ideas) + bool(self.option is not None or self.scores)
+        forms = bool(self.answers or self.ideas or self.accepted) + bool(self.option is not None or self.scores)
         if forms != 1:
             raise ValueError("give an option or scores, or else a ballot's answers or ideas")
         return self
 
-    def to_command(self, person: str) -> CastVote:
-        """Return it as this person's vote."""
-        return CastVote(person, **self.model_dump(exclude={"reopen"}))
+    async def read(self, person: str, question: RoomQuestion, parser: QuestionParser) -> CastVote:
+        """Return it as this person's vote on a question, with the facts of their ideas."""
+        ideas = dict(zip(self.ideas, await _read_ideas(list(self.ideas.values()), question, parser), strict=True))
+        return CastVote(person, ideas=ideas, **self.model_dump(exclude={"ideas", "reopen"}))
 
 
-async def predict_ratings(services: Services, uid: str, question: RoomQuestion) -> Ratings:
-    """Ask a person's twin to rate a question's candidates, and return the ratings by issue name and candidate ID.
+async def _read_ideas(labels: Sequence[str], question: RoomQuestion, parser: QuestionParser) -> Sequence[Option]:
+    """Return an option for each label. If they cannot be read they have no facts, so that voting still works."""
+    if labels:
+        with suppress(LlmError, RequestError):
+            return (await parser.parse_options(question.text, labels, question.asked_at, question.timezone)).options
+    return list(map(make_option, labels))
 
-    The result is empty if the twin is unavailable or too slow, so that voting still works.
-    """
-    listed = question.close(question.issues)
+
+async def predict_verdicts(services: Services, uid: str, question: RoomQuestion) -> Check | None:
+    """Ask a person's twin to judge a question's options. None if it is unavailable or slow, so that voting works."""
     try:
-        ballot = await asyncio.wait_for(services.twin(uid).call(Twin.preview_ballot, listed), _PREDICTION_TIMEOUT_S)
+        return await asyncio.wait_for(services.twin(uid).call(Twin.preview_verdicts, question), _PREDICTION_TIMEOUT_S)
     except (VoteError, TimeoutError):
-        return {}
-    return ballot.index_ratings()
+        return None

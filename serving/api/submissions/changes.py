@@ -4,56 +4,47 @@ from typing import Literal, Self
 
 from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 
-from negotiation.reopening import Role
-from negotiation.shared.goals import apply_goal
-from negotiation.shared.parsing.given import MAX_ISSUES
+from negotiation.corrections import read_correction
 from negotiation.shared.understanding import Understanding, describe_understanding
-from negotiation.view import RoomView
 from parley.errors import RequestError
-from parley.issues.assignment import MAX_TASKS
-from parley.issues.request import IssueRequest
-from parley.options import Goal
 from parley.rooms.config import MAX_PARTICIPANTS, check_deadline
+from parley.rooms.requests import MAX_LISTS, ListRequest
 from parley.rooms.submissions import (
     CloseRequested,
     DeadlineChanged,
     GroupSizeChanged,
-    IssuesReviewed,
+    ListsReviewed,
     Reopened,
     RoomCancelled,
 )
 from serving.api.operation import operation, route
-from serving.api.rooms import GOAL_DESCRIPTION, SubmissionOut, identify_role
+from serving.api.rooms import SubmissionOut, identify_role
 from serving.api.schema import Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import in_room, manages_room
 from serving.services import Services
 
-_ISSUES = (
-    "The complete corrected list. A new label or time makes a new option, with a new ID. "
-    "After the first vote, options can be added and removed, but not edited."
-)
+_LISTS = "All lists, corrected. An edited option is a new one, with a new ID and without the marks of the old one."
 
 
 class RoomChangeIn(Schema):
     """One change to a room."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"expected": 4}, {"confirmed": True}]})
-    issues: list[IssueRequest] | None = Field(None, max_length=MAX_ISSUES + MAX_TASKS, description=_ISSUES)
-    goal: Goal | None = Field(None, description=GOAL_DESCRIPTION)
+    lists: list[ListRequest] | None = Field(None, max_length=MAX_LISTS, description=_LISTS)
     confirmed: Literal[True] | None = Field(None, description="The question was understood correctly.")
     expected: int | None = Field(
         None, ge=2, le=MAX_PARTICIPANTS, description="The size of the group, with those who have yet to join."
     )
     closes_at: AwareDatetime | None = Field(None, description="The new deadline.")
     cancelled: Literal[True] | None = Field(None, description="Ends the room permanently, even if it has closed.")
-    reopen: bool = Field(default=False, description="With `issues`, `goal` or `confirmed`: reopen a closed room.")
+    reopen: bool = Field(default=False, description="With `lists` or `confirmed`: reopen a closed room.")
 
     @model_validator(mode="after")
     def _require_one(self) -> Self:
         """Require exactly one change."""
         if len(self.model_dump(exclude={"reopen"}, exclude_none=True)) != 1:
-            raise ValueError("give exactly one of issues, goal, confirmed, expected, closes_at and cancelled")
+            raise ValueError("give exactly one of lists, confirmed, expected, closes_at and cancelled")
         return self
 
 
@@ -82,19 +73,18 @@ _PLAIN_REOPENING = ReopenIn()
 @route("PATCH /rooms/{id}", status=202, errors=[400, 404, 409])
 @operation(manages_room("id"))
 async def change_room(services: Services, access: Access, id: Uid, body: RoomChangeIn) -> Understanding:
-    """Confirm, correct or reverse a room's issues, change its deadline or its expected size, or cancel it.
+    """Confirm or correct a room's lists, change its deadline or its expected size, or cancel it.
 
     Returns how the room now understands its question.
     """
     view = await services.rooms.view(id)
-    if body.confirmed or body.goal or body.issues is not None:
-        await access.spend("rooms")
-        reopen_as = "organiser" if body.reopen else None
-        if body.goal:
-            return await _change_goal(view, body.goal, services, reopen_as)
-        return await _review_issues(view, body.issues, services, reopen_as)
-
     config = view.config
+    if body.confirmed or body.lists is not None:
+        await access.spend("rooms")
+        lists = await read_correction(config, body.lists, services.parser) if body.lists else ()
+        await services.rooms.submit(id, ListsReviewed(lists=lists), reopen_as="organiser" if body.reopen else None)
+        return describe_understanding(config.apply_review(lists))
+
     if body.cancelled:
         await cancel_room(services, access, id)
     elif body.closes_at:
@@ -104,30 +94,6 @@ async def change_room(services: Services, access: Access, id: Uid, body: RoomCha
     elif body.expected and body.expected != config.expected:
         await access.spend("rooms")
         await services.rooms.submit(view.id, GroupSizeChanged(expected=body.expected))
-    return describe_understanding(config)
-
-
-async def _review_issues(
-    view: RoomView, corrected: list[IssueRequest] | None, services: Services, reopen_as: Role | None
-) -> Understanding:
-    """Submit the `corrected` issues or, without any, confirm the room's own, and return its new understanding."""
-    config = view.config
-    issues = ()
-    if corrected:
-        correction = await view.read_correction(corrected, services.parser)
-        issues = apply_goal(correction, goal=None)
-    await services.rooms.submit(view.id, IssuesReviewed(issues=issues), reopen_as=reopen_as)
-    return describe_understanding(config.apply_review(issues))
-
-
-async def _change_goal(view: RoomView, goal: Goal, services: Services, reopen_as: Role | None) -> Understanding:
-    """Set whether a room takes its best-liked option or drops its least-liked, and return its new understanding."""
-    config = view.config
-    listed = config.question.issues
-    issues = apply_goal(listed, goal)
-    if issues != listed:
-        config = config.replace(question=config.question.with_issues(issues))
-        await services.rooms.submit(view.id, IssuesReviewed(issues=issues, is_reversal=True), reopen_as=reopen_as)
     return describe_understanding(config)
 
 

@@ -3,7 +3,7 @@
 from contextlib import suppress
 from typing import Literal
 
-from pydantic import Field
+from pydantic import Field, ValidationError
 
 from memory.accounts.links import InvitationLink, SeatRequest
 from negotiation.commands import TakeSeat, VacateSeat
@@ -15,6 +15,7 @@ from parley.identity import new_transaction, parse_owner, twin_address
 from parley.journal import NewEvent
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import DisclosureChange
+from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import Agreed, Joined, Left, Removed, RoomCancelled
 from serving.api.projects import require_member
 from serving.api.schema import Schema
@@ -47,7 +48,7 @@ async def take_seat(
     join = Joined(person=person, name=(await registry.get_person(person)).name, link=link.id)
     is_member = link.project in await registry.get_memberships(person)
     for_guests = "needed_if_full" if await services.links.admits_freely(link.id) else "needed"
-    vote = body.to_command(person) if body else None
+    vote = await body.read(person, view.config.question, services.parser) if body else None
     agreement = Agreed(person=person, proposal=agree) if agree else None
     command = TakeSeat(join, "not_needed" if is_member else for_guests, vote or agreement)
 
@@ -69,21 +70,23 @@ async def give_seat(person: str, config: RoomConfig, services: Services, access:
     is_approved = await access.manages_room(room)
     request = await services.seats.find_request(room, person)
     if is_approved and request:
-        await _approve(room, request, services)
+        await _approve(config.question, request, services)
     else:
         await require_member(services, person, config.question.project)
         await seat_member(person, room, services, is_approved=is_approved, optional=optional)
 
 
-async def _approve(room: str, request: SeatRequest, services: Services) -> None:
+async def _approve(question: RoomQuestion, request: SeatRequest, services: Services) -> None:
     """Seat somebody who asked for it, and cast the vote that was kept with their request.
 
     The vote is about the options that its person saw. The room asks them again about any that were edited.
     """
     person = await services.adapters.registry.get_person(request.person)
     join = Joined(person=person.uid, name=person.name, link=request.link)
-    vote = VoteIn.model_validate_json(request.vote).to_command(person.uid) if request.vote else None
-    await services.rooms.submit(room, TakeSeat(join, "given", vote, request.seen_version))
+    vote = None
+    with suppress(ValidationError):  # They gave none, or in a form that is no longer taken. The room asks them.
+        vote = await VoteIn.model_validate_json(request.vote or "").read(person.uid, question, services.parser)
+    await services.rooms.submit(question.room, TakeSeat(join, "given", vote, request.seen_version))
 
 
 async def seat_member(person: str, room: str, services: Services, *, is_approved: bool, optional: bool = False) -> None:

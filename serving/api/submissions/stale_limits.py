@@ -2,7 +2,7 @@
 
 from actors.profile_editor import ProfileEditor
 from actors.twin_memory import TwinMemory
-from negotiation.poll.ballot_paper import NO, YES
+from negotiation.shared.limits import NO, YES
 from parley.identity import new_transaction
 from parley.profile.entries import Change
 from parley.rooms.outcomes import Question
@@ -18,8 +18,8 @@ async def find_stale_limits(question: Question, services: Services) -> list[str]
 
     A hard limit on time or money is stale if it is unconfirmed and over a year old.
     """
-    ids = {id for part in question.parts for id in part.evidence}
-    if question.kind != "unknown" or not ids or "absent" in ids:
+    ids = set(question.limits)
+    if not ids:
         return []
 
     profile = await services.twin(question.person).call(TwinMemory.profile, ids)
@@ -30,6 +30,6 @@ async def find_stale_limits(question: Question, services: Services) -> list[str]
 
 async def settle_stale_limits(question: Question, answer: str, services: Services) -> None:
     """End the old limits behind a question on "yes" (it is possible), or confirm them on "no". Safe to retry."""
-    if change := _CHANGES.get(answer.strip().casefold()):
+    if change := _CHANGES.get(answer.strip().capitalize()):
         for id in await find_stale_limits(question, services):
             await services.twin(question.person).call(ProfileEditor.correct, id, change, new_transaction())

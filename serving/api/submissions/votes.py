@@ -84,8 +84,11 @@ async def cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body:
 
     Unless the poll is `secret`, everybody in the room sees it, with your name.
     """
-    command = body.to_command(uid)
-    role = await identify_role((await services.rooms.view(id)).config, access) if body.reopen else None
+    config = (await services.rooms.view(id)).config
+    if body.ideas:  # An LLM may have to read them.
+        await access.spend("comments")
+    command = await body.read(uid, config.question, services.parser)
+    role = await identify_role(config, access) if body.reopen else None
     try:
         receipt = await services.rooms.submit(id, command, reopen_as=role)
     except NotSeated:

@@ -1,0 +1,59 @@
+"""Follow a debate with a poll, in a new room."""
+
+from parley.errors import RequestError
+from parley.identity import fit_title
+from parley.options import Facts
+from parley.rooms.public_debate import ShownProposal
+from parley.rooms.requests import ListRequest, OptionRequest, restate_list
+from serving.api.operation import operation, route
+from serving.api.rooms import RoomIn, RoomOut, load_room, open_room
+from serving.api.schema import Uid
+from serving.auth.access import Access
+from serving.auth.rules import manages_room
+from serving.services import Services
+
+_MAX_DECISION_LENGTH = 3_700  # With its label, it fits into an option's text.
+
+
+@route("POST /rooms/{id}/poll", status=202, errors=[400, 404, 409])
+@operation(manages_room("id"), limit="rooms")
+async def follow_with_poll(services: Services, access: Access, id: Uid, idempotency_key: str | None = None) -> RoomOut:
+    """Open a poll on a debate's options and its proposal, among the same people. The debate stays as it is.
+
+    Repeating a request with the same `Idempotency-Key` returns the same room.
+    """
+    view = await load_room(id, services, access)
+    state = view.build_state()
+    if state.debate is None:
+        raise RequestError("This room is a poll already.", 409, "Reopen it, or ask its people another question.")
+
+    config = view.config
+    lists = list(map(restate_list, config.question.lists))
+    if state.debate.proposal:
+        lists = _add_proposal(lists, state.debate.proposal)
+    poll = RoomIn(
+        project=state.project,
+        question=state.question,
+        title=state.title,
+        follows=id,
+        mode="poll",
+        lists=lists,
+        period=config.question.period,
+        optional=config.optional,
+        wait_for_people=config.wait_for_people,
+        expected=config.expected,
+    )
+    return await open_room(services, access, poll, idempotency_key)
+
+
+def _add_proposal(lists: list[ListRequest], proposal: ShownProposal) -> list[ListRequest]:
+    """Return the lists with a proposal: as a further option of a single choice, or else as a yes or no of its own."""
+    label = fit_title(f"The proposal: {proposal.headline}", 200)
+    decision = proposal.decision[:_MAX_DECISION_LENGTH]
+    facts = Facts(**dict(proposal.facts))  # With every kind given, none is read again.
+    if len(lists) == 1 and lists[0].kind == "choice" and lists[0].options:
+        option = OptionRequest(text=f"{label}\n{decision}", facts=facts)
+        return [lists[0].replace(options=(*lists[0].options, option))]
+
+    yes = OptionRequest(text=f"Yes\n{decision}", facts=facts)
+    return [*lists, ListRequest(name=label, kind="choice", options=(yes, "No"))]
