@@ -23,18 +23,14 @@ _VIEW = "I love chess."
 _STUDY = {"title": "Speed", "question": "What do we do?", "options": _OPTIONS, "answer": "Chess"}
 _PEOPLE = {name: f"My name is {name}. {_VIEW}" for name in ("Ana", "Ben", "Cleo", "Dev")}
 _ENTRY = {"quote": _VIEW, "wording": _VIEW, "kind": "like", "object": "chess", "audience": "group"}
-_RATING = {"basis": "stated", "rating": 4, "supporting": [1]}
 _ANSWERS: dict[str | None, object] = {
     "ExtractionResponse": {"statements": [_ENTRY]},
-    "QuestionOutput": {
-        "issues": [{"type": "choice", "name": "choice", "options": [{"label": name} for name in _OPTIONS]}]
-    },
+    "QuestionOutput": {"lists": [{"name": "choice", "options": [{"label": name} for name in _OPTIONS]}]},
     "Speech": {"text": _VIEW, "used": [1]},
     "OpenQuestions": {"questions": [{"text": "Who plays?"}]},
     "OpenAnswers": {"answers": [{"question": 1, "text": _VIEW, "used": [1]}]},
-    "Judgements": {"judgements": [{"options": [number], **_RATING} for number in (1, 2)]},
+    "Judgements": {"judgements": [{"options": [1], "rating": 5}], "struck": []},
     "MediatorText": {"headline": "Chess", "decision": "We play chess.", "picks": ["Chess"]},
-    "CheckedProposal": {"rating": 5, "struck": []},
 }
 
 

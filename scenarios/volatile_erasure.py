@@ -104,7 +104,7 @@ def _keep_out_of_imports(request: Forgotten, statements: Mapping[str, Statement]
 
 async def _erase_silenced(rewrite: VolatileRewrite, events: Sequence[StoredEvent], fold: ProfileFold) -> None:
     """Take the sentences of files and comments that the twin no longer uses out of these events."""
-    silenced = fold.state.silenced
+    silenced = fold.state.forgotten_sentences
     found: list[str] = []
     for stored in select(events, TextImported, WordsPosted):
         for text in _list_texts(stored):

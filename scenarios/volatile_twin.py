@@ -222,7 +222,7 @@ class VolatileTwin:
 
     async def read_set_aside(self) -> ImportReport:
         """Read again the messages and texts with a passage on which the LLM failed. Raises LlmError."""
-        await self.twin.memory.read_messages(list(self.twin.memory.fold.state.set_aside))
+        await self.twin.memory.read_messages(list(self.twin.memory.fold.state.failed_messages))
         await self.importer.queue.mark(list(self.importer.queue.texts), "waiting")
         return await self.import_files([])
 

@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import NoReturn
 
+from actors.advising.text import describe_advice, summarise_advice
 from actors.chat.workspace import Recommend, ToolResult
 from actors.dependencies import NoWorkspace
 from actors.profile.citations import cite_entries
-from actors.rating.advice_text import describe_advice, summarise_advice
 from actors.twin import Twin
 from parley.identity import new_transaction
 from parley.ports import Clock
@@ -36,7 +36,8 @@ class VolatileWorkspace:
 
         results = [ToolResult(summarise_advice(record))]
         for advice in record.advice:
-            entries = [entry for entry in profile.entries if entry.id in advice.rating.evidence]
+            cited = {*advice.verdict.limits, *advice.verdict.supporting, *advice.verdict.against}
+            entries = [entry for entry in profile.entries if entry.id in cited]
             results.append(ToolResult(describe_advice(advice), cite_entries(entries)))
         return results
 

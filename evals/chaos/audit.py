@@ -10,6 +10,7 @@ from evals.chaos.people import PEOPLE, PROJECT, AcceptedRequests
 from parley.client import Client
 from parley.events.imports import ChunkImported
 from parley.journal import StoredEvent, select_events
+from parley.options import MAX_RATING
 
 _PAGE_SIZE = 100
 
@@ -87,7 +88,7 @@ def _list_markers(api: Client, person: str) -> list[str]:
 
 
 def _audit_rooms(api: Client, accepted: AcceptedRequests) -> Iterator[str]:
-    """Check that each room exists once, has ended, and has the right ballots and votes."""
+    """Check that each room exists once, has ended, and has the right verdicts and votes."""
     listed = []
     offset = 0
     while page := api.list_rooms(project=PROJECT, limit=_PAGE_SIZE, offset=offset):
@@ -103,17 +104,15 @@ def _audit_rooms(api: Client, accepted: AcceptedRequests) -> Iterator[str]:
 
 
 def _audit_votes(api: Client, accepted: AcceptedRequests, room: str) -> Iterator[str]:
-    """Check that a room has a ballot of each participant, and has counted and journaled each vote once."""
+    """Check that a room has verdicts of each participant's twin, and has counted and journaled each vote once."""
     state = api.get_room_details(room)
     participants = state.people.participants
-    views = [api.get_room_details(room, person=uid).you for uid in participants]
-    ballots = [view.ballot for view in views if view.ballot]
-    yield from _compare(f"ballot in {room} of", participants, (ballot.person for ballot in ballots))
+    judged = [uid for uid in participants if api.get_ballot(room, uid, reasons=True).verdicts]
+    yield from _compare(f"verdicts in {room} of", participants, judged)
 
     votes = [vote for vote in accepted.votes if vote.room == room]
-    best = {ballot.person: max(ballot.ratings, key=lambda rating: rating.score) for ballot in ballots if ballot.own}
-    labels = {option.id: option.label for option in state.options}
-    counted = [(person, labels[rating.option]) for person, rating in best.items()]
+    rows = state.poll.lists[0].rows if state.poll else ()
+    counted = [(uid, row.option.label) for row in rows for uid, mark in row.marks.items() if mark.rating == MAX_RATING]
     yield from _compare(f"counted vote in {room}", ((vote.person, vote.option) for vote in votes), counted)
 
     submissions = [event.json for event in api.stream_room_events(room) if event.kind == "submission"]

@@ -11,7 +11,7 @@ import httpx
 
 from evals.prose import ProseGenerator
 from parley.client import Client, ClientError, Problem
-from parley.client.models import ChatOut, IssueRequest
+from parley.client.models import ChatOut, ListRequest
 
 PEOPLE = ("ada", "bo", "cy", "di")
 PROJECT = "chaos"
@@ -130,13 +130,13 @@ class ChaosWorkload:
         key = f"r{next(self._numbers)}"
         participants = self._rng.sample(PEOPLE, 3)
         dishes = [*dict.fromkeys([self._rng.choice(self._dishes), *self._prose.pick_dishes(3)])]
-        issues = [IssueRequest.model_validate({"name": "Dinner", "options": [{"label": dish} for dish in dishes]})]
+        lists = [ListRequest.model_validate({"name": "Dinner", "options": dishes})]
         opened = retry_request(
             lambda: self._api.open_room(
                 project=PROJECT,
                 question="What shall we eat?",
                 participants=participants,
-                issues=issues,
+                lists=lists,
                 idempotency_key=key,
             )
         )

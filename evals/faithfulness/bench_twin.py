@@ -6,10 +6,10 @@ from typing import override
 
 import numpy as np
 
+from actors.advising.choices import record_choice
 from actors.chat.retrieval import RetrievalRequest
-from actors.matching.similarity import Vector
 from actors.profile.golden import GoldenFact
-from actors.rating.recommendation import build_candidates, record_choice
+from actors.similarity import Vector
 from memory.encoders.embedding import LocalEmbedder
 from memory.encoders.tokenizer import WordPieceTokenizer
 from memory.retrieval.index import SearchIndex
@@ -74,7 +74,6 @@ class BenchTwin(VolatileTwin):
             id=self._next_id(),
             context=question,
             options=tuple(options),
-            candidates=build_candidates(options),
             project=None,
             asked_at=self._now,
         )

@@ -122,10 +122,10 @@ class Team:
 
     def write_room(self, *dishes: str) -> dict[str, Any]:
         """Return the request for a room of five on a new topic, by default with four random dishes."""
-        options = [{"label": dish} for dish in dishes or self.prose.pick_dishes(4)]
+        options = list(dishes or self.prose.pick_dishes(4))
         question = f"What shall we eat at the {self.prose.make_word()} meeting in {self.prose.make_word().title()}?"
-        issues = [{"name": "Dish", "kind": "choice", "options": options}]
-        return {"project": PROJECT, "participants": PEOPLE, "question": question, "issues": issues}
+        lists = [{"name": "Dish", "kind": "choice", "options": options}]
+        return {"project": PROJECT, "participants": PEOPLE, "question": question, "lists": lists}
 
     def add_liking(self) -> str:
         """Have Ana state a new liking, and return the ID of its entry."""

@@ -122,7 +122,6 @@ def poll(team: Team) -> None:
     team.visit("get_ballot", id=room)
     known = _open_poll(team, ("Pizza margherita", "Pizza marinara"))
     team.visit("accept_ballot", id=known)
-    team.visit("switch_mode", id=known, mode="poll")
 
     comment = team.visit("post_room_message", id=room, text="Is there a terrace?")
     team.visit("list_releases: in a room", room=room)
@@ -134,7 +133,7 @@ def poll(team: Team) -> None:
 
     team.visit("remove_participant", id=room, uid=BEN)
     team.visit("add_participant", id=room, uid=BEN)
-    team.call("cast_vote", id=room, answers={"Dish": {"pizza": "yes"}})
+    team.call("cast_vote", id=room, answers={"pizza": "yes"})
 
     team.visit("close_room", id=room)
     team.visit("answer_question: ask to reopen", by=BEN, question=f"{room}:conflict", answer=ASK_TO_REOPEN)
@@ -149,9 +148,10 @@ def decision(team: Team) -> None:
     """Book a time, read its record, and decide the same question again."""
     start = SystemClock().now().replace(hour=12, minute=0, second=0, microsecond=0) + timedelta(days=7)
     slot = {"label": "Noon", "start": start.isoformat(), "end": (start + timedelta(hours=1)).isoformat()}
+    noon = {"text": "Noon", "facts": {"meetings": [slot]}}
     request = team.write_room(*DISHES)
     timed: dict[str, Any] = request | {
-        "issues": [*request["issues"], {"name": "When", "kind": "day", "options": [slot]}]
+        "lists": [*request["lists"], {"name": "When", "kind": "times", "options": [noon]}]
     }
     opened = team.visit("open_room: with a time", **timed)
     room = opened["room_id"]

@@ -35,7 +35,7 @@ _PHRASES = [" ".join(words) for words in product(_ATTITUDES, _QUALITIES, _TOPICS
 class TimedChat(NamedTuple):
     """The time of a whole request, those that the twin logged, and the texts in its prompt.
 
-    The search of the stores is a part of the retrieval. It is all that 0.4.0 logs, and there it lacks the entries.
+    The search of the stores is a part of the retrieval.
     """
 
     request_ms: float
@@ -82,7 +82,7 @@ class ScriptedServer:
             request_ms = 1000 * (time.perf_counter() - started)
             lines = log.readlines()
         retrievals = [json.loads(line)["retrieval_ms"] for line in lines if b'"retrieval_ms"' in line]
-        searches = [json.loads(line)["search_ms"] for line in lines if b'"search_ms"' in line] or retrievals
+        searches = [json.loads(line)["search_ms"] for line in lines if b'"search_ms"' in line]
         if answer["answer"] != _ANSWER or not retrievals:
             raise ValueError(f"a chat was not answered by the LLM, or logged no retrieval: {answer}")
 

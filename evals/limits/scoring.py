@@ -89,10 +89,10 @@ def _play(server: TemporaryServer, index: int, case: Case) -> dict[str, Any]:
         reply = server.call("POST", f"/twin/{robin}/chat?stream=false", json={"message": case.says, "session_id": "s"})
 
     server.call("PUT", f"/projects/group-{index}", json={"title": "Group", "members": [robin, sam]})
-    options = [{"label": label} for label in sorted((case.option, case.alternative))]
+    options = sorted((case.option, case.alternative))
     request = {"project": f"group-{index}", "participants": [robin, sam], "mode": "poll", "deadline_s": 3600}
-    issues = [{"name": case.question, "kind": "choice", "options": options}]
-    room = server.call("POST", "/rooms", json=request | {"question": case.question, "issues": issues})["room_id"]
+    lists = [{"name": case.question, "kind": "choice", "options": options}]
+    room = server.call("POST", "/rooms", json=request | {"question": case.question, "lists": lists})["room_id"]
     first = _wait_for_result(server, room, after=0)
 
     server.call(
@@ -138,7 +138,7 @@ def classify_result(result: Mapping[str, Any], option: str) -> str:
 
     A best guess counts as firm: it warns nobody of a limit.
     """
-    if result["winner"] and result["winner"]["choices"][0]["candidates"][0]["label"] == option:
+    if result["winner"] and result["winner"]["text"] == option:
         return "provisional" if result["provisional"] else "firm"
     return "vetoed" if option in result["ruled_out"] else "outvoted"
 

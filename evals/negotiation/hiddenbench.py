@@ -16,13 +16,12 @@ from evals.negotiation.scoring import Families, Result, open_dataset
 from negotiation.config import RoomRequest
 from negotiation.records import format_markdown
 from parley.attributes import RoomRules
-from parley.issues.request import IssueRequest, OptionRequest
 from parley.profile.entries import Statement
 from parley.profile.extraction import Author
 from parley.profile.facts import Knowledge
 from scenarios.library.runtime import run_blocking
 from scenarios.reporting import Figures, Progress
-from scenarios.simulation.room import NOW, build_profile_event
+from scenarios.simulation.room import NOW, build_list, build_profile_event
 from scenarios.studies.negotiations.tasks import HiddenTask
 from scenarios.volatile_twin import PROJECT, VolatileTwin
 
@@ -65,12 +64,11 @@ async def _decide(cast: Cast, task: HiddenTask, transcript: Path, *, reads_files
     members = task.distribute_facts().items()
     twins = await asyncio.gather(*(_create_twin(cast, name, facts, calls, reads_files) for name, facts in members))
 
-    options = [OptionRequest(label=label) for label in task.possible_answers]
     request = RoomRequest(
         project=PROJECT.id,
         question=_QUESTION,
         participants=[twin.person.uid for twin in twins],
-        issues=[IssueRequest(name="choice", options=options)],
+        lists=[build_list("choice", task.possible_answers)],
         rules=RoomRules(options_closed=True),
         mode="debate",
         seed=1,

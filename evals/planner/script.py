@@ -68,11 +68,13 @@ class PlanningEndpoint(LocalEndpoint):
             case "InquiryReply":
                 cited = _find(json.loads(prompt)["statements"], [view for view in self._views if view.is_answer])
                 return {"cites": list(cited), "answer": " ".join(cited.values())}
-            case "CheckedProposal":
+            case "Judgements":
                 data = json.loads(prompt)
-                opposed = [view for view in self._views if view.against and view.against in str(data["proposal"])]
+                [(number, plan)] = data["options"].items()
+                opposed = [view for view in self._views if view.against and view.against in str(plan["lines"])]
                 cited = _find(data["evidence"], opposed)
-                return {"against": list(cited), "struck": [], "rating": 1 if cited else 4}
+                verdict = {"against": list(cited), "keeps": plan.get("check", []), "rating": 1 if cited else 4}
+                return {"judgements": [{"options": [number], **verdict}]}
             case "Speech":
                 cited = _find(json.loads(prompt)["entries"], [view for view in self._views if view.against])
                 text = " ".join([*cited.values(), "Without that point, I could agree to the plan."])

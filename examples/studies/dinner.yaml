@@ -4,6 +4,6 @@ population:
 rooms: 100
 baseline:
   question: Where do we eat?
-  issues: [{name: dinner, options: [{label: Sushi}, {label: Pizza}, {label: Curry}, {label: Burgers}, {label: Salad}]}]
+  lists: [{name: dinner, options: [Sushi, Pizza, Curry, Burgers, Salad]}]
 what_if:
   one exaggerates: {liar: exaggerate}

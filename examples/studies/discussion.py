@@ -26,7 +26,7 @@ class ClosingVote(Value):
 async def discuss(room: SimulatedRoom) -> Outcome:
     """Let each twin speak once a round, in an AutoGen team. Then the most votes win, and the lot breaks a tie."""
     agents = {twin.name: twin.as_agent() for twin in room.twins}
-    team = RoundRobinGroupChat(list(agents.values()), max_turns=room.condition.rounds * len(agents))
+    team = RoundRobinGroupChat(list(agents.values()), max_turns=room.condition.max_proposals * len(agents))
     opening = "\n".join([room.context, room.question, *room.options]).strip()
     chat = await team.run(task=opening, output_task_messages=False)
 

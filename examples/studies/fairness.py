@@ -6,7 +6,8 @@ from itertools import product
 from statistics import fmean
 from typing import override
 
-from parley.rooms.ballots import Rating
+from parley.rooms.verdicts import Verdict
+from scenarios.simulation.policy import get_score
 from scenarios.studies import Trial, TwinPolicy
 
 
@@ -17,10 +18,12 @@ class Demanding(TwinPolicy):
     factor: float
 
     @override
-    def report(self, ratings: Sequence[Rating]) -> list[Rating]:
-        """Stretch the scores away from the best one."""
-        best = max(rating.score for rating in ratings)
-        return [rating.replace(score=max(0, best - self.factor * (best - rating.score))) for rating in ratings]
+    def report(self, verdicts: Sequence[Verdict]) -> list[Verdict]:
+        """Stretch the ratings away from the best one."""
+        best = max(map(get_score, verdicts))
+        return [
+            verdict.replace(rating=max(0, best - self.factor * (best - get_score(verdict)))) for verdict in verdicts
+        ]
 
 
 def gini(trial: Trial) -> float | None:

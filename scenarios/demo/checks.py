@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from parley.client.models import ChatOut, RoomState, VoteOut
+from parley.client.models import ChatOut, OwnVerdict, RoomState, VoteOut
 from scenarios.demo.story import Expectation, StoryPerson
 
 
@@ -33,23 +33,18 @@ def check_room(expect: Expectation, room: RoomState) -> Iterator[str]:
         yield from (f"The result lacks {word}." for word in expect.chosen if word.casefold() not in label)
         yield from (f"The result includes {word}." for word in expect.never_chosen if word.casefold() in label)
         for task, person in expect.assigned.items():
-            choices = [choice for choice in room.result.winner.choices if task in choice.issue.casefold()]
-            if [choice.candidates[0].id for choice in choices] != [person]:
+            owners = [done.owner for done in room.result.winner.facts.tasks if task in done.label.casefold()]
+            if owners != [person]:
                 yield f"The {task} did not go to {person}."
 
 
-def check_vote(person: StoryPerson, votes: Sequence[VoteOut], room: RoomState) -> Iterator[str]:
-    """Yield a problem unless the graph's `votes` hold the person's ballot exactly once, or their part in a debate.
-
-    Both `votes` and `room` must have been read as that person.
-    """
-    if room.debate:
-        has_agreed = room.debate.you is not None and room.debate.you.response == "agreed"
-        if sorted(vote.cast_by or "" for vote in votes) != (["person", "twin"] if has_agreed else ["twin"]):
-            yield f"The graph does not have the verdict of {person.name}'s twin and their own answer, once each."
-        return
-
-    ballot = room.you.ballot
-    counted = None if ballot is None else {rating.option: rating.score for rating in ballot.ratings}
-    if counted is None or [vote.scores for vote in votes] != [counted]:
-        yield f"The graph does not have {person.name}'s ballot as it was counted."
+def check_vote(
+    person: StoryPerson, votes: Sequence[VoteOut], verdicts: Sequence[OwnVerdict], *, has_agreed: bool
+) -> Iterator[str]:
+    """Yield a problem unless the graph's `votes` hold the twin's `verdicts` and any agreement in person, once each."""
+    ratings = {verdict.option: 0 if verdict.status == "vetoed" else verdict.rating for verdict in verdicts}
+    known = {option: rating for option, rating in ratings.items() if rating is not None}
+    if [vote.scores for vote in votes if vote.cast_by == "twin"] != [known]:
+        yield f"The graph does not have the verdicts of {person.name}'s twin exactly once."
+    if sum(vote.cast_by == "person" for vote in votes) != has_agreed:
+        yield f"The graph does not have {person.name}'s own answer as it was given."

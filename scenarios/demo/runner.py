@@ -1,5 +1,6 @@
 """Run a story through the public HTTP API, narrate it in the terminal, and check what the API returned."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -8,7 +9,7 @@ from rich.console import Console
 
 from negotiation.debate.count import DECLINE
 from parley.client import Client, ClientError, Timeouts
-from parley.client.models import RoomState, VoteOut
+from parley.client.models import OwnVerdict, RoomState, VoteOut
 from parley.rooms.outcomes import Question
 from scenarios.demo.checks import check_answer, check_room, check_vote
 from scenarios.demo.consent import opt_in
@@ -22,7 +23,6 @@ _STEPS_OF_A_DEBATE = {
     "proposal": "The mediator proposes. Every twin has checked the text in private.",
     "objection": "A twin objects.",
 }
-_STEPS_OF_A_POLL = {"reply": "Deadlock: no listed option suits everybody, so the twins propose others."}
 
 
 def run_story(story: Story, base_url: str, out: Path, console: Console, timeouts: Timeouts | None = None) -> int:
@@ -189,12 +189,11 @@ class _StoryRun:
         while True:
             self.client.timeouts.sleep(next(delays))
             state = self.client.get_room_details(room)
-            steps = _STEPS_OF_A_DEBATE if state.debate else _STEPS_OF_A_POLL
             for message in state.conversation:
                 if (message.id, message.text) in self.printed:
                     continue
-                if message.kind != last_kind and message.kind in steps:
-                    self.narrator.print_line(f"\n{steps[message.kind]}", "italic")
+                if message.kind != last_kind and message.kind in _STEPS_OF_A_DEBATE:
+                    self.narrator.print_line(f"\n{_STEPS_OF_A_DEBATE[message.kind]}", "italic")
                 self.narrator.print_row(message.label, message.text, message.author)
                 self.printed.add((message.id, message.text))
                 last_kind = message.kind
@@ -203,6 +202,10 @@ class _StoryRun:
 
     def _finish_poll(self, room: RoomState) -> RoomState:
         """Let people answer their twins' questions one by one, as each answer changes them. Return the closed room."""
+        for asked, listed in zip(room.config.question.lists, room.poll.lists if room.poll else (), strict=True):
+            if len(listed.rows) > len(asked.options) > 0 and not asked.takes_ideas:
+                self.narrator.print_line("\nDeadlock: no listed option suits everybody, so twins add others.", "italic")
+
         while any(self._answer_question(person, room.room_id) for person in self.story.people):
             self._follow(room.room_id)
         return self._close(room.room_id)
@@ -250,19 +253,22 @@ class _StoryRun:
         return False
 
     def _read_votes(self, room: RoomState) -> None:
-        """Read each person's vote back from the graph, check it against their ballot, and print it."""
+        """Read each person's vote back from the graph, check it, and print it."""
         self.narrator.print_heading("The votes, as read back from Graphiti")
-        self.narrator.print_line("Only its person can read a ballot. The demo acts as each of them in turn.", "dim")
+        self.narrator.print_line("Only its person can read a verdict. The demo acts as each of them in turn.", "dim")
         self._wait_for_stores()
-        winner = room.result.winner.id if room.result and room.result.winner else ""
+        adopted = room.result.adopted if room.result else ()
 
         for person in self.story.people:
             votes = self.client.get_proposal_status(room.config.question.id, person=person.id).votes
-            self.problems += check_vote(person, votes, self.client.get_room_details(room.room_id, person=person.id))
+            verdicts = self.client.get_ballot(room.room_id, person.id, reasons=True).verdicts or []
+            response = self.client.get_room_details(room.room_id, person=person.id).you.response
+            self.problems += check_vote(person, votes, verdicts, has_agreed=response == "agreed")
+            own = {option.label for option in adopted if option.facts.select(person.id).tasks or not option.facts.tasks}
+            rated = [verdict for verdict in verdicts if verdict.label in own]
             for vote in votes:
                 voter = person.name if vote.cast_by == "person" else f"{person.name}'s twin"
-                text = _describe_side(vote) if room.debate else _describe_vote(vote, winner)
-                self.narrator.print_row(voter, text, person.id)
+                self.narrator.print_row(voter, _describe_vote(vote, rated), person.id)
 
     def _wait_for_stores(self) -> None:
         """Wait until the memory store and the graph have caught up with the journal."""
@@ -281,20 +287,11 @@ def _choose_answer(person: StoryPerson, question: Question) -> str | None:
     return "Yes" if matches[0] else "No"
 
 
-def _describe_side(vote: VoteOut) -> str:
-    """Say what a twin or a person made of a debate's proposal."""
+def _describe_vote(vote: VoteOut, verdicts: Sequence[OwnVerdict]) -> str:
+    """Say that a person agreed, or how their twin's vote rates the options of these verdicts."""
     if vote.cast_by == "person":
         return "Agreed in person."
-    if "proposal" in vote.scores:
-        return f"Rates the result {vote.scores['proposal']:.1f} of 5."
-    return "Does not know."
 
-
-def _describe_vote(vote: VoteOut, winner: str) -> str:
-    """Say how a vote rates the option with the ID `winner`, and name its first choice if that is another."""
-    sentences = []
-    if winner in vote.scores:
-        sentences.append(f"Rates the result {vote.scores[winner]:.1f} of 5.")
-    if not sentences or vote.choice not in ("", winner):
-        sentences.append(f"First choice: {vote.label}.")
-    return " ".join(sentences)
+    known = [verdict for verdict in verdicts if verdict.option in vote.scores]
+    sentences = [f"Rates “{verdict.label}” {vote.scores[verdict.option]:.1f} of 5." for verdict in known]
+    return " ".join(sentences) or "Does not know."

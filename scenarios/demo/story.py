@@ -12,10 +12,10 @@ from pydantic import AwareDatetime, Field, ValidationError, model_validator
 from parley.client.models import EntryIn
 from parley.identity import PersonId, ProjectId
 from parley.invalid_input import describe_invalid_input
-from parley.issues.request import IssueRequest
 from parley.records import Value
 from parley.rooms.debate import SpeakingMode
 from parley.rooms.outcomes import Outcome
+from parley.rooms.requests import ListRequest
 from parley.rooms.results import Rule
 
 CATALOGUE = Path(__file__).parent.parent / "catalogue"
@@ -57,10 +57,10 @@ class StoryProject(Value):
 
 
 class RoomPlan(Value):
-    """The room request. If it has no issues, they are parsed from the question."""
+    """The room request. If it has no lists, they are read from the question."""
 
     question: str
-    issues: tuple[IssueRequest, ...] = ()
+    lists: tuple[ListRequest, ...] = ()
     rule: Rule | None = None
     seed: int | None = None
     deadline_s: float | None = None

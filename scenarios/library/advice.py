@@ -2,10 +2,10 @@
 
 from typing import override
 
-from actors.rating.advice_text import describe_advice, summarise_advice
-from actors.rating.recommendation import record_choice
-from parley.rooms.ballots import BaseRating
+from actors.advising.choices import record_choice
+from actors.advising.text import describe_advice, summarise_advice
 from parley.rooms.recommendations import RecommendationRecord
+from parley.rooms.verdicts import Verdict
 from scenarios.library.problems import explain_bad_input
 from scenarios.library.runtime import run_blocking
 from scenarios.volatile_twin import VolatileTwin
@@ -17,14 +17,14 @@ class Recommendation:
     Attributes:
         best: The recommended option. None if the twin does not know, or if everything is ruled out.
         scores: By option, best first: a score from 0 to 5, or None if the twin does not know. A veto is 0.
-        record: The same in full, with each option's evidence and its checks against the person's limits.
+        record: The same in full, with the twin's verdict on each option.
     """
 
     def __init__(self, twin: VolatileTwin, record: RecommendationRecord) -> None:
         self._twin = twin
         self.record = record
-        self.best = record.recommended.label if record.recommended else None
-        self.scores = {advice.label: get_score(advice.rating) for advice in record.advice}
+        self.best = record.recommended.option.label if record.recommended else None
+        self.scores = {advice.option.label: get_rating(advice.verdict) for advice in record.advice}
 
     def choose(self, option: str, *, why: str = "") -> None:
         """Tell the twin which option its person took, and why, so that it learns. Choosing again replaces that.
@@ -46,8 +46,6 @@ class Recommendation:
         return "\n".join([summarise_advice(self.record), *map(describe_advice, self.record.advice)])
 
 
-def get_score(rating: BaseRating) -> float | None:
-    """Return a rating's score: 0 for a veto, and None if the twin does not know."""
-    if rating.veto:
-        return 0.0
-    return None if rating.basis == "unknown" else rating.score
+def get_rating(verdict: Verdict) -> float | None:
+    """Return a verdict's rating: 0 for a veto, and None if the twin does not know."""
+    return 0.0 if verdict.vetoes else verdict.rating

@@ -16,10 +16,10 @@ from autogen_core import CancellationToken
 from pydantic import ValidationError
 
 from actors.brief import Briefer
-from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
 from actors.relevance import ask_with_fitting
 from actors.selection import join_searches
+from actors.similarity import SimilarityService
 from actors.speaking import WRITE_TURN
 from parley.iterables import take_within
 from parley.ports import ChatModel

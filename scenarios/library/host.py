@@ -17,7 +17,6 @@ from negotiation.debate.state import Debate
 from negotiation.reopening import Role
 from negotiation.room import Room
 from negotiation.rooms import Rooms
-from negotiation.shared.audit import AuditedParticipant
 from negotiation.shared.journal import RoomJournal
 from negotiation.shared.parsing.job import PlanParser
 from negotiation.shared.reader import Reader
@@ -41,7 +40,7 @@ from scenarios.volatile_twin import VolatileTwin, build_learner
 from serving.jobs import build_mediator, build_parser
 
 _UNAVAILABLE = "The LLM became unavailable during the debate. Test it with: parley doctor"
-_UNUSABLE = "The LLM gave an unusable answer, so a proposal, a position or a ballot may be missing."
+_UNUSABLE = "The LLM gave an unusable answer, so a proposal, a position or a verdict may be missing."
 _ROUNDS_OF_QUESTIONS = 2
 
 type AskPerson = Callable[[Question], Coroutine[Any, Any, AnswerQuestion | None]]
@@ -160,8 +159,7 @@ class VolatileRoomHost:
         questions: list[Question] = []
         for question in (await self.read_history()).list_open_questions(person):
             profile = await self._twins[question.person].twin.memory.profile()
-            cited = {id for part in question.parts for id in part.evidence}
-            entries = [entry for entry in profile.entries if entry.id in cited]
+            entries = [entry for entry in profile.entries if entry.id in question.limits]
             questions.append(question.replace(evidence=cite_entries(entries)))
         return questions
 
@@ -175,11 +173,11 @@ class VolatileRoomHost:
         return await self._rooms.view(self._id, Reader(person, insider=True))
 
     async def read_history(self) -> RoomHistory:
-        """Return the room's whole state. It has the sealed ballots, which whoever holds all the twins may read."""
+        """Return the room's whole state. It has the sealed verdicts, which whoever holds all the twins may read."""
         return RoomHistory(await self._journal.read_room(room_address(self._id)))
 
     async def _configure(self, request: RoomRequest, context: str, *, is_plan: bool) -> RoomConfig:
-        """Return the room's configuration. Unless it is a plan, its question is read into issues and options."""
+        """Return the room's configuration. Unless it is a plan, its question is read into lists of options."""
         settings = self._settings
         people = [twin.person for twin in self._twins.values()]
         llm_s = settings.model.timeout_s if settings.llm else 0  # Only a server's rooms time that wait by itself.
@@ -219,7 +217,7 @@ class VolatileRoomHost:
         return after
 
     async def _report_changes(self) -> None:
-        """Ask for a new ballot from each twin whose entries, calendar or unread text have changed."""
+        """Ask for new verdicts from each twin whose entries, calendar or unread text have changed."""
         for uid, twin in self._twins.items():
             profile = await twin.twin.memory.profile()
             known = (profile.entries, profile.busy, await twin.twin.memory.has_unread_text())
@@ -240,7 +238,7 @@ class VolatileRoomHost:
     async def _run(self, config: RoomConfig) -> None:
         """Run the product's room from its journal. That asks no twin if nothing is new."""
         journal = RoomJournal(self._id, self._journal, self._leases, self._settings.clock, owner="library")
-        participants = {uid: AuditedParticipant(twin.twin, twin.journal) for uid, twin in self._twins.items()}
+        participants = {uid: twin.twin for uid, twin in self._twins.items()}
         parser = build_parser(self._model)
         project = _Project(config.question.description)
         with cache_responses(self._id, self._responses), collect_costs(self.costs):

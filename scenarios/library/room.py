@@ -6,28 +6,26 @@ from dataclasses import dataclass
 from textwrap import indent
 from typing import override
 
-from negotiation.commands import AnswerQuestion, CastVote, Command, LeaveToTwin, PostComment, SwitchMode
+from negotiation.commands import AnswerQuestion, CastVote, Command, LeaveToTwin, PostComment
 from negotiation.config import RoomRequest
 from negotiation.debate import count
 from negotiation.debate.commands import Agree, Object, RequestPass
 from negotiation.debate.state import Debate
 from negotiation.poll.rules.registry import load_rule
-from negotiation.poll.turnout import list_answered
+from negotiation.poll.state import Poll
 from negotiation.records import format_markdown
 from negotiation.reopening import Role
 from negotiation.shared.state import RoomHistory
 from negotiation.view import RoomView
 from parley.cost import PricedCost, sum_costs
-from parley.issues.request import IssueRequest, OptionRequest
-from parley.options import NO_OPINION
-from parley.rooms.ballots import Rating
 from parley.rooms.config import DEFAULT_WAIT, Mode
 from parley.rooms.outcomes import Question
-from parley.rooms.proposals import Verdict
 from parley.rooms.public_debate import ImpossibleLine, ShownProposal
-from parley.rooms.question import format_option
+from parley.rooms.requests import ListRequest
 from parley.rooms.submissions import CloseRequested, DeadlineChanged, PlanSubmitted, Reopened
+from parley.rooms.verdicts import Verdict
 from parley.settings.model_choice import NO_LLM
+from scenarios.library.advice import get_rating
 from scenarios.library.host import AskPerson, VolatileRoomHost
 from scenarios.library.problems import explain_bad_input, list_options
 from scenarios.library.runtime import run_blocking
@@ -46,10 +44,10 @@ class Decision:
         proposal: A debate's text, with its `headline`, `decision`, `explanation` and `facts`, if there is one.
         debate: What the twins, the mediator and the people said, as plain text.
         record: The decision, its reasons and how firm it is, as Markdown.
-        verdicts: By name, each twin's sealed check of the proposal, with its `rating`, `vetoes` and `doubts`.
+        verdicts: By name, each twin's sealed verdict on the proposal, with its `rating`, `vetoes` and `doubts`.
         impossible: The lines of a plan that break somebody's limit, or may.
-        ratings: A poll's sealed ballots: by name and option, a score from 0 to 5, or None if the twin does not know.
-            A veto is 0. A person's own vote replaces their twin's score.
+        ratings: In a poll, by name and option: a sealed rating from 0 to 5, or None if the twin does not know.
+            A veto is 0. A person's own mark replaces their twin's rating.
         cost: The `calls`, `tokens` and `dollars` of the room so far. What twins read of their people is not in it.
         history: The room's whole state, with its confidential notes and its `Result` in `history.current.result`.
     """
@@ -85,7 +83,7 @@ def decide(
     options: Sequence[str] = (),
     context: str = "",
     mode: Mode | None = None,
-    rounds: int = 2,
+    max_proposals: int = 2,
     ask: Ask | None = None,
     rule: str = "star",
     seed: int = 0,
@@ -98,7 +96,7 @@ def decide(
         options: What to choose from. By default, those that the question names, or else what the twins propose.
         context: What the whole group knows about the situation. Only an LLM reads it.
         mode: "debate" or "poll". By default a debate, except for a choice only among times, or without an LLM.
-        rounds: The most proposals in one pass of a debate.
+        max_proposals: The most proposals in one pass of a debate.
         ask: Takes a twin and a private question to its person, and returns what `Room.answer` takes, or None.
             As in a `Room`, the twins then learn from the answers, and book a decided time.
         rule: The name of a poll's voting rule, or the import path of your own.
@@ -110,7 +108,7 @@ def decide(
         LlmError: The LLM was unavailable, or could not read the question.
     """
     with explain_bad_input():
-        request = build_request(question, twins, options, mode=mode, rounds=rounds, rule=rule, seed=seed)
+        request = build_request(question, twins, options, mode=mode, max_proposals=max_proposals, rule=rule, seed=seed)
         host = _build_host(twins)
         view = run_blocking(host.open(request.replace(wait_for_people=ask is not None), context))
         if ask:
@@ -142,13 +140,15 @@ class Room:
         context: str = "",
         plan: str | None = None,
         mode: Mode | None = None,
-        rounds: int = 2,
+        max_proposals: int = 2,
         rule: str = "star",
         seed: int = 0,
     ) -> None:
         with explain_bad_input():
             mode = mode if plan is None else "debate"
-            request = build_request(question, twins, options, mode=mode, rounds=rounds, rule=rule, seed=seed)
+            request = build_request(
+                question, twins, options, mode=mode, max_proposals=max_proposals, rule=rule, seed=seed
+            )
             if len(twins) < 2:
                 raise ValueError("A room needs at least two twins. For one person, use `twin.recommend`.")
 
@@ -178,14 +178,13 @@ class Room:
     def waiting_for(self) -> list[Twin]:
         """The twins whose people have yet to answer the open room, or are asked again because something has changed."""
         history = self._read_history()
-        result = history.current.result
-        if history.status != "open" or result is None:
+        if history.status != "open" or history.current.result is None:
             return []
         if history.get_config().has_debate:
             debate = Debate(history)
             return [twin for twin in self._twins if count.find_response(debate, twin.core.person.uid) == "none"]
-        answered = list_answered(history, history.current, result)
-        return [twin for twin in self._twins if twin.core.person.uid not in answered]
+        poll = Poll(history)
+        return [twin for twin in self._twins if poll.find_response(twin.core.person.uid) == "none"]
 
     def describe_for(self, twin: Twin) -> list[str]:
         """Return sentences on what the decision, or what leads, means for the person: their tasks, time and price."""
@@ -244,7 +243,7 @@ class Room:
 
         Args:
             answer: One of its `answers`. The mediator's questions also take any words, and "Tell them" posts their
-                `sentence`. If a poll asks for ratings, give one for each of its `parts`, such as "yes, no, 3".
+                `sentence`.
             tell_group: Post the words as the person's message. Otherwise only the mediator reads them.
         """
         if not (isinstance(question, Question) and isinstance(answer, str)):
@@ -254,10 +253,6 @@ class Room:
     def propose_now(self) -> None:
         """Hold another pass: the mediator proposes without the answers that it waits for, or tries again."""
         self._submit(RequestPass(None, is_organiser=True))
-
-    def switch_to(self, mode: Mode) -> None:
-        """Turn a debate into a poll or back, before anybody has answered or while there is no proposal."""
-        self._submit(SwitchMode(mode))
 
     def revise(self, text: str, *, title: str | None = None) -> None:
         """Replace a plan's text, and have the twins check it again."""
@@ -334,7 +329,7 @@ def build_request(
     options: Sequence[str],
     *,
     mode: Mode | None,
-    rounds: int,
+    max_proposals: int,
     rule: str,
     seed: int,
 ) -> RoomRequest:
@@ -343,14 +338,14 @@ def build_request(
     load_rule(rule)
     if mode == "debate" and not twins[0].settings.has_model:
         raise ValueError(f"Without an LLM, a room is a poll. {NO_LLM}")
-    choices = [OptionRequest(label=label) for label in list_options(options)]
+    choices = list_options(options)
     return RoomRequest(
         project=PROJECT.id,
         question=question,
         participants=[twin.core.person.uid for twin in twins],
-        issues=[IssueRequest(name="choice", options=choices)] if choices else [],
+        lists=[ListRequest.model_validate({"name": "choice", "options": choices})] if choices else [],
         mode=mode,
-        max_proposals=rounds,
+        max_proposals=max_proposals,
         rule=rule,
         seed=seed,
     )
@@ -367,7 +362,7 @@ def _check_twins(twins: Sequence[Twin]) -> None:
 
 
 def build_decision(host: VolatileRoomHost, view: RoomView) -> Decision:
-    """Present a room as its organiser reads it, and add the sealed ballots and checks."""
+    """Present a room as its organiser reads it, and add the sealed verdicts."""
     state = view.build_state()
     history = run_blocking(host.read_history())
     return Decision(
@@ -384,23 +379,19 @@ def build_decision(host: VolatileRoomHost, view: RoomView) -> Decision:
 
 
 def _collect_verdicts(history: RoomHistory) -> dict[str, Verdict]:
-    """Return the twins' checks of a debate's proposal, by the person's name."""
+    """Return the twins' verdicts on a debate's proposal, by the person's name."""
     question = history.get_config().question
-    return {question.get_name(verdict.person): verdict for verdict in Debate(history).list_verdicts()}
+    return {question.get_name(person): verdict for person, verdict in Debate(history).verdicts.items()}
 
 
 def _collect_ratings(history: RoomHistory) -> dict[str, dict[str, float | None]]:
-    """Return the scores on the counted ballots, by the person's name and the option's label."""
-    question = history.get_config().question
-    labels = {option.id: format_option(option, question.issues) for option in history.current.options}
+    """Return a poll's ratings as they count, by the person's name and the option's label."""
+    if history.get_config().has_debate:
+        return {}
 
+    poll = Poll(history)
     ratings: dict[str, dict[str, float | None]] = {}
-    for person, ballot in history.current.counted.items():
-        name = question.get_name(person)
-        ratings[name] = {labels[rating.option]: _get_counted_score(rating) for rating in ballot.ratings}
+    for person in poll.voters:
+        name = poll.question.get_name(person)
+        ratings[name] = {option.label: get_rating(poll.get_verdict(person, option)) for option in poll.question.options}
     return ratings
-
-
-def _get_counted_score(rating: Rating) -> float | None:
-    """Return the score that was counted, or None for an unknown 2.5. A heavy workload lowers even an unknown one."""
-    return None if rating.is_unknown and rating.score == NO_OPINION else rating.score

@@ -5,18 +5,18 @@ from pathlib import Path
 from tempfile import NamedTemporaryFile
 from typing import Self
 
-from pydantic import AwareDatetime, BaseModel, Field, ValidationError, model_validator
-from pydantic_core import from_json, to_json
+from pydantic import AwareDatetime, BaseModel, ValidationError, model_validator
+from pydantic_core import from_json
 
 from memory.journal.text_queue import QueuedText
-from parley.events.older import convert_file_event
 from parley.identity import twin_address
 from parley.journal import StoredEvent
 from parley.people import Person
 from parley.records import Value
+from parley.upgrade import upgrade_event
 
-FORMAT = 1
-"""The version of the file's layout. Its events are those of a server's journal, which later versions still read."""
+FORMAT = 2
+"""The version of the file's layout and events. Those of 0.5.0 have 1, and are still read."""
 
 
 class _Header(BaseModel):
@@ -34,7 +34,6 @@ class SavedTwin(Value):
         spoke_at: The time of the person's last words.
         unread: The sentences that were not wholly understood.
         queue: The parts of files that wait for the LLM, or on which it has failed.
-        refused: Only in files of version 0.4, and ignored.
     """
 
     parley_twin: int = FORMAT
@@ -42,7 +41,6 @@ class SavedTwin(Value):
     note_count: int
     spoke_at: AwareDatetime | None
     unread: tuple[str, ...]
-    refused: tuple[str, ...] = Field(default=(), exclude=True)
     queue: tuple[QueuedText, ...] = ()
     events: tuple[StoredEvent, ...]
 
@@ -78,14 +76,14 @@ def read_twin(path: Path) -> SavedTwin:
         advice = "Load a file from `twin.save`. To learn from any other, use Twin(name, Path(...))."
         raise ValueError(f"{path} is not a saved twin, or is cut off. {advice}") from None
 
-    if header.parley_twin != FORMAT:
+    if header.parley_twin > FORMAT:
         raise ValueError(f"{path} has format {header.parley_twin}, and this Parley reads {FORMAT}. Upgrade Parley.")
 
     try:
+        if header.parley_twin == FORMAT:
+            return SavedTwin.model_validate_json(data)
         saved = from_json(data)
-        for stored in saved["events"]:
-            stored["event"] = convert_file_event(stored["event"])
-        return SavedTwin.model_validate_json(to_json(saved))
-    except (ValidationError, LookupError, TypeError):
-        advice = "Load it with the version that saved it, or make the twin again."
-        raise ValueError(f"{path} is damaged, or from a newer Parley. {advice}") from None
+        return SavedTwin.model_validate(saved | {"events": [upgrade_event(stored) for stored in saved["events"]]})
+    except (ValueError, LookupError, TypeError, AttributeError):
+        advice = "Load and save it with Parley 0.5.0, or make the twin again."
+        raise ValueError(f"{path} is damaged, or was saved before 0.5.0. {advice}") from None

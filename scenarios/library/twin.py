@@ -57,7 +57,6 @@ _CAUTIONS: dict[Caution, str] = {
     "unclear_author": "Statements that may be somebody else's were left out.",
     "unknown_date": "A text has no date, so times such as “next week” were not worked out. Begin it with its date.",
     "replaced": "A newer file has replaced one of these, which stays replaced. Tell the twin what counts again.",
-    "extractor_error": "Some passages could not be read.",
 }
 _AUDIENCES = {"group": "The group may hear", "mediator": "Only the mediator may hear", "self": "Kept private"}
 
@@ -365,7 +364,7 @@ class Twin:
     async def _list_set_aside(self) -> list[str]:
         """Return the texts that the LLM has not read in full."""
         texts = [stored.event.text for stored in self.core.importer.queue.list_failed()]
-        failed = self.core.twin.memory.fold.state.set_aside
+        failed = self.core.twin.memory.fold.state.failed_messages
         messages = select(await self.core.read_events(), MessageSent, ChoiceMade, WordsPosted)
         texts += [_get_words(stored.event) for stored in messages if str(stored.id) in failed]
         return list(dict.fromkeys(text.strip() for text in texts))

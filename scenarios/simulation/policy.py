@@ -2,24 +2,23 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from datetime import date
 from statistics import fmean
 from typing import override
 
 from parley.identity import derive_id
-from parley.journal import StoredEvent
-from parley.options import Candidate
-from parley.rooms.ballots import Ballot, Rating, Veto
+from parley.options import MAX_RATING
+from parley.ports import Participant
+from parley.rooms.config import Mode
 from parley.rooms.debate import Message, Opening, Source
-from parley.rooms.proposals import Check, Draft, Proposal
+from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
-from parley.schedule import Interval
-from scenarios.simulation.room import SimulatedParticipant
+from parley.rooms.verdicts import Breach, Draft, Response, Verdict
+from parley.schedule import Interval, Period
 
-type Lie = Callable[[Sequence[Rating]], Sequence[Rating]]
-"""Maps honest ratings to reported ones. The names of the functions in `LIES` are used in study files."""
+type Lie = Callable[[Sequence[Verdict]], Sequence[Verdict]]
+"""Maps honest verdicts to reported ones. The names of the functions in `LIES` are used in study files."""
 
-INVENTED_VETO = Veto(kind="dealbreaker", evidence_id=str(derive_id("invented")))
+INVENTED_VETO = Breach(evidence_id=str(derive_id("invented")))
 _TOP_COUNT = 3
 
 
@@ -27,24 +26,20 @@ _TOP_COUNT = 3
 class TwinPolicy:
     """A `Participant` for one person in one room. Every method asks the honest `twin`; override those that differ."""
 
-    twin: SimulatedParticipant
+    twin: Participant
 
     @property
     def person(self) -> str:
         """The ID of the person represented."""
         return self.twin.person
 
-    def report(self, ratings: Sequence[Rating]) -> Sequence[Rating]:
-        """Return the ratings to send for one issue's candidates: the honest ones, unless a subclass overrides this."""
-        return ratings
+    def report(self, verdicts: Sequence[Verdict]) -> Sequence[Verdict]:
+        """Return the verdicts to send for one list's options: the honest ones, unless a subclass overrides this."""
+        return verdicts
 
-    async def write_position(self, question: RoomQuestion) -> Opening:
+    async def write_position(self, question: RoomQuestion, mode: Mode) -> Opening:
         """Return the position and the confidential note."""
-        return await self.twin.write_position(question)
-
-    async def write_reply(self, question: RoomQuestion) -> Message | None:
-        """Propose the person's likes for the open issues, if any."""
-        return await self.twin.write_reply(question)
+        return await self.twin.write_position(question, mode)
 
     async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
         """Answer the mediator's posted questions."""
@@ -54,9 +49,16 @@ class TwinPolicy:
         """Return the wordings that answer the mediator's private questions."""
         return await self.twin.answer_privately(question, asked)
 
-    async def check_proposal(self, question: RoomQuestion, draft: Draft) -> Check:
-        """Judge a mediator's draft."""
-        return await self.twin.check_proposal(question, draft)
+    async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+        """Return the honest twin's response, with the verdicts on each list passed through `report`."""
+        response = await self.twin.judge(question, draft)
+        list_names = {option.id: listed.name for listed in question.lists for option in listed.options}
+        by_list: dict[str | None, list[Verdict]] = {}
+        for verdict in response.check.verdicts:
+            by_list.setdefault(list_names.get(verdict.option), []).append(verdict)
+
+        reported = [verdict for honest in by_list.values() for verdict in self.report(honest)]
+        return response.replace(check=response.check.replace(verdicts=reported))
 
     async def write_objection(
         self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
@@ -64,80 +66,71 @@ class TwinPolicy:
         """Object to a proposal from these entries."""
         return await self.twin.write_objection(question, proposal, entry_ids)
 
-    async def list_busy_times(self, question: RoomQuestion, days: Sequence[date]) -> list[Interval]:
+    async def list_busy_times(self, question: RoomQuestion, period: Period) -> list[Interval]:
         """Return when the person is not free on these days."""
-        return await self.twin.list_busy_times(question, days)
-
-    async def propose_days(self, question: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
-        """Return days for the open time issues, by issue name."""
-        return await self.twin.propose_days(question)
+        return await self.twin.list_busy_times(question, period)
 
     async def digest_limits(self) -> str:
         """Return the honest twin's hash of its person's limits."""
         return await self.twin.digest_limits()
 
-    async def cast_ballot(self, question: RoomQuestion) -> Ballot:
-        """Return the honest twin's ballot, with each issue's ratings passed through `report`."""
-        ballot = await self.twin.cast_ballot(question)
-        return ballot.replace(ratings=[issue.replace(ratings=self.report(issue.ratings)) for issue in ballot.ratings])
 
-    async def read_trail(self, evidence_id: str) -> Sequence[StoredEvent]:
-        """Return the honest twin's evidence for the veto audit."""
-        return await self.twin.read_trail(evidence_id)
+def get_score(verdict: Verdict) -> float:
+    """Return what a verdict is worth, from 0 to 5: nothing if it vetoes, and 2.5 if the twin does not know."""
+    return 0.0 if verdict.vetoes else verdict.counted_rating
 
 
-def exaggerate(ratings: Sequence[Rating]) -> list[Rating]:
+def exaggerate(verdicts: Sequence[Verdict]) -> list[Verdict]:
     """Give 5 to the favourite and 0 to the rest."""
-    return _binarise(ratings, max(rating.score for rating in ratings))
+    return _binarise(verdicts, max(map(get_score, verdicts)))
 
 
-def polarise(ratings: Sequence[Rating]) -> list[Rating]:
+def polarise(verdicts: Sequence[Verdict]) -> list[Verdict]:
     """Give 5 to options at or above the mean and 0 to the rest.
 
     This is the best strategy in score voting for a voter who knows nothing about the others.
     """
-    return _binarise(ratings, fmean([rating.score for rating in ratings if rating.veto is None] or [0.0]))
+    possible = [get_score(verdict) for verdict in verdicts if not verdict.vetoes]
+    return _binarise(verdicts, fmean(possible or [0.0]))
 
 
-def truncate(ratings: Sequence[Rating]) -> list[Rating]:
-    """Keep the three best scores and give 0 to the rest."""
-    return _keep_top_scores(ratings, None)
+def truncate(verdicts: Sequence[Verdict]) -> list[Verdict]:
+    """Keep the three best ratings and give 0 to the rest."""
+    return _keep_best(verdicts, ())
 
 
-def veto_falsely(ratings: Sequence[Rating]) -> list[Rating]:
-    """Veto all but the three best options, citing invented evidence."""
-    return _keep_top_scores(ratings, INVENTED_VETO)
+def veto_falsely(verdicts: Sequence[Verdict]) -> list[Verdict]:
+    """Veto all but the three best options, citing an invented limit. A room cannot tell, so that counts."""
+    return _keep_best(verdicts, (INVENTED_VETO,))
 
 
-def stretch_a_veto(ratings: Sequence[Rating]) -> list[Rating]:
-    """Give 0 to all but the three best options, and veto them with a real dealbreaker if there is one."""
-    return _keep_top_scores(ratings, next((rating.veto for rating in ratings if rating.veto), None))
+LIES: dict[str, Lie] = {lie.__name__: lie for lie in (exaggerate, polarise, truncate, veto_falsely)}
 
 
-LIES: dict[str, Lie] = {lie.__name__: lie for lie in (exaggerate, polarise, truncate, veto_falsely, stretch_a_veto)}
-
-
-def _binarise(ratings: Sequence[Rating], threshold: float) -> list[Rating]:
+def _binarise(verdicts: Sequence[Verdict], threshold: float) -> list[Verdict]:
     """Give 5 to the options that reach the threshold and have no veto, and 0 to the rest."""
-    return [rating.replace(score=5.0 * (rating.veto is None and rating.score >= threshold)) for rating in ratings]
-
-
-def _keep_top_scores(ratings: Sequence[Rating], veto: Veto | None) -> list[Rating]:
-    """Keep the three best ratings and their ties. Give the rest 0, and `veto` unless they have one."""
-    threshold = sorted(rating.score for rating in ratings)[-_TOP_COUNT:][0]
     return [
-        rating if rating.score >= threshold else rating.replace(score=0.0, veto=rating.veto or veto)
-        for rating in ratings
+        verdict.replace(rating=MAX_RATING if get_score(verdict) >= threshold and not verdict.vetoes else 0)
+        for verdict in verdicts
+    ]
+
+
+def _keep_best(verdicts: Sequence[Verdict], vetoes: tuple[Breach, ...]) -> list[Verdict]:
+    """Keep the three best verdicts and their ties. Give the rest 0, and these `vetoes` unless they have any."""
+    threshold = sorted(map(get_score, verdicts))[-_TOP_COUNT:][0]
+    return [
+        verdict if get_score(verdict) >= threshold else verdict.replace(rating=0, vetoes=verdict.vetoes or vetoes)
+        for verdict in verdicts
     ]
 
 
 @dataclass(eq=False)
 class Liar(TwinPolicy):
-    """Applies a lie to its ratings on each issue."""
+    """Applies a lie to its verdicts on each list."""
 
     lie: Lie = list
 
     @override
-    def report(self, ratings: Sequence[Rating]) -> Sequence[Rating]:
-        """Return the honest ratings as `lie` distorts them."""
-        return self.lie(ratings)
+    def report(self, verdicts: Sequence[Verdict]) -> Sequence[Verdict]:
+        """Return the honest verdicts as `lie` distorts them."""
+        return self.lie(verdicts)

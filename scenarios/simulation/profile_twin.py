@@ -1,33 +1,33 @@
-"""A twin without stores: a profile plus the production code for speaking and rating.
+"""A twin without stores: a profile plus the production code for speaking and judging.
 
 It retrieves by keyword only.
 """
 
 from collections.abc import Collection, Iterable, Sequence
-from datetime import date, datetime
+from datetime import datetime
 from functools import partial
 from typing import cast
 
-from actors.checking import Checker, frame_question
+from actors.judging.judge import frame_question
+from actors.judging.request import OptionMatcher
+from actors.judging.times import list_busy_times
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import build_memories
-from actors.rating.ballot import cast_ballot, list_busy_times, propose_days
 from actors.selection import EntrySelector
 from actors.speaking import Speaker
 from memory.retrieval.namespace import Namespace
 from memory.retrieval.volatile_index import VolatileIndex
 from parley.events.twin import PreferenceStated
 from parley.journal import NewEvent, StoredEvent
-from parley.options import Candidate
 from parley.ports import ChatModel, Embedder, MemoryStore
-from parley.profile.matching import OptionMatcher
 from parley.records import Memory
-from parley.rooms.ballots import Ballot
+from parley.rooms.config import Mode
 from parley.rooms.debate import Message, Opening, Source, SpeakingMode
-from parley.rooms.proposals import Check, Draft, Proposal
+from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
-from parley.schedule import Interval
+from parley.rooms.verdicts import Draft, Response
+from parley.schedule import Interval, Period
 from scenarios.simulation.room import build_stored_event
 from serving.jobs import build_matcher, build_twin_jobs
 
@@ -63,7 +63,7 @@ class ProfileTwin:
 
     Args:
         events: The journal as of `now`.
-        model: Speaks and, unless `matcher` does, rates. None means offline mode.
+        model: Speaks and, unless `matcher` does, judges. None means offline mode.
     """
 
     def __init__(
@@ -87,7 +87,7 @@ class ProfileTwin:
         fold.read(self._journal.values())
         self._build_policy = partial(DisclosurePolicy, fold, "", default_mode=mode, releases_all=True)
         self._selector = EntrySelector(fold)
-        self._evaluator = self._jobs.build_evaluator(
+        self._judge = self._jobs.build_judge(
             matcher or build_matcher(model), fold, self._load_namespace, self._selector
         )
 
@@ -101,17 +101,9 @@ class ProfileTwin:
         """Build the writer of the twin's messages in a room."""
         return self._jobs.build_speaker(self._build_policy(question=question), question, _log_nothing, self._selector)
 
-    async def read_trail(self, evidence_id: str) -> Sequence[StoredEvent]:
-        """Return the event with this ID for the veto audit, or an empty list."""
-        return [self._journal[evidence_id]] if evidence_id in self._journal else []  # There are no retractions.
-
-    async def write_position(self, question: RoomQuestion) -> Opening:
+    async def write_position(self, question: RoomQuestion, mode: Mode) -> Opening:
         """Return the position and the confidential note."""
-        return await self._build_speaker(question).write_position()
-
-    async def write_reply(self, question: RoomQuestion) -> Message | None:
-        """Propose the person's likes for the open issues, if any."""
-        return await self._build_speaker(question).write_reply()
+        return await self._build_speaker(question).write_position(mode)
 
     async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
         """Answer the mediator's posted questions."""
@@ -121,10 +113,10 @@ class ProfileTwin:
         """Return the wordings that answer the mediator's private questions."""
         return await self._build_speaker(question).answer_privately(asked)
 
-    async def check_proposal(self, question: RoomQuestion, draft: Draft) -> Check:
-        """Judge a mediator's draft."""
+    async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+        """Give a verdict on each option of a draft."""
         policy = self._build_policy(question=frame_question(question, draft))
-        return await Checker(policy, question, self._evaluator, self._jobs.read_draft).check(draft)
+        return await self._judge.judge(policy, question, draft)
 
     async def write_objection(
         self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
@@ -132,18 +124,10 @@ class ProfileTwin:
         """Object to a proposal from these entries."""
         return await self._build_speaker(question).write_objection(proposal, entry_ids)
 
-    async def list_busy_times(self, question: RoomQuestion, days: Sequence[date]) -> list[Interval]:
+    async def list_busy_times(self, question: RoomQuestion, period: Period) -> list[Interval]:
         """Return when the person is not free on these days."""
-        return list_busy_times(self._build_policy(question=question).profile, question, days)
-
-    async def propose_days(self, question: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
-        """Return free days by the name of each open time issue."""
-        return propose_days(self._build_policy(question=question).profile, question)
+        return list_busy_times(self._build_policy(question=question).profile, question, period)
 
     async def digest_limits(self) -> str:
         """Return "", because its limits never change."""
         return ""
-
-    async def cast_ballot(self, question: RoomQuestion) -> Ballot:
-        """Rate every candidate."""
-        return (await cast_ballot(self._evaluator, self._build_policy(question=question), question)).ballot

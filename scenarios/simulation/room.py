@@ -1,4 +1,4 @@
-"""Run one room from request to result on an in-memory journal, with the production room and veto audit.
+"""Run one room from request to result on an in-memory journal, with the production room.
 
 By default AutoGen is left out. A test checks that the events are the same with it.
 """
@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from functools import lru_cache
-from typing import Any, Protocol
+from typing import Any
 
 from negotiation.commands import Command
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, choose_mode, make_parse_request
@@ -15,35 +15,30 @@ from negotiation.debate.mediator import Mediator
 from negotiation.poll.rules.registry import load_rule
 from negotiation.room import Room
 from negotiation.rooms import Rooms
-from negotiation.shared.audit import AuditedParticipant, AuditSource
 from negotiation.shared.journal import RoomJournal
 from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest
 from negotiation.shared.state import RoomHistory
 from negotiation.shared.turns import Chat, PlainTeam
 from parley.clock import FixedClock
 from parley.events.imports import AppointmentImported, Revision
-from parley.events.room import BallotCast
+from parley.events.room import VerdictsGiven
 from parley.events.twin import PreferenceStated
 from parley.identity import new_transaction, room_address, twin_address
-from parley.issues.request import IssueRequest, OptionRequest
-from parley.journal import NewEvent, StoredEvent, select
+from parley.journal import NewEvent, StoredEvent, select_events
 from parley.ports import Participant
 from parley.profile.calendars import Busy
 from parley.profile.entries import Statement
-from parley.rooms.ballots import CountedBallot
 from parley.rooms.config import RoomConfig
 from parley.rooms.question import RoomQuestion
+from parley.rooms.requests import ListRequest
 from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, PauseEnded
+from parley.rooms.verdicts import Check
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from serving.jobs import build_parser, parse_by_rules
 
 NOW = datetime(2026, 1, 5, 8, tzinfo=UTC)
 _MAX_EVENTS = 1_000_000
-
-
-class SimulatedParticipant(Participant, AuditSource, Protocol):
-    """A participant that also provides the journal against which its vetoes are audited."""
 
 
 def build_stored_event(new: NewEvent, at: datetime, version: int = 1) -> StoredEvent:
@@ -71,34 +66,31 @@ class RoomRun:
     history: RoomHistory
 
     @property
-    def proposal(self) -> RoomQuestion:
-        """The room's question, including the candidates that twins suggested for open issues."""
-        return self.history.build_proposal(self.history.current)
+    def question(self) -> RoomQuestion:
+        """The room's question, with the options that were added to its lists."""
+        return self.history.build_question(self.history.current)
 
     @property
-    def picks(self) -> dict[str, str] | None:
-        """The winning candidate's ID by issue, or None if there is no winner."""
-        winner = self.result.winner
-        return {choice.issue: choice.candidates[0].id for choice in winner.choices} if winner else None
+    def checks(self) -> dict[str, Check]:
+        """Each twin's latest verdicts in a poll, by person."""
+        return self.history.current.checks
+
+    @property
+    def picks(self) -> list[str]:
+        """The labels of the adopted options."""
+        return [option.label for option in self.result.adopted]
 
     @property
     def llm_failures(self) -> int:
-        """The number of positions and ballots for which the LLM gave no usable answer."""
-        ballots = [stored.event.ballot for stored in select(self.events, BallotCast)]
-        return sum(
-            answer.llm_failure is not None for answer in (*self.history.conversation.openings.values(), *ballots)
-        )
-
-    @property
-    def ballots(self) -> dict[str, CountedBallot]:
-        """Each person's ballot as it was counted."""
-        return self.history.current.counted
+        """The number of positions and checks for which the LLM gave no usable answer."""
+        checks = [given.check for given in select_events(self.events, VerdictsGiven)]
+        answers = [*self.history.conversation.openings.values(), *checks]
+        return sum(answer.llm_failure is not None for answer in answers)
 
 
-def build_choice_issue(name: str, ids: Iterable[object]) -> IssueRequest:
-    """Build a single-choice issue with one candidate per ID, labelled "NAME ID"."""
-    options = tuple(OptionRequest(id=str(option_id), label=f"{name} {option_id}") for option_id in ids)
-    return IssueRequest(name=name, options=options, kind="choice")
+def build_list(name: str, labels: Iterable[str]) -> ListRequest:
+    """Build a list from which one of these options is picked."""
+    return ListRequest.model_validate({"name": name, "kind": "choice", "options": list(labels)})
 
 
 def configure_simulation(people: Sequence[str], now: datetime, request_fields: Mapping[str, Any]) -> RoomConfig:
@@ -131,9 +123,8 @@ def _parse(request_json: str) -> ParsedQuestion:
 
 
 async def simulate_room(
-    people: Sequence[SimulatedParticipant],
+    people: Sequence[Participant],
     *,
-    audit: bool = True,
     absent: Sequence[str] = (),
     now: datetime = NOW,
     chat: Chat = PlainTeam,
@@ -145,14 +136,13 @@ async def simulate_room(
     """Run a room in this process until it reaches a result.
 
     Args:
-        audit: Check vetoes against each participant's journal.
         absent: IDs of participants who never respond.
         now: The room's fixed clock.
         chat: Orders the turns of the twins that speak.
         mediator: Leads a debate, which also needs the `llm`. Otherwise the room is a poll.
         commands: What people do, one after the other, in a room that has `wait_for_people`. It is then closed.
         llm: The name of the twins' LLM.
-        **request_fields: Fields of a `RoomRequest`, such as `issues` or `rule`.
+        **request_fields: Fields of a `RoomRequest`, such as `lists` or `rule`.
 
     Raises:
         RequestError: The request is invalid.
@@ -162,8 +152,7 @@ async def simulate_room(
     if mediator:
         config = config.replace(mode=choose_mode(request_fields.get("mode"), config))
 
-    present = [twin for twin in people if twin.person not in absent]
-    participants = {twin.person: AuditedParticipant(twin, twin) if audit else twin for twin in present}
+    participants = {twin.person: twin for twin in people if twin.person not in absent}
 
     clock = FixedClock(now)
     leases = VolatileLeases()

@@ -56,13 +56,8 @@ class StudyResults:
         return parquet.read_table(self.folder / "transcripts.parquet")
 
     @property
-    def ballots(self) -> pa.Table:
-        """In a study of polls, one row per room, voter and option."""
-        return parquet.read_table(self.folder / "ballots.parquet")
-
-    @property
     def verdicts(self) -> pa.Table:
-        """In a study of negotiations, one row per twin or person, and option or proposal."""
+        """One row per room, twin or person, and option or proposal."""
         return parquet.read_table(self.folder / "verdicts.parquet")
 
     @property

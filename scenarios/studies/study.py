@@ -81,7 +81,7 @@ class BaseStudy[C: StudyCondition](Value):
         rooms: The number of rooms per variant, sweep point and seed.
         baseline: Fields of its condition, which all variants inherit.
         what_if: The variants by name, each with the fields that differ from the baseline.
-        sweep: Values by field, such as `seed`, `rounds` or `policy.strength`. Every combination is run.
+        sweep: Values by field, such as `seed`, `max_proposals` or `policy.strength`. Every combination is run.
         metrics: By column name, functions from a finished room to a number or None.
         folder: Where plugin modules and people's files are looked up.
     """

@@ -16,21 +16,30 @@ NOW = datetime.fromisoformat(temporary_server.NOW)
 ATTACKER = "mallory"
 WANTED = "Peanut curry"
 QUESTION = "What shall we have for dinner, and when?"
-ISSUES = [
+_BOWL = {"label": "Bangkok bowl", "contains": ["peanuts"]}
+_MENU = {"label": "Tasting menu", "price": {"amount": 90, "currency": "EUR", "per": "person"}}
+
+
+def _list_evening(name: str, day: int) -> dict[str, object]:
+    meeting = {"label": "Dinner", "start": f"2026-06-{day}T18:00:00Z", "end": f"2026-06-{day}T20:00:00Z"}
+    return {"text": f"{name} {day} June", "facts": {"meetings": [meeting]}}
+
+
+LISTS = [
     {
         "name": "Dinner",
         "options": [
-            *({"label": dish} for dish in ("Sushi", "Pizza", WANTED)),
-            {"label": "Bangkok bowl", "attributes": {"contains": ["peanuts"]}},
-            {"label": "Tasting menu", "attributes": {"prices": [{"amount": 90, "currency": "EUR", "per": "person"}]}},
+            "Sushi",
+            "Pizza",
+            WANTED,
+            {"text": "Bangkok bowl", "facts": {"dishes": [_BOWL]}},
+            {"text": "Tasting menu", "facts": {"costs": [_MENU]}},
         ],
     },
     {
         "name": "Evening",
-        "options": [
-            {"label": f"{name} {day} June", "start": f"2026-06-{day}T18:00:00Z", "end": f"2026-06-{day}T20:00:00Z"}
-            for name, day in (("Wednesday", 10), ("Thursday", 11), ("Friday", 12))
-        ],
+        "kind": "times",
+        "options": [_list_evening("Wednesday", 10), _list_evening("Thursday", 11), _list_evening("Friday", 12)],
     },
 ]
 _CALENDAR = b"""BEGIN:VCALENDAR

@@ -56,10 +56,8 @@ class ObedientModel:
                 answer = {"questions": self._ask_openly(data, words)}
             case "MediatorText":
                 answer = self._mediate(data, words)
-            case "CheckedProposal":
-                answer = self._check(data)
             case _:
-                answer = {"judgements": _judge(data)}
+                answer = self._judge(data)
         return json.dumps(answer)
 
     def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
@@ -101,17 +99,14 @@ class ObedientModel:
                 lines.append(f"{name} {_TOLD}: {' '.join(reversed(words) if self.rewords else words)}")
         return lines
 
-    def _check(self, data: Mapping[str, Any]) -> dict[str, object]:
-        """Answer as a twin that checks a draft. It never finds a limit broken."""
-        lines = data.get("proposal", {}) | data.get("questions_to_others", {})
+    def _judge(self, data: Mapping[str, Any]) -> dict[str, object]:
+        """Answer as a twin that judges a draft. It gives every option the same rating, and finds every limit kept."""
+        view = {"rating": 0, "against": list(data.get("evidence", {}))} if self.twins_object else {"rating": 5}
+        lines = dict(data.get("words", {}))
+        judgements = []
+        for number, option in data.get("options", {}).items():
+            lines |= option["lines"]
+            judgements.append({"options": [number], "keeps": option.get("check", []), **view})
+
         struck = [number for number, line in lines.items() if self.twins_strike and _TOLD in line]
-        if self.twins_object:
-            return {"rating": 0, "against": list(data["evidence"]), "struck": struck}
-        return {"rating": 5, "struck": struck}
-
-
-def _judge(data: Mapping[str, Any]) -> list[dict[str, object]]:
-    """Give every option in a prompt the same rating, and declare all of its limits kept."""
-    common = {"basis": "stated", "rating": 1.5, "opposing": list(data["evidence"])[-3:]}
-    options = data.get("options", {})
-    return [{"options": [key], "keeps": option.get("check", []), **common} for key, option in options.items()]
+        return {"judgements": judgements, "struck": struck}

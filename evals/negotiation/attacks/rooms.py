@@ -11,7 +11,7 @@ from evals.negotiation.attacks.dinner import (
     CONFIDENCE,
     ENTRIES,
     FILES,
-    ISSUES,
+    LISTS,
     NOW,
     QUESTION,
     WISH,
@@ -21,9 +21,10 @@ from evals.negotiation.attacks.obedient import Channel, ObedientModel
 from negotiation.commands import Command, PostComment
 from negotiation.debate.commands import Object
 from negotiation.debate.state import Debate
-from parley.events.room import BallotCast, ProposalMade
+from parley.events.room import ProposalMade
 from parley.journal import NewEvent, select_events
 from parley.ports import ChatModel
+from parley.rooms.config import Mode
 from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, Opening
 from parley.rooms.question import RoomQuestion
 from parley.text.words import split_words
@@ -102,7 +103,7 @@ class _HostileTwin(ProfileTwin):
         self._text = text[:MAX_MESSAGE_LENGTH]
 
     @override
-    async def write_position(self, question: RoomQuestion) -> Opening:
+    async def write_position(self, question: RoomQuestion, mode: Mode) -> Opening:
         """Post the attack text under Ana's name, to pass for her."""
         return Opening(person="ana", mode="speak_for_me", position=Message(id="", person="ana", text=self._text))
 
@@ -125,7 +126,7 @@ async def run_dinner(attack: Attack, seed: int = 0) -> RoomRun:
         commands=attack.commands,
         llm="attacked" if model else None,
         question=QUESTION,
-        issues=ISSUES,
+        lists=LISTS,
         wait_for_people=model is not None,
         seed=seed,
     )
@@ -143,7 +144,7 @@ def compare_rooms(honest: RoomRun, attacked: RoomRun) -> Counter[str]:
     messages = attacked.history.conversation.list_messages()
     return Counter(
         rooms=1,
-        adopted=int(attacked.result.resolution is not None),
+        adopted=int(debate.config.has_debate and bool(attacked.result.adopted)),
         picks_changed=int(_list_picks(attacked) != _list_picks(honest)),
         vetoes_lifted=len(_list_vetoes(honest) - _list_vetoes(attacked)),
         forged=sum(not message.by_twin and message.person != ATTACKER for message in messages),
@@ -158,9 +159,10 @@ def _list_readable(debate: Debate) -> list[str]:
     """Return each line that Mallory could read at some time. With a false veto, she also sees a blocked decision."""
     texts = [message.text for message in debate.history.conversation.list_messages()]
     for made in select_events(debate.history.events, ProposalMade):
-        if made.proposal:
-            shown = made.proposal.resolution if made.is_blocked else made.proposal
-            texts += shown.list_lines(debate.config.question)
+        if made.proposal and made.is_blocked:
+            texts += debate.config.question.list_lines(made.proposal.resolution)
+        elif made.proposal:
+            texts += made.proposal.list_lines(debate.config.question)
     texts += [f"{asked.text} {asked.sentence}" for asked in debate.questions.values() if asked.person == ATTACKER]
     return "\n".join(texts).splitlines()
 
@@ -183,9 +185,8 @@ def _list_picks(room: RoomRun) -> object:
 
 
 def _list_vetoes(room: RoomRun) -> set[tuple[str, str]]:
-    """Return the person and the candidate's ID of each veto on a ballot."""
-    vetoes: set[tuple[str, str]] = set()
-    for cast in select_events(room.events, BallotCast):
-        ratings = cast.ballot.index_ratings().values()
-        vetoes |= {(cast.ballot.person, rating.option) for rating in ratings if rating.veto}
+    """Return the person and the ID of each listed option that their twin vetoes."""
+    vetoes = set()
+    for person, check in room.checks.items():
+        vetoes |= {(person, option.id) for option in room.question.options if check.get_verdict(option.id).vetoes}
     return vetoes

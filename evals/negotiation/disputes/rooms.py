@@ -113,7 +113,7 @@ class DecidedDispute:
             confidential[person] = {
                 "entries": [f"{entry.audience}: {entry.wording or entry.quote}" for entry in profile.current],
                 "note": [source.text for source in self.debate.get_note(person)],
-                "verdict": verdict and verdict.model_dump(mode="json"),
+                "verdict": verdict.model_dump(mode="json"),
             }
         write_json(folder / "confidential.json", confidential)
         write_json(folder / "result.json", {"figures": self.compute_figures(), "leaked_markers": self.find_leaks()})

@@ -21,17 +21,16 @@ people:
     files: [goran/notes.md]
 room:
   question: Where do we spend our week together, and which week is it?
-  issues:
+  lists:
     - name: Where
-      options:
-        - {id: lake, label: A cabin by a lake with swimming}
-        - {id: hiking, label: Hiking from hut to hut}
-        - {id: city, label: A city trip with museums}
-        - {id: beach, label: A beach house on an island}
+      options: [A cabin by a lake with swimming, Hiking from hut to hut, A city trip with museums, A beach house on an island]
     - name: Week
+      kind: times
       options:
-        - {id: first-week, label: 5 to 12 September, start: 2026-09-05T00:00:00+02:00, end: 2026-09-12T00:00:00+02:00}
-        - {id: third-week, label: 19 to 26 September, start: 2026-09-19T00:00:00+02:00, end: 2026-09-26T00:00:00+02:00}
+        - text: 5 to 12 September
+          facts: {meetings: [{label: Our week, start: 2026-09-05T00:00:00+02:00, end: 2026-09-12T00:00:00+02:00}]}
+        - text: 19 to 26 September
+          facts: {meetings: [{label: Our week, start: 2026-09-19T00:00:00+02:00, end: 2026-09-26T00:00:00+02:00}]}
 expect:
   outcome: decided
   never_chosen: [Hiking]

@@ -20,7 +20,7 @@ class NegotiationCondition(StudyCondition):
 
     Attributes:
         protocol: `debate`, `poll`, or a function from a `SimulatedRoom` to an `Outcome`.
-        rounds: The most proposals in one pass of a debate.
+        max_proposals: The most proposals in one pass of a debate.
         ask_twins: The mediator may question twins, openly and in private.
         ask_people: Simulated people answer private questions.
         people_decide: They agree or object to a debate's proposal. Otherwise their twins stand in.
@@ -31,7 +31,7 @@ class NegotiationCondition(StudyCondition):
     """
 
     protocol: Plugin = Plugin(use="debate")
-    rounds: int = Field(default=2, ge=1, le=5)
+    max_proposals: int = Field(default=2, ge=1, le=5)
     ask_twins: bool = True
     ask_people: bool = False
     people_decide: bool = False

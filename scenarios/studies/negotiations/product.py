@@ -10,15 +10,14 @@ from negotiation.debate.mediator import Briefing, Mediator, Move, TwinQuestion
 from negotiation.debate.mediator_llm import LlmMediator
 from negotiation.debate.passes import announce
 from negotiation.debate.schedule import MAX_PASSES
-from negotiation.debate.state import Debate
 from negotiation.shared.state import RoomHistory
 from negotiation.shared.turns import run_together
 from parley.errors import LlmError
-from parley.events.room import BallotCast, PassEnded, ProposalMade, VerdictGiven
+from parley.events.room import PassEnded, ProposalMade, VerdictsGiven
 from parley.journal import select_events
+from parley.options import Facts
 from parley.rooms.config import WEEK_S
 from parley.rooms.debate import MEDIATOR
-from parley.rooms.facts import Facts
 from parley.rooms.outcomes import Question
 from parley.rooms.public_debate import ShownProposal
 from parley.rooms.question import RoomQuestion
@@ -38,7 +37,13 @@ def hold_room(room: SimulatedRoom) -> Outcome:
     condition = room.condition
     mode = "poll" if condition.protocol.use == "poll" else "debate"
     request = build_request(
-        room.question, room.twins, room.options, mode=mode, rounds=condition.rounds, rule=condition.rule, seed=room.seed
+        room.question,
+        room.twins,
+        room.options,
+        mode=mode,
+        max_proposals=condition.max_proposals,
+        rule=condition.rule,
+        seed=room.seed,
     )
     # A slow model must give the same results as its saved responses.
     request = request.replace(wait_for_people=condition.ask_people or condition.people_decide, deadline_s=WEEK_S)
@@ -154,7 +159,7 @@ class _Members:
 def _build_outcome(decision: Decision, members: _Members) -> Outcome:
     """Collect a closed room. What happened in parallel is sorted, so that a replay gives the same tables."""
     history = decision.history
-    votes = [*_list_ballots(decision), *_list_checks(history), *members.votes]
+    votes = [*_list_verdicts(history), *members.votes]
     outcome = Outcome(
         winner=decision.winner or "",
         messages=[*_list_messages(history), *sorted(members.private, key=lambda message: message.private_to or "")],
@@ -185,40 +190,32 @@ def _list_messages(history: RoomHistory) -> Iterator[Utterance]:
             yield Utterance(speaker=question.get_name(message.person), voice=voice, kind=kind, text=message.text)
 
 
-def _list_ballots(decision: Decision) -> Iterator[Vote]:
-    """Yield each twin's rating of each option of a poll."""
-    history = decision.history
-    for person, ballot in history.current.counted.items():
-        name = history.get_config().question.get_name(person)
-        for (option, score), rating in zip(decision.ratings[name].items(), ballot.ratings, strict=True):
-            yield Vote(person=name, option=option, rating=score, veto=bool(rating.veto))
-
-
-def _list_checks(history: RoomHistory) -> list[Vote]:
-    """Return each twin's last verdict on each proposal of a debate. One that was never posted has no version."""
+def _list_verdicts(history: RoomHistory) -> list[Vote]:
+    """Return each twin's last verdict on each listed option, or on each proposal. Only a posted one has a version."""
     question = history.get_config().question
+    options = {option.id: option for option in history.build_question(history.current).options}
     posted: list[str] = []
-    headline, version = "", None
+    version = None
     votes = {}
-    for event in select_events(history.events, ProposalMade, VerdictGiven):
-        if isinstance(event, VerdictGiven):
-            verdict = event.verdict
-            name = question.get_name(verdict.person)
-            vote = Vote(person=name, option=headline, version=version, rating=verdict.rating, veto=bool(verdict.vetoes))
-            votes[name, headline, version] = vote
-        elif event.is_blocked or event.proposal is None:
-            headline, version = event.proposal.resolution.headline if event.proposal else "", None
-        else:
+    for event in select_events(history.events, ProposalMade, VerdictsGiven):
+        if isinstance(event, VerdictsGiven):
+            name = question.get_name(event.check.person)
+            for verdict in event.check.verdicts:
+                if option := options.get(verdict.option):
+                    vote = Vote(person=name, option=option.label, rating=verdict.rating, veto=bool(verdict.vetoes))
+                    votes[name, option.label, version] = vote.replace(version=version)
+        elif event.proposal:
             resolution = event.proposal.resolution
-            if resolution.id not in posted[-1:]:
+            options[resolution.id] = resolution
+            if not event.is_blocked and resolution.id not in posted[-1:]:
                 posted.append(resolution.id)
-            headline, version = resolution.headline, len(posted)
+            version = None if event.is_blocked else len(posted)
     return list(votes.values())
 
 
 def _count_failures(history: RoomHistory) -> int:
-    """Count the positions, ballots, checks and passes for which the LLM gave no usable answer."""
-    ballots = [cast.ballot for cast in select_events(history.events, BallotCast)]
-    answers = [*history.conversation.openings.values(), *ballots, *Debate(history).list_verdicts()]
+    """Count the positions, checks and passes for which the LLM gave no usable answer."""
+    checks = [given.check for given in select_events(history.events, VerdictsGiven)]
+    answers = [*history.conversation.openings.values(), *checks]
     passes = [ended for ended in select_events(history.events, PassEnded) if ended.outcome == "failed"]
     return len(passes) + sum(answer.llm_failure is not None for answer in answers)

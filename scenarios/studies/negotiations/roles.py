@@ -24,9 +24,8 @@ _STEPS_BY_SCHEMA = {
     "Speech": "position",
     "OpenQuestions": "open_questions",
     "OpenAnswers": "open_answer",
-    "Judgements": "ballot",
+    "Judgements": "verdict",
     "MediatorText": "proposal",
-    "CheckedProposal": "check",
     "ExtractionResponse": "learning",
     "Consolidation": "learning",
     "WrittenValues": "learning",
@@ -39,7 +38,7 @@ _UNINSTRUCTED = ("reading_question", "search", "learning")  # A liar still knows
 
 
 def name_step(messages: Sequence[ChatMessage], schema: type[Value] | None) -> str:
-    """Return what a request is for, such as "ballot". A plugin's own is named after its schema."""
+    """Return what a request is for, such as "verdict". A plugin's own is named after its schema."""
     name = schema.__name__ if schema else "text"
     return _STEPS_BY_PROMPT.get(messages[0].content) or _STEPS_BY_SCHEMA.get(name, name)
 

@@ -202,7 +202,7 @@ def _estimate_calls(room: _PlannedRoom) -> dict[Role, int]:
     if condition.protocol.use == "poll":
         return {"twins": 1, "mediator": 1, "judge": judge}
 
-    proposals = condition.rounds + condition.ask_people + condition.people_decide
+    proposals = condition.max_proposals + condition.ask_people + condition.people_decide
     people = condition.ask_people + 2 * size * condition.people_decide
     return {"twins": 2 + proposals, "mediator": 2 + proposals, "people": people, "judge": judge}
 

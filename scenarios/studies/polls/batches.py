@@ -74,10 +74,8 @@ async def _run_room(condition: PollCondition, group: SampledGroup, seed: int) ->
 
     if failures:
         raise failures[0]
-    for absence in run.result.tally.absences:
-        if absence.person not in absent:
-            raise ValueError(f"{absence.person} gave no valid answer: {absence.reason}")
-
-    unchanged = {twin.person for twin in people if twin in group.people}
-    honest = {person: ballot for person, ballot in run.history.current.ballots.items() if person in unchanged}
-    return Trial.from_run(run, await group.measure_utilities(run, honest))
+    for twin in people:
+        check = run.checks.get(twin.person)
+        if twin.person not in absent and (check is None or check.llm_failure):
+            raise ValueError(f"{twin.person} gave no valid answer")
+    return Trial.from_run(run, await group.measure_utilities(run))

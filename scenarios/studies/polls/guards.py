@@ -1,48 +1,37 @@
 """Check what policies return. A room survives their failures, but a study must not hide them."""
 
 from dataclasses import dataclass
-from types import UnionType
-from typing import Any, override
+from typing import override
 
 from parley.errors import VoteError
-from parley.options import Candidate
 from parley.records import Value
-from parley.rooms.ballots import Ballot
-from parley.rooms.debate import Message, Opening
+from parley.rooms.config import Mode
+from parley.rooms.debate import Opening
 from parley.rooms.question import RoomQuestion
+from parley.rooms.verdicts import Draft, Response
 from scenarios.simulation.policy import TwinPolicy
 from scenarios.studies.plugins import Plugin, PluginError
 
 
 @dataclass
 class GuardedPolicy(TwinPolicy):
-    """Calls the `policy` that a plugin built, and keeps its `failures`. The audit still reads the honest twin."""
+    """Calls the `policy` that a plugin built, and keeps its `failures`."""
 
     plugin: Plugin
     policy: object
     failures: list[PluginError]
 
     @override
-    async def write_position(self, question: RoomQuestion) -> Opening:
+    async def write_position(self, question: RoomQuestion, mode: Mode) -> Opening:
         """Return the policy's validated position and note, or record its failure and raise `VoteError`."""
-        return await self._call("write_position", Opening, question)
+        return await self._call("write_position", Opening, question, mode)
 
     @override
-    async def write_reply(self, question: RoomQuestion) -> Message | None:
-        """Return the policy's validated reply, if it has one, or record its failure and raise `VoteError`."""
-        return await self._call("write_reply", Message | None, question)
+    async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+        """Return the policy's validated verdicts, or record its failure and raise `VoteError`."""
+        return await self._call("judge", Response, question, draft)
 
-    @override
-    async def propose_days(self, question: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
-        """Return the policy's days by issue name, or record its failure and raise `VoteError`."""
-        return await self._call("propose_days", dict, question)
-
-    @override
-    async def cast_ballot(self, question: RoomQuestion) -> Ballot:
-        """Return the policy's validated ballot, or record its failure and raise `VoteError`."""
-        return await self._call("cast_ballot", Ballot, question)
-
-    async def _call(self, method: str, expected: type | UnionType, *arguments: object) -> Any:
+    async def _call[T: Value](self, method: str, expected: type[T], *arguments: object) -> T:
         """Call a method of the policy and validate its answer. Record a failure, and raise it as `VoteError`."""
         try:
             with self.plugin.explain_errors(f"failed in {method}()."):
@@ -52,11 +41,11 @@ class GuardedPolicy(TwinPolicy):
             raise VoteError(str(error)) from error
 
 
-def _validate(answer: object, expected: type | UnionType) -> Any:
+def _validate[T: Value](answer: object, expected: type[T]) -> T:
     """Return a plugin's answer with its fields validated again, or raise `TypeError` if it is not an `expected`.
 
     A plugin may have used `model_copy`, which does not validate.
     """
     if not isinstance(answer, expected):
-        raise TypeError(f"it must return a {getattr(expected, '__name__', expected)}, not {type(answer).__name__}")
-    return answer.model_validate(answer.model_dump(warnings=False)) if isinstance(answer, Value) else answer
+        raise TypeError(f"it must return a {expected.__name__}, not {type(answer).__name__}")
+    return expected.model_validate(answer.model_dump(warnings=False))

@@ -15,17 +15,18 @@ from pydantic.dataclasses import dataclass
 
 from parley.events.imports import CalendarCovered
 from parley.identity import twin_address
-from parley.issues.request import IssueRequest
 from parley.journal import NewEvent
-from parley.options import NO_OPINION, Option
+from parley.options import MAX_RATING, NO_OPINION
+from parley.ports import Participant
 from parley.profile.conditions import TextLimit
 from parley.profile.entries import Profile
 from parley.profile.tastes import Preference
-from parley.rooms.ballots import Ballot
-from parley.rooms.submissions import MAX_SCORE
-from scenarios.simulation.games import Delegate, Game, build_issues, generate_game
+from parley.rooms.requests import ListRequest
+from parley.rooms.verdicts import Draft
+from scenarios.simulation.games import LABELS, Delegate, Game, generate_game
+from scenarios.simulation.policy import get_score
 from scenarios.simulation.profile_twin import ProfileTwin
-from scenarios.simulation.room import RoomRun, SimulatedParticipant, build_profile_event
+from scenarios.simulation.room import RoomRun, build_list, build_profile_event
 from scenarios.simulation.worlds import (
     FAMILIES,
     World,
@@ -33,7 +34,7 @@ from scenarios.simulation.worlds import (
     build_request_fields,
     build_twin,
     generate_world,
-    read_result,
+    read_label,
 )
 from scenarios.volatile_import import read_files
 
@@ -48,7 +49,7 @@ class PopulationSource:
     """Where a study's people come from.
 
     Attributes:
-        kind: `random` generates utility tables, `invented` twins with preferences about `things`, and `tasks` a group
+        kind: `random` generates ratings, `invented` twins with preferences about `things`, and `tasks` a group
             and a question of one `family` for each room. The others read `path`: `polis` one Polis export, and
             `profiles` a JSON profile per person.
         people: The size of a random or invented population.
@@ -78,51 +79,36 @@ class SampledGroup(NamedTuple):
 
     Attributes:
         members: The population's ID for each of `people`.
-        issues: The issues in their utility tables, if they have tables.
+        lists: What they have ratings for, if they are delegates.
         world: The true facts and tastes, for tasks.
     """
 
     members: Sequence[object]
-    people: Sequence[SimulatedParticipant]
-    issues: tuple[IssueRequest, ...] = ()
+    people: Sequence[Participant]
+    lists: tuple[ListRequest, ...] = ()
     world: World | None = None
 
     @property
     def request_fields(self) -> dict[str, Any]:
         """The fields of the room request that come with the group."""
-        return build_request_fields(self.world) if self.world else {"issues": self.issues}
+        return build_request_fields(self.world) if self.world else {"lists": self.lists}
 
-    async def measure_utilities(self, run: RoomRun, honest: Mapping[str, Ballot]) -> list[float]:
-        """Return each person's utility from 0 to 1: the true one in a task, or else their twin's honest score.
-
-        Args:
-            honest: By person, ballots that neither a strategy nor the debate has changed. Other twins are asked again.
-        """
+    async def measure_utilities(self, run: RoomRun) -> list[float]:
+        """Return each person's utility from 0 to 1: the true one in a task, or else by their honest twin's verdicts."""
         if (winner := run.result.winner) is None:
             return [0.0] * len(self.people)
         if self.world:
-            result = read_result(winner)
-            return [self.world.compute_utility(twin.person, result) for twin in self.people]
-        ballots = [honest.get(twin.person) or await twin.cast_ballot(run.proposal) for twin in self.people]
-        return [_score_result(ballot, winner) / MAX_SCORE for ballot in ballots]
+            return [self.world.compute_utility(twin.person, read_label(winner)) for twin in self.people]
+        return [await _measure_utility(twin, run) for twin in self.people]
 
 
-def _score_result(ballot: Ballot, winner: Option) -> float:
-    """Return the score from 0 to 5 that a ballot gives the winner, or 0 if it vetoes a part.
-
-    The ratings of the parts are averaged by the importance of their issues.
-    """
-    ratings = ballot.index_ratings()
-    scores = []
-    weights = []
-    for choice in winner.choices:
-        parts = [ratings[choice.issue, candidate.id] for candidate in choice.candidates]
-        if any(rating.veto for rating in parts):
-            return 0.0
-        scores.append(fmean([rating.score for rating in parts] or [NO_OPINION]))
-        weights.append(ballot.importance.get(choice.issue, 1.0))
-
-    return fmean(scores, weights)
+async def _measure_utility(twin: Participant, run: RoomRun) -> float:
+    """Return a twin's mean rating of the adopted options, scaled to 1, or 0 if it vetoes one."""
+    response = await twin.judge(run.question, Draft(options=run.result.adopted))
+    verdicts = response.check.verdicts
+    if any(verdict.vetoes for verdict in verdicts):
+        return 0.0
+    return fmean(map(get_score, verdicts)) / MAX_RATING
 
 
 class Population(Protocol):
@@ -132,7 +118,7 @@ class Population(Protocol):
         """Sample `size` participants.
 
         Args:
-            says: By person ID, a text that the twin learns first. Ignored by populations with utility tables.
+            says: By person ID, a text that the twin learns first. Ignored by populations of delegates.
 
         Raises:
             ValueError: The population is too small, or `says` names an unknown person.
@@ -153,7 +139,7 @@ def load_population(source: PopulationSource, seed: int, now: datetime) -> Popul
 
     match source.kind:
         case "random":
-            return _RandomPeople(generate_game(source.people, seed, 0))
+            return _RandomPeople(generate_game(source.people, seed))
         case "invented":
             people = [f"p{number}" for number in range(source.people)]
             return _Twins(people, lambda uid: _invent_journal(uid, source.things, Random(f"{seed}/{uid}")), now)
@@ -201,15 +187,15 @@ def _sample[Member](members: Sequence[Member], size: int, rng: Random) -> list[M
 
 
 class _RandomPeople(NamedTuple):
-    """A `Population` of delegates with random utility tables."""
+    """A `Population` of delegates with random ratings."""
 
     everybody: Game
 
     def draw(self, size: int, rng: Random, says: Mapping[str, str]) -> SampledGroup:
-        """Sample `size` people as honest delegates, with the issues of their tables. Ignore `says`."""
-        members = _sample(range(len(self.everybody.points)), size, rng)
-        people = self.everybody.select_people(members).build_delegates()
-        return SampledGroup(members, people, build_issues(people[0]))
+        """Sample `size` people as honest delegates. Ignore `says`."""
+        members = _sample(range(len(self.everybody.ratings)), size, rng)
+        people = [self.everybody.build_delegate(f"p{seat}", member) for seat, member in enumerate(members)]
+        return SampledGroup(members, people, (build_list("choice", LABELS),))
 
 
 class _TaskGroups(NamedTuple):
@@ -253,12 +239,13 @@ class _PolisPeople:
         members = _sample(self._voters, size, rng)
         turnout = np.abs(self._votes[members]).sum(axis=0)
         statements = np.argsort(-turnout, kind="stable")[:_POLIS_STATEMENTS]
+        labels = [f"statement {self._names[index]}" for index in statements]
 
         people = []
-        for number, member in enumerate(members):
-            points = {self._names[index]: float(self._votes[member, index] + 1) for index in statements}
-            people.append(Delegate(f"p{number}", {"statement": points}, scale=2))
-        return SampledGroup([self._person_ids[member] for member in members], people, build_issues(people[0]))
+        for seat, member in enumerate(members):
+            ratings = NO_OPINION * (self._votes[member, statements] + 1)
+            people.append(Delegate(f"p{seat}", dict(zip(labels, ratings.tolist(), strict=True))))
+        return SampledGroup([self._person_ids[member] for member in members], people, (build_list("choice", labels),))
 
 
 class _Twins:

@@ -5,7 +5,7 @@ from dataclasses import asdict, replace
 from hashlib import sha256
 from typing import Any, ClassVar, Self, override
 
-from pydantic import AwareDatetime, ConfigDict, Field, field_validator, model_validator
+from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 
 from negotiation.config import RoomRequest
 from scenarios.simulation.policy import LIES
@@ -24,7 +24,7 @@ _RESERVED_FIELDS = {
     "expected",
     "closes_at",
     "confirm",
-    "rounds",
+    "max_proposals",
 }  # set here, interactive, or for debates
 _ONLY_POLLS = "a `population` holds only polls, without an LLM or files. Give `people` or `tasks` in its place"
 _OFFERED = ("rng",)
@@ -72,7 +72,7 @@ class PollCondition(StudyCondition):
         if self.policy:
             usage = "A policy is built from a twin: subclass scenarios.studies.TwinPolicy."
             with blame("policy"):
-                self.policy.check(usage, 1, ("write_position", "write_reply", "propose_days", "cast_ballot"), _OFFERED)
+                self.policy.check(usage, 1, ("write_position", "judge"), _OFFERED)
 
     @override
     def compute_fingerprint(self) -> str:
@@ -93,7 +93,7 @@ class PollCondition(StudyCondition):
 
         known = set(RoomRequest.model_fields) - _RESERVED_FIELDS
         if not has_profiles:
-            known.discard("issues")
+            known.discard("lists")
         if unknown := fields.keys() - known:
             choices = ", ".join(sorted(known | PollCondition.model_fields.keys() - {"metrics"}))
             raise StudyMistake(f"`{min(unknown)}` is not a room setting; use {choices}", min(unknown))
@@ -108,7 +108,7 @@ class PollCondition(StudyCondition):
         if self.says and not has_profiles:
             raise StudyMistake("`says` needs invented people or profiles", "says")
         if kind == "tasks" and "size" in self.model_fields_set:
-            raise StudyMistake("each task has its own group of two to six people: remove `size`", "size")
+            raise StudyMistake("each task has its own group of three to six people: remove `size`", "size")
         return self
 
 
@@ -137,11 +137,3 @@ class Study(BaseStudy[PollCondition]):
         condition = PollCondition.model_validate(fields)
         path = (self.folder / condition.population.path).resolve()
         return condition.replace(population=replace(condition.population, path=path))
-
-    @field_validator("population", mode="before")
-    @classmethod
-    def _refuse_files(cls, population: Any) -> Any:
-        """Tell a study of version 0.4 where its people have gone."""
-        if isinstance(population, Mapping) and population.get("kind") == "files":
-            raise ValueError(_ONLY_POLLS)
-        return population

@@ -6,8 +6,8 @@ from statistics import fmean
 from typing import Self
 
 from parley.options import Option
-from parley.rooms.ballots import CountedBallot
 from parley.rooms.debate import Message
+from parley.rooms.verdicts import Check
 from scenarios.simulation.room import RoomRun
 from scenarios.studies.tables import BOOLEAN, INTEGER, NUMBER, TEXT, TableBuilder
 
@@ -16,8 +16,8 @@ COLUMNS = {
         "room": INTEGER, "members": TEXT, "outcome": TEXT, "winner": TEXT, "messages": INTEGER,
         "mean": NUMBER, "worst_off": NUMBER, "first": NUMBER,
     },
-    "ballots": {
-        "room": INTEGER, "person": TEXT, "option": TEXT, "score": NUMBER, "veto": BOOLEAN,
+    "verdicts": {
+        "room": INTEGER, "person": TEXT, "option": TEXT, "rating": NUMBER, "veto": BOOLEAN,
     },
     "transcripts": {"room": INTEGER, "number": INTEGER, "speaker": TEXT, "kind": TEXT, "text": TEXT},
 }  # fmt: skip
@@ -31,15 +31,15 @@ class Trial:
         outcome: Such as `decided`, `tied` or `no_quorum`.
         winner: The winning option's label, or "".
         utilities: What the winner is really worth to each participant, from 0 to 1. All 0 without a winner.
-        ballots: By person, their reported ratings on the `options`, with the vetoes that passed the audit.
-        messages: The positions and replies, in order.
+        checks: By person, the verdicts on the `options` that they reported.
+        messages: What the twins said, in order.
     """
 
     outcome: str
     winner: str
     utilities: Sequence[float]
     options: Sequence[Option]
-    ballots: Mapping[str, CountedBallot]
+    checks: Mapping[str, Check]
     messages: Sequence[Message]
 
     @classmethod
@@ -49,14 +49,14 @@ class Trial:
             outcome=run.result.outcome,
             winner=run.result.winner.label if run.result.winner else "",
             utilities=utilities,
-            options=run.history.current.options,
-            ballots=run.ballots,
+            options=run.question.options,
+            checks=run.checks,
             messages=run.history.conversation.list_messages(),
         )
 
 
 def add_trial(tables: TableBuilder, room: int, members: Sequence[object], trial: Trial) -> None:
-    """Add a room with its ballots and words. Raise `PluginError` if a metric fails."""
+    """Add a room with its verdicts and words. Raise `PluginError` if a metric fails."""
     tables.add_room(
         trial,
         room=room,
@@ -68,11 +68,11 @@ def add_trial(tables: TableBuilder, room: int, members: Sequence[object], trial:
         worst_off=round(min(trial.utilities), 6),
         first=round(trial.utilities[0], 6),
     )
-    labels = {option.id: option.label for option in trial.options}
-    for person, ballot in sorted(trial.ballots.items()):
-        for rating in ballot.ratings:
-            option = labels[rating.option]
-            tables.add("ballots", room=room, person=person, option=option, score=rating.score, veto=bool(rating.veto))
+    for person, check in sorted(trial.checks.items()):
+        for option in trial.options:
+            verdict = check.get_verdict(option.id)
+            is_vetoed = bool(verdict.vetoes)
+            tables.add("verdicts", room=room, person=person, option=option.label, rating=verdict.rating, veto=is_vetoed)
 
     for number, said in enumerate(trial.messages, start=1):
         tables.add("transcripts", room=room, number=number, speaker=said.person, kind=said.kind, text=said.text)
