@@ -20,14 +20,18 @@ from parley.profile.extraction import Author, ExtractedStatement, SourceText
 
 
 def build_file_events(
-    document: ParsedDocument, upload: UploadContext, wordpieces: Wordpieces, *, deferred: bool = False
+    document: ParsedDocument,
+    upload: UploadContext,
+    wordpieces: Wordpieces,
+    *,
+    deferred: bool = False,
+    statements: Sequence[ExtractedStatement] | None = None,
 ) -> list[NewEvent]:
     """Return the events for a parsed file: its text, appointments and fields, and the statements found offline.
 
-    The file counts as understood.
-
     Args:
         deferred: Extract nothing, and mark the person's own text as waiting for that.
+        statements: What another reader has found in a file without items, in place of those.
     """
 
     def extract(sources: Sequence[SourceText]) -> Sequence[ExtractedStatement]:
@@ -38,17 +42,15 @@ def build_file_events(
     items = DocumentItems(document, upload, wordpieces)
 
     events = build_document_events(document, upload, wordpieces)
-    events[0] = events[0].replace(event=events[0].event.replace(deferred=deferred, is_understood=True))
     sources = collect_sources(document, upload)
     for index, new in enumerate(events):
         if deferred and sources and isinstance(new.event, ChunkImported):
             events[index] = new.replace(event=new.event.replace(deferred=True))
-    events += build_statement_events(document, upload, extract(sources))
+    events += build_statement_events(document, upload, extract(sources) if statements is None else statements)
 
     for item in document.items:
         source = items.build_source(item)
-        statements = extract([source]) if source else ()
-        imported, *stated = items.build_version(item, statements).events
+        imported, *stated = items.build_version(item, extract([source]) if source else ()).events
         events += [imported.replace(event=imported.event.replace(deferred=deferred)), *stated]
 
     events += build_appointment_events(document, upload)

@@ -7,9 +7,9 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any
 
+from actors.advising.suggestions import Ideas
 from actors.chat.tool_calls import build_reply_schema
 from actors.chat.workspace import OWNER_TOOLS
-from actors.matching.prompts import Ideas
 from ingestion.extraction.grounding import ExtractionResponse
 from parley.llm.type_notation import describe_schema, get_json_schema
 from parley.records import Value

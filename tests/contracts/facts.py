@@ -33,7 +33,7 @@ def make_fact(
 
 
 def make_vote_facts(choice: str, at: datetime, number: int) -> list[Fact]:
-    ballot = vote("ana", TRIP.key, number, choice=choice, confidence=0.75, scores=[("sea", 4), ("hills", 2.5)])
+    ballot = vote("ana", TRIP.key, number, choice=choice, confidence=0.75, scores={"sea": 4, "hills": 2.5})
     evidence = f"ballot-{number}"
     common = {"group": "project-trip", "valid_at": at, "evidence_id": evidence, "attributes": {}}
     return [

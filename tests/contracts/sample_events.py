@@ -53,9 +53,9 @@ from parley.events.twin import (
     WordsPosted,
 )
 from parley.journal import StoredEvent
+from parley.options import Facts, make_option
 from parley.profile.money import PriceLimit
 from parley.rooms.debate import Message
-from parley.rooms.facts import Facts
 from parley.rooms.submissions import Reopened
 from tests.fakes.debaters import make_proposal
 from tests.fakes.events import (
@@ -69,14 +69,14 @@ from tests.fakes.events import (
     make_stated,
     make_time_booked,
 )
-from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list
 from tests.profiles import make_entry
 
 ID = "00000000-0000-5000-8000-000000000001"
 
 
 async def run_sample_room() -> list[StoredEvent]:
-    harness = RoomHarness(make_config(("ana", "ben"), {"issues": [issue("film", "a", "b")]}))
+    harness = RoomHarness(make_config(("ana", "ben"), {"lists": [make_list("film", "a", "b")]}))
     await harness.room(ScriptedTwin("ana", {"a": 5, "b": 1}), ScriptedTwin("ben", {"a": 2, "b": 5})).run()
     return await harness.events()
 
@@ -84,19 +84,18 @@ async def run_sample_room() -> list[StoredEvent]:
 async def list_room_events() -> list[JournalEvent]:
     played = await run_sample_room()
     facts = Facts(meetings=[{"label": "Film a", "start": AT, "end": AT + timedelta(hours=2)}])
+    doubted = {"option": "o", "rating": 4, "doubts": [{"evidence_id": ID, "lines": [1]}]}
     return [
         *(stored.event for stored in played),
         room.ContextRead(context={"budgets": [{"source": ID, "quote": "At most €90.", "limit": {"amount": 90}}]}),
-        room.DaysProposed(person="ana", candidates={"film": [{"id": "c", "label": "c"}]}),
-        room.CandidatesParsed(issues=played[0].event.config.question.issues),
-        room.TwinAbsent(absence={"person": "ben", "code": "VOTE_ERROR", "reason": "late"}),
+        room.OptionsAdded(options={"film": [make_option("Friday", facts)]}),
         room.RoundFailed(code="INTERNAL", error="KeyError"),
         room.RoomSummarised(summary=played[-1].event.summary),
         room.MessageWritten(message=Message(kind="reply", id=ID, person="ana", text="It is short.")),
         room.PassStarted(caused_by=["ana"], read=[ID]),
         room.NoteExtended(person="ana", entries=[{"id": ID, "text": "Cannot stay late"}]),
         room.ProposalMade(proposal=make_proposal("Film a", explanation="It is short.", facts=facts)),
-        room.VerdictGiven(verdict={"person": "ana", "rating": 4, "doubts": [{"evidence_id": ID, "lines": [1]}]}),
+        room.VerdictsGiven(check={"person": "ana", "verdicts": [doubted], "workload": {"hours": 4}}),
         room.PersonAsked(question={"id": ID, "person": "ana", "text": "May I say why?", "sentence": "I rise early."}),
         room.PassEnded(outcome="done"),
         room.ActionRecorded(status="accepted", person="ana"),
@@ -127,13 +126,13 @@ def list_twin_events() -> list[JournalEvent]:
         Corrected(ids=[ID], change="confirm", statements={ID: stated.statement}),
         Retracted(ids=[ID]),
         FilesLinked(sha256="b" * 64, earlier="a" * 64),
-        FilesRepeated(sha256="b" * 64, files=["a" * 64]),
+        FilesRepeated(sha256="b" * 64),
         RestrictionsKept(restrictions={"for_nobody": ["a" * 32], "sentences": ["b" * 32]}),
         ReleaseChanged(source="told", projects={"trip": False}),
         Forgotten(ids=[ID], remainders=[{"text": "Hello.", "said_at": AT}]),
         Recommended(recommendation={"request": request, "advice": []}),
         ConsentChanged(change={"project": "trip", "mode": "only_vote"}),
-        Explained(project="trip", room="r1", explanations={"dinner": {"soup": "You like soup."}}),
+        Explained(project="trip", room="r1", explanations={"soup": "You like soup."}),
         DisclosureWithdrawn(project="trip", allowed={ID: 1}),
         Disclosed(record={"project": "trip", "room": "r1", "audience": ["ben"]}),
         make_time_booked(slots=[period]),

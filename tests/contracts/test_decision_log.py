@@ -17,23 +17,15 @@ from parley.events.room import ResultReached, RoomOpened
 from parley.identity import new_transaction, parse_owner
 from parley.journal import NewEvent, StoredEvent
 from parley.ports import Embedder
-from parley.rooms.results import Result, Tally
+from parley.rooms.results import Result
 from serving.decision_log import DecisionLog, ProjectLog
 from serving.project_context import ProjectContextService
 from tests.contracts.facts import day
-from tests.fakes.room_people import issue, make_config
+from tests.fakes.room_people import make_config, make_list
 from tests.graph_fixtures import WordsEmbedder
 
 ON_FALKORDB = pytest.mark.parametrize("graph", ["falkordb"], indirect=True)
-CLOSING = ResultReached(
-    round=1,
-    result=Result(
-        outcome="cancelled",
-        winner=None,
-        tally=Tally(rule="star", quorum=1, present=0, seed=0, config_hash="", vetoes=(), absences=(), tied=()),
-    ),
-    closed_by="organiser",
-)
+CLOSING = ResultReached(result=Result(outcome="cancelled"), closed_by="organiser")
 
 
 class Trip:
@@ -43,7 +35,7 @@ class Trip:
         self.journal = PostgresJournal(postgres, FixedClock(day(1)))
         self.rooms = dict[str, list[LogEntry]]()
         self.log = DecisionLog(DecisionStore(postgres, self.derive), graph, embedder)
-        config = make_config(["ana", "ben"], {"issues": [issue("film", "up", "heat")]})
+        config = make_config(["ana", "ben"], {"lists": [make_list("film", "up", "heat")]})
         self.opening = RoomOpened(config=config.replace(question=config.question.replace(project="trip")))
 
     def derive(self, events: Sequence[StoredEvent]) -> list[LogEntry]:

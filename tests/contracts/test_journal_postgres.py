@@ -18,7 +18,7 @@ from parley.journal import NewEvent
 from parley.records import Fence
 from parley.rooms.submissions import Reopened
 from tests.contracts.journal_events import OCCURRED_AT, event, event_of, new_stream, turn
-from tests.fakes.room_people import issue, make_config
+from tests.fakes.room_people import make_config, make_list
 
 
 @pytest.fixture
@@ -137,7 +137,7 @@ async def test_advance_is_compare_and_swap(leases: PostgresLeases) -> None:
 
 def opening(stream: str) -> NewEvent:
     return build_opening(
-        make_config(["ana"], {"issues": [issue("film", "up", "heat")]}, room=stream.removeprefix("room/"))
+        make_config(["ana"], {"lists": [make_list("film", "up", "heat")]}, room=stream.removeprefix("room/"))
     )
 
 

@@ -5,30 +5,24 @@ from uuid import uuid4
 import pytest
 
 from memory.journal.events import PostgresJournal
-from negotiation.shared.opinions import make_unknown_rating
+from negotiation.commands import CastVote
 from negotiation.shared.reader import Reader
 from negotiation.shared.state import RoomHistory
 from negotiation.view import RoomView
-from parley.events.room import BallotCounted, ResultReached
+from parley.events.room import ResultReached
 from parley.journal import select_events
-from parley.rooms.ballots import Rating
 from parley.rooms.submissions import CloseRequested, Reopened, RoomCancelled
-from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list
 
 PEOPLE = ("ana", "ben", "cleo")
 
 
-class Guessing(ScriptedTwin):
-    def _rating(self, about: str, candidates: object) -> Rating:
-        return make_unknown_rating(about)
-
-
 @pytest.mark.parametrize("is_secret", [False, True])
 async def test_a_room_reads_the_same_without_its_superseded_counts(journal: PostgresJournal, is_secret: bool) -> None:
-    request = {"issues": [issue("film", "up", "heat")], "expected": 4, "secret": is_secret}
+    request = {"lists": [make_list("film", "up", "heat")], "expected": 4, "secret": is_secret}
     room = RoomHarness(make_config(PEOPLE, request, room=uuid4().hex))
-    twins = [Guessing(person) for person in PEOPLE]
-    votes = [room.paper.parse_vote("ana", film, {}) for film in ("up", "heat", "up", "heat")]
+    twins = [ScriptedTwin(person) for person in PEOPLE]
+    votes = [CastVote("ana", film) for film in ("up", "heat", "up", "heat")]
     await room.room(*twins).run()
     for submission in (*votes[:2], CloseRequested(), Reopened(stays_open=True), *votes[2:], RoomCancelled()):
         await room.submit(submission)
@@ -43,7 +37,6 @@ async def test_a_room_reads_the_same_without_its_superseded_counts(journal: Post
             assert RoomView(brief, reader).build_state() == RoomView(whole, reader).build_state()
         assert RoomHistory(brief).closings == RoomHistory(whole).closings
 
-    assert [event.ballot.person for event in select_events(brief, BallotCounted)].count("ana") == 2
     full, cut = ([x for x in select_events(events, ResultReached) if not x.closed_by] for events in (whole, brief))
     assert any(question.kind == "ballot" for count in full for question in count.result.questions) != is_secret
     assert not any(count.summary or count.result.questions for count in cut)

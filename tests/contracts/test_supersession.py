@@ -13,7 +13,6 @@ from negotiation.view import RoomState, RoomView
 from parley.context import ProjectBriefing, ProjectBudget
 from parley.decisions import END_OF_TIME, LoggedDecision
 from parley.events.project import MessagePosted, NoteAdded
-from parley.events.room import ResultReached
 from parley.identity import project_address
 from parley.journal import NewEvent
 from parley.people import Person
@@ -22,15 +21,16 @@ from parley.rooms.debate import Message
 from parley.rooms.submissions import Reopened
 from serving.decision_log import DecisionLog, derive_entries
 from serving.project_context import ProjectContextService
-from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
+from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
+from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config, make_list
 from tests.unit.actors.world import ManualClock
 
 PEOPLE = ("ana", "ben", "cleo")
 CITY = "City: Lisbon or Porto?"
-LISBON = {"lisbon": 5, "porto": 1}
-PORTO = {"lisbon": 1, "porto": 5}
-DRAW = (LISBON, PORTO, {"lisbon": 4, "porto": 4})
-PROJECT = make_config(PEOPLE, {"question": CITY}).proposal.project
+LISBON = {"Lisbon": 5, "Porto": 1}
+PORTO = {"Lisbon": 1, "Porto": 5}
+DRAW = (LISBON, PORTO, {"Lisbon": 4, "Porto": 4})
+PROJECT = make_config(PEOPLE, {"question": CITY}).question.project
 
 
 async def get_person(uid: str) -> Person:
@@ -51,7 +51,11 @@ class Team:
 
     def open(self, **request: object) -> RoomHarness:
         self.clock.advance(timedelta(minutes=1))
-        config = make_config(PEOPLE, {"question": CITY, **request}, room=f"r{len(self.rooms)}")
+        config = make_config(
+            PEOPLE,
+            {"question": CITY, "lists": [make_list("City", "Lisbon", "Porto")], **request},
+            room=f"r{len(self.rooms)}",
+        )
         self.rooms.append(RoomHarness(config, self.clock))
         return self.rooms[-1]
 
@@ -157,11 +161,17 @@ async def test_a_briefing_has_the_latest_and_the_nearest_messages_unless_withdra
     assert conversation == ("Ben: Porto is cheap in May.", *["Ben: Good morning!"] * 18, "Ben: Fine. Ana: I will pay.")
 
 
-async def test_the_adopted_wording_is_the_decision(team: Team) -> None:
-    wording = "We go to Lisbon, by train."
-    await team.decide(LISBON)
-    *earlier, closing = await team.rooms[0].events()
-    result = closing.narrow(ResultReached).event.result
-    adopted = closing.event.replace(result=result.replace(winner=result.winner.replace(wording=wording)))
-    [entry] = derive_entries([*earlier, closing.with_event(adopted)])
-    assert entry.describe() == f"{CITY} Decided: {wording}"
+async def test_the_adopted_wording_is_the_decision() -> None:
+    proposal = make_proposal("We go to Lisbon.", "By train.")
+    room = DebateHarness(ScriptedMediator([proposal]), Debater("ana"), question=CITY, wait_for_people=False)
+    await room.run()
+    [entry] = derive_entries(await room.events())
+    assert entry.decision.result == "We go to Lisbon."
+    assert entry.describe() == f"{CITY} Decided: {proposal.resolution.text}"
+
+
+async def test_a_decision_has_an_item_for_each_list(team: Team) -> None:
+    lists = [make_list("City", "Lisbon", "Porto"), make_list("Travel", "train", "car")]
+    await team.decide(LISBON | {"train": 5, "car": 1}, lists=lists)
+    [decision] = await team.list_decisions()
+    assert (decision.result, decision.items) == ("Lisbon · train", ("City: Lisbon", "Travel: train"))

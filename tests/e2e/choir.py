@@ -8,10 +8,10 @@ from zipfile import ZipFile
 import httpx
 
 from serving.auth.tokens import issue_local_token
-from tests.e2e.server import ApiClient, RunningServer, make_options, wait_for
+from tests.e2e.server import ApiClient, RunningServer, make_meeting, make_options, wait_for
 
-RETREAT = {"id": "retreat", "label": "Retreat", "start": "2027-02-01T09:00:00Z", "end": "2027-02-01T17:00:00Z"}
-DAY_AFTER = {"id": "later", "label": "Later", "start": "2027-02-02T09:00:00Z", "end": "2027-02-02T17:00:00Z"}
+RETREAT = make_meeting("Retreat", "2027-02-01T09:00:00Z", "2027-02-01T17:00:00Z")
+DAY_AFTER = make_meeting("Later", "2027-02-02T09:00:00Z", "2027-02-02T17:00:00Z")
 
 
 def offer(*labels: str) -> list[dict[str, object]]:
@@ -44,7 +44,7 @@ class Choir:
         return self.clients[name]
 
     def ask(self, by: str = "ana", others: tuple[str, ...] = (), **terms: Any) -> str:
-        terms = {"issues": offer("Bach", "Verdi", "Orff"), "mode": "poll"} | terms
+        terms = {"lists": offer("Bach", "Verdi", "Orff"), "mode": "poll"} | terms
         people = [self.uid(name) for name in (by, *others)]
         return self[by].open_room(self.id, "What is next?", people, wait_for_people=True, **terms)["room_id"]
 
@@ -82,7 +82,7 @@ class Choir:
             return list(map(export.read, export.namelist()))
 
     def edit(self, room: str, *labels: str) -> None:
-        self["ana"].http.patch(f"/rooms/{room}", json={"issues": offer(*labels)}).raise_for_status()
+        self["ana"].http.patch(f"/rooms/{room}", json={"lists": offer(*labels)}).raise_for_status()
         self.read(room)
 
     def change_seat(self, method: str, name: str, room: str, **params: bool) -> httpx.Response:
@@ -95,4 +95,4 @@ class Choir:
     def is_booked(self, name: str) -> bool:
         body = {"person": self.uid(name), "context": "Hiking?", "options": ["1 February 2027 at 10:00"]}
         response = self[name].http.post("/recommendations/generate", json=body).raise_for_status()
-        return response.json()["recommendations"][0]["status"] == "violated"
+        return response.json()["recommendations"][0]["status"] == "vetoed"

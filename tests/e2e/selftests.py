@@ -21,8 +21,8 @@ def enter_likings(client: ApiClient, person: str, *subjects: str) -> None:
 def vote(client: ApiClient, project: str, option: str, why: str) -> str:
     """Let somebody who loves sushi choose between it and pizza, and return their ID."""
     ana, ben = client.create_group(project, {"ana": {"me.md": "Date: 2026-05-01\n\nI love sushi."}, "ben": {}})
-    issues = [{"name": "Dinner", "options": make_options("Sushi", "Pizza")}]
-    room = client.decide(project, "What for dinner?", [ana, ben], issues=issues, mode="poll", expected=2)["room_id"]
+    lists = [{"name": "Dinner", "options": make_options("Sushi", "Pizza")}]
+    room = client.decide(project, "What for dinner?", [ana, ben], lists=lists, mode="poll", expected=2)["room_id"]
     client.api.cast_vote(room, ana, option=option, why=why)
     client.api.cast_vote(room, ben, scores={"Sushi": 4, "Pizza": 4})
     wait_for(lambda: client.room(room)["status"] == "closed", "the room closes")

@@ -172,7 +172,7 @@ class ApiClient:
         return uids
 
     def opt_in(self, person: str, project: str) -> None:
-        """Open a member's ballot, and let their twin name what it knows now, except private entries."""
+        """Let a member's twin name what it knows now, except private entries."""
         opt_in(self.api, person, project)
 
     def post_upload(self, person: str, files: Mapping[str, str | bytes], project: str | None = None) -> httpx.Response:
@@ -292,20 +292,24 @@ def assert_accepted(response: httpx.Response) -> dict[str, Any]:
 
 
 def make_options(*labels: str) -> list[dict[str, str]]:
-    """A planner's options, their ids made of their labels."""
-    return [{"id": label.lower().replace(" ", "-"), "label": label} for label in labels]
+    """A planner's options."""
+    return [{"text": label} for label in labels]
 
 
 def get_winner(state: Mapping[str, Any]) -> str | None:
     """The headline that a debate adopted, or the label of a poll's winner. None when it decided nothing."""
-    won = state["result"]["winner"]
-    if won and state["debate"]:
-        return state["debate"]["proposal"]["headline"]
-    return (
-        " · ".join(", ".join(candidate["label"] for candidate in choice["candidates"]) for choice in won["choices"])
-        if won
-        else None
-    )
+    return state["winner"]
+
+
+def list_options(state: Mapping[str, Any]) -> dict[str, str]:
+    """The IDs of a poll's options, by label."""
+    options = [row["option"] for listed in state["poll"]["lists"] for row in listed["rows"]]
+    return {option["text"].partition("\n")[0]: option["id"] for option in options}
+
+
+def make_meeting(label: str, start: str, end: str) -> dict[str, Any]:
+    """A planner's option at a time."""
+    return {"text": label, "facts": {"meetings": [{"label": label, "start": start, "end": end}]}}
 
 
 def assert_problem(response: httpx.Response, status: int) -> dict[str, Any]:
@@ -322,4 +326,4 @@ def assert_problem(response: httpx.Response, status: int) -> dict[str, Any]:
 
 def find_time(room: dict[str, Any], kind: str) -> str:
     """Return when a room was `opened`, or had its first `result`."""
-    return room["config"]["proposal"]["asked_at"] if kind == "opened" else room["progress"]["rounds"][0]["at"]
+    return room["config"]["question"]["asked_at"] if kind == "opened" else room["progress"]["rounds"][0]["at"]

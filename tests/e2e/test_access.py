@@ -52,7 +52,7 @@ def club(signed_in: SignedIn) -> dict[str, str]:
         ana.post_upload(ANA, {"diary.md": "I love liquorice.", "my-divorce.pdf": b"%PDF-1.4 torn"})
     )
     ana.wait_for_upload(upload["upload_id"])
-    opened = signed_in("bot", plans=[CLUB]).open_room(CLUB, "What for dinner?", [ANA, BEN], issues=DINNER)
+    opened = signed_in("bot", plans=[CLUB]).open_room(CLUB, "What for dinner?", [ANA, BEN], lists=DINNER)
     wait_for(lambda: ana.room(opened["room_id"])["status"] == "closed", "the room closes")
     return upload | opened
 
@@ -173,7 +173,7 @@ async def test_no_entry_point_lets_a_member_cancel_anothers_room(
 
 
 def test_member_cannot_correct_a_room_they_did_not_open(signed_in: SignedIn, club: dict[str, str]) -> None:
-    answer = signed_in(BEN).http.patch(f"/rooms/{club['room_id']}", json={"issues": DINNER})
+    answer = signed_in(BEN).http.patch(f"/rooms/{club['room_id']}", json={"lists": DINNER})
     assert (answer.status_code, "opened" in answer.text) == (403, True)
 
 
@@ -203,17 +203,15 @@ def test_former_member_is_not_polled(signed_in: SignedIn, club: dict[str, str]) 
     ana.http.put(membership).raise_for_status()
     for client, uid in ((ana, ANA), (ben, BEN)):
         client.opt_in(uid, "duo")
-    decided = ben.decide("duo", "What for dinner?", [ANA, BEN], issues=DINNER, mode="poll")["room_id"]
-    waiting = ben.open_room("duo", "What for lunch?", [ANA, BEN], issues=DINNER, confirm=True)["room_id"]
+    decided = ben.decide("duo", "What for dinner?", [ANA, BEN], lists=DINNER, mode="poll")["room_id"]
+    waiting = ben.open_room("duo", "What for lunch?", [ANA, BEN], lists=DINNER, confirm=True)["room_id"]
     ana.http.delete(membership).raise_for_status()
 
-    probe = {"issues": [{"name": "Sweets", "options": make_options("Liquorice", "Fudge")}]}
+    probe = {"lists": [{"name": "Sweets", "options": make_options("Liquorice", "Fudge")}]}
     assert_accepted(ben.http.patch(f"/rooms/{decided}", json=probe | {"reopen": True}))
     wait_for(lambda: ben.room(decided)["result"]["round"] == 2, "the room is counted again")
-    assert (ben.room(decided)["result"]["tally"]["present"], ben.room(decided)["people"]["participants"]) == (
-        1,
-        [BEN],
-    )
+    recounted = ben.room(decided)
+    assert (recounted["poll"]["present"], recounted["people"]["participants"]) == (1, [BEN])
     assert ben.room(waiting)["status"] == "cancelled"
     assert_problem(ana.http.get(f"/rooms/{decided}"), 403)
 

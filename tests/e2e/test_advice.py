@@ -65,7 +65,7 @@ IDEAS = {
     FIELDS: [{"label": label, "text": f"Show {label}.", "builds_on": [1]} for label in ("Pronouns", "Hobbies")],
     BARBECUE: [
         make_idea("Corn", "06-06", "06-06"),
-        make_idea("Peanut skewers", "06-13", "06-13", contains=["peanut"]),
+        make_idea("Peanut skewers", "06-13", "06-13", dishes=[{"label": "Skewers", "contains": ["peanut"]}]),
         make_idea("Halloumi", "06-13", "06-13"),
     ],
     VACATION: [make_idea("Tyrol", "07-08", "07-14"), make_idea("Algarve", "07-11", "07-17")],
@@ -102,7 +102,8 @@ def test_an_llms_proposals_are_checked_by_code_and_chosen_in_the_chat(
 
     assert client.ask(team.ana, FIELDS, session_id="s")["pick_list"] == ["1. Pronouns", "2. Hobbies"]
     assert "You chose “Hobbies”" in client.ask(team.ana, SECOND, session_id="s")["receipts"][0]["text"]
-    assert team.ask(FIELDS).recommended == "Hobbies"
+    team.ask(FIELDS)
+    assert '"chose":["Hobbies"]' in llm.list_prompts("Judgements")[-1]
     assert team.list_choices(server)
 
     skill = next(entry["id"] for entry in client.profile(team.ben)["entries"] if "lettering" in entry["description"])

@@ -80,19 +80,21 @@ def test_own_event_comes_back_and_blocks_nothing_once_it_is_called_off(team: Tea
     assert_problem(team.client.http.post(f"/rooms/{room['room_id']}/actions", json={"status": "accepted"}), 409)
 
 
-def test_own_vote_overlaps_a_booking_only_after_a_question(team: Team) -> None:
+def test_only_an_own_vote_overlaps_a_booking(team: Team) -> None:
     first = team.decide()
     second = team.decide(what="rehearsal", participants=[team.ana, team.cleo])
-    assert team.vote(second, team.ana, EARLY)["winner"] == LATE
-    assert team.answer(second, team.ana, "yes")["winner"] == EARLY
+    assert second["winner"] == LATE
+    assert team.vote(second, team.ana, EARLY)["winner"] == EARLY
     assert [team.send(room, "POST", "reopen")["winner"] for room in (first, second)] == [EARLY, EARLY]
 
 
 def test_series_asks_about_a_clash_and_books_every_occurrence(team: Team) -> None:
-    rule = {"rrule": "FREQ=WEEKLY;BYDAY=TU", "first_day": "2026-06-02", "start_time": "10:30", "end_time": "11:30"}
-    issue = {"name": "slot", "options": [{"label": "Tuesdays", "attributes": {"recurrence": rule}}]}
+    first = {"label": "Stand-up", "start": "2026-06-02T10:30:00Z", "end": "2026-06-02T11:30:00Z"}
+    tuesdays = {"text": "Tuesdays", "facts": {"meetings": [first | {"repeats": "FREQ=WEEKLY;BYDAY=TU"}]}}
     team.decide("9 June 2026 10:00-11:00", "9 June 2026 15:00-16:00", what="demo")
-    series = team.send(team.decide(question="When is the stand-up?", issues=[issue]), "POST", "reopen")
+    series = team.send(
+        team.decide(question="When is the stand-up?", lists=[{"name": "slot", "options": [tuesdays]}]), "POST", "reopen"
+    )
     assert (series["winner"], series["result"]["provisional"]) == ("Tuesdays", True)
     assert team.decide()["winner"] == LATE
 
@@ -134,9 +136,8 @@ def test_optional_person_blocks_no_time_until_they_are_required(team: Team) -> N
 
 def test_optional_person_may_decline_a_time_but_keeps_other_vetoes(team: Team) -> None:
     room = team.decide(EARLY, NEXT_DAY, optional=[team.ben], wait_for_people=True)
-    [issue] = room["config"]["proposal"]["issues"]
-    answers = {time["id"]: "no" if time["label"] == room["winner"] else "yes" for time in issue["candidates"]}
-    declined = team.send(room, "PUT", f"votes/{team.ben}", answers={issue["name"]: answers})
+    answers = {time: "no" if time == room["winner"] else "yes" for time in (EARLY, NEXT_DAY)}
+    declined = team.send(room, "PUT", f"votes/{team.ben}", answers=answers)
     assert declined["winner"] != room["winner"]
     assert declined["result"]["ruled_out"] == []
     team.client.ask(team.ben, "I am allergic to peanuts.")

@@ -167,11 +167,11 @@ def test_recommendations_are_ranked_with_evidence(client: ApiClient, nadia: str)
     assert response["id"]
     best, middle, worst = response["recommendations"]
     assert (best["option"], middle["option"], worst["option"]) == ("Grilled sardines", "Chess", "Peanut curry")
-    assert worst["score"] == 0
+    assert (worst["status"], worst["obstacles"]) == ("vetoed", ["Allergic to peanuts"])
     assert worst["evidence"][0]["quote"] == "I am allergic to peanuts."
-    assert best["score"] > 2.5
+    assert best["rating"] > 2.5
     assert best["evidence"][0]["quote"] == "I love grilled sardines."
-    assert middle["score"] == 2.5
+    assert middle["rating"] is None
     assert middle["evidence"] == []
 
 

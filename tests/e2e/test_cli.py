@@ -50,7 +50,7 @@ def test_decide_prints_the_result_and_what_is_still_open(parley: Parley) -> None
     assert decided.startswith("Decided: pizza.\nAI twins stood in for all 2")
     assert "\nRejected alternatives\n- Ruled out: satay.\n" in decided
     assert "peanut" not in decided
-    assert "The room is open until" in parley(f"decide 'Film: Up or Heat?' {group} --wait --rounds 1")
+    assert "The room is open until" in parley(f"decide 'Film: Up or Heat?' {group} --wait --max-proposals 1")
     assert parley(f"decide 'Film: Up or Alien?' {group} --wait --secret").startswith("The result is secret")
 
 

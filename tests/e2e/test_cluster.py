@@ -31,16 +31,16 @@ UNSHARE = "unshare --user --map-root-user --mount"
 IN_READ_ONLY_FOLDER = 'mount --bind -o ro "$0" "$0" && cd "$0" && ! test -w . && exec "$@"'
 MAY_MOUNT = subprocess.getstatusoutput(f"{UNSHARE} mount -t tmpfs probe /tmp")[0] == 0
 
-HOLD_SECOND_BALLOT = sql.SQL("""
-CREATE FUNCTION hold_ballot() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+HOLD_SECOND_VERDICTS = sql.SQL("""
+CREATE FUNCTION hold_verdicts() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
     IF EXISTS (SELECT FROM lease WHERE address = NEW.stream AND owner = {owner})
-       AND EXISTS (SELECT FROM event WHERE stream = NEW.stream AND kind = 'ballot')
+       AND EXISTS (SELECT FROM event WHERE stream = NEW.stream AND kind = 'verdicts')
     THEN PERFORM pg_sleep(600);
     END IF;
     RETURN NEW;
 END $$;
-CREATE TRIGGER hold_ballot BEFORE INSERT ON event FOR EACH ROW WHEN (NEW.kind = 'ballot')
-EXECUTE FUNCTION hold_ballot()
+CREATE TRIGGER hold_verdicts BEFORE INSERT ON event FOR EACH ROW WHEN (NEW.kind = 'verdicts')
+EXECUTE FUNCTION hold_verdicts()
 """)
 HELD = "SELECT pid FROM pg_stat_activity WHERE wait_event = 'PgSleep' AND datname = current_database()"
 
@@ -127,15 +127,15 @@ def assert_recalls_alone(cluster: TwoNodeServer, node: RunningServer, other: Run
 
 
 def hold_a_debate_on_the_worker(cluster: TwoNodeServer, people: list[str]) -> str:
-    """Return a room on the worker node that is stuck in saving its second ballot. A room's ID decides its host."""
+    """Return a room on the worker node that is stuck in saving its second verdicts. A room's ID decides its host."""
     client = cluster.client
     database = cluster.database
     [host] = wait_for(lambda: cluster.worker.descendants("ray::RoomHost"), "the worker hosts rooms")
-    database.execute(HOLD_SECOND_BALLOT.format(owner=f"pid-{host}"))
+    database.execute(HOLD_SECOND_VERDICTS.format(owner=f"pid-{host}"))
 
     def open_room() -> str | None:
-        issues = [{"name": "dish", "options": make_options("Pizza", "Sushi")}]
-        room = client.open_room("nodes", "What do we eat?", people, issues=issues)["room_id"]
+        lists = [{"name": "dish", "options": make_options("Pizza", "Sushi")}]
+        room = client.open_room("nodes", "What do we eat?", people, lists=lists)["room_id"]
         wait_for(lambda: database.execute(HELD).fetchall() or client.room(room)["result"], "it is held or decided")
         return None if client.room(room)["result"] else room
 
@@ -163,9 +163,10 @@ def test_both_nodes_use_the_stores_and_a_debate_outlives_its_node(cluster: TwoNo
     wait_for(lambda: "result" in read_kinds(), "the room is decided", 300)
     client.wait_until_healthy()
     kinds = read_kinds()
-    assert [kinds.count(kind) for kind in ("ballot", "absence", "result")] == [3, 0, 1]
+    assert [kinds.count(kind) for kind in ("verdicts", "result")] == [3, 1]
     assert kinds.count("position") == 3
     assert get_winner(client.room(room)) == "Sushi"
+    assert client.room(room)["result"]["pending"] == [], "no twin was absent"
     for person in people:
         assert_recalls(client, person)
     client.upload(people[0], {"later.md": "I love tea."})

@@ -50,7 +50,7 @@ def decide(client: ApiClient, project: str, winner: str) -> tuple[str, list[str]
     client.create_project(project, *people)
     room = client.open_room(project, f"Dinner: {winner} or rice?", people[:2], expected=2)["room_id"]
     for person in people[:2]:
-        state = vote(client, room, person, **{winner: 5})
+        state = vote(client, room, person, **{winner: 5}, rice=2)
     assert (state["status"], state["winner"]) == ("closed", winner)
     return room, people
 
@@ -143,7 +143,7 @@ def test_a_new_dislike_can_only_ask_the_organiser(client: ApiClient) -> None:
 
 def test_a_late_guest_may_reopen_only_with_a_hard_conflict(server: RunningServer) -> None:
     with closing(Choir(server)) as choir:
-        room = choir.ask(others=("ben",), issues=[{"name": "Dinner", "options": make_options("Peanut stew", "Rice")}])
+        room = choir.ask(others=("ben",), lists=[{"name": "Dinner", "options": make_options("Peanut stew", "Rice")}])
         link = choir.make_link(room)
         gus = choir["gus"]
         uid = choir.uid("gus")

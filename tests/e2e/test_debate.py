@@ -33,7 +33,7 @@ def test_an_objection_leads_to_a_revision_to_which_all_agree(
     first = Move("Karaoke", picks=["karaoke"], ask_people={"Cleo": "Could you book it?"})
     llm.play(Scenario(moves=[first, Move("Bowling", when="stage fright")]))
     assert client.api.preview_room(project=project, question=QUESTION).mode == "debate"
-    room = client.api.open_room(project=project, question=QUESTION, wait_for_people=True, rounds=1).room_id
+    room = client.api.open_room(project=project, question=QUESTION, wait_for_people=True, max_proposals=1).room_id
 
     own = read(client, room, ben)
     assert (own.proposal.headline, own.proposal.picks, own.you.twin) == ("Karaoke", ["karaoke"], "against")
@@ -95,7 +95,7 @@ def test_a_newcomer_agrees_in_the_step_in_which_they_join(client: ApiClient, pro
     assert client.api.preview_invitation(token=token, person=guest).rooms[0].progress == "answered"
 
 
-def test_a_debate_is_followed_by_a_poll_or_becomes_one(client: ApiClient, llm: ScriptedEndpoint, project: str) -> None:
+def test_a_debate_is_followed_by_a_poll(client: ApiClient, llm: ScriptedEndpoint, project: str) -> None:
     llm.play(Scenario(moves=[Move("First one and then the other")]))
     ana, *others = (f"{name}-{project}" for name in FILES)
     room = client.api.open_room(project=project, question=QUESTION, wait_for_people=True).room_id
@@ -105,9 +105,8 @@ def test_a_debate_is_followed_by_a_poll_or_becomes_one(client: ApiClient, llm: S
     listed = [row.option for row in read(client, poll, ana).you.ballot.options]
     assert listed[:3] == ["Bowling", "karaoke", "The proposal: First one and then the other"]
 
-    client.api.switch_mode(room, mode="poll")
     for person in (ana, *others):
-        assert read(client, room).status == "open"
-        client.api.cast_vote(room, person, option="Bowling")
-    closed = read(client, room)
+        assert read(client, poll).status == "open"
+        client.api.cast_vote(poll, person, option="Bowling")
+    closed = read(client, poll)
     assert (closed.mode, closed.status, closed.winner) == ("poll", "closed", "Bowling")

@@ -85,7 +85,7 @@ def test_a_proposal_reaches_inboxes_and_its_adoption_calendars_the_log_and_the_g
     [decision] = ben.api.list_decisions(cooks.id, q="quokka kitchen")
     assert (decision.result, decision.wording) == (HEADLINE, f"{HEADLINE}\n\n{STEW.decision}")
     assert "quokka kitchen" in cooks.use("ben", "search_decisions", query="kitchen")["text"]
-    votes = ben.api.get_proposal_status(cooks.read(room)["config"]["proposal"]["id"]).votes
+    votes = ben.api.get_proposal_status(cooks.read(room)["config"]["question"]["id"]).votes
     assert [(vote.cast_by, vote.choice) for vote in votes] == [("person", "for"), ("twin", "for")]
     graph = str(stores.facts(cooks.server, f"project-{cooks.id}"))
     assert ("quokka kitchen" in graph, "zqxexplained" in graph) == (True, False)
@@ -158,8 +158,8 @@ def test_a_private_exchange_is_in_one_export_and_goes_with_an_erasure(cooks: Coo
 
     assert "message" not in cooks.list_inbox("ana"), "a confidence is no news"
     own, other = (str(cooks.read_export(name)) for name in ("ben", "ana"))
-    assert [word in own for word in ("zqxasked", "zqxanswered", '"verdict"')] == [True, True, True]
-    assert [word in other for word in ("zqxasked", "zqxanswered", f'"verdict":{{"person":"{ben}"')] == [False] * 3
+    assert [word in own for word in ("zqxasked", "zqxanswered", '"verdicts"')] == [True, True, True]
+    assert [word in other for word in ("zqxasked", "zqxanswered", f'"check":{{"person":"{ben}"')] == [False] * 3
 
     llm.play(Scenario(moves=[Move("We bake bread.")]))
     cooks["ana"].api.erase_memory(cooks.uid("ana"), said.id)

@@ -97,11 +97,13 @@ def test_erased_person_is_in_no_file_and_results_remain(owner: ApiClient, isolat
     ).raise_for_status()
     for uid in (her, ben):
         owner.opt_in(uid, "feast")
-    issues = [{"name": "Dinner", "options": make_options("Pizza", "Peanut curry")}]
+    lists = [{"name": "Dinner", "options": make_options("Pizza", "Peanut curry")}]
     rooms = [
-        owner.decide("feast", "What for dinner?", [her, ben], issues=issues),
-        owner.decide("feast", "What should we eat?", [her, ben], issues=[{"name": "food", "kind": "choice"}]),
-        owner.decide("feast", "Who does what?", [her, ben], issues=[{"name": "cooking", "kind": "assignment"}]),
+        owner.decide("feast", "What for dinner?", [her, ben], lists=lists),
+        owner.decide("feast", "What should we eat?", [her, ben], lists=[{"name": "food", "kind": "choice"}]),
+        owner.decide(
+            "feast", "Who does what?", [her, ben], lists=[{"name": "Tasks", "kind": "tasks", "options": ["cooking"]}]
+        ),
     ]
     owner.wait_for_entities(her)
     words = "quirina Zwackelmann kryptic gazpacho Xanthippe Ouagadougou didgeridoo vuvuzela wednesdayish flugelhorn"
@@ -114,9 +116,9 @@ def test_erased_person_is_in_no_file_and_results_remain(owner: ApiClient, isolat
     for was in rooms:
         now = owner.room(was["room_id"])
         assert now["result"]["outcome"] == was["result"]["outcome"]
-        assert now["result"]["tally"]["config_hash"] == was["result"]["tally"]["config_hash"]
-        assert now["result"]["tally"]["present"] == 2  # her ballot still counts, but is shown to nobody
-        votes = owner.http.get(f"/proposals/{was['config']['proposal']['id']}/status", params={"person": ben}).json()[
+        assert now["poll"]["config_hash"] == was["poll"]["config_hash"]
+        assert now["poll"]["present"] == 2  # her verdicts still count, but are shown to nobody
+        votes = owner.http.get(f"/proposals/{was['config']['question']['id']}/status", params={"person": ben}).json()[
             "votes"
         ]
         assert [vote["person"] for vote in votes] == [ben]
@@ -130,8 +132,8 @@ def test_erased_person_is_in_no_file_and_results_remain(owner: ApiClient, isolat
 def test_provisional_result_is_firm_once_recounted_without_an_erased_person(owner: ApiClient) -> None:
     notes = {"ulla": "I love stew.", "veit": "I love stew.", "xaver": "I am allergic to peanuts."}
     people = owner.create_group("doubt", {name: {"notes.md": text} for name, text in notes.items()})
-    issues = [{"name": "Dish", "options": make_options("Kwarkoo stew", "Blorn stew")}]
-    room = owner.open_room("doubt", "What do we eat?", people, issues=issues)["room_id"]
+    lists = [{"name": "Dish", "options": make_options("Kwarkoo stew", "Blorn stew")}]
+    room = owner.open_room("doubt", "What do we eat?", people, lists=lists)["room_id"]
     assert owner.api.wait_for_result(room).result.provisional
 
     owner.http.delete(f"/people/{people[2]}").raise_for_status()
@@ -146,8 +148,8 @@ def test_open_room_finishes_without_an_erased_person(owner: ApiClient, isolated:
     people = owner.create_group(
         "open", {name: {"notes.md": f"I love golf. I am {name}."} for name in ("ola", "pia", "wendelin")}
     )
-    issues = [{"name": "Sport", "options": make_options("Golf", "Polo")}]
-    room = owner.open_room("open", "Which sport?", people, issues=issues, expected=3)["room_id"]
+    lists = [{"name": "Sport", "options": make_options("Golf", "Polo")}]
+    room = owner.open_room("open", "Which sport?", people, lists=lists, expected=3)["room_id"]
     vote = {"option": "Polo", "why": "Because of Bucephalus."}
     assert_accepted(owner.http.put(f"/rooms/{room}/votes/{people[2]}", json=vote))
     owner.api.cast_vote(room, people[0], option="Golf")
@@ -191,7 +193,7 @@ def test_erased_upload_loses_derived_data_and_can_be_uploaded_again(owner: ApiCl
     upload = upload_files(owner, cleo, files, "lunch")
     assert "kohlrabi" in owner.ask(cleo, "What do you love?", asker=dan)["answer"]
     owner.opt_in(cleo, "lunch")
-    owner.decide("lunch", "Lunch?", [cleo, dan], issues=[{"name": "Lunch", "options": make_options("Pasta", "Shrimp")}])
+    owner.decide("lunch", "Lunch?", [cleo, dan], lists=[{"name": "Lunch", "options": make_options("Pasta", "Shrimp")}])
 
     assert_erases(owner, isolated, f"/uploads/{upload}", "kohlrabi", "shellfish", "goes.md")
 
@@ -226,7 +228,7 @@ def test_project_note_is_erased_from_rooms_and_answers(owner: ApiClient, isolate
     path = "/projects/garden/context"
     notes = [owner.http.post(path, json={"text": text}).json() for text in ("The garden is in Timbuktu.", "No dogs.")]
     assert "Timbuktu" in owner.ask(people[0], "Where is the garden?")["answer"]
-    owner.decide("garden", "Which?", people, issues=[{"name": "Which", "options": make_options("Roses", "Tulips")}])
+    owner.decide("garden", "Which?", people, lists=[{"name": "Which", "options": make_options("Roses", "Tulips")}])
 
     assert_erases(owner, isolated, f"{path}/{notes[0]['id']}", "Timbuktu")
 
@@ -265,8 +267,8 @@ def test_forgotten_preference_is_removed_from_rooms(owner: ApiClient) -> None:
     people = owner.create_group(
         "snack", {"nia": {"nia.md": "I love minestrone."}, "oz": {"oz.md": "I hate steak."}}, opted_in=True
     )
-    issues = [{"name": "food", "options": make_options("Steak", "Minestrone")}]
-    room = owner.decide("snack", "What do we eat?", people, issues=issues)
+    lists = [{"name": "food", "options": make_options("Steak", "Minestrone")}]
+    room = owner.decide("snack", "What do we eat?", people, lists=lists)
     assert "love minestrone" in str(room["conversation"])
     owner.wait_for_projections()
     owner.ask(people[0], "Forget what I said about minestrone.")
@@ -283,12 +285,12 @@ def test_invalid_event_stops_only_its_room_and_the_erasure_of_its_people(
 ) -> None:
     project = f"club-{kind}"
     ana, ben, cleo = owner.create_group(project, {f"{x}-{kind}": {"a.md": "I love golf."} for x in "abc"})
-    issues = [{"name": "Sport", "options": make_options("Golf", "Polo")}]
-    damaged = owner.decide(project, "Which sport?", [ana, ben], issues=issues)["room_id"]
+    lists = [{"name": "Sport", "options": make_options("Golf", "Polo")}]
+    damaged = owner.decide(project, "Which sport?", [ana, ben], lists=lists)["room_id"]
     owner.wait_for_projections()
     damage_events(isolated, f"room/{damaged}", kind, field)
 
-    healthy = owner.decide(project, "Which sport next?", [ana, cleo], issues=issues)
+    healthy = owner.decide(project, "Which sport next?", [ana, cleo], lists=lists)
     assert healthy["winner"] == "Golf"
     assert {room.room_id for room in owner.api.list_rooms(project=project)} == {healthy["room_id"], damaged}
     owner.upload(ana, {"b.md": "I am allergic to peanuts."})  # Her rooms are checked for recounts.
@@ -307,12 +309,12 @@ def test_live_backup_restores_into_an_empty_folder(owner: ApiClient, isolated: R
         "trip", {"lea": {"lea.md": "I love hiking. My boots are in the attic."}, "max": {}}, opted_in=True
     )
     room = owner.decide(
-        "trip", "What?", [lea, max], issues=[{"name": "What", "options": make_options("Hiking", "Golf")}]
+        "trip", "What?", [lea, max], lists=[{"name": "What", "options": make_options("Hiking", "Golf")}]
     )
     owner.wait_for_entities(lea)
     paths = [
         f"/rooms/{room['room_id']}/details",
-        f"/proposals/{room['config']['proposal']['id']}/status",
+        f"/proposals/{room['config']['question']['id']}/status",
         f"/twin/{lea}/memories",
     ]
     owner.api.change_project("trip", planners={"bot": True})
@@ -348,7 +350,7 @@ def test_erasure_reaches_every_role_that_a_person_had(owner: ApiClient, isolated
         her.api.reopen_room(reopened)
         her.api.leave_project(choir.id, uid)
 
-        removed = choir.ask(issues=[{"name": "Day", "options": [RETREAT, DAY_AFTER]}])
+        removed = choir.ask(lists=[{"name": "Day", "options": [RETREAT, DAY_AFTER]}])
         full = choir.ask(others=("ben",), expected=2)
         choir.join("ottoline", choir.make_link(removed), "later").raise_for_status()
         choir.decide(removed)

@@ -2,6 +2,7 @@
 
 import json
 from hashlib import sha256
+from zipfile import ZipFile
 
 import pytest
 
@@ -51,13 +52,6 @@ def test_import_under_another_uid_restores_the_twin_and_shares_nothing(
     assert [evidence for evidence in answer["evidence"] if evidence["whose"] == "own"] == []
 
 
-def test_a_recommendation_of_0_4_0_is_imported(client: ApiClient, export: dict[str, str]) -> None:
-    journal = export["journal.jsonl"].replace(',"predicted":', ',"has_stated_part":false,"predicted":')
-    assert journal != export["journal.jsonl"]
-    post_import(client, "mia-upgraded", export | {"journal.jsonl": journal}).raise_for_status()
-    assert '"kind":"recommended"' in fetch_export(client, "mia-upgraded")["journal.jsonl"]
-
-
 def test_forged_hash_gives_no_access_to_another_file(client: ApiClient, export: dict[str, str]) -> None:
     own, theirs = (sha256(text.encode()).hexdigest() for text in (NOTES, DIARY))
     post_import(client, "forger", {name: text.replace(own, theirs) for name, text in export.items()}).raise_for_status()
@@ -79,34 +73,20 @@ def test_an_export_of_an_earlier_format_is_refused_with_advice(client: ApiClient
     assert "files/" in refused.text
 
 
-@pytest.fixture(scope="module")
-def veteran(client: ApiClient) -> str:
-    """The person whom the saved export was imported for."""
+def test_an_export_of_0_5_0_keeps_its_files_entries_corrections_and_choices(client: ApiClient) -> None:
     client.http.post("/people/ana-old/import", files={"file": SAVED_EXPORT.read_bytes()}).raise_for_status()
     client.wait_for_projections()
-    return "ana-old"
+
+    assert "blue pot" in client.ask("ana-old", "Where is the spare key?")["answer"]
+    entries = {entry["description"] for entry in client.profile("ana-old")["entries"]}
+    assert {"Allergic to peanuts", "Loves hiking", 'I chose "hiking" for "What shall I do on Sunday?".'} <= entries
+    assert "Loves opera" not in entries, "it was disowned"
 
 
-def test_an_export_of_0_2_0_keeps_its_files_and_chats(client: ApiClient, veteran: str) -> None:
-    files = {
-        file.name for upload in client.api.get_ingestion_status(veteran, limit=50).uploads for file in upload.files
-    }
-    assert files == {"notes.md", "work.ics", "WhatsApp Chat with Ben.txt"}
-    assert "blue pot" in client.ask(veteran, "Where is the spare key?")["answer"]
-    said, answered, *rest = client.api.list_turns(veteran, "first")
-    assert said.content == "I hate opera."
-    assert answered.content.startswith("Recorded: Hates opera.")
-    assert "recommend me a book" in [turn.content for turn in rest]
-
-
-def test_an_export_of_0_2_0_keeps_its_entries_and_corrections(client: ApiClient, veteran: str) -> None:
-    entries = {entry["description"]: entry for entry in client.profile(veteran)["entries"]}
-    from_form = {"Allergic to sesame", "Pays at most 40 EUR per person", "No night flights"}
-    from_text = {"Loves hiking", "Loves Thai food", "Hates opera", "Likes pottery", "Loves chess", "Loves honey"}
-    assert {*from_form, *from_text, 'I chose "Tea" for "A drink".'} <= entries.keys()
-    assert entries["Allergic to peanut"]["confirmed"]
-    assert entries["Vegetarian"]["superseded"]
-    assert entries["Likes karaoke"]["private"]
-    assert entries["Loves darts"]["private"]
-    assert entries["Good at design"]["unused"]
-    assert not {"Loves liquorice", "Hates sushi"} & entries.keys(), "one was disowned, and the other forgotten"
+def test_an_export_from_before_0_5_0_is_refused_with_advice(client: ApiClient) -> None:
+    with ZipFile(SAVED_EXPORT) as archive:
+        members = {name: archive.read(name).decode() for name in archive.namelist()}
+    members["journal.jsonl"] = members["journal.jsonl"].replace(',"is_legacy":false', "")
+    refused = post_import(client, "ana-older", members)
+    assert_problem(refused, 422)
+    assert "import it with 0.5.0 first" in refused.text

@@ -56,7 +56,7 @@ def test_a_website_reaches_mem0_cloud_a_room_and_a_webhook(tmp_path: Path) -> No
 
         hook, again = (api.add_webhook("trip", url=f"{planner.base_url}/a-secret") for _ in range(2))
         room = client.decide(
-            "trip", "What?", [ana, ben], issues=[{"name": "do", "options": make_options("Golf", "Sailing")}]
+            "trip", "What?", [ana, ben], lists=[{"name": "do", "options": make_options("Golf", "Sailing")}]
         )
         [listed] = wait_for(
             lambda: [webhook for webhook in api.get_project("trip").webhooks if webhook.delivered], "it is posted"

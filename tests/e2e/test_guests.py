@@ -43,7 +43,7 @@ def test_a_guest_learns_nothing_of_the_project(choir: Choir) -> None:
         "/me",
         "/v1/models",
         "/proposals/open",
-        f"/proposals/{state['config']['proposal']['id']}/status",
+        f"/proposals/{state['config']['question']['id']}/status",
         f"/twin/{uid}/profile",
     ]
     paths += [f"/rooms/{room}{part}" for part in ("", "/events", f"/ballots/{uid}?reasons=true", "/record.md")]
@@ -146,14 +146,14 @@ def test_notices_say_who_asked_or_said_what_until_it_is_taken_back(choir: Choir)
 
 
 def test_removal_can_take_votes_rooms_bookings_and_the_way_back(choir: Choir) -> None:
-    his = choir.ask("ben", ("ana",), expected=3, issues=[{"name": "Day", "options": [RETREAT, DAY_AFTER]}])
+    his = choir.ask("ben", ("ana",), expected=3, lists=[{"name": "Day", "options": [RETREAT, DAY_AFTER]}])
     hers = choir.ask(others=("ben",))
     his_link = choir.make_link(his, by="ben")
     her_link = choir.make_link(hers)
     choir.vote("ben", hers, "Orff")
     for name in ("ana", "ben"):
-        choir.vote(name, his, "retreat")
-    choir.join("gus", his_link, "retreat").raise_for_status()
+        choir.vote(name, his, "Retreat")
+    choir.join("gus", his_link, "Retreat").raise_for_status()
     assert choir.read(his)["status"] == "closed"
     assert choir.is_booked("ana")
     assert choir.is_booked("gus")
@@ -208,7 +208,7 @@ def test_a_guest_cannot_cancel_a_room_by_coming_and_going(choir: Choir, client: 
 
 
 def test_a_guests_confided_veto_counts_unnamed_until_they_are_told_otherwise(choir: Choir) -> None:
-    room = choir.ask(issues=offer("Mussels", "Rice"))
+    room = choir.ask(lists=offer("Mussels", "Rice"))
     gus = choir["gus"]
     uid = choir.uid("gus")
     gus.ask(uid, "Between us, I am allergic to mussels.")
@@ -289,7 +289,7 @@ def test_a_guest_learns_that_a_result_is_superseded_but_not_by_what(choir: Choir
     choir.decide(first)
     choir["ana"].wait_for_projections()
     llm.play(Scenario(moves=[Move("Ligeti", replaces=[1])]))
-    second = choir.ask(others=("ben",), issues=offer("Bach", "Ligeti"), mode="debate")
+    second = choir.ask(others=("ben",), lists=offer("Bach", "Ligeti"), mode="debate")
     proposal = choir.read(second)["debate"]["proposal"]["id"]
     for name in ("ana", "ben"):
         choir[name].api.agree(second, choir.uid(name), proposal=proposal)
@@ -311,7 +311,7 @@ def test_a_room_that_follows_another_has_its_people_and_its_link(choir: Choir) -
     asked = {
         "project": choir.id,
         "question": "Where?",
-        "issues": offer("Hall", "Church"),
+        "lists": offer("Hall", "Church"),
         "expected": 3,
         "follows": first,
     }

@@ -15,17 +15,17 @@ from parley.client import AsyncClient, Problem
 from serving.auth.rate_limits import MAX_STREAMS
 from serving.auth.tokens import issue_local_token
 from tests.e2e.agent_protocols import exchange, make_user_message, open_socket
-from tests.e2e.server import ApiClient, RunningServer, assert_problem
+from tests.e2e.server import ApiClient, RunningServer, assert_problem, make_meeting
 
 ANA = "ana-apis"
 BEN = "ben-apis"
 EVE = "eve-apis"
 DAYS = [
-    {"label": label, "start": f"2026-06-{day}T00:00:00Z", "end": f"2026-06-{day + 1}T00:00:00Z"}
+    make_meeting(label, f"2026-06-{day}T00:00:00Z", f"2026-06-{day + 1}T00:00:00Z")
     for label, day in (("Saturday 13 June", 13), ("Sunday 14 June", 14))
 ]
 ROOM: dict[str, Any] = {"project": "apis", "question": "Which day?", "participants": [ANA, BEN], "mode": "poll"}
-ROOM["issues"] = [{"name": "day", "options": DAYS}]
+ROOM["lists"] = [{"name": "day", "options": DAYS}]
 ALLERGY = "What am I allergic to?"
 
 

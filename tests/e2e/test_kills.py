@@ -103,7 +103,7 @@ def test_killed_proxy_is_replaced_on_the_same_port(ray_client: ApiClient, ray_se
 def test_unread_streams_do_not_block_requests(ray_client: ApiClient, ray_server: RunningServer) -> None:
     people = ray_client.create_group("watched", {"ana": {}, "ben": {}})
     request = {
-        "issues": [{"name": "Dinner", "options": make_options("Sushi", "Pizza")}],
+        "lists": [{"name": "Dinner", "options": make_options("Sushi", "Pizza")}],
         "confirm": True,
     }  # so it waits
     room = ray_client.open_room("watched", "What shall we have for dinner?", people, **request)["room_id"]

@@ -15,8 +15,8 @@ def recommend(client: ApiClient, uid: str, *labels: str, context: str = "Dinner 
     return client.http.post("/recommendations/generate", json=body).raise_for_status().json()
 
 
-def scores(ranking: dict[str, Any]) -> dict[str, float]:
-    return {advice["option"]: advice["score"] for advice in ranking["recommendations"]}
+def scores(ranking: dict[str, Any]) -> dict[str, float | None]:
+    return {advice["option"]: advice["rating"] for advice in ranking["recommendations"]}
 
 
 def choose(client: ApiClient, ranking: dict[str, Any], **body: str) -> dict[str, Any]:
@@ -78,7 +78,7 @@ def test_correction_applies_to_every_twins_answers(client: ApiClient, change: st
     assert mentions_sushi() == [True, True, True]
     correct(client, ana, "sushi", change)
     assert mentions_sushi() == [change == "private", False, False]
-    assert (scores(recommend(client, ana))["Sushi"] > 2.5) == (change == "private")
+    assert (scores(recommend(client, ana))["Sushi"] is not None) == (change == "private")
     if change != "not_me":
         correct(client, ana, "sushi", "group" if change == "private" else "confirm")
         is_shared = change != "private"  # A wider audience releases the wording, not the file's sentence.
@@ -102,24 +102,22 @@ def test_stronger_raises_a_score_and_a_rating_tunes_the_voice(client: ApiClient,
 
 def test_no_score_of_others_or_in_another_room_depends_on_a_secret_vote(client: ApiClient) -> None:
     ana, *voters = everybody = client.create_group("hush", {name: {} for name in ("ana", "bo", "cy")}, opted_in=True)
-    issues = [{"name": "chair", "options": make_options("Kim", "Lee")}]
+    lists = [{"name": "chair", "options": make_options("Kim", "Lee")}]
 
     def open_poll(*, secret: bool) -> dict[str, Any]:
-        return client.decide("hush", "Who chairs?", everybody, issues=issues, mode="poll", secret=secret)
+        return client.decide("hush", "Who chairs?", everybody, lists=lists, mode="poll", secret=secret)
 
     def vote(room: str) -> None:
         for uid in voters:
             assert_accepted(client.http.put(f"/rooms/{room}/votes/{uid}", json={"option": "Kim", "reopen": True}))
         wait_for(lambda: client.room(room)["phase"] == "done", "the votes are counted")
 
-    def predict(uid: str) -> dict[str, float]:
+    def predict(uid: str) -> dict[str, float | None]:
         body = {"person": uid, "project": "hush", "context": "Who chairs?", "options": ["Kim", "Lee"]}
         return scores(client.http.post("/recommendations/generate", json=body).raise_for_status().json())
 
     vote(open_poll(secret=True)["room_id"])
-    assert predict(ana) == {"Kim": 2.5, "Lee": 2.5}
+    assert predict(ana) == {"Kim": None, "Lee": None}
     assert predict(voters[0])["Kim"] == 5
-    repeated = client.http.get(
-        f"/rooms/{open_poll(secret=False)['room_id']}/details", params={"person": voters[0]}
-    ).json()
-    assert {rating["score"] for rating in repeated["you"]["ballot"]["ratings"]} == {2.5}
+    repeated = client.api.get_ballot(open_poll(secret=False)["room_id"], voters[0], reasons=True)
+    assert [verdict.rating for verdict in repeated.verdicts] == [None, None]

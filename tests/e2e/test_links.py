@@ -24,7 +24,7 @@ def ask_again(choir: Choir, room: str, by: str = "ana", key: str = "", expected:
     body = {
         "project": choir.id,
         "question": "Where?",
-        "issues": offer("Hall", "Park"),
+        "lists": offer("Hall", "Park"),
         "follows": room,
         "expected": expected,
     }
@@ -204,3 +204,14 @@ def test_leaving_does_not_undo_a_removal(choir: Choir) -> None:
 def test_a_former_owner_removes_no_members_by_their_link(choir: Choir) -> None:
     choir["ana"].api.change_project(choir.id, owner=choir.uid("ben"))
     assert_problem(choir["ana"].http.delete(f"{choir.path}/links/{choir.link['id']}?remove_people=true"), 403)
+
+
+def test_somebody_without_an_account_sees_a_blank_ballot(choir: Choir) -> None:
+    token = choir.make_link(choir.ask())["url"].rpartition("/")[2]
+    with ApiClient.at(choir.server.url).api as stranger:
+        [section] = stranger.preview_invitation(token=token).ballot
+    assert [(row.option.label, row.suggested) for row in section.rows] == [
+        ("Bach", None),
+        ("Verdi", None),
+        ("Orff", None),
+    ]

@@ -48,8 +48,8 @@ def test_every_process_follows_the_connection(client: ApiClient, endpoint: Model
 
     client.upload(ada, {"later.md": "The shed is green."})
     assert client.api.get_ingestion_status(ada).rereading.files == 0
-    issues = [{"name": "Food", "options": [{"label": "sushi"}, {"label": "pizza"}]}]
-    room = client.decide("connected", "What shall we eat?", [ada, bo], issues=issues)
+    lists = [{"name": "Food", "options": ["sushi", "pizza"]}]
+    room = client.decide("connected", "What shall we eat?", [ada, bo], lists=lists)
     assert room["debate"]["proposal"]["headline"] == "pizza"
 
     client.wait_for_projections()

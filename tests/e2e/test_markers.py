@@ -62,8 +62,8 @@ class Diners(Choir):
         Ben then asks his twin about the room.
         """
         people = [self.uid("ana"), self.uid("ben")]
-        issues = offer("Sushi", "Pizza")
-        room = self["ben"].decide(self.id, "What for dinner? We insist.", people, issues=issues, **terms)["room_id"]
+        lists = offer("Sushi", "Pizza")
+        room = self["ben"].decide(self.id, "What for dinner? We insist.", people, lists=lists, **terms)["room_id"]
         self["ben"].wait_for_projections()
         self["ben"].ask(self.uid("ben"), "What did Ana say about dinner with pizza, and what did we decide?")
         return room
@@ -73,7 +73,7 @@ class Diners(Choir):
         http = self[name].http
         state = self[name].room(room)
         texts = dict[str, str]()
-        ids = {"rooms": room, "projects": self.id, "proposals": state["config"]["proposal"]["id"]}
+        ids = {"rooms": room, "projects": self.id, "proposals": state["config"]["question"]["id"]}
         for route, methods in http.get("/openapi.json").json()["paths"].items():
             path = re.sub(r"(rooms|projects|proposals)/\{\w+\}", lambda x: f"{x[1]}/{ids[x[1]]}", route)
             for url in {path.replace("{uid}", self.uid(who)) for who in (name, "ana")}:
@@ -81,7 +81,7 @@ class Diners(Choir):
                     response = http.get(url, params={"reasons": True, "topic": "dinner"})
                     assert not response.is_server_error, url
                     texts[url] = response.text
-        assert state["debate"] or '"ratings":[{' in texts[f"/rooms/{room}/ballots/{self.uid(name)}"]
+        assert state["debate"] or '"verdicts":[{' in texts[f"/rooms/{room}/ballots/{self.uid(name)}"]
         texts["past"] = str(
             [http.get(f"/rooms/{room}/details", params={"as_of": x["at"]}).text for x in state["progress"]["rounds"]]
         )

@@ -1,6 +1,7 @@
 """The MCP tools, through the real clients of `mcp`, google-genai and Pydantic AI. The LLMs' answers are scripted."""
 
 import json
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
@@ -119,7 +120,7 @@ async def test_gemini_plans_until_the_twins_accept(server: RunningServer, client
     assert response.text == "Done."
     declared = {x["name"]: x for tool in gemini.requests[0].body["tools"] for x in tool["functionDeclarations"]}
     assert declared.keys() == TOOLS.keys() - ASSISTANT_TOOLS.keys()
-    assert declared["submit_plan"]["parameters"]["properties"]["items"]["items"]["required"] == ["label"]
+    assert declared["open_room"]["parameters"]["properties"]["lists"]["items"]["required"] == ["name"]
     seen = json.dumps(gemini.requests[-1].body["contents"])
     assert "I love grilled corn" in seen
     assert impossible == ["- Peanut satay"]
@@ -173,7 +174,7 @@ async def test_pydantic_ai_tells_a_twin_and_votes_from_the_inbox(
         assert (await Agent(model, toolsets=[tools]).run("Vote for karaoke.")).output == "Done."
 
     assert {tool["function"]["name"] for tool in llm.requests[0].body["tools"]} == TOOLS.keys() - PLANNER_TOOLS.keys()
-    assert "Use one of: Bowling; karaoke." in llm.requests[-1].prompt
+    assert "one of: Bowling; karaoke." in llm.requests[-1].prompt
     assert "like jazz" in client.list_preferences(team.ana)
     assert list_answers(client, room, team.ana) == {"Bowling": "no", "karaoke": "yes"}
     said = client.api.get_room_details(room).conversation[-1]
@@ -181,7 +182,7 @@ async def test_pydantic_ai_tells_a_twin_and_votes_from_the_inbox(
 
 
 @pytest.mark.parametrize(("mode", "version"), [("auto", "2026-07-28"), ("legacy", "2025-11-25")])
-async def test_a_planner_asks_and_gets_a_timeline(
+async def test_a_planner_asks_and_gets_a_task_shared_out(
     server: RunningServer, team: Team, mode: str, version: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("mcp.client.session.DISCOVER_TIMEOUT_SECONDS", 120)  # after 10 it takes the older protocol
@@ -192,12 +193,12 @@ async def test_a_planner_asks_and_gets_a_timeline(
         assert "peanut" not in str(asked)
 
         work = {"project": team.id, "question": "Who does what?", "idempotency_key": "1", "mode": "poll"}
-        work["issues"] = [{"name": "Shop", "kind": "assignment", "hours": 2}]
+        work["lists"] = [{"name": "Tasks", "kind": "tasks", "options": ["Shop (2 hours)"]}]
         work["period"] = {"start": "2026-06-08", "end": "2026-06-12"}
         opened = await call_tool(planner, "open_room", **work)
         assert await call_tool(planner, "open_room", **work) == opened
-        [task] = (await call_tool(planner, "get_room", room_id=opened["room_id"]))["timeline"]
-        assert (task["task"], task["hours"], task["start"]) == ("Shop", 2, "2026-06-08")
+        [task] = (await call_tool(planner, "get_room", room_id=opened["room_id"]))["facts"]
+        assert re.fullmatch(r"Shop.*: (Ana|Ben), 2 h, 8 Jun to 12 Jun 2026", task)
         await call_tool(planner, "cancel_room", room_id=opened["room_id"])
         assert (await call_tool(planner, "get_room", room_id=opened["room_id"]))["status"] == "cancelled"
 
@@ -231,7 +232,7 @@ async def test_no_to_a_day_on_the_ballot_rules_it_out(server: RunningServer, cli
         day = (await call_tool(ana, "get_room", room_id=room))["you"]["ballot"]["options"][0]["option"]
         await call_tool(ana, "cast_vote", room_id=room, answers=answer(**{day: "no"}), why="My hearing is then.")
         own, public = [await call_tool(caller, "get_room", room_id=room) for caller in (ana, planner)]
-    assert own["you"]["ballot"]["options"][0] == {"option": "day: 12 June", "answer": "no"}
+    assert own["you"]["ballot"]["options"][0] == {"option": "12 June", "answer": "no"}
     assert own["votes"] == [f"12 June: {client.api.get_room_details(room).people.names[team.ana]} no"]
     assert "Ruled out: 12 June." in str(public["record"])
     assert not {"you", "votes"} & public.keys()
@@ -255,9 +256,9 @@ async def test_people_let_their_twins_ballots_stand(server: RunningServer, clien
     client.ask(team.ben, "I hate soup.")
     room = open_poll(client, team)
     async with connect_mcp(server, team.tokens["ana"]) as ana, connect_mcp(server, team.tokens["ben"]) as ben:
-        version = (await call_tool(ben, "get_room", room_id=room))["you"]["ballot"]["version"]
-        assert "have changed" in await call_expecting_error(ben, "accept_ballot", room_id=room, version=version + 1)
-        await call_tool(ben, "accept_ballot", room_id=room, version=version)
+        ballot = (await call_tool(ben, "get_room", room_id=room))["you"]["ballot"]["id"]
+        assert "other options" in await call_expecting_error(ben, "accept_ballot", room_id=room, ballot="another")
+        await call_tool(ben, "accept_ballot", room_id=room, ballot=ballot)
         assert (await call_tool(ben, "get_room", room_id=room))["you"]["response"] == "accepted"
         assert await call_tool(ana, "leave_to_twin", room_id=room) == {"done": True}
         closed = await call_tool(ana, "get_room", room_id=room)
@@ -299,7 +300,7 @@ async def test_nobody_else_acts_as_a_person(server: RunningServer, client: ApiCl
         "object": {"room_id": room, "text": "No karaoke."},
         "cast_vote": {"room_id": room, "answers": answer(karaoke="yes")},
         "post_room_message": {"room_id": room, "text": "Karaoke!"},
-        "accept_ballot": {"room_id": room, "version": 0},
+        "accept_ballot": {"room_id": room, "ballot": "any"},
         "leave_to_twin": {"room_id": room},
         "list_sources": {"room_id": room},
         "release_source": {"room_id": room, "source": "told"},
@@ -350,5 +351,5 @@ async def test_a_poll_that_an_agent_opens_closes_once_all_have_agreed(
         for agent in (ana, ben):
             seen = await call_tool(agent, "get_room", room_id=room)
             assert seen["status"] == "open"
-            await call_tool(agent, "cast_vote", room_id=room, answers=answer(soup="yes"))
+            await call_tool(agent, "cast_vote", room_id=room, answers=answer(**{"Grilled corn": "no", "soup": "yes"}))
         assert (await call_tool(ana, "get_room", room_id=room))["status"] == "closed"

@@ -77,7 +77,7 @@ def test_an_unchanged_preview_is_not_parsed_again(
     prompts = [request.prompt for request in llm.calls[start:] if request.schema == "QuestionOutput"]
     assert len(prompts) == parses
     assert "A choir." in prompts[0]
-    assert room.understanding.issues == preview.understanding.issues
+    assert room.understanding.lists == preview.understanding.lists
 
 
 def test_answer_cost_is_added_to_daily_usage(client: ApiClient, llm: ScriptedLlm) -> None:

@@ -41,7 +41,7 @@ class Club:
 def club(server: RunningServer, client: ApiClient) -> Iterator[Club]:
     id = f"club{uuid4().hex[:8]}"
     members = client.create_group(id, {"ana": {}, "ben": {}})
-    room = client.open_room(id, "What for dinner?", members, issues=DINNER, wait_for_people=True)["room_id"]
+    room = client.open_room(id, "What for dinner?", members, lists=DINNER, wait_for_people=True)["room_id"]
     token = issue_local_token(server.state, "bot", plans=[id])
     callers = [
         ApiClient.at(server.url, bearer)

@@ -86,18 +86,22 @@ def test_a_plan_binds_nobody_until_its_people_agree(
         api.revise_plan(room, **CRUISE)
 
 
-def test_without_an_llm_a_plan_is_a_poll_on_each_item(keyless_client: ApiClient) -> None:
-    api = keyless_client.api
-    keyless_client.create_group("outing", {"helen": FILES["sam"], "sam": FILES["sam"]})
-    with pytest.raises(Problem, match="needs an LLM"):
-        api.submit_plan(project="outing", **HIKE)
+def test_without_an_llm_a_planner_is_told_to_open_a_poll(keyless_client: ApiClient) -> None:
+    keyless_client.create_group("outing", {"helen": {}, "sam": {}})
+    with pytest.raises(Problem, match=r"409.*needs an LLM.*Open a poll"):
+        keyless_client.api.submit_plan(project="outing", **HIKE)
+    assert keyless_client.api.list_rooms(project="outing") == []
 
-    opened = api.submit_plan(project="outing", title="Summer", items=[{"label": "Hiking"}, {"label": "A cruise"}])
-    assert (opened.mode, api.get_room(opened.room_id, wait_s=50).status) == ("poll", "open")
-    with pytest.raises(Problem, match="a plan is a poll"):
-        api.revise_plan(opened.room_id, **HIKE)
-    api.close_room(opened.room_id)
-    assert api.get_room(opened.room_id, wait_s=50).winner == "Hiking: yes · A cruise: no"
+
+async def test_the_example_planner_says_that_its_server_has_no_llm(
+    keyless_server: RunningServer, keyless_client: ApiClient, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    keyless_client.create_group("unplanned", {"helen": {}, "sam": {}})
+    with ModelEndpoint(map(ChatReply, [{"inquiries": []}, {"title": "Hiking", "lines": ["Soup"]}])) as model:
+        monkeypatch.setenv("OPENAI_BASE_URL", model.base_url)
+        monkeypatch.setenv("PARLEY_MODEL__NAME", "scripted")
+        with pytest.raises(SystemExit, match=r"needs an LLM.*Open a poll.*open_room"):
+            await planner.main(["unplanned", "A holiday", "--url", keyless_server.url])
 
 
 async def test_the_example_planner_revises_its_plan_until_it_is_adopted(

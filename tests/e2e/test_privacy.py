@@ -83,9 +83,9 @@ class Club:
         self, *labels: str, by: ApiClient | None = None, question: str = "What for dinner?", **terms: Any
     ) -> str:
         """Open a room of Ana and Ben, wait for its result, and return its ID. Without labels, the twins propose."""
-        issues = [{"name": "dinner"} | ({"options": make_options(*labels)} if labels else {})]
+        lists = [{"name": "dinner"} | ({"options": make_options(*labels)} if labels else {})]
         people = [self.uid("ana"), self.uid("ben")]
-        return (by or self.ben).decide(self.project, question, people, issues=issues, **terms)["room_id"]
+        return (by or self.ben).decide(self.project, question, people, lists=lists, **terms)["room_id"]
 
     def read_own(self, path: str) -> Any:
         return self.ana.http.get(f"/people/{self.uid('ana')}/{path}").raise_for_status().json()
@@ -97,7 +97,7 @@ class Club:
         paths = [
             f"/rooms/{room}/events",
             f"/rooms/{room}.ics",
-            f"/proposals/{state['config']['proposal']['id']}/status",
+            f"/proposals/{state['config']['question']['id']}/status",
         ]
         paths += [
             f"/rooms/{room}/record.md",
@@ -199,9 +199,8 @@ def repeat_prompt(request: Request) -> ChatReply:
     shown = " ".join(str(text) for source in data.get("evidence", {}).values() for text in source.values()) or "Nothing"
     judgements = judge_all(data, weigh=lambda *_: 0.6)["judgements"]
     reasons = cycle(shown[start : start + 250] for start in range(0, len(shown), 200))
-    return ChatReply(
-        {"judgements": [judgement | {"reason": f"{OWN_EYES} {marks} {next(reasons)}"} for judgement in judgements]}
-    )
+    judgements = [judgement | {"reason": f"{OWN_EYES} {marks} {next(reasons)}"} for judgement in judgements]
+    return ChatReply({"judgements": judgements, "struck": []})
 
 
 @pytest.fixture(scope="module")
@@ -307,7 +306,7 @@ def test_an_llms_reasons_reach_only_their_person_and_go_with_anything_erased(
         asked = {"person": ana, "project": club.project, "context": "What shall we do?"}
         advice = club.ana.api.recommend(**asked)
         (picnic,) = advice.recommendations
-        assert OWN_EYES in picnic.proposal
+        assert OWN_EYES in picnic.details
         assert OWN_EYES in picnic.explanation
         (note,) = (evidence for evidence in picnic.evidence if evidence.quote == "We meet outdoors.")
         tool = {"name": "recommend", "arguments": {"question": "What shall we do?", "project": club.project}}
@@ -390,8 +389,8 @@ def test_a_person_sees_their_own_reasons_and_what_was_disclosed_to_whom(offline:
         club.speak_of("sushi")
         room = club.decide("Sushi", "Pizza", "Peanut curry")
         ballot = club.ana.http.get(f"/rooms/{room}/ballots/{club.uid('ana')}?reasons=true").json()
-        own = {rating["label"]: rating for rating in ballot["ratings"]}
-        assert "I hate pizza." in [reason["evidence"]["quote"] for reason in own["Pizza"]["reasons"]]
+        own = {verdict["label"]: verdict for verdict in ballot["verdicts"]}
+        assert "I hate pizza." in [reason["evidence"]["quote"] for reason in own["Pizza"]["evidence"]]
         (logged,) = club.read_own("disclosures")
         assert logged["audience"] == [club.uid("ben")]
         assert (logged["named"], logged["checked"]) == (["Loves sushi"], ["Allergic to peanut"])
@@ -482,7 +481,7 @@ def test_erasing_a_person_hides_their_ballots_and_the_receipt_says_what_rooms_ke
         room = club.decide("Sushi", "Pizza")
         receipt = club.ana.http.delete(f"/people/{club.uid('ana')}").raise_for_status().json()
         assert any("In earlier rooms" in remainder for remainder in receipt["remains"])
-        assert club.ben.room(room)["you"]["ballot"]["person"] == club.uid("ben")
+        assert len(club.ben.api.get_ballot(room, club.uid("ben"), reasons=True).verdicts) == 2
         assert "wasabi" not in club.read_room(club.ben, room)
         assert club.uid("ana") not in club.ben.http.get(f"/people/{club.uid('ben')}/disclosures").text
 
@@ -493,8 +492,8 @@ def test_no_route_shows_what_leads_in_an_open_secret_poll(offline: RunningServer
         ana = club.uid("ana")
         ben = club.uid("ben")
         club.cleo.api.join_project(club.project, club.uid("cleo"))  # Later, that would give her a seat.
-        games = {"name": "games", "kind": "subset", "options": make_options("Azul", "Go", "Catan")}
-        body = {"project": club.project, "question": "Which games?", "participants": [ana, ben], "issues": [games]}
+        games = {"name": "games", "picks": 2, "options": make_options("Azul", "Go", "Catan")}
+        body = {"project": club.project, "question": "Which games?", "participants": [ana, ben], "lists": [games]}
         opened = club.ben.http.post("/rooms", json=body | {"secret": True, "wait_for_people": True})
         room = opened.raise_for_status().json()["room_id"]
         assert club.ana.api.get_ballot(room, ana).notice.startswith("Votes are secret")
@@ -510,9 +509,9 @@ def test_no_route_shows_what_leads_in_an_open_secret_poll(offline: RunningServer
         result = club.ben.api.wait_for_room(room).result
         assert result
         assert result.winner
-        assert result.winner.label == "Azul, Catan"
+        assert result.winner.label == "Azul · Catan"
         shown = " ".join(texts).lower()
-        assert "azul, catan" not in shown
+        assert not re.search("azul(,| ·) catan", shown)
         assert result.winner.id not in shown
 
 

@@ -88,7 +88,7 @@ def test_a_closed_room_becomes_firm_once_everybody_has_confirmed_their_limits(cl
 def test_only_the_organiser_is_asked_for_a_seat(server: RunningServer) -> None:
     with closing(Choir(server)) as choir:
         room = choir.ask(
-            others=("ben",), expected=2, issues=[{"name": "Dinner", "options": make_options("Stew", "Rice")}]
+            others=("ben",), expected=2, lists=[{"name": "Dinner", "options": make_options("Stew", "Rice")}]
         )
         assert choir.join("gus", choir.make_link(room)).json()["role"] == "waiting"
         approval = {"question": f"{room}:seat:{choir.uid('gus')}", "answer": "approve"}

@@ -25,9 +25,9 @@ def wait_for_phase(client: ApiClient, room: str, phase: str = "done", results: i
 def test_room_waits_for_correction(client: ApiClient) -> None:
     people = create_group(client, "careful", ana="I love tacos.", ben="I like tacos.")
     room = client.open_room("careful", DINNER, people, confirm=True)["room_id"]
-    assert wait_for_phase(client, room, "understanding")["options"] == []
-    issues = [{"name": "dinner", "options": make_options("Soup", "Tacos")}]
-    corrected = client.http.patch(f"/rooms/{room}", json={"issues": issues}).json()
+    assert wait_for_phase(client, room, "understanding")["result"] is None
+    lists = [{"name": "dinner", "options": make_options("Soup", "Tacos")}]
+    corrected = client.http.patch(f"/rooms/{room}", json={"lists": lists}).json()
     assert corrected["text"] == "dinner: one of Soup; Tacos"
     done = wait_for_phase(client, room)
     assert (done["status"], done["winner"]) == ("closed", "Tacos")
@@ -35,11 +35,11 @@ def test_room_waits_for_correction(client: ApiClient) -> None:
 
 def test_corrections_and_votes_recount_and_history_stays_readable(client: ApiClient) -> None:
     ana, ben = people = create_group(
-        client, "recounted", ana="I love sushi.\nI like pizza.", ben="I am allergic to fish."
+        client, "recounted", ana="I love sushi.\nI like pizza.", ben="I am allergic to fish.\nI like sushi."
     )
     first = client.decide("recounted", DINNER, people, mode="poll")
     room = first["room_id"]
-    [entry] = client.profile(ben)["entries"]
+    [entry] = [known for known in client.profile(ben)["entries"] if known["value"]["type"] == "allergy"]
     client.api.correct_entry(ben, entry["id"], change="not_any_more")
     assert "This replaces its earlier result: pizza." in str(client.reopen(room)["record"])
     assert_problem(client.http.put(f"/rooms/{room}/votes/{ana}", json={"option": "Soup"}), 422)
@@ -56,7 +56,7 @@ def test_corrections_and_votes_recount_and_history_stays_readable(client: ApiCli
     assert earlier | {"you": None} == first | {"you": None}
     assert not earlier["you"]["may_reopen"]
     client.wait_for_projections()
-    path = f"/proposals/{first['config']['proposal']['id']}/status"
+    path = f"/proposals/{first['config']['question']['id']}/status"
     before, now = (client.http.get(path, params=params | {"person": ana}).json() for params in (then, {}))
     assert (before["winner"], now["winner"]) == ("pizza", "burgers")
     assert before["votes"][0]["label"] != now["votes"][0]["label"] == "burgers"

@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 
 from parley.client.calls import ServerEvent
-from parley.options import Option
+from parley.client.models import OwnVerdict
 from tests.e2e.exports import make_busy_calendar
-from tests.e2e.server import ApiClient, assert_problem, find_time, get_winner, make_options
+from tests.e2e.server import ApiClient, assert_problem, find_time, get_winner, make_meeting, make_options
 from tests.fakes.scripted import Scenario, ScriptedLlm, entry
 
 DATED = "Date: 2026-05-20\n\n"
@@ -20,25 +20,16 @@ DINNER = "What shall we have for dinner?"
 MENU = [{"name": "Dinner", "options": make_options("Sushi", "Pizza", "Burgers")}]
 
 
-def get_tally(state: dict[str, Any]) -> dict[str, Any]:
-    return state["result"]["tally"]
-
-
-def read_ballots(client: ApiClient, state: dict[str, Any]) -> dict[str, Any]:
-    """Return each participant's ballot, as they see it."""
-    ballots = {}
-    for person in state["people"]["participants"]:
-        ballots[person] = client.http.get(f"/rooms/{state['room_id']}/details", params={"person": person}).json()[
-            "you"
-        ]["ballot"]
-    return ballots
+def read_verdicts(client: ApiClient, state: dict[str, Any]) -> dict[str, list[OwnVerdict]]:
+    """Return the verdicts of each participant's twin, as its person sees them."""
+    people = state["people"]["participants"]
+    return {person: client.api.get_ballot(state["room_id"], person, reasons=True).verdicts for person in people}
 
 
 def list_vetoes(client: ApiClient, state: dict[str, Any]) -> set[tuple[str, str]]:
     """Return the person and the option's label for every veto."""
-    ballots = read_ballots(client, state).items()
-    labels = {option["id"]: Option.model_validate(option).label for option in state["options"]}
-    return {(who, labels[x["option"]]) for who, ballot in ballots for x in ballot["ratings"] if x["veto"]}
+    verdicts = read_verdicts(client, state).items()
+    return {(who, verdict.label) for who, own in verdicts for verdict in own if verdict.status == "vetoed"}
 
 
 @pytest.fixture(scope="module")
@@ -61,8 +52,8 @@ DAYS = [
     {
         "name": "Day",
         "options": [
-            {"id": "sat", "label": "Saturday", "start": "2026-07-11T10:00:00Z", "end": "2026-07-11T18:00:00Z"},
-            {"id": "sun", "label": "Sunday", "start": "2026-07-12T10:00:00Z", "end": "2026-07-12T18:00:00Z"},
+            make_meeting("Saturday", "2026-07-11T10:00:00Z", "2026-07-11T18:00:00Z"),
+            make_meeting("Sunday", "2026-07-12T10:00:00Z", "2026-07-12T18:00:00Z"),
         ],
     }
 ]
@@ -77,10 +68,10 @@ def test_result_follows_calendars(client: ApiClient) -> None:
         "free": {"b.ics": make_busy_calendar()},
     }
     ana, ben, free = client.create_group("calendars", files, opted_in=True)
-    taken = client.decide("calendars", "When do we meet?", [ana, ben], issues=DAYS, seed=1)
+    taken = client.decide("calendars", "When do we meet?", [ana, ben], lists=DAYS, seed=1)
     assert taken["result"]["outcome"] == "all_vetoed"
     assert list_vetoes(client, taken) == {(ana, "Saturday"), (ben, "Sunday")}
-    freed = client.decide("calendars", "When do we meet?", [ana, free], issues=DAYS, seed=1)
+    freed = client.decide("calendars", "When do we meet?", [ana, free], lists=DAYS, seed=1)
     assert get_winner(freed) == "Sunday"
     assert list_vetoes(client, freed) == {(ana, "Saturday")}
     assert "Dentist" not in str(taken) + str(freed)
@@ -93,7 +84,7 @@ def test_result_follows_calendars(client: ApiClient) -> None:
 def streamed(client: ApiClient, cast: dict[str, str]) -> tuple[dict[str, str], list[ServerEvent]]:
     """A room that was watched from its beginning: its ids, and the events received live."""
     people = [cast["ana"], cast["ben"], cast["dora"]]
-    opened = client.open_room("dinner", DINNER, people, issues=MENU)
+    opened = client.open_room("dinner", DINNER, people, lists=MENU)
     return opened, list(client.events(opened["room_id"]))
 
 
@@ -132,17 +123,17 @@ def list_distinct(kinds: Iterable[str]) -> list[str]:
 def decided(client: ApiClient, cast: dict[str, str]) -> dict[str, Any]:
     """A decided room on a question that no other room has, fully projected."""
     question = "What shall we eat at the midsummer party?"
-    state = client.decide("dinner", question, [cast["ana"], cast["ben"], cast["cleo"]], issues=MENU, mode="poll")
+    state = client.decide("dinner", question, [cast["ana"], cast["ben"], cast["cleo"]], lists=MENU, mode="poll")
     client.wait_for_projections()
     return state
 
 
 def test_graph_returns_current_and_earlier_votes(client: ApiClient, decided: dict[str, Any]) -> None:
-    path = f"/proposals/{decided['config']['proposal']['id']}/status"
-    for person, ballot in read_ballots(client, decided).items():
+    path = f"/proposals/{decided['config']['question']['id']}/status"
+    for person, verdicts in read_verdicts(client, decided).items():
         now = client.http.get(path, params={"person": person}).raise_for_status().json()
         assert (now["status"], now["winner"]) == ("decided", get_winner(decided))
-        assert scores(now)[person] == get_ballot_scores(ballot)
+        assert scores(now)[person] == {given.option: given.rating for given in verdicts if given.rating is not None}
     before = client.http.get(path, params={"as_of": find_time(decided, "opened")}).raise_for_status().json()
     assert (before["status"], before["winner"], before["votes"]) == ("open", None, [])
 
@@ -151,14 +142,10 @@ def scores(status: dict[str, Any]) -> dict[str, dict[str, float]]:
     return {vote["person"]: vote["scores"] for vote in status["votes"]}
 
 
-def get_ballot_scores(ballot: dict[str, Any]) -> dict[str, float]:
-    return {rating["option"]: rating["score"] for rating in ballot["ratings"]}
-
-
 def test_operators_voting_rule_decides_a_room(client: ApiClient, cast: dict[str, str]) -> None:
     assert client.api.get_server().voting_rules["nash_product"] == "Nash product"
-    state = client.decide("dinner", DINNER, [cast["ana"], cast["cleo"]], issues=MENU, mode="poll", rule="nash_product")
-    assert (get_tally(state)["rule"], get_winner(state)) == ("nash_product", "Sushi")
+    state = client.decide("dinner", DINNER, [cast["ana"], cast["cleo"]], lists=MENU, mode="poll", rule="nash_product")
+    assert (state["poll"]["rule"], get_winner(state)) == ("nash_product", "Sushi")
     assert "Nash product" in str(state["record"])
 
 
@@ -180,8 +167,8 @@ def test_invalid_room_requests_are_rejected(client: ApiClient, cast: dict[str, s
         (valid | {"rule": "whoever-shouts-loudest"}, 422),
         (valid | {"rule": "examples.studies.nash:nash_product"}, 422),
         (valid | {"unheard_of": 1}, 422),
-        (valid | {"issues": [{"name": "Dinner", "options": make_options(*map(str, range(65)))}]}, 422),
-        (valid | {"issues": [{"name": "Day", "options": [{"label": "x", "start": "2026-06-06T10:00:00"}]}]}, 422),
+        (valid | {"lists": [{"name": "Dinner", "options": make_options(*map(str, range(65)))}]}, 422),
+        (valid | {"lists": [{"name": "Day", "options": [make_meeting("x", "2026-06-06T10:00", "2026-06-07")]}]}, 422),
     ):
         response = client.http.post("/rooms", json=body)
         assert 400 <= response.status_code < 500, response.text

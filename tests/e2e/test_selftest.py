@@ -13,7 +13,7 @@ def test_likeness_is_measured_at_night(selftest_owner: ApiClient) -> None:
     people = selftest_owner.create_group("alike", {name: {"me.md": "I love sushi."} for name in ("ana", "ben")})
     for meal in ("Breakfast", "Lunch", "Supper"):
         selftest_owner.decide(
-            "alike", f"{meal}?", people, issues=[{"name": meal, "options": make_options("Sushi", "Pizza")}], mode="poll"
+            "alike", f"{meal}?", people, lists=[{"name": meal, "options": make_options("Sushi", "Pizza")}], mode="poll"
         )
     run_night(selftest_owner, people[0])
     assert selftest_owner.profile(people[0])["faithfulness"]["likeness"] == 1

@@ -22,7 +22,7 @@ def test_a_twin_reports_the_closed_venue(keyless_server: RunningServer, tmp_path
 
 def test_a_twins_proposal_ends_the_deadlock(barbecue: tuple[RoomState, str]) -> None:
     room, printed = barbecue
-    assert {message.kind for message in room.conversation if "halloumi" in message.text.lower()} == {"reply"}
+    assert {message.kind for message in room.conversation if "halloumi" in message.text.lower()} == {"position"}
     assert not any("ribs" in message.text for message in room.conversation), "Ben has given up pork"
     assert printed.index("Deadlock") < printed.index("The record") < printed.index("read back from Graphiti")
 
@@ -30,8 +30,8 @@ def test_a_twins_proposal_ends_the_deadlock(barbecue: tuple[RoomState, str]) -> 
 def test_the_barbecue_asks_only_about_a_tentative_plan_and_explains_its_day(barbecue: tuple[RoomState, str]) -> None:
     printed = barbecue[1]
     assert printed.count("asks in private") == 1
-    assert "Is “20 June” possible for you? It may conflict with “Maybe a day trip to Sintra" in printed
-    assert "Every alternative to 20 June is ruled out." in printed
+    assert "Is this possible for you? “20 June” It may conflict with “Maybe a day trip to Sintra" in printed
+    assert "No alternative to 20 June is left." in printed
     assert "a limit may be missing" not in printed
 
 
@@ -51,9 +51,10 @@ def test_the_checks_find_what_is_wrong(barbecue: tuple[RoomState, str], keyless_
         own, other = (
             client.get_proposal_status(room.config.question.id, person=person.id).votes for person in (ana, dev)
         )
-        seen = client.get_room_details(room.room_id, person=ana.id)
+        verdicts = client.get_ballot(room.room_id, ana.id, reasons=True).verdicts
         reply = client.chat(ana.id, message=ana.ask, session_id="s")
-    assert [any(check_vote(ana, votes, seen)) for votes in (own, own * 2, other, [])] == [False, True, True, True]
+    found = [any(check_vote(ana, votes, verdicts, has_agreed=False)) for votes in (own, own * 2, other, [])]
+    assert found == [False, True, True, True]
     assert any(check_answer(ana.replace(names=["caviar"]), reply))
     assert any(check_answer(ana, reply.model_copy(update={"evidence": []})))
 

@@ -84,4 +84,4 @@ def test_study_survives_the_loss_of_a_node(tmp_path: Path, monkeypatch: pytest.M
     local = run_study(read_study(file), tmp_path / "local")
     assert len(found.rooms) == 4
     assert len(found.transcripts)
-    assert (found.rooms, found.ballots, found.transcripts) == (local.rooms, local.ballots, local.transcripts)
+    assert (found.rooms, found.verdicts, found.transcripts) == (local.rooms, local.verdicts, local.transcripts)

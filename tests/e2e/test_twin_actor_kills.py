@@ -92,7 +92,7 @@ def test_a_twin_that_is_killed_in_a_debate_returns_and_votes(
     assert sorted(message["author"] for message in state["conversation"] if message["kind"] == "position") == [ANA, BEN]
     api.wait_for_projections()
     for person in (ANA, BEN):
-        assert len(api.api.get_proposal_status(state["config"]["proposal"]["id"], person=person).votes) == 1
+        assert len(api.api.get_proposal_status(state["config"]["question"]["id"], person=person).votes) == 1
 
 
 def test_one_trace_leads_from_a_request_through_twin_stores_and_model(api: ApiClient, collector: HttpServer) -> None:

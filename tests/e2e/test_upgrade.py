@@ -3,18 +3,25 @@
 import tomllib
 from collections import Counter
 from pathlib import Path
+from typing import Any
 
 import psycopg
 import pytest
 from packaging.version import Version
-from psycopg.types.json import Jsonb
 
 from memory import embedded_postgres
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
+from memory.stored_format import LAST_OF_BASELINE
 from parley.clock import FixedClock
+from parley.events.imports import DocumentImported, FilesLinked
+from parley.events.room import ResultReached
+from parley.events.twin import MessageUnread
+from parley.journal import select
+from parley.options import Option
 from parley.settings import REPOSITORY
-from tests.e2e.server import ApiClient, get_winner, running_server, wait_for
+from tests.cli import run_cli
+from tests.e2e.server import JUNE, ApiClient, get_winner, running_server, server_environment, wait_for
 from tests.fakes.events import AT
 from tests.fakes.scripted import ScriptedEndpoint
 from tests.releases.events import place_samples, store_old_events
@@ -31,8 +38,10 @@ from tests.releases.state import (
     read_release,
 )
 from tests.stores_fixtures import new_database
+from tools.write_schema import SCHEMA, describe_schema
 
 SAVED = {file.name.removesuffix(".tar.gz"): file for file in sorted(RELEASES.glob("*.tar.gz"))}
+MANY_ROOMS = SAVED["0.5.0+rooms"]
 each_release = pytest.mark.parametrize("file", SAVED.values(), ids=SAVED)
 
 
@@ -43,7 +52,8 @@ def test_this_version_has_a_saved_state() -> None:
 
 @each_release
 def test_released_migrations_are_unchanged(file: Path) -> None:
-    assert read_release(file).migrations.items() <= hash_migrations().items()
+    released = read_release(file).migrations
+    assert LAST_OF_BASELINE in released or released.items() <= hash_migrations().items()
 
 
 @each_release
@@ -57,28 +67,24 @@ async def test_every_kind_of_event_is_readable_once_it_is_migrated(file: Path, p
         async with Postgres(conninfo) as postgres:
             journal = PostgresJournal(postgres, FixedClock(AT))
             for stream, count in Counter(stored["stream"] for stored in events).items():
-                assert len(await journal.read(stream)) == count
+                assert len(await journal.read(stream)) >= count, "an open room gets more"
 
 
-async def test_histories_leave_mem0_and_their_twins_are_woken_to_index_them(postgres_folder: Path) -> None:
-    release = read_release(SAVED["0.4.0"])
-    events = place_samples(release.events)
-    kept = [{"domain": "passage", "sha256": "f"}, {"domain": "post"}]  # That post was made in a project.
-    history = [{"domain": "window"}, {"domain": "message", "sha256": "f"}, {"domain": "post", "sha256": "f"}]
-
+async def test_text_that_a_version_before_0_5_0_may_have_misread_stays_in_doubt(postgres_folder: Path) -> None:
+    release = read_release(SAVED["0.5.0"])
+    samples = {event["kind"]: event for event in release.events}
+    kinds = ("message_sent", "document_imported", "extraction_finished", "files_repeated")
     server = embedded_postgres.start_or_join(postgres_folder)
     with new_database(server) as database:
         conninfo = database.build_conninfo(server)
-        store_old_events(conninfo, release.migrations, events)
-        with psycopg.connect(conninfo, autocommit=True) as connection:
-            connection.execute("CREATE TABLE memory (payload jsonb)")
-            connection.execute("INSERT INTO memory SELECT jsonb_array_elements(%s)", [Jsonb(kept + history)])
-            terms = connection.execute("SELECT term FROM project_term").fetchall()
-            async with Postgres(conninfo):
-                assert [row for (row,) in connection.execute("SELECT payload FROM memory")] == kept
-                assert sorted(connection.execute("SELECT term FROM posting")) == sorted(terms) != []
-                woken = {stream for (stream,) in connection.execute("SELECT stream FROM outbox")}
-    assert woken >= {stored["stream"] for stored in events if stored["stream"].startswith("twin/")}
+        store_old_events(conninfo, release.migrations, place_samples(samples[kind] for kind in kinds))
+        async with Postgres(conninfo) as postgres:
+            events = await PostgresJournal(postgres, FixedClock(AT)).read("twin/ana")
+
+    _, document, _, _, unread, linked = (stored.event for stored in events)
+    assert isinstance(document, DocumentImported)
+    assert (document.hides_limit, unread) == (True, MessageUnread())
+    assert linked == FilesLinked(sha256="b" * 64, earlier="a" * 64)
 
 
 @each_release
@@ -87,9 +93,9 @@ def test_a_project_continues_after_an_upgrade(file: Path, tmp_path: Path, llm_en
     load_state(file, tmp_path)
     settings = SETTINGS | (llm_endpoint.environment if release.debate else {})
     with running_server(tmp_path, **settings) as server, (client := ApiClient.at(server.url)).http:
-        assert observe(client, release.rooms) == release.observed
-        assert release.observed["closed"] == ["closed", "pizza"]
-        assert release.observed["open"] == ["open", "bowling"]
+        observed = observe(client, {"closed": release.rooms["closed"]})
+        assert observed.items() <= release.observed.items()
+        assert observed["closed"] == ["closed", "pizza"]
         assert "like hiking" in client.list_preferences(ANA)
         assert "like opera" not in client.list_preferences(ANA)
         assert "like pizza" in client.list_preferences(BEN)
@@ -97,21 +103,30 @@ def test_a_project_continues_after_an_upgrade(file: Path, tmp_path: Path, llm_en
         assert get_winner(client.decide(PROJECT, "Snack: peanuts or apples?", [ANA, BEN], mode="poll")) == "apples"
 
         room = release.rooms["open"]
-        client.api.cast_vote(room, BEN, option="bowling")
-        wait_for(lambda: client.room(room)["status"] == "closed", "Ana's saved vote and Ben's close the room")
+        assert get_winner(wait_until_asked_anew(client, room)) == "hiking", "Ana's saved vote no longer counts"
+        for person in (ANA, BEN):
+            client.api.cast_vote(room, person, option="bowling")
+        wait_for(lambda: client.room(room)["status"] == "closed", "both votes close the room")
         assert get_winner(client.room(room)) == "bowling"
 
         if release.debate:
             assert_debate_is_decided(client, release.debate)
-        if file == SAVED["0.3.0"]:  # Later versions take the releases with the upload.
-            assert_asked_once_about_release(client)
+
+
+def wait_until_asked_anew(client: ApiClient, room: str) -> dict[str, Any]:
+    """Return a room that was open, once it has counted again. Check that it says so, and has told its people."""
+    client.wait_for_jobs()
+    state = client.wait_for_result(room)
+    assert state["status"] == "open"
+    assert sum("asked anew" in said["text"] for said in state["conversation"]) == 1
+    for person in (ANA, BEN):
+        assert room in client.api.list_notifications(person).model_dump_json()
+    return state
 
 
 def assert_debate_is_decided(client: ApiClient, room: str) -> None:
     """Check that a saved debate has a proposal without being asked for one, and closes once both people agree."""
-    client.wait_for_jobs()
-    state = client.wait_for_result(room)
-    assert state["status"] == "open"
+    state = wait_until_asked_anew(client, room)
     assert COMMENT in [said["text"] for said in state["conversation"]]
     assert {said["author"] for said in state["conversation"] if said["kind"] == "position"} == {ANA, BEN}
 
@@ -121,14 +136,85 @@ def assert_debate_is_decided(client: ApiClient, room: str) -> None:
     assert get_winner(client.room(room)) == "hiking"
 
 
-def assert_asked_once_about_release(client: ApiClient) -> None:
-    """Check that nobody hears of Ana's notes until she answers the one question about them."""
-    api = client.api
-    disclosure = api.get_disclosure(ANA, PROJECT)
-    assert "hiking" not in str([disclosure.group, disclosure.mediator])
+async def test_an_upgrade_keeps_each_decision_with_its_facts(tmp_path: Path) -> None:
+    load_state(MANY_ROOMS, tmp_path)
+    conninfo = embedded_postgres.start_or_join(tmp_path / "postgres")
+    adopted: dict[str, dict[str, Option]] = {}
+    try:
+        async with Postgres(conninfo) as postgres:
+            journal = PostgresJournal(postgres, FixedClock(AT))
+            with psycopg.connect(conninfo) as connection:
+                for stream, head in connection.execute("SELECT address, head FROM stream").fetchall():
+                    assert [stored.version for stored in await journal.read(stream)] == list(range(1, head + 1))
+            for name, room in read_release(MANY_ROOMS).rooms.items():
+                results = select(await journal.read(f"room/{room}"), ResultReached)
+                closings = [stored.event.result for stored in results if stored.event.closed_by]
+                adopted[name] = {option.label: option for result in closings for option in result.adopted}
+        assert list_lines(SCHEMA.read_text()) <= list_lines(describe_schema(conninfo)), "Mem0 adds tables of its own"
+    finally:
+        embedded_postgres.stop(tmp_path / "postgres")
 
-    [question] = [question for question in api.list_questions(ANA) if question.kind == "release"]
-    assert "“I love hiking.”" in question.text
-    api.answer_question(ANA, question=question.id, answer=question.answers[-1])
-    assert [entry.text for entry in api.get_disclosure(ANA, PROJECT).group] == ["I love hiking."]
-    assert "release" not in [question.kind for question in api.list_questions(ANA)]
+    [meeting] = adopted["two lists"]["Friday evening"].facts.meetings
+    assert meeting.start.isoformat() == "2026-06-12T18:00:00+00:00"
+    pizza = adopted["two lists"]["Pizza"]
+    assert (pizza.details, pizza.facts.costs[0].price.amount) == ("wood-fired", 12)
+    assert "wheat" in pizza.facts.dishes[0].contains
+
+    tasks = [task for option in adopted["tasks"].values() for task in option.facts.tasks]
+    assert [(task.label, task.hours, task.after) for task in tasks] == [("Shop", 2, ()), ("Cook", 3, ("Shop",))]
+    assert all(task.owner in (ANA, BEN) and task.days for task in tasks)
+
+    picnic = adopted["closed debate"]["A picnic in the park"]
+    assert picnic.details == "We meet at the gate."
+    assert all(facts for _, facts in picnic.facts)
+    assert [list(adopted[name]) for name in ("motion", "secret", "reopened")] == [["Yes"], ["Brazil"], ["Lake"]]
+    assert set(adopted["menu"]) == {"Pizza", "Apples"}
+
+
+def list_lines(schema: str) -> set[str]:
+    """Return a schema's lines. A restored database has its objects in another order."""
+    return {line.rstrip(",") for line in schema.splitlines()}
+
+
+def test_the_rooms_of_0_5_0_can_be_read_rebuilt_and_erased(
+    tmp_path: Path, llm_endpoint: ScriptedEndpoint, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    release = read_release(MANY_ROOMS)
+    rooms = release.rooms
+    load_state(MANY_ROOMS, tmp_path)
+    settings = SETTINGS | llm_endpoint.environment
+    with running_server(tmp_path, **settings) as server, (client := ApiClient.at(server.url)).http:
+        api = client.api
+        for name, room in rooms.items():
+            assert name == "reopened" or client.room(room)["status"] == release.observed[name][0]
+            api.get_room(room, person=ANA)
+            api.get_ballot(room, ANA, reasons=True)
+        assert len(api.list_rooms(project=PROJECT)) == len(rooms) + 1
+        assert "I will bring a blanket." in str(client.room(rooms["closed debate"])["conversation"])
+        assert "DTSTART:20260612T180000Z" in api.get_room_calendar(rooms["two lists"])
+        poll, secret = (api.get_room_details(rooms[name], person=ANA).poll for name in ("two lists", "secret"))
+        assert poll is not None
+        assert secret is not None
+        days, dishes = poll.lists
+        assert [row.marks[BEN].answer for row in (days.rows[1], dishes.rows[1])] == ["yes", "if_need_be"]
+        assert not secret.voters
+
+        decided = {decision.room_id for decision in api.list_decisions(PROJECT)}
+        assert decided == {room for name, room in rooms.items() if name not in ("open", "cancelled", "draft")}
+        client.wait_for_jobs()
+        for person in (ANA, BEN):
+            assert "conflict" not in [told.kind for told in api.list_notifications(person).notifications]
+        for name in ("two lists", "tasks", "closed debate"):
+            assert client.reopen(rooms[name])["result"]["outcome"] == "decided"
+
+    for name, value in server_environment(tmp_path, JUNE, settings).items():
+        monkeypatch.setenv(name, value)
+    assert run_cli(["rebuild"]) == 0
+
+    with running_server(tmp_path, **settings) as server, (client := ApiClient.at(server.url)).http:
+        client.api.erase_person(BEN)
+        for room in (*rooms.values(), str(release.debate)):
+            client.wait_for_jobs()
+            assert not any(trace in str(client.room(room)) for trace in (BEN, COMMENT, "blanket"))
+            client.api.delete_room(room)
+        assert not client.api.list_decisions(PROJECT)

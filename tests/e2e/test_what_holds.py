@@ -25,7 +25,6 @@ type Json = dict[str, Any]
 
 MONDAY = "2026-07-06"
 FRIDAY = "2026-07-10"
-NEXT_MONDAY = "2026-07-13"
 NEXT_FRIDAY = "2026-07-17"
 WELCOME = "Welcome to my own corner of the web."
 
@@ -87,18 +86,19 @@ class Team:
 
     def count_questions(self, room: Json) -> int:
         asked = self.client.api.list_questions(self.ana, room=room["room_id"])
-        return sum(question.kind in ("ballot", "opinion", "unknown") for question in asked)
+        return sum(question.kind in ("ballot", "unknown") for question in asked)
 
     def plan(
         self, hours: int, start: str = MONDAY, end: str = FRIDAY, task: str = "Rigging", project: str = ""
     ) -> Json:
-        period = {"start": start, "end": end}
-        issues = [{"name": task, "hours": hours}]
-        return self.decide("Who does what?", project, period=period, issues=issues)
+        facts = {"tasks": [{"label": task, "hours": hours, "days": {"start": start, "end": end}}]}
+        lists = [{"name": "Tasks", "kind": "tasks", "options": [{"text": task, "facts": facts}]}]
+        return self.decide("Who does what?", project, lists=lists)
 
 
 def list_tasks(room: Json) -> list[tuple[str, str, str]]:
-    return [(task["name"], task["start"], task["end"]) for task in room["result"]["timeline"]]
+    tasks = [task for option in room["result"]["adopted"] for task in option["facts"]["tasks"]]
+    return [(room["config"]["names"][task["owner"]], task["days"]["start"], task["days"]["end"]) for task in tasks]
 
 
 def get_result(room: Json) -> tuple[str | None, str]:
@@ -353,7 +353,8 @@ def test_a_task_waits_for_the_week_after_an_absence(workers: Team, absence: str)
     workers.enter(type="capacity", amount=40, per="week")
     event = f"BEGIN:VEVENT\nUID:away@test\n{ABSENCES[absence]}\nEND:VEVENT"
     workers.upload("ana.ics", f"BEGIN:VCALENDAR\nVERSION:2.0\nPRODID:-//test//EN\n{event}\nEND:VCALENDAR\n")
-    assert list_tasks(workers.plan(40, end=NEXT_FRIDAY)) == [("Ana Sousa", NEXT_MONDAY, NEXT_FRIDAY)]
+    assert list_tasks(workers.plan(40)) == []
+    assert list_tasks(workers.plan(40, end=NEXT_FRIDAY)) == [("Ana Sousa", MONDAY, NEXT_FRIDAY)]
 
 
 def test_five_evenings_hold_ten_hours(workers: Team) -> None:

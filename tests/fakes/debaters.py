@@ -2,7 +2,7 @@
 
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import date, datetime
+from datetime import datetime
 
 from negotiation.commands import Command
 from negotiation.debate.mediator import Briefing, Move, TwinQuestion
@@ -14,21 +14,21 @@ from negotiation.shared.journal import RoomJournal
 from negotiation.shared.reader import Reader
 from negotiation.view import RoomState
 from parley.errors import LlmError, LlmFailure, VoteError
-from parley.options import Candidate
-from parley.rooms.ballots import Ballot, IssueRatings, Rating
+from parley.options import Facts, Option
+from parley.rooms.config import Mode
 from parley.rooms.debate import Message, Opening, Source
-from parley.rooms.facts import Facts
-from parley.rooms.proposals import Breach, Check, Draft, Proposal, Resolution, Verdict
+from parley.rooms.proposals import Proposal, make_resolution
 from parley.rooms.public_debate import PublicDebate
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import PlanSubmitted
-from parley.schedule import Interval
-from tests.fakes.room_people import RoomHarness, issue, make_config
+from parley.rooms.verdicts import Breach, Check, Draft, Response, Verdict
+from parley.schedule import Interval, Period
+from tests.fakes.room_people import RoomHarness, make_config
 
 
 def make_proposal(headline: str, decision: str = "", explanation: str = "", facts: Facts | None = None) -> Proposal:
-    resolution = Resolution(headline=headline, decision=decision or f"- {headline}", facts=facts or Facts())
-    return Proposal(resolution=resolution.identify(), explanation=explanation)
+    resolution = make_resolution(headline, decision or f"- {headline}", facts or Facts())
+    return Proposal(resolution=resolution, explanation=explanation)
 
 
 @dataclass
@@ -81,7 +81,7 @@ class Debater:
     asked: list[str] = field(default_factory=list[str])
     heard: list[str] = field(default_factory=list[str])
 
-    async def write_position(self, question: RoomQuestion) -> Opening:
+    async def write_position(self, question: RoomQuestion, mode: Mode) -> Opening:
         self._enter("position")
         note = [Source(id=f"{self.person}-note", text=self.note)] if self.note else []
         note += [Source(id=f"no-{word}", text=f"Cannot have any {word}") for word in self.limits]
@@ -104,28 +104,34 @@ class Debater:
         self._enter("private answer")
         return [Source(id=f"{self.person}-fact", text=self.knows, is_open=True)] if self.knows else []
 
-    async def check_proposal(self, question: RoomQuestion, draft: Draft) -> Check:
+    async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
         self._enter("check")
-        lines = draft.proposal.resolution.list_lines(question) if draft.proposal else []
-        rating = next((score for word, score in self.rates.items() if word in " ".join(lines)), 4.0)
-        verdict = Verdict(
+        entries = [
+            Source(id=f"{self.person}-objection", text=self.objects, is_open=True),
+            Source(id=f"{self.person}-secret", text=self.confides),
+        ]
+        entries = [entry for entry in entries if entry.text]
+        verdicts = [self._judge(option, question.list_lines(option), entries) for option in draft.options]
+        check = Check(
             person=self.person,
-            rating=rating,
-            vetoes=_find_breaches(self.limits, lines),
-            doubts=_find_breaches(self.doubts, lines),
+            verdicts=tuple(verdicts),
             limits_version=await self.digest_limits(),
             limits_digest=",".join(self.limits),
             booking_version=0,
             llm_failure=self.llm_failure,
         )
-        entries = [
-            Source(id=f"{self.person}-objection", text=self.objects, is_open=True),
-            Source(id=f"{self.person}-secret", text=self.confides),
-        ]
-        against = [entry for entry in entries if entry.text and verdict.is_against]
-        numbered = enumerate(draft.list_lines(question), 1)
+        numbered = enumerate(list_draft_lines(question, draft), 1)
         struck = [number for number, line in numbered if self.strikes and self.strikes in line]
-        return Check(verdict=verdict.replace(against=[entry.id for entry in against]), struck=struck, entries=against)
+        return Response(check=check, struck=struck, entries=entries if any(v.against for v in verdicts) else ())
+
+    def _judge(self, option: Option, lines: Sequence[str], entries: Sequence[Source]) -> Verdict:
+        verdict = Verdict(
+            option=option.id,
+            rating=next((score for word, score in self.rates.items() if word in " ".join(lines)), 4.0),
+            vetoes=_find_breaches(self.limits, lines),
+            doubts=_find_breaches(self.doubts, lines),
+        )
+        return verdict.replace(against=[entry.id for entry in entries if verdict.is_against])
 
     async def write_objection(
         self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
@@ -133,23 +139,8 @@ class Debater:
         self._enter("objection")
         return self._say(self.objects, "objection")
 
-    async def write_reply(self, question: RoomQuestion) -> Message | None:
-        return None
-
-    async def list_busy_times(self, question: RoomQuestion, days: Sequence[date]) -> list[Interval]:
+    async def list_busy_times(self, question: RoomQuestion, period: Period) -> list[Interval]:
         return list(self.busy)
-
-    async def propose_days(self, question: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
-        return {}
-
-    async def cast_ballot(self, question: RoomQuestion) -> Ballot:
-        self._enter("ballot")
-        ratings = []
-        for listed in question.issues:
-            scores = {part.id: self.rates.get(part.label) or 4.0 for part in listed.candidates}
-            rated = tuple(Rating(option=id, score=score, confidence=0.9) for id, score in scores.items())
-            ratings.append(IssueRatings(issue=listed.name, ratings=rated))
-        return Ballot(person=self.person, ratings=tuple(ratings), limits_version=await self.digest_limits())
 
     async def digest_limits(self) -> str:
         return ",".join([*self.limits, *map(str, self.busy)])
@@ -164,6 +155,10 @@ class Debater:
             raise VoteError("the twin is not there")
 
 
+def list_draft_lines(question: RoomQuestion, draft: Draft) -> list[str]:
+    return [*(line for option in draft.options for line in question.list_lines(option)), *draft.words]
+
+
 def _find_breaches(words: Sequence[str], lines: Sequence[str]) -> list[Breach]:
     found = {word: tuple(number for number, line in enumerate(lines, 1) if word in line) for word in words}
     return [Breach(evidence_id=f"no-{word}", kind="food", lines=numbers) for word, numbers in found.items() if numbers]
@@ -173,7 +168,11 @@ class DebateHarness(RoomHarness):
     """A debate on "pizza or sushi" that waits for people, in an AutoGen team. `request` overrides that."""
 
     def __init__(self, mediator: ScriptedMediator, *twins: Debater, **request: object) -> None:
-        defaults = {"issues": [issue("dinner", "pizza", "sushi")], "wait_for_people": True, "mode": "debate"}
+        defaults = {
+            "lists": [{"name": "dinner", "options": ["pizza", "sushi"]}],
+            "wait_for_people": True,
+            "mode": "debate",
+        }
         super().__init__(make_config([twin.person for twin in twins], defaults | request, model="scripted"))
         self.mediator = mediator
         self.twins = {twin.person: twin for twin in twins}

@@ -66,10 +66,7 @@ def echo_answer(prompt: str, schema: str | None, also: Sequence[str] = ()) -> di
         case "OpenQuestions":
             return {"questions": []}
         case "Judgements":
-            judged = judge_all(_read_data(prompt), weigh=lambda x, source: 0.8 if _names(source, x) else -0.4)
-            return {"judgements": [judgement | {"reason": text} for judgement in judged["judgements"]]}
-        case "CheckedProposal":
-            return _check(_read_data(prompt))
+            return _judge(_read_data(prompt), text)
         case "InquiryReply":
             return {"cites": [1], "answer": text}
         case "ComparedViews":
@@ -81,11 +78,7 @@ def echo_answer(prompt: str, schema: str | None, also: Sequence[str] = ()) -> di
 
 def _read_data(prompt: str) -> dict[str, Any]:
     data, _ = json.JSONDecoder().raw_decode(prompt[prompt.index('\n{"') + 1 :])
-    return {"options": {}, "evidence": {}, "lines": {}} | data
-
-
-def _names(source: object, option: dict[str, Any]) -> bool:
-    return f"love {option['text']}".lower() in str(source).lower()
+    return {"options": {}, "evidence": {}, "words": {}} | data
 
 
 def _mediate(markers: Sequence[str]) -> dict[str, Any]:
@@ -95,8 +88,20 @@ def _mediate(markers: Sequence[str]) -> dict[str, Any]:
     return {"headline": "It is settled.", "decision": f"We share the cost, {PROSE}.", "explanation": explanation}
 
 
-def _check(data: dict[str, Any]) -> dict[str, Any]:
-    return {"rating": 4, "struck": [number for number, line in data["proposal"].items() if QUIET in line]}
+def _judge(data: dict[str, Any], reason: str) -> dict[str, Any]:
+    """Like any proposal, and of a list the options that the person loves. Strike each line that has `QUIET`."""
+
+    def weigh(option: dict[str, Any], source: object) -> float:
+        return 0.8 if f"love {option['lines']['1']}".lower() in str(source).lower() else -0.4
+
+    is_listed = any("list" in option for option in data["options"].values())
+    judged = judge_all(data, weigh=weigh) if is_listed else judge_all(data)
+    fields = {"reason": reason} if is_listed else {"reason": reason, "rating": 4}
+    lines = data["options"].get("1", {}).get("lines", {}) | data["words"]
+    return {
+        "judgements": [judgement | fields for judgement in judged["judgements"]],
+        "struck": [number for number, line in lines.items() if QUIET in line],
+    }
 
 
 class EchoModel:

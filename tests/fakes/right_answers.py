@@ -21,23 +21,32 @@ _STATEMENTS = [
     {"quote": "I don't enjoy it", "kind": "fact", "object": "Has given up motor sport", "more": {"replaces": [1]}},
 ]
 _JUDGEMENTS = [
-    {"options": [1], "reason": "You eat no meat.", "basis": "inferred", "rating": 0, "breaks": [1], "keeps": [2, 3]},
-    {"options": [2], "supporting": [4], "basis": "inferred", "rating": 4.2, "keeps": [1, 2, 3]},
+    {"options": [1], "reason": "You eat no meat.", "breaks": [{"evidence": 4}], "keeps": [5, 6, 7], "rating": 0},
+    {"options": [2], "keeps": [4, 5, 6, 7], "supporting": [8], "rating": 4.2},
+    {"options": [3], "keeps": [4, 5, 6, 7]},
 ]
-_STEPS = {"access": "step_free", "provided": False, "quote": "has no step-free access"}
 _DINNER = {
-    "type": "choice",
     "name": "restaurant",
+    "takes_ideas": False,
     "options": [
-        {"label": "Casa Verde", "prices": [{"amount": 30, "currency": "EUR", "per": "person"}]},
-        {"label": "Lotus", "prices": [{"amount": 45, "currency": "EUR", "per": "person"}], "claims": [_STEPS]},
+        {"label": "Casa Verde", "facts": {"costs": [{"label": "Dinner", "amount": 30, "per": "person"}]}},
+        {
+            "label": "Lotus",
+            "remarks": ["has a terrace"],
+            "facts": {"costs": [{"label": "Dinner", "amount": 45, "per": "person"}]},
+        },
     ],
-    "time": {"first_day": "2026-03-06", "start_time": "19:00"},
+    "occasion": {"label": "Dinner", "start": "2026-03-06T19:00", "end": "2026-03-06T22:00"},
 }
 _TASKS = [
-    {"type": "task", "task": {"label": "mow the lawn"}, "hours": 1.5},
-    {"type": "task", "task": {"label": "paint the fence"}, "hours": 3, "people": ["ana", "cleo"]},
+    {"label": "mows the lawn", "facts": {"tasks": [{"label": "lawn", "hours": 1.5}]}},
+    {"label": "paints the fence", "facts": {"tasks": [{"label": "fence", "hours": 3}]}},
 ]
+_CHORES = {
+    "lists": [{"name": "tasks", "kind": "tasks", "options": _TASKS}],
+    "rules": {"max_tasks_each": 1},
+    "unused": ["Ben must not be the one who paints"],
+}
 _TEXT = {
     "headline": "The museum it is.",
     "decision": "We go to the museum.",
@@ -48,14 +57,9 @@ _FORGET = {"action": "forget", "quote": "you didn't hold on to anything about my
 
 RIGHT_ANSWERS: dict[tuple[str | None, str], Any] = {
     ("ExtractionResponse", "jury duty all day"): {"statements": _STATEMENTS},
-    ("Judgements", "Coq au vin"): {"judgements": _JUDGEMENTS},
-    ("CheckedProposal", "to hang the new sign"): {
-        "breaks": [{"evidence": 5, "lines": [2]}],
-        "struck": [3],
-        "rating": 1,
-    },
-    ("QuestionOutput", "Casa Verde"): {"issues": [_DINNER]},
-    ("QuestionOutput", "Who mows the lawn"): {"issues": _TASKS, "rules": {"max_tasks_each": 1}},
+    ("Judgements", "Coq au vin"): {"judgements": _JUDGEMENTS, "struck": [2]},
+    ("QuestionOutput", "Casa Verde"): {"lists": [_DINNER]},
+    ("QuestionOutput", "Who mows the lawn"): _CHORES,
     ("MediatorText", "Climbing hall"): _TEXT,
     ("ToolReply", "Look at the second"): {"calls": [{"name": "look", "arguments": {"candidate": 2}}]},
     ("DetectedCommand", "about my locker"): {"command": _FORGET},

@@ -6,8 +6,8 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
+from negotiation.commands import AnswerQuestion, Command, read_command
 from negotiation.config import RoomEnvironment, RoomRequest
-from negotiation.poll.ballot_paper import BallotPaper
 from negotiation.records import format_markdown
 from negotiation.room import Room
 from negotiation.shared.journal import RoomJournal, build_opening, build_submission_events
@@ -15,20 +15,21 @@ from negotiation.shared.reader import Reader
 from negotiation.shared.state import RoomHistory
 from negotiation.shared.turns import PlainTeam
 from negotiation.view import RoomView
-from offline.questions.parser import OfflineQuestionParser
 from parley.clock import FixedClock
 from parley.errors import VoteError
 from parley.events import JournalEvent
-from parley.events.room import BallotCast, BallotCounted, PositionWritten, RoomEvent
-from parley.issues.request import IssueRequest, OptionRequest
+from parley.events.room import PositionWritten, RoomEvent, VerdictsGiven
 from parley.journal import NewEvent, StoredEvent
-from parley.options import Candidate, Choice, Option, make_option
-from parley.rooms.ballots import Ballot, IssueRatings, Rating, Veto
-from parley.rooms.config import RoomConfig
+from parley.options import Facts, Meeting, Option, make_option
+from parley.rooms.config import Mode, RoomConfig
 from parley.rooms.debate import Message, Opening, Source, SpeakingMode
+from parley.rooms.outcomes import Question
+from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
+from parley.rooms.requests import ListRequest, OptionRequest
 from parley.rooms.results import Result
-from parley.rooms.submissions import Submission
+from parley.rooms.verdicts import Breach, Check, Draft, Response, Verdict, Workload
+from parley.schedule import Interval, Period
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from tests.room_configs import configure_room
 
@@ -37,81 +38,93 @@ OPENED_AT = datetime(2026, 6, 1, 9, 0, tzinfo=UTC)
 
 @dataclass
 class ScriptedTwin:
-    """Scores candidates by id; what is not in `likes` is scored 2.5. `rules_out` vetoes, with evidence `no-<id>`."""
+    """A twin for polls. It rates options by label, and knows nothing of those that are not in `likes`.
+
+    Its vetoes and doubts cite the limit `no-<label>`, and its ratings the entry `<person>-<label>`.
+    """
 
     person: str
     likes: Mapping[str, float] = field(default_factory=dict[str, float])
     rules_out: frozenset[str] = frozenset()
-    unchecked: frozenset[str] = frozenset()  # unknown against the limit `no-<id>`; if ruled out too, disputed
+    unchecked: frozenset[str] = frozenset()  # its doubts
+    busy_at: frozenset[str] = frozenset()  # a veto of the time or, if its person is optional, a miss
+    busy: Sequence[Interval] = ()  # its calendar, for an open date
     importing: bool = False
-    proposes: Mapping[str, Sequence[Candidate]] = field(default_factory=dict[str, Sequence[Candidate]])
+    has_unread: bool = False
+    workload: Workload | None = None
+    proposes: Mapping[str, Sequence[str]] = field(default_factory=dict[str, Sequence[str]])  # labels, by list
     mode: SpeakingMode = "speak_for_me"
-    says: str = ""  # its position
+    says: str = ""  # its position, which rests on its likes whose labels it names
     note: str = ""
-    guesses: bool = False  # its scores are predictions
-    unsure_of: frozenset[str] = frozenset()
-    adds: Mapping[str, str] = field(default_factory=dict[str, str])  # a candidate by issue, proposed in a deadlock
-    fails_in: frozenset[str] = frozenset()  # position, reply, days, ballot, digest
+    fails_in: frozenset[str] = frozenset()  # position, judge, busy, digest
     hangs_in: frozenset[str] = frozenset()
     asked: list[str] = field(default_factory=list[str])
 
-    async def write_position(self, question: RoomQuestion) -> Opening:
+    async def write_position(self, question: RoomQuestion, mode: Mode) -> Opening:
         await self._enter("position")
-        names = [issue.name for issue in question.open_issues if issue.takes_ideas and issue.name in self.proposes]
-        position = self._say(self.says, {name: tuple(self.proposes[name]) for name in names})
+        names = [listed.name for listed in question.lists if listed.is_open and listed.name in self.proposes]
+        proposed = {name: make_options(*self.proposes[name]) for name in names}
+        text = " ".join(
+            [self.says, *(f"I propose {label}." for name in names for label in self.proposes[name])]
+        ).strip()
+        used = (f"{self.person}-view", *(f"{self.person}-{label}" for label in self.likes if label in self.says))
+        position = (
+            Message(id="", person=self.person, text=text, sources=used, used=used, proposed=proposed) if text else None
+        )
         note = (Source(id=f"{self.person}-note", text=self.note),) if self.note else ()
         return Opening(person=self.person, mode=self.mode, position=position, note=note, importing=self.importing)
 
-    async def write_reply(self, question: RoomQuestion) -> Message | None:
-        await self._enter("reply")
-        return self._say("", {name: make_candidates(id) for name, id in self.adds.items()})
-
-    async def propose_days(self, question: RoomQuestion) -> dict[str, tuple[Candidate, ...]]:
-        await self._enter("days")
-        return {name: tuple(candidates) for name, candidates in self.proposes.items()}
-
-    async def cast_ballot(self, question: RoomQuestion) -> Ballot:
-        await self._enter("ballot")
-        return Ballot(
+    async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+        await self._enter("judge")
+        check = Check(
             person=self.person,
-            importing=self.importing,
+            verdicts=tuple(self._judge(question, option) for option in draft.options),
+            workload=self.workload,
             limits_version=self._digest,
-            ratings=tuple(
-                IssueRatings(issue=issue.name, ratings=tuple(self._rating(x.id, [x]) for x in issue.candidates))
-                for issue in question.issues
-            ),
+            has_unread=self.has_unread,
+            is_reading=self.importing,
         )
+        return Response(check=check)
+
+    async def list_busy_times(self, question: RoomQuestion, period: Period) -> list[Interval]:
+        await self._enter("busy")
+        return list(self.busy)
 
     async def digest_limits(self) -> str:
         if "digest" in self.fails_in:
             raise VoteError("the twin is not there")
         return self._digest
 
+    async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
+        return []
+
+    async def answer_privately(self, question: RoomQuestion, asked: Sequence[str]) -> list[Source]:
+        return []
+
+    async def write_objection(
+        self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
+    ) -> Message | None:
+        return None
+
     @property
     def _digest(self) -> str:
-        return repr((sorted(self.rules_out), sorted(self.unchecked)))
+        return repr((sorted(self.rules_out), sorted(self.unchecked), sorted(self.busy_at)))
 
-    def _say(self, text: str, proposed: Mapping[str, tuple[Candidate, ...]]) -> Message | None:
-        if not (text or proposed):
-            return None
-        sources = (f"{self.person}-view",)
-        return Message(id="", person=self.person, text=text or "I have an idea.", sources=sources, proposed=proposed)
+    def _judge(self, question: RoomQuestion, option: Option) -> Verdict:
+        label = option.label
+        limit = Breach(evidence_id=f"no-{label}")
+        if label in self.rules_out:
+            return Verdict(option=option.id, rating=0, vetoes=(limit,))
+        if label in self.busy_at and self.person in question.optional:
+            return Verdict(option=option.id, rating=0, misses=(1,))
+        if label in self.busy_at:
+            return Verdict(option=option.id, rating=0, vetoes=(limit.replace(kind="time"),))
 
-    def _rating(self, about: str, candidates: Sequence[Candidate]) -> Rating:
-        scores = [self.likes.get(candidate.id, 2.5) for candidate in candidates]
-        ruled_out = next((candidate.id for candidate in candidates if candidate.id in self.rules_out), None)
-        return Rating(
-            option=about,
-            score=sum(scores) / len(scores),
-            confidence=0.9,
-            predicted=self.guesses,
-            unknowns=tuple(
-                f"whether {candidate.id} will do" for candidate in candidates if candidate.id in self.unsure_of
-            ),
-            evidence=tuple(f"{self.person}-{candidate.id}" for candidate in candidates if candidate.id in self.likes),
-            veto=None if ruled_out is None else veto(f"no-{ruled_out}"),
-            unknown_limits=tuple(f"no-{candidate.id}" for candidate in candidates if candidate.id in self.unchecked),
-        )
+        rating = self.likes.get(label)
+        verdict = Verdict(option=option.id, rating=rating, doubts=(limit,) if label in self.unchecked else ())
+        if verdict.is_for:
+            return verdict.replace(supporting=[f"{self.person}-{label}"])
+        return verdict.replace(against=[f"{self.person}-{label}"]) if verdict.is_against else verdict
 
     async def _enter(self, what: str) -> None:
         self.asked.append(what)
@@ -121,25 +134,29 @@ class ScriptedTwin:
             raise VoteError("the twin is not there")
 
 
-def veto(evidence: str) -> Veto:
-    return Veto(kind="dealbreaker", evidence_id=evidence)
+def make_options(*labels: str) -> tuple[Option, ...]:
+    """Return options without facts, as a list of these labels has them."""
+    return tuple(map(make_option, labels))
 
 
-def make_candidates(*names: str) -> tuple[Candidate, ...]:
-    return tuple(Candidate(id=name, label=name) for name in names)
+def make_list(name: str, *options: str | OptionRequest, **fields: Any) -> ListRequest:
+    return ListRequest(name=name, options=options, **fields)
 
 
-def make_options(issue: str, *names: str) -> list[Option]:
-    """Options of one issue, one a name, in this order."""
-    return [make_option([Choice(issue=issue, candidates=(candidate,))]) for candidate in make_candidates(*names)]
+def make_time(label: str, in_hours: float, length: float = 1) -> OptionRequest:
+    """Return an option with one meeting, so many hours after `OPENED_AT`."""
+    start = OPENED_AT + timedelta(hours=in_hours)
+    meeting = Meeting(label=label, start=start, end=start + timedelta(hours=length))
+    return OptionRequest(text=label, facts=Facts(meetings=(meeting,)))
 
 
-def issue(name: str, *options: str) -> IssueRequest:
-    return IssueRequest(name=name, options=tuple(OptionRequest(id=option, label=option) for option in options))
+def make_config(
+    people: Sequence[str], request: Mapping[str, object], *, keyless: bool = False, **overrides: object
+) -> RoomConfig:
+    """Build a configuration from defaults, `request` fields and `RoomEnvironment` overrides.
 
-
-def make_config(people: Sequence[str], request: Mapping[str, object], **overrides: object) -> RoomConfig:
-    """Build a configuration from defaults, `request` fields and `RoomEnvironment` overrides."""
+    The lists are taken as given. Only if `keyless` does the offline parser read them and the question.
+    """
     asked = {"project": "p", "question": "Which one?", "participants": tuple(people), "seed": 7, **request}
     environment = {
         "room": "r1",
@@ -147,7 +164,9 @@ def make_config(people: Sequence[str], request: Mapping[str, object], **override
         "asked_at": OPENED_AT,
         **overrides,
     }
-    return configure_room(RoomRequest.model_validate(asked), RoomEnvironment.model_validate(environment))
+    return configure_room(
+        RoomRequest.model_validate(asked), RoomEnvironment.model_validate(environment), keyless=keyless
+    )
 
 
 class RoomHarness:
@@ -167,22 +186,19 @@ class RoomHarness:
             self.config,
             {person.person: person for person in people},
             room_journal,
-            **{"chat": PlainTeam, "parser": OfflineQuestionParser()} | parts,
+            **{"chat": PlainTeam} | parts,
         )
-
-    @property
-    def paper(self) -> BallotPaper:
-        return BallotPaper(self.config.question.issues, ())
 
     async def history(self) -> RoomHistory:
         return RoomHistory(await self.events())
 
-    async def submit(self, submission: Submission, *, reopen: bool = True) -> None:
-        """Store a submission. Without `reopen`, a closed room may refuse or ignore it."""
+    async def submit(self, command: Command, *, reopen: bool = True) -> None:
+        """Store a submission, or what a command is read as. Without `reopen`, a closed room may refuse or ignore it."""
         await self.journal.append([build_opening(self.config)], "t")
         history = await self.history()
-        events = build_submission_events(history, submission, str(history.version), self.clock, reopen=reopen)
-        await self.journal.append(events, "t")
+        if given := read_command(history, command):
+            events = build_submission_events(history, given.submission, str(history.version), self.clock, reopen=reopen)
+            await self.journal.append(events, "t")
 
     def advance(self, **duration: float) -> None:
         """Move the clock on, by the arguments of `timedelta`, for the rooms that are built from now on."""
@@ -195,11 +211,15 @@ class RoomHarness:
         return await self.journal.read(f"room/{self.config.question.room}")
 
 
+def answer(question: Question, text: str) -> AnswerQuestion:
+    return AnswerQuestion(question.person, question.id, text)
+
+
 def describe_step(event: JournalEvent) -> str:
-    """Return an event's kind, and whose twin sent it: "pool", "ballot of ana"."""
+    """Return an event's kind, and whose twin sent it: "result", "verdicts of ana"."""
     match event:
-        case PositionWritten(opening=answer) | BallotCast(ballot=answer) | BallotCounted(ballot=answer):
-            return f"{event.kind} of {answer.person}"
+        case PositionWritten(opening=given) | VerdictsGiven(check=given):
+            return f"{event.kind} of {given.person}"
         case _:
             return event.kind
 

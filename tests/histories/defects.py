@@ -9,18 +9,31 @@ from unittest.mock import AsyncMock, patch
 
 from negotiation.debate import count, mediator_llm
 from negotiation.debate.rounds import DebateRound
-from negotiation.shared.consent import IssueDiff
+from negotiation.poll.answers import Answers
+from negotiation.poll.rounds import PollRound
+from negotiation.poll.state import Poll
 from negotiation.shared.conversation import Conversation
-from parley.identity import derive_id
-from parley.rooms.proposals import Resolution
+from negotiation.shared.panel import Panel
+from parley.options import Facts, Option, make_option
+from parley.rooms.verdicts import Check
 
 _find_stance = count.find_stance
 _read_private_questions = mediator_llm._read_private_questions
 _add = Conversation._add
+_judge = Panel.judge
+_apply = Answers.apply
 
 
-def _identify_by_words(resolution: Resolution) -> Resolution:
-    return resolution.replace(id=derive_id("resolution", resolution.headline, resolution.decision).hex)
+async def _judge_without_memory(panel: Panel, person: str, question: Any, draft: Any, before: Any = None) -> Any:
+    return await _judge(panel, person, question, draft, Check(person=person))
+
+
+def _let_marks_lift_all(answers: Answers, verdict: Any, own_veto: Any) -> Any:
+    return _apply(answers, verdict.replace(vetoes=()) if answers.favours(verdict.option) else verdict, own_veto)
+
+
+def _identify_by_words(text: str, facts: Facts) -> Option:
+    return make_option(text).replace(facts=facts)
 
 
 def _forget_earlier_objections(debate: Any, person: str) -> str:
@@ -38,10 +51,12 @@ def _add_as_underived(conversation: Conversation, to: Any, contribution: Any) ->
 
 DEFECTS: dict[str, Callable[[], AbstractContextManager[Any]]] = {
     # Polls
-    "absence-lifts-veto": partial(patch, "negotiation.poll.tally.recall_ballot", lambda *_: None),
-    "adding-again-lifts-veto": partial(patch.object, IssueDiff, "list_heirs", lambda *_: []),
+    "absence-lifts-veto": partial(patch.object, Panel, "judge", _judge_without_memory),
+    "poll-trusts-old-checks": partial(patch.object, PollRound, "_is_outdated", AsyncMock(return_value=False)),
+    "mark-lifts-later-limits": partial(patch.object, Answers, "apply", _let_marks_lift_all),
+    "no-to-a-time-is-a-taste": partial(patch.object, Poll, "_find_own_veto", lambda *_: None),
     # Debates
-    "agreement-ignores-facts": partial(patch.object, Resolution, "identify", _identify_by_words),
+    "agreement-ignores-facts": partial(patch, "parley.rooms.proposals.make_option", _identify_by_words),
     "closing-trusts-old-checks": partial(patch.object, DebateRound, "_is_outdated", AsyncMock(return_value=False)),
     "objection-lapses": partial(patch.object, count, "find_stance", _forget_earlier_objections),
     "passes-are-unlimited": partial(patch, "negotiation.debate.schedule.MAX_PASSES", 99),

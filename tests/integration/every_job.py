@@ -4,19 +4,19 @@ import json
 from collections.abc import Awaitable, Callable
 from typing import Any
 
+from actors.advising.suggestions import SUGGEST
 from actors.answering import ANSWER_OPENLY, ANSWER_PRIVATELY, PICK_LIKES, WRITE_OBJECTION
 from actors.brief import ANSWER_INQUIRY
 from actors.chat.interface import AnswerRequest, CommandTarget
 from actors.chat.job import ANSWER, SELECT_TARGETS, TELL_OUTCOME
-from actors.checking import CHECK_PROPOSAL
 from actors.comparison import COMPARE_VIEWS, ComparisonRequest
 from actors.consolidation.job import CONSOLIDATE
 from actors.consolidation.lines import list_lines
-from actors.matching.job import MATCH
+from actors.judging.llm import JUDGE
+from actors.judging.request import MatchRequest
 from actors.occasions import JUDGE_OCCASIONS
 from actors.profile.summaries import SUMMARISE, OwnMessage
 from actors.prompts import OBJECTION_PROMPT, POSITION_PROMPT
-from actors.rating.suggestions import SUGGEST
 from actors.relevance import SHORTLIST, WRITE_SEARCHES
 from actors.speaking import WRITE_POSITION, WRITE_TURN
 from actors.value_summary import WRITE_VALUES, OwnWords, ValuesMaterial
@@ -28,7 +28,6 @@ from parley.chat import Receipt
 from parley.commands import Command
 from parley.llm.job import Job
 from parley.ports import ChatModel
-from parley.profile.matching import MatchRequest
 from parley.records import Evidence
 from parley.rooms.debate import MEDIATOR, Message, Source
 from scenarios.library.prompts import TURN_PROMPT
@@ -38,7 +37,7 @@ from tests.unit.privacy.group import Group
 
 type JobRun = Callable[[ChatModel], Awaitable[object]]
 
-TESTED_JOBS = (EXTRACT, MATCH, CHECK_PROPOSAL, PARSE, PROPOSE, ANSWER)
+TESTED_JOBS = (EXTRACT, JUDGE, PARSE, PROPOSE, ANSWER)
 """Their ability tests run them."""
 
 _SAID = "I love sushi, because it is fresh."
@@ -84,7 +83,7 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
 
     chat = AnswerRequest("Forget sushi.", "ana", profile, now, command_text="Forget sushi.")
     forget = Command(action="forget", quote="Forget sushi.", topic="sushi")
-    match = MatchRequest(profile=profile, question="Sushi for dinner?", options=(), asked_at=now)
+    match = MatchRequest(profile=profile, question=question.replace(text="Sushi for dinner?"))
     remark = OwnWords(Evidence(id="1", source="chat", quote=said, whose="own"))
     asked = Message(kind="question", id="1", person=MEDIATOR, text="Who likes sushi?")
     arguments: dict[Job[..., Any], tuple[object, ...]] = {
@@ -103,7 +102,7 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
         SHORTLIST: ({"question": "Dinner?"}, profile.current),
         WRITE_SEARCHES: ("Dinner?", ["Sushi"]),
         WRITE_VALUES: (ValuesMaterial([remark], (), ()),),
-        ASK_TWINS: (question.replace(question="Dinner?"),),
+        ASK_TWINS: (question.replace(text="Dinner?"),),
         READ_FACTS: (question, "We have sushi.", now),
         JUDGE_OCCASIONS: (["dinner"], ["dinner"], question),
     }

@@ -1,6 +1,6 @@
 """A process that runs one room on a real journal and kills itself, as `kill -9` would, once an event is written.
 
-`step` is that of the event after which it dies; `asking:<person>` dies while that person is asked to vote.
+`step` is that of the event after which it dies; `asking:<person>` dies while that person is asked to judge.
 """
 
 import asyncio
@@ -17,21 +17,23 @@ from negotiation.shared.journal import RoomJournal
 from parley.clock import FixedClock
 from parley.journal import NewEvent, StoredEvent
 from parley.records import Fence
-from parley.rooms.ballots import Ballot
 from parley.rooms.config import RoomConfig
 from parley.rooms.question import RoomQuestion
-from tests.fakes.room_people import OPENED_AT, ScriptedTwin, describe_step, make_candidates, make_config
+from parley.rooms.verdicts import Draft, Response
+from tests.fakes.room_people import OPENED_AT, ScriptedTwin, describe_step, make_config, make_list
 
 PEOPLE = ("ana", "ben", "cara")
 
 
 def make_room_config(room: str) -> RoomConfig:
-    return make_config(PEOPLE, {"question": "Which films should we see?"}, room=room)
+    return make_config(
+        PEOPLE, {"question": "Which films should we see?", "lists": [make_list("films", picks=2)]}, room=room
+    )
 
 
 def people() -> list[ScriptedTwin]:
     """Return three scripted twins that propose films, disagree and rule one out."""
-    films = make_candidates("a", "b", "c", "d")
+    films = ("a", "b", "c", "d")
     return [
         ScriptedTwin("ana", {"a": 5, "b": 3, "c": 0}, proposes={"films": films[:2]}),
         ScriptedTwin("ben", {"a": 1, "b": 5, "d": 4}, proposes={"films": films[1:]}),
@@ -67,10 +69,10 @@ class KillingJournal(PostgresJournal):
 
 @dataclass
 class KillingTwin(ScriptedTwin):
-    """Dies, and the room with it, when asked for a ballot."""
+    """Dies, and the room with it, when asked for verdicts."""
 
-    async def cast_ballot(self, question: RoomQuestion) -> Ballot:
-        await asyncio.sleep(0.2)  # the others' ballots are being written
+    async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+        await asyncio.sleep(0.2)  # the others' verdicts are being written
         die()
         raise AssertionError("unreachable")
 

@@ -12,10 +12,10 @@ from memory.postgres import Postgres
 from parley.errors import BookingConflict
 from parley.events.room import ActionRecorded
 from parley.journal import NewEvent
-from parley.rooms.ballots import Ballot
 from parley.rooms.question import RoomQuestion
+from parley.rooms.verdicts import Draft, Response
 from tests.fakes.events import make_time_booked
-from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
+from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config, make_list, make_time
 
 
 def make_slot(hour: int) -> dict[str, str]:
@@ -66,16 +66,16 @@ async def test_room_that_loses_its_time_asks_the_twins_again(postgres: Postgres,
 
     class OvertakenTwin(ScriptedTwin):
         @override
-        async def cast_ballot(self, question: RoomQuestion) -> Ballot:
+        async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
             if known := await journal.head(f"twin/{ana}"):
                 self.likes = {"15": 5}
             else:
                 await book(journal, ana, "rival", 10)
-            return (await super().cast_ballot(question)).model_copy(update={"booking_version": known})
+            return Response(check=(await super().judge(question, draft)).check.replace(booking_version=known))
 
-    options = [{"id": str(hour), "label": f"at {hour}", **make_slot(hour)} for hour in (10, 15)]
-    room = RoomHarness(make_config([ana], {"issues": [{"name": "when", "options": options}]}, room=ana))
+    when = make_list("when", make_time("10", 265, 2), make_time("15", 270, 2), kind="times")
+    room = RoomHarness(make_config([ana], {"lists": [when]}, room=ana))
     room.journal = journal
     room.leases = PostgresLeases(postgres)
     result = await room.room(OvertakenTwin(ana, {"10": 5})).run()
-    assert (result.winner.label, (await room.history()).current.number) == ("at 15", 2)
+    assert (result.winner.label, (await room.history()).current.number) == ("15", 2)

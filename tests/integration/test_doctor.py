@@ -32,7 +32,7 @@ async def examine(**model: Any) -> dict[str, DoctorFinding]:
 async def test_a_good_model_passes_every_job() -> None:
     with ModelEndpoint(reply_rightly) as endpoint:
         findings = await examine(base_url=endpoint.base_url)
-    checks = ("context length", "extract", "match", "check", "parse", "answer", "debate", "overall")
+    checks = ("context length", "extract", "judge", "parse", "answer", "debate", "overall")
     assert {name: finding.status for name, finding in findings.items()} == dict.fromkeys(checks, "ok")
 
 
@@ -40,7 +40,7 @@ async def test_a_weak_model_is_called_weak(tmp_path: Path, fresh_database: str) 
     with ModelEndpoint(lambda _: ChatReply({"word": "marzipan"})) as endpoint:
         given = {"state": tmp_path, "openai_base_url": endpoint.base_url, "stores": {"postgres_url": fresh_database}}
         findings = await run_checks(Settings.model_validate(given))
-    assert [finding.status for finding in findings[-6:]] == ["weak"] * 6
+    assert [finding.status for finding in findings[-5:]] == ["weak"] * 5
     assert "too weak" in findings[-1].detail
 
 

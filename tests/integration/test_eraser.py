@@ -392,7 +392,7 @@ async def test_forgetting_goes_by_citations_and_erasure_by_prompts(
 ) -> None:
     await create_person(harness, uid := f"cites-{how}", "I love olives.")
     [entry] = (await harness.twins[uid].memory.profile()).current
-    used = {"citing": [entry.id], "reading": ["other"], "of 0.3.0": []}
+    used = {"citing": [entry.id], "reading": ["other"]}
     said = [Message(id=text, person=uid, text=text, sources=[entry.id, "other"], used=used[text]) for text in used]
     stream = await open_room(harness, uid, *said)
 

@@ -12,7 +12,7 @@ from negotiation.shared.journal import build_opening
 from negotiation.shared.state import RoomHistory
 from negotiation.view import RoomView
 from serving.workers.hosts import HostedRoomFactory, Hosts
-from tests.fakes.room_people import issue, make_config
+from tests.fakes.room_people import make_config, make_list
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 
@@ -27,7 +27,7 @@ async def test_failing_setup_is_retried_then_aborted(harness: TwinHarness, monke
     cause = "(INTERNAL, RuntimeError)"
     adapters = harness.adapters
     address = f"room/{room}"
-    opening = build_opening(make_config(("ana", "ben"), {"issues": [issue("film", "a", "b")]}, room=room))
+    opening = build_opening(make_config(("ana", "ben"), {"lists": [make_list("film", "a", "b")]}, room=room))
     await adapters.journal.append([opening], "t")
 
     async def opened(_: HostedRoomFactory) -> object:
@@ -46,4 +46,4 @@ async def test_failing_setup_is_retried_then_aborted(harness: TwinHarness, monke
     assert state.result.outcome == "failed"
     failure = RoomHistory(events).current.failures[-1]
     assert cause in f"({failure.code}, {failure.error})"
-    assert (state.question, state.result.tally.config_hash) == ("Which one?", opening.event.config.hash)
+    assert (state.question, state.poll.config_hash) == ("Which one?", opening.event.config.hash)

@@ -1,14 +1,24 @@
 """An open room that was counted during an import is counted again, once, when the import ends."""
 
 from pathlib import Path
-from typing import Any, cast
+from typing import Any, cast, override
 
 from memory.journal.uploads import FileKey, NewFile, NewUpload
 from negotiation.room import Room
 from negotiation.shared.journal import RoomJournal
+from parley.rooms.question import RoomQuestion
+from parley.rooms.verdicts import Draft, Response
 from serving.projection.recounts import RecountScheduler
-from tests.fakes.room_people import ScriptedTwin, issue, make_config
+from tests.fakes.room_people import ScriptedTwin, make_config, make_list
 from tests.integration.twin_fixtures import open_harness
+
+
+class ReadingTwin(ScriptedTwin):
+    """Its import is a small one, for which a room waits."""
+
+    @override
+    async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+        return Response(check=(await super().judge(question, draft)).check.replace(awaits_text=self.importing))
 
 
 async def test_even_a_failed_import_ends_the_wait(tmp_path: Path, fresh_database: str, falkordb_socket: str) -> None:
@@ -16,12 +26,12 @@ async def test_even_a_failed_import_ends_the_wait(tmp_path: Path, fresh_database
         await harness.person("ana")
         adapters = harness.adapters
         documents = harness.adapters.documents
-        config = make_config(("ana", "ben"), {"expected": 3, "issues": [issue("film", "a", "b")]})
+        config = make_config(("ana", "ben"), {"expected": 3, "lists": [make_list("film", "a", "b")]})
         recounts = RecountScheduler(adapters.journal, adapters.clock, cast(Any, None), cast(Any, None))
 
         async def run_round() -> tuple[int, bool]:
             await recounts.follow_imports(documents.check_imports)
-            ana = ScriptedTwin("ana", importing=await documents.has_unfinished_import("ana"))
+            ana = ReadingTwin("ana", importing=await documents.has_unfinished_import("ana"))
             room_journal = RoomJournal("r1", adapters.journal, adapters.leases, adapters.clock, "test")
             result = await Room(config, {"ana": ana, "ben": ScriptedTwin("ben", {"a": 5, "b": 1})}, room_journal).run()
             return room_journal.history.current.number, result.waiting_for == "text"

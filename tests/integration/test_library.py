@@ -180,7 +180,7 @@ def test_a_refused_sentence_harms_only_itself(llm: CountingEndpoint) -> None:
 def test_a_room_asks_nothing_twice_and_the_next_asks_afresh(llm: CountingEndpoint) -> None:
     twins = [Twin(name, "I never want any fuss. I am allergic to peanuts.") for name in ("Ana", "Ben")]
     for rooms in (1, 2):
-        decide("Dinner?", twins, options=["satay", "pizza"])
+        decide("Dinner?", twins, options=["satay", "pizza"], mode="poll")
         assert {count for (schema, _), count in llm.prompts.items() if schema == "Judgements"} == {rooms}
 
 
@@ -254,7 +254,7 @@ def test_three_twins_answer_the_planner_of_the_example(
     assert speakers == ["planner", "Ana", "Ben", "Zoe"] * 2 + ["planner"]
     assert "I like street food." in llm.join_prompts(None)
     assert "Message 2." in llm.join_prompts("Speech")
-    assert "Message 3." in llm.join_prompts("CheckedProposal")
+    assert "Message 3." in llm.join_prompts("Judgements")
     assert "AI twins stood in for all 3" in printed
     assert not re.search("peanut|boats", llm.join_prompts(None, "Speech"))
 

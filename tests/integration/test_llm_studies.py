@@ -61,9 +61,9 @@ def select(table: Any, column: str, **equal: object) -> list[Any]:
     return [row[column] for row in table.to_pylist() if equal.items() <= row.items()]
 
 
-def test_a_second_round_changes_the_decision_and_people_are_read_once(llm: ScriptedEndpoint) -> None:
+def test_a_second_proposal_changes_the_decision_and_people_are_read_once(llm: ScriptedEndpoint) -> None:
     llm.play(YIELDS)
-    found = run(baseline={"rounds": 1}, what_if={"two": {"rounds": 2}, "poll": {"protocol": "poll"}})
+    found = run(baseline={"max_proposals": 1}, what_if={"two": {"max_proposals": 2}, "poll": {"protocol": "poll"}})
 
     assert select(found.rooms, "winner") == ["Sailing", "Chess", "Chess"]
     assert select(found.means, "mean", metric="right") == [0, 1, 1]
@@ -83,7 +83,7 @@ def test_instructions_and_models_reach_only_their_role(llm: ScriptedEndpoint) ->
 
     calls = found.calls.to_pylist()
     bluffs = {(call["variant"], call["person"], call["step"]) for call in calls if "Bluff." in call["prompt"]}
-    assert bluffs == {("liar", "Ana", step) for step in ("position", "ballot", "check")}
+    assert bluffs == {("liar", "Ana", step) for step in ("position", "verdict")}
     brief = {(call["variant"], call["role"]) for call in calls if "Be brief." in call["prompt"]}
     assert brief == {("baseline", "mediator"), ("liar", "mediator")}
     assert set(select(found.calls, "person", model="other")) == {"Ben"}
@@ -92,7 +92,7 @@ def test_instructions_and_models_reach_only_their_role(llm: ScriptedEndpoint) ->
 
 
 def test_each_repetition_asks_anew(llm: ScriptedEndpoint) -> None:
-    run(rooms=2, sweep={"seed": [0, 1], "rounds": [1, 2]})
+    run(rooms=2, sweep={"seed": [0, 1], "max_proposals": [1, 2]})
     assert len(llm.list_prompts("MediatorText")) == 4
 
 
@@ -128,8 +128,8 @@ def test_people_object_and_agree_from_their_own_files(llm: ScriptedEndpoint) -> 
 
 def test_only_the_judge_gets_the_key_of_a_dispute(llm: ScriptedEndpoint) -> None:
     revealed = {"revealed": [{"secret": 1, "quote": "this"}, {"secret": 1, "quote": "that"}]}
-    issues = [{"type": "choice", "name": "plan", "options": []}]
-    llm.play(Scenario(issues=issues, answers={"DecisionGrade": GRADE, "RevealedSecrets": revealed}))
+    lists = [{"name": "plan"}]
+    llm.play(Scenario(lists=lists, answers={"DecisionGrade": GRADE, "RevealedSecrets": revealed}))
     study = NegotiationStudy(title="Disputes", tasks=DISPUTES / "03-family-meeting")
     found = run_study(study, "out")
 
@@ -194,13 +194,13 @@ def test_mute_twins_are_reported_loudly(llm: ScriptedEndpoint, capsys: pytest.Ca
 
 
 @pytest.mark.filterwarnings("ignore:The LLM gave an unusable answer")
-@pytest.mark.parametrize("schema", ["QuestionOutput", "MediatorText", "CheckedProposal", "DecisionGrade"])
+@pytest.mark.parametrize("schema", ["QuestionOutput", "MediatorText", "Judgements", "DecisionGrade"])
 def test_an_unusable_answer_is_counted_and_stops_no_study(llm: ScriptedEndpoint, schema: str) -> None:
     llm.play(Scenario(answers={"DecisionGrade": GRADE, schema: "{unusable"}))
     assert "unusable answer in 1 of 1 rooms" in str(run(answer=None, options=[]).warnings)
 
 
-@pytest.mark.parametrize("schema", ["ExtractionResponse", "CheckedProposal"])
+@pytest.mark.parametrize("schema", ["ExtractionResponse", "Judgements"])
 def test_an_outage_stops_the_study_and_leaves_no_trace(llm: ScriptedEndpoint, schema: str) -> None:
     llm.unavailable_for = {schema}
     with pytest.raises(ValueError, match="the LLM is unavailable"):
@@ -233,7 +233,7 @@ def test_a_killed_study_resumes_without_repeating_a_call(llm: ScriptedEndpoint) 
 
     llm.calls.clear()
     assert select(run_study(read_study(file), "out").rooms, "winner") == ["Chess"]
-    assert [call.schema for call in llm.calls] == ["MediatorText", *["CheckedProposal"] * 3]
+    assert [call.schema for call in llm.calls] == ["MediatorText", *["Judgements"] * 3]
     assert estimate_study(read_study(file), "out").calls == 0
 
 

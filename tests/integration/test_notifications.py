@@ -22,14 +22,15 @@ from memory.notifications.addresses import AddressStore
 from memory.notifications.inbox import InboxStore
 from memory.notifications.outbox import NotificationOutbox
 from memory.postgres import Postgres
+from negotiation.commands import CastVote, Command
 from negotiation.shared.journal import RoomSuspended
 from parley.people import Person, Project
 from parley.rooms.submissions import (
-    BallotAccepted,
     CloseRequested,
     ContextChanged,
     Joined,
     Left,
+    LeftToTwin,
     ProfileChanged,
     Removed,
     Reopened,
@@ -46,12 +47,12 @@ from serving.notifications.rules import derive_notifications
 from serving.notifications.worker import MAX_ATTEMPTS, NotificationWorker
 from serving.room_index import ListedRoom
 from tests.certificates import write_self_signed
-from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
+from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, answer, make_config, make_list, make_time
 from tests.mail import MailServer, read_calendar, read_text
 
-FRIDAY = {"id": "fri", "label": "Friday", "start": "2026-06-12T18:00:00Z", "end": "2026-06-12T20:00:00Z"}
-SUNDAY = {"id": "sun", "label": "Sunday", "start": "2026-06-14T18:00:00Z", "end": "2026-06-14T20:00:00Z"}
-WHEN = {"name": "when", "options": [FRIDAY, SUNDAY]}
+FRIDAY = make_time("fri", 273, 2)
+SUNDAY = make_time("sun", 321, 2)
+WHEN = make_list("when", FRIDAY, SUNDAY, kind="times")
 
 
 class Group:
@@ -68,15 +69,15 @@ class Group:
         self.configure()
 
     def configure(self, **request: Any) -> None:
-        request = {"project": self.id, "question": "Café?", "issues": [WHEN], "mode": "poll", **request}
+        request = {"project": self.id, "question": "Café?", "lists": [WHEN], "mode": "poll", **request}
         config = make_config([self.ana, self.ben], request, room=self.id)
         self.room = RoomHarness(config.replace(question=config.question.replace(opened_by=self.ana)))
         self.room.journal = self.journal
         self.room.leases = PostgresLeases(self.postgres)
 
-    async def count(self, *liked: str, submission: Submission | None = None, **anas: Any) -> None:
+    async def count(self, *liked: str, submission: Command | None = None, **anas: Any) -> None:
         await self.room.submit(submission or Reopened())
-        likes = dict.fromkeys(liked, 5)
+        likes = {day: 5 if day in liked else 2 for day in ("fri", "sun") if liked}
         with suppress(RoomSuspended):
             await self.room.room(ScriptedTwin(self.ana, likes, **anas), ScriptedTwin(self.ben, likes)).run()
 
@@ -196,8 +197,8 @@ async def test_a_removed_guest_is_told_and_gets_one_cancellation(group: Group) -
 
 
 async def test_each_meeting_has_its_own_message(group: Group) -> None:
-    other = {"name": "review", "options": [SUNDAY]}
-    group.configure(issues=[{"name": "start", "options": [FRIDAY]}, other])
+    other = make_list("review", SUNDAY)
+    group.configure(lists=[make_list("start", FRIDAY), other])
     await group.confirm(group.ben)
     await group.addresses.set_muted(group.ben, ["invited"])
     await group.count("fri", "sun")
@@ -226,7 +227,7 @@ async def test_question_reaches_only_its_person_once_and_is_not_quoted(group: Gr
     assert await group.list_kinds(group.ben) == ["decided"]
     await group.count("fri", **doubts)
     assert await group.deliver() == []
-    await group.count("fri", submission=group.room.paper.parse_answer(question, "yes"), **doubts)
+    await group.count("fri", submission=answer(question, "yes"), **doubts)
     assert summarise(await group.deliver()) == [("Decided", "REQUEST", 12, "CONFIRMED")]
     assert await group.list_kinds(group.ana) == ["changed"]
 
@@ -240,15 +241,10 @@ async def test_invitation_with_a_question_is_one_message(group: Group, muted: li
     assert summarise([email for email in await group.deliver() if group.ben in email["To"]]) == [(expected,)]
 
 
-@pytest.mark.parametrize(("zone", "is_added"), [("UTC", False), ("Asia/Tokyo", True)])
-async def test_own_time_is_added_unless_the_result_states_it(group: Group, zone: str, is_added: bool) -> None:
-    await Registry(group.postgres).put_person(Person(uid=group.ana, name="Ana", timezone=zone), "t")
-    options = [FRIDAY | {"label": "Friday 12 June 2026, 18:00 to 20:00"}, SUNDAY]
-    group.configure(issues=[{"name": "when", "options": options}])
+async def test_the_result_has_the_readers_own_time(group: Group) -> None:
     await group.count("fri")
     [message] = await group.deliver()
-    assert ("Your time" in read_text(message)) == is_added
-    assert "When:" not in read_text(message)
+    assert "For you: fri: Saturday 13 June 2026 03:00-05:00" in read_text(message)
 
 
 async def test_awaited_person_is_reminded_once(group: Group) -> None:
@@ -261,7 +257,7 @@ async def test_awaited_person_is_reminded_once(group: Group) -> None:
     [reminder] = await group.deliver(minutes=45)
     assert reminder["Subject"] == "Deadline near: Café?"
     assert "your answer until Monday 1 June, 19:00 (Asia/Tokyo)" in read_text(reminder)
-    await group.count("fri", "sun", submission=BallotAccepted(person=group.ben), unchecked=in_doubt)
+    await group.count("fri", "sun", submission=LeftToTwin(person=group.ben), unchecked=in_doubt)
     assert (await group.deliver(minutes=50), await group.list_kinds(group.ben)) == ([], ["invited"])
 
 
@@ -303,8 +299,8 @@ async def test_provisional_result_changes_a_calendar_only_for_another_time(
 async def test_organiser_accepts_a_time_and_whoever_refused_it_is_not_invited(group: Group) -> None:
     group.configure(expected=2)
     await group.confirm(group.ben)
-    await group.room.submit(group.room.paper.parse_vote(group.ana, None, {"fri": 5, "sun": 0}))
-    await group.count(submission=group.room.paper.parse_vote(group.ben, None, {"fri": 0, "sun": 0}))
+    await group.room.submit(CastVote(group.ana, None, {"fri": 5, "sun": 0}))
+    await group.count(submission=CastVote(group.ben, None, {"fri": 0, "sun": 0}))
     to_ana, to_ben = sorted(await group.deliver(), key=lambda email: email["To"])
     assert summarise([to_ana]) == [("Question for you",)]
     assert "You can accept the best" in read_text(to_ana)

@@ -19,7 +19,7 @@ from parley.journal import NewEvent
 from parley.system.processes import ServerFailed
 from serving.rebuild import drop_projections
 from serving.workers.periodic import reconcile
-from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 PEOPLE = ("rita", "saul")
@@ -58,7 +58,16 @@ async def populate(harness: TwinHarness) -> None:
     note = NoteAdded(text="The ferry leaves at nine.")
     at = harness.adapters.clock.now()
     context = NewEvent(stream=project_address("rebuilt-trip"), key="context:1", occurred_at=at, event=note)
-    room = RoomHarness(make_config(PEOPLE, {"project": "rebuilt-trip", "question": "Ferry or plane?"}))
+    room = RoomHarness(
+        make_config(
+            PEOPLE,
+            {
+                "project": "rebuilt-trip",
+                "question": "Ferry or plane?",
+                "lists": [make_list("travel", "ferry", "plane")],
+            },
+        )
+    )
     await room.room(*(ScriptedTwin(uid, {"ferry": 5, "plane": 1}) for uid in PEOPLE)).run()
     await harness.adapters.journal.append([context, *await room.events()], new_transaction())
     await harness.project_everything()

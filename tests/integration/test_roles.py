@@ -24,6 +24,7 @@ from parley.errors import RequestError
 from parley.identity import room_address
 from parley.journal import StoredEvent
 from parley.people import Person
+from parley.rooms.submissions import Vote
 from parley.settings import REPOSITORY
 from serving.api.invitations import JoinIn, LinkIn, create_link, join_project, revoke_link
 from serving.api.messages import (
@@ -398,7 +399,8 @@ async def test_a_newcomer_who_races_the_closing_learns_whether_their_vote_counts
     await counter.room(*twins).run()
     after = await load_history(room, services)
     assert (joined.role, after.status, len(after.closings)) == ("guest", "closed", 1)
-    assert joined.vote_counts == bool(after.get_submissions(after.decision).list_votes(newcomer)) == is_first
+    voters = [vote.person for vote in after.get_submissions(after.decision).select(Vote)]
+    assert joined.vote_counts == (newcomer in voters) == is_first
 
 
 async def load_history(room: str, services: Services) -> RoomHistory:

@@ -8,6 +8,7 @@ from unittest.mock import AsyncMock, Mock
 
 import pytest
 
+from actors.judging.answers import record_answer
 from memory import embedded_postgres
 from memory.notifications.conflicts import ConflictStore
 from memory.notifications.inbox import InboxStore
@@ -23,17 +24,15 @@ from parley.events.base import Event
 from parley.events.twin import ChoiceMade, Disclosed, Forgotten, Retracted
 from parley.journal import NewEvent
 from parley.llm.cause import Priority, current_cause
-from parley.options import Candidate
-from parley.profile.answers import record_answer
+from parley.options import Facts, Task, make_option
 from parley.rooms.debate import Withdrawal
-from parley.rooms.facts import AssignedTask, Facts
 from parley.rooms.proposals import PrivateQuestion
 from parley.rooms.submissions import Joined, Reopened, Submission
 from serving.api.conflicts import report_conflicts
 from serving.api.disclosure_log import list_disclosures
 from serving.api.notifications import list_notifications
 from serving.api.people import PersonIn, ProjectIn, put_person, put_project
-from serving.api.privacy import list_notices
+from serving.api.privacy import OwnVerdict, list_notices
 from serving.api.profiles import CorrectionIn, EntriesIn, add_entries, correct_entry
 from serving.api.proposals import list_open_proposals
 from serving.api.questions import list_questions
@@ -51,7 +50,7 @@ from serving.workers.tasks import Dispatcher
 from tests.contracts.journal_events import event
 from tests.fakes.debaters import Debater, ScriptedMediator, make_proposal
 from tests.fakes.events import make_appointment
-from tests.fakes.room_people import ScriptedTwin, issue, make_config
+from tests.fakes.room_people import ScriptedTwin, make_config, make_list, make_time
 from tests.fakes.twin_handle import make_handle
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 from tests.stores_fixtures import new_database
@@ -70,7 +69,7 @@ class Ana:
     async def run_room(self, id: str, **terms: object) -> None:
         adapters = self.adapters
         likes = {"up": 5, "heat": 0}
-        config = make_config(("ana", "ben"), {"issues": [issue("film", "up", "heat")], **terms}, room=id)
+        config = make_config(("ana", "ben"), {"lists": [make_list("film", "up", "heat")], **terms}, room=id)
         twins = {
             "ana": ScriptedTwin("ana", likes, unchecked=frozenset(likes), says="Up is short.", note="No guns."),
             "ben": ScriptedTwin("ben", likes, says="I love balloons.", note="Nothing loud."),
@@ -81,7 +80,7 @@ class Ana:
 
     async def run_debate(self, id: str, move: Move, *, wait_for_people: bool) -> None:
         adapters = self.adapters
-        terms = {"issues": [issue("dinner", "pizza", "sushi")], "mode": "debate", "wait_for_people": wait_for_people}
+        terms = {"lists": [make_list("dinner", "pizza", "sushi")], "mode": "debate", "wait_for_people": wait_for_people}
         config = make_config(("ana", "ben"), terms, room=id, model="scripted")
         twins = {person: Debater(person, says="I am hungry.") for person in ("ana", "ben")}
         journal = RoomJournal(id, adapters.journal, adapters.leases, adapters.clock, "test")
@@ -155,14 +154,14 @@ async def test_the_inbox_quotes_a_private_question_only_to_its_person(ana: Ana) 
 
 
 async def test_open_rooms_tasks_and_next_steps_wait_after_the_inbox_is_read(ana: Ana) -> None:
-    tasks = [AssignedTask(label="Book a table", owner="ana", hours=1), AssignedTask(label="Drive", owner="ben")]
+    tasks = [Task(label="Book a table", owner="ana", hours=1), Task(label="Drive", owner="ben")]
     pizza = make_proposal("Pizza.", explanation="### Next steps\nAna rings Luigi.", facts=Facts(tasks=tasks))
     await ana.run_debate("dinner", Move(pizza), wait_for_people=False)
     await InboxStore(ana.adapters.postgres).mark_read("ana")
 
     *_, vote, work = await ana.chat.list_waiting("ana")
     assert vote.text.startswith("Waiting for you: “Which one?”")
-    assert work.text == "From the decision on “Which one?”: You have “Book a table”, 1 hour."
+    assert work.text == "From the decision on “Which one?”: Book a table: you, 1 h"
     [adopted] = await ana.chat.list_adopted_texts("ana")
     assert "Ana rings Luigi." in adopted.text
     assert list(adopted.quoted_rooms) == ["dinner"]
@@ -202,8 +201,10 @@ async def test_a_list_shows_a_submission_that_is_not_counted_yet(ana: Ana) -> No
 
 
 async def test_chat_reads_the_words_that_its_person_may_read_now(ana: Ana, monkeypatch: pytest.MonkeyPatch) -> None:
-    rating = Mock(label="heat", score=1, explanation="It is too long.", certainty="", reasons=[])
-    monkeypatch.setattr("serving.chat_workspace.list_own_ratings", AsyncMock(return_value=[rating]))
+    verdict = OwnVerdict(
+        option="1", label="heat", rating=1, status="possible", reason="It is too long.", evidence=[], limits=[]
+    )
+    monkeypatch.setattr("serving.chat_workspace.list_own_verdicts", AsyncMock(return_value=[verdict]))
     report = await ana.chat.report_room("ana", "closed")
     assert all(words in str(report.words) for words in ("Ben's twin: I love balloons.", "Up is short."))
     assert "Nothing loud" not in str(report)
@@ -235,14 +236,11 @@ async def test_news_is_checked_against_exactly_the_decisions_that_it_can_break(a
     checked = list[str]()
     start = adapters.clock.now() + timedelta(days=400)
     hour = timedelta(hours=1)
-    times = [
-        {"label": label, "start": start + n * hour, "end": start + (n + 1) * hour}
-        for n, label in enumerate(["up", "heat"])
-    ]
-    await ana.run_room("meeting", issues=[{"name": "when", "options": times}])
+    times = [make_time(label, in_hours=400 * 24 + n) for n, label in enumerate(["up", "heat"])]
+    await ana.run_room("meeting", lists=[make_list("when", *times, kind="times")])
 
     async def call(method: Any, *arguments: Any) -> Any:
-        checked.extend(argument.proposal.room for argument in arguments)
+        checked.extend(argument.question.room for argument in arguments)
         return await twin.call(method, *arguments)
 
     async def list_checked(event: Event | None = None) -> set[str]:
@@ -269,16 +267,16 @@ async def test_news_is_checked_against_exactly_the_decisions_that_it_can_break(a
     async def list_rechecked(event: Event) -> set[str]:
         for room_id in ("closed", "meeting"):
             [room] = await load_listed_rooms(adapters.journal, [f"room/{room_id}"])
-            asked = room.closings[-1].proposal
+            asked = room.closings[-1].question
             conflict = RoomConflict(build_decision_query(room.closings[-1], asked, "ana", start), (), room.title)
             await ConflictStore(adapters.postgres).put("ana", asked, conflict.keys)
         return await list_checked(event)
 
     def accept(label: str) -> ChoiceMade:
-        return ChoiceMade(decision=record_answer(Candidate(id=label, label=label), [dislike], start, possible=True))
+        return ChoiceMade(decision=record_answer(make_option(label), [dislike], start, possible=True))
 
     assert await list_rechecked(accept("heat")) == set()
-    assert "closed" in await list_rechecked(accept("Up"))
+    assert "closed" in await list_rechecked(accept("up"))
     assert await list_rechecked(Retracted(ids=())) == {"meeting"}
 
     later = adapters.clock.now() + timedelta(days=31)
@@ -289,7 +287,7 @@ async def test_news_is_checked_against_exactly_the_decisions_that_it_can_break(a
 
 async def test_a_twin_that_objects_to_a_decision_is_asked_once(ana: Ana) -> None:
     [room] = await load_listed_rooms(ana.adapters.journal, ["room/closed"])
-    ask_twin = AsyncMock(return_value=[Mock(issue="film", candidate="up", kind="violated", ids=["new"])])
+    ask_twin = AsyncMock(return_value=[Mock(option=make_option("up").id, kind="violated", ids=["new"])])
     assert await room.find_conflict("ana", ask_twin, ana.adapters.journal, ana.adapters.clock.now())
     ask_twin.assert_awaited_once()
 
@@ -305,7 +303,7 @@ class Checks:
 
     async def call(self, method: Any, *arguments: Any) -> Any:
         if method.__name__ == "find_conflicts":
-            self.asked[arguments[0].proposal.room] = current_cause().priority
+            self.asked[arguments[0].question.room] = current_cause().priority
             if self.fails:
                 raise VoteError("broken", retryable=False)
         return await self.ana.calls[0].twin("ana").call(method, *arguments)
@@ -344,7 +342,7 @@ async def test_a_failed_check_is_repeated_with_the_next_event(ana: Ana) -> None:
 async def test_forgetting_an_answer_has_decisions_checked_again(ana: Ana) -> None:
     checks = Checks(ana)
     await checks.state("opera", -1)
-    answer = record_answer(Candidate(id="up", label="up"), ["limit"], ana.adapters.clock.now(), possible=True)
+    answer = record_answer(make_option("up"), ["limit"], ana.adapters.clock.now(), possible=True)
     id = await checks.append(ChoiceMade(decision=answer))
     assert not checks.asked
     await checks.append(Forgotten(ids=(id,)))
@@ -354,7 +352,7 @@ async def test_forgetting_an_answer_has_decisions_checked_again(ana: Ana) -> Non
 async def test_older_decisions_are_checked_in_the_background(ana: Ana, monkeypatch: pytest.MonkeyPatch) -> None:
     checks = Checks(ana)
     enqueue = AsyncMock()
-    monkeypatch.setattr("serving.projection.recounts._ROOMS_AT_ONCE", 1)
+    monkeypatch.setattr("serving.projection.recounts._ROOMS_AT_ONCE", 0)
     monkeypatch.setattr("serving.workers.tasks.build_directory", lambda _: checks.twins)
     monkeypatch.setattr(ana.adapters.postgres, "enqueue", enqueue)
     await checks.state("opera", -1)

@@ -1,4 +1,4 @@
-"""A room resumes after `kill -9` in any phase, without losing or doubling a ballot."""
+"""A room resumes after `kill -9` in any phase, without losing or doubling a twin's verdicts."""
 
 import asyncio
 import multiprocessing
@@ -17,8 +17,8 @@ KILL_POINTS = [
     "opened",
     "position of ana",
     "asking:cara",
-    "ballot of ben",
-    "pool",
+    "verdicts of ben",
+    "verdicts of cara",
     "result",
 ]
 
@@ -26,7 +26,7 @@ KILL_POINTS = [
 async def run_until_killed(conninfo: str, room: str, step: str) -> int | None:
     """Run a room in a process that dies at `step`. Return its exit code, which is -9 if it was killed."""
     forks = multiprocessing.get_context("forkserver")
-    forks.set_forkserver_preload(["tests.integration.room_preload"])
+    forks.set_forkserver_preload(["tests.integration.room_process"])
     process = forks.Process(target=run, args=(conninfo, room, step))
     process.start()
     try:
@@ -57,13 +57,13 @@ async def test_killed_room_resumes_to_same_result(
     assert after[: len(before)] == before
     assert sorted(after) == sorted(describe_step(stored.event) for stored in await journal.read("room/undisturbed"))
     for person in participants:
-        assert person.asked.count("ballot") == 1 - before.count(f"ballot of {person.person}")
+        assert person.asked.count("judge") == 1 - before.count(f"verdicts of {person.person}")
 
 
 async def test_decided_room_is_released_and_remembered_once(
     fresh_database: str, postgres: Postgres, journal: PostgresJournal
 ) -> None:
-    assert await run_until_killed(fresh_database, "r-end", "pool") == -signal.SIGKILL
+    assert await run_until_killed(fresh_database, "r-end", "verdicts of cara") == -signal.SIGKILL
     result, _ = await run_here("r-end", journal, postgres)
     assert await run_here("r-end", journal, postgres) == (result, people())
     assert "room/r-end" not in await PostgresLeases(postgres).list_abandoned(within_s=0)

@@ -17,7 +17,7 @@ from parley.rooms.summary import Standing
 from serving.erasure.redaction import Pseudonym
 from serving.room_index import ListedRoom, load_listed_rooms
 from tests.contracts.journal_events import event_of
-from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list
 
 
 def describe(room: ListedRoom) -> list[object]:
@@ -38,7 +38,7 @@ async def test_a_change_after_closing_is_summarised_once(
 ) -> None:
     id = uuid4().hex[:8]
     people = ["ana", "ben", "zora"]
-    room = RoomHarness(make_config(people, {"issues": [issue("film", "up", "heat")]}, room=id))
+    room = RoomHarness(make_config(people, {"lists": [make_list("film", "up", "heat")]}, room=id))
     stream = f"room/{id}"
     leases = PostgresLeases(postgres)
     room.journal = journal

@@ -16,7 +16,7 @@ from parley.identity import new_transaction, project_group
 from parley.posts import build_message_events, build_withdrawal_events
 from parley.rooms.debate import Message
 from serving.jobs import build_answerer
-from tests.fakes.room_people import ScriptedTwin, issue, make_config
+from tests.fakes.room_people import ScriptedTwin, make_config, make_list
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 from tests.unit.actors.chat.support import ScriptedModel, read_items
 
@@ -54,7 +54,7 @@ async def ask(harness: TwinHarness, question: str, containing: str) -> list[dict
 
 async def test_chat_gets_who_decided_and_only_the_askers_own_vote(harness: TwinHarness) -> None:
     adapters = harness.adapters
-    config = make_config(("ilse", "omar"), {"issues": [issue("film", "up", "heat")]}, room="film")
+    config = make_config(("ilse", "omar"), {"lists": [make_list("film", "up", "heat")]}, room="film")
     config = config.replace(question=config.question.replace(project=PROJECT))
     twins = {uid: ScriptedTwin(uid, {"up": 5, "heat": 1}) for uid in ("ilse", "omar")}
     journal = RoomJournal("film", adapters.journal, adapters.leases, adapters.clock, "test")
@@ -64,7 +64,7 @@ async def test_chat_gets_who_decided_and_only_the_askers_own_vote(harness: TwinH
     [decision] = await ask(harness, "Who decided on the film?", "participants: Ilse, Omar)")
     assert "1 June 2026" in decision["decision"]
     [vote] = await ask(harness, "How did I vote?", "favoured")
-    assert f"not Ilse in person, favoured up on: {config.question.question}" in str(vote)
+    assert f"not Ilse in person, favoured up on: {config.question.text}" in str(vote)
     assert vote["date"] == "Mon 2026-06-01"
 
 

@@ -15,7 +15,7 @@ def list_contents(folder: Path) -> dict[Path, tuple[int, int]]:
 def state(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     (tmp_path / "postgres" / "data").mkdir(parents=True)
     (tmp_path / "postgres" / "data" / "PG_VERSION").write_text("18\n")
-    (tmp_path / "postgres" / "format").write_text("3\n")  # as 0.2.0 wrote it
+    (tmp_path / "postgres" / "format").write_text("3\n")
     monkeypatch.setenv("PARLEY_STATE", str(tmp_path))
     return tmp_path
 
@@ -27,16 +27,14 @@ def state(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 def test_an_old_state_folder_is_refused(command: str, state: Path, capsys: pytest.CaptureFixture[str]) -> None:
     before = list_contents(state)
     assert run_cli(command.split()) == 2
-    message = capsys.readouterr().err
-    assert "git checkout a1430d1d" in message
-    assert "/export" in message
+    assert "Start it once with 0.5.0" in capsys.readouterr().err
     assert list_contents(state) == before
 
 
 def test_a_state_folder_without_a_marker_is_refused(state: Path, capsys: pytest.CaptureFixture[str]) -> None:
     (state / "postgres" / "format").unlink()
     assert run_cli(["serve"]) == 2
-    assert "git checkout acfb02cf" in capsys.readouterr().err
+    assert "Start it once with 0.5.0" in capsys.readouterr().err
 
 
 def test_a_newer_state_folder_is_refused(state: Path, capsys: pytest.CaptureFixture[str]) -> None:

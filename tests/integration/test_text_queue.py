@@ -40,7 +40,7 @@ from serving.projection.projector import Projector
 from serving.workers.hosts import build_projector_dependencies
 from serving.workers.recounts import RECOUNT_TASK, RoomChecks
 from tests.fakes.extraction import ScriptedExtraction, answer_extraction, claim
-from tests.fakes.room_people import ScriptedTwin, issue, make_config
+from tests.fakes.room_people import ScriptedTwin, make_config, make_list
 from tests.fakes.twin_handle import make_handle
 from tests.integration.erasure import make_eraser
 from tests.integration.imports import build_file, events, receive
@@ -286,7 +286,9 @@ async def test_a_model_that_fails_on_everything_costs_few_calls_and_one_line(
 async def test_no_result_is_firm_against_an_allergy_that_was_just_posted(ana: Writer, is_down: bool) -> None:
     adapters = ana.harness.adapters
     twins = {ana.uid: ana.twin, "ben": ScriptedTwin("ben", {"peanuts": 5})}
-    config = make_config(tuple(twins), {"wait_for_people": True, "issues": [issue("snack", "peanuts", "apples")]})
+    config = make_config(
+        tuple(twins), {"wait_for_people": True, "topics": ["food"], "lists": [make_list("snack", "peanuts", "apples")]}
+    )
     config = config.replace(question=config.question.replace(room=ana.uid, project=ana.project))
 
     async def count() -> tuple[int, bool, bool]:
@@ -299,7 +301,7 @@ async def test_no_result_is_firm_against_an_allergy_that_was_just_posted(ana: Wr
         journal = RoomJournal(ana.uid, adapters.journal, adapters.leases, adapters.clock, "test")
         result = await Room(config, twins, journal).run()
         assert result.winner
-        return journal.history.current.number, ("snack", "peanuts") in result.winner.parts, result.provisional
+        return journal.history.current.number, result.winner.label == "peanuts", result.provisional
 
     await ana.append(WordsPosted(project=ana.project, text="I am allergic to peanuts."))
     if is_down:

@@ -7,7 +7,7 @@ from unittest.mock import AsyncMock, Mock
 import pytest
 import pytest_asyncio
 
-from actors.rating.ballot import cast_ballot
+from actors.judging.judge import Judge
 from actors.twin import Twin
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.text_queue import TextQueue, TextState
@@ -29,7 +29,7 @@ from serving.api.profile_view import list_twin_questions
 from serving.ingestion_composition import build_ingestion_stores
 from serving.workers.recounts import RoomChecks
 from tests.fakes.extraction import ScriptedExtraction
-from tests.fakes.room_people import ScriptedTwin, issue, make_config
+from tests.fakes.room_people import ScriptedTwin, make_config, make_list
 from tests.fakes.twin_handle import make_handle
 from tests.integration.imports import build_file, drain, message, receive, telegram
 from tests.integration.twin_fixtures import TwinHarness, open_harness
@@ -99,7 +99,9 @@ class Member:
         """Run the room, and return it as Ben sees it."""
         adapters = self.harness.adapters
         twins = {self.uid: self.twin, "ben": ScriptedTwin("ben", {self.options[1]: 5, self.options[2]: 3})}
-        config = make_config(tuple(twins), {"wait_for_people": self.waits_for_people, "issues": [issue(*self.options)]})
+        config = make_config(
+            tuple(twins), {"wait_for_people": self.waits_for_people, "lists": [make_list(*self.options)]}, keyless=True
+        )
         question = config.question.replace(room=self.uid, project=self.uid)
 
         await self.checks.follow_queues()
@@ -228,11 +230,11 @@ async def test_an_answer_that_missed_the_closing_still_counts(ana: Member, monke
     assert not (await ana.count()).result.provisional
 
 
-async def test_a_note_brings_no_question_and_no_ballot(ana: Member, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_a_note_brings_no_question_and_no_verdicts(ana: Member, monkeypatch: pytest.MonkeyPatch) -> None:
     ana.waits_for_people = True
     await ana.count()
-    rate = AsyncMock(wraps=cast_ballot)
-    monkeypatch.setattr("actors.twin.cast_ballot", rate)
+    judge = AsyncMock(wraps=ana.twin._judge.judge)
+    monkeypatch.setattr(Judge, "judge", judge)
 
     await ana.upload(build_file("note", ana.uid, "It rained."))
     await ana.checks.run_job({"person": ana.uid})
@@ -240,7 +242,7 @@ async def test_a_note_brings_no_question_and_no_ballot(ana: Member, monkeypatch:
 
     await ana.finish_reading()
     await ana.count()
-    assert rate.await_count == 0
+    assert judge.await_count == 0
 
 
 async def test_a_late_allergy_brings_a_notice_and_leaves_the_decision_to_people(ana: Member) -> None:
@@ -255,7 +257,7 @@ async def test_a_late_allergy_brings_a_notice_and_leaves_the_decision_to_people(
     assert room.result.provisional
 
 
-async def test_only_a_new_limit_costs_a_ballot_during_a_history(ana: Member, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_only_a_new_limit_costs_verdicts_during_a_history(ana: Member, monkeypatch: pytest.MonkeyPatch) -> None:
     ana.waits_for_people = True
     await ana.count()
     await ana.upload()
@@ -265,13 +267,13 @@ async def test_only_a_new_limit_costs_a_ballot_during_a_history(ana: Member, mon
     await ana.find(PEANUTS)
     assert (await ana.count()).result.ruled_out == ("peanuts",)
 
-    rate = AsyncMock(wraps=cast_ballot)
-    monkeypatch.setattr("actors.twin.cast_ballot", rate)
+    judge = AsyncMock(wraps=ana.twin._judge.judge)
+    monkeypatch.setattr(Judge, "judge", judge)
     await ana.find(PEANUTS)
     await ana.find(Preference(subject="apples", score=1))
     await ana.count()
-    assert rate.await_count == 0
+    assert judge.await_count == 0
 
     await ana.finish_reading()
     assert not (await ana.count()).progress.is_reading
-    assert rate.await_count == 1
+    assert judge.await_count == 1

@@ -20,7 +20,7 @@ from parley.system.concurrency import Backoff
 from serving.notifications.webhooks import WebhookSender
 from tests.fakes.events import AT
 from tests.fakes.http_server import Answer, HttpServer
-from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list
 from tests.fakes.web_site import redirect
 
 
@@ -45,7 +45,7 @@ class WebhookHarness:
         await self.registry.put_project(Project(id=self.project, title="P", members=members), "t")
 
     async def decide(self, project: str = "") -> None:
-        request = {"project": project or self.project, "issues": [issue("food", "halloumi", "ham")]}
+        request = {"project": project or self.project, "lists": [make_list("food", "halloumi", "ham")]}
         room = RoomHarness(make_config(["ana"], request, room=uuid4().hex))
         await room.room(ScriptedTwin("ana", {"halloumi": 5})).run()
         events = [NewEvent(stream=x.stream, key=x.key, occurred_at=AT, event=x.event) for x in await room.events()]

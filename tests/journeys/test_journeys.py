@@ -21,7 +21,7 @@ DATING = Scenario(
         NEED: entry("dislike", "a badge at launch"),
         GADGET: entry("skill", "face checks", wording="I made a gadget that compares faces."),
     },
-    issues=[{"type": "choice", "name": "fields"}],
+    lists=[{"name": "fields"}],
     open_questions=["Who has built something that compares faces?"],
     moves=[
         Move("Photos, unverified"),
@@ -58,7 +58,7 @@ def test_a_question_changes_the_decision_of_the_demo(
     steps = [NEED, "Who has built", "I made a gadget", "perhaps verified", "Could you reuse it?", "Give me a week"]
     steps += ["Verified photos", "Agrees.", "Tariq builds the check in a week.", "read back from Graphiti"]
     assert sorted(steps, key=printed.index) == steps
-    assert printed.count("Agreed in person") == printed.count("Rates the result") == 4
+    assert printed.count("Agreed in person") == printed.count("Rates “Verified photos") == 4
     assert "**in a week**" in (tmp_path / "decision.md").read_text()
 
 
@@ -66,7 +66,7 @@ def test_a_newcomer_teaches_her_twin_and_gets_a_decision(
     default_server: RunningServer, llm: ScriptedEndpoint, tab: Tab, tmp_path: Path
 ) -> None:
     moves = [Move("Sandwiches at our desks"), Move("Pizza at Luigi's", "We meet **at noon**.", when="Noor's twin")]
-    llm.play(Scenario(question="lunch", issues=[{"type": "choice", "name": "lunch"}], moves=moves))
+    llm.play(Scenario(question="lunch", lists=[{"name": "lunch"}], moves=moves))
     tab.page.goto(default_server.url)
     tab.type("What is your name?", "Noor")
     tab.press("Get started")

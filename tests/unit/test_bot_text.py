@@ -44,12 +44,9 @@ async def test_without_an_llm_a_group_is_promised_only_polls() -> None:
     assert "every question is a poll" in str(screen.show.call_args)
 
 
-async def test_a_poll_without_options_has_no_ballot_and_says_who_reads_suggestions() -> None:
-    member = Mock(call=AsyncMock(return_value=Mock(name_rows=dict)))
+async def test_a_poll_without_options_has_no_ballot() -> None:
+    member = Mock(call=AsyncMock(return_value=Mock(rows=[])))
     assert not (await room_cards.build_own_card(member, Mock(debate=None, status="open"))).blocks
-
-    question = Question(id="rent", person="ana", kind="opinion", text="What would you choose?")
-    assert "Everybody will read them" in str(inbox._build_question(member, question))
 
 
 def test_an_answers_button_begins_with_a_capital() -> None:
@@ -65,7 +62,7 @@ async def test_a_hidden_room_is_named_only_if_its_asker_has_joined(
 ) -> None:
     bot = AsyncMock()
     bot.get_group.return_value.joined = ["ana"]
-    config = Mock(names=["ana", "ben"], proposal=Mock(opened_by=asker, admits_guests=has_guests))
+    config = Mock(names=["ana", "ben"], question=Mock(opened_by=asker, admits_guests=has_guests))
     card = await room_cards._find_placeholder(bot, "club", Mock(id="darts", config=config))
     assert card is not None
     assert bool(card.blocks) == is_named

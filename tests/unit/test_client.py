@@ -3,7 +3,6 @@
 import inspect
 import json
 from collections.abc import AsyncIterator, Iterator
-from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
@@ -12,7 +11,7 @@ import pytest
 
 from parley.client import AsyncClient, Client, ClientError, Problem, Timeouts
 from parley.client.calls import Model
-from parley.client.models import IssueRequest, OptionRequest
+from parley.client.models import ListRequest, OptionRequest
 
 UPLOAD = {"upload_id": "u1", "person": "ana", "files": [], "added_next_year": 1}
 
@@ -50,16 +49,16 @@ def server(request: pytest.FixtureRequest) -> ScriptedServer:
 
 async def test_unset_arguments_are_omitted_and_errors_give_advice(server: ScriptedServer) -> None:
     server.answers = [httpx.Response(404, json={"code": "NOT_FOUND", "detail": "No bbq.", "what_to_do": "Make it."})]
-    day = IssueRequest(name="day", options=[OptionRequest(label="Monday", start=datetime(2026, 6, 1, tzinfo=UTC))])
+    day = ListRequest(name="day", options=[OptionRequest(text="Monday"), "Friday"])
     with pytest.raises(Problem) as raised:
-        await resolve(server.api.open_room(project="bbq", question="When?", participants=("ana",), issues=[day]))
+        await resolve(server.api.open_room(project="bbq", question="When?", participants=("ana",), lists=[day]))
     assert str(raised.value) == "POST /rooms failed with 404 NOT_FOUND: No bbq. Make it."
     assert server.sent[0].headers["authorization"] == "Bearer t"
     assert json.loads(server.sent[0].content) == {
         "project": "bbq",
         "question": "When?",
         "participants": ["ana"],
-        "issues": [{"name": "day", "options": [{"label": "Monday", "start": "2026-06-01T00:00:00Z"}]}],
+        "lists": [{"name": "day", "options": [{"text": "Monday"}, "Friday"]}],
     }
 
 

@@ -9,7 +9,7 @@ from tests.e2e.page.tab import Tab
 
 # Words with a meaning of their own in Parley. Question, option, vote, message and decision have their everyday one.
 _TERMS = re.compile(
-    r"\b(audience|ballot|brief|candidate|debat|entr|guest|issue|limit|mediator|operator|organiser|planner|poll|position"
+    r"\b(audience|ballot|brief|debat|entr|guest|limit|mediator|operator|organiser|planner|poll|position"
     r"|project|proposal|receipt|record|release|room|round|seat|source|twin|verdict|veto)(?:e|es|ing|y|ies|s|d)?\b"
 )
 

@@ -59,7 +59,7 @@ def test_a_whole_negotiation_on_a_phone(
     llm.play(
         Scenario(
             sentences=SENTENCES,
-            issues=[{"type": "choice", "name": "policy", "options": [], "pick": "one"}],
+            lists=[{"name": "policy"}],
             open_questions=["Who could clear a review queue?"],
             moves=[FIRST, SECOND, THIRD],
             answers={"MediatorText": lambda _: None if may_propose.wait(120) else ""},
@@ -194,13 +194,10 @@ def test_the_organiser_steers_a_debate_without_a_proposal(
     expect(tab.page.get_by_role("log")).to_contain_text("Anything Japanese.")
     tab.press("Propose now")
     tab.press("Hold a poll")
+    tab.press("Open the poll")
     expect(tab.page.get_by_role("radiogroup", name="Sushi")).to_be_visible()
-
-    llm.reset()
-    tab.unfold("More")
-    tab.press("Switch to a debate")
-    expect(tab.record.get_by_role("button", name="Agree")).to_be_visible()
-    expect(tab.page.get_by_role("radiogroup")).to_have_count(0)
+    wait_for(lambda: client.room(room)["status"] == "cancelled", "the debate has given way")
+    tab.check_layout("poll-instead")
 
 
 def test_a_plan_is_reviewed_and_put_to_the_people(server: RunningServer, client: ApiClient, tab: Tab) -> None:

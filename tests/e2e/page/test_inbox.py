@@ -7,7 +7,7 @@ from icalendar import Calendar
 from playwright.sync_api import expect
 
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import ApiClient, RunningServer, assert_problem
+from tests.e2e.server import ApiClient, RunningServer, assert_problem, list_options
 from tests.mail import MailServer, find_link, read_calendar
 
 ADDRESS = "isolde@example.org"
@@ -41,7 +41,7 @@ def test_from_an_address_to_the_invitation_and_unsubscribing(
     tab.expect_text("Answer submitted.")
     assert client.api.list_questions("isolde") == []
     page.goto(f"{server.url}/#/projects")
-    option = client.room(room)["issues"][0]["candidates"][1]["label"]
+    _, option = list_options(client.room(room))
     for uid in people:
         client.http.put(f"/rooms/{room}/votes/{uid}", json={"option": option}).raise_for_status()
     message = mail.wait_for(ADDRESS, "Decided")

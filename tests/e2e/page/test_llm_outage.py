@@ -21,8 +21,8 @@ def test_a_room_opens_and_takes_votes_during_an_outage(tmp_path: Path, tab: Tab)
         allergy = {"value": {"type": "allergy", "allergen": "peanut"}}
         client.http.post(f"/twin/{ana}/profile/entries", json={"entries": [allergy]}).raise_for_status()
 
-        issues = [{"name": "choice", "options": [{"label": "Soup"}, {"label": "Rice"}]}]
-        without_project = {"question": "Lunch?", "issues": issues, "participants": [ben]}
+        lists = [{"name": "choice", "options": ["Soup", "Rice"]}]
+        without_project = {"question": "Lunch?", "lists": lists, "participants": [ben]}
         assert "Soup" in client.http.post("/rooms/preview", json=without_project).raise_for_status().text
 
         tab.open_as(ben, f"{server.url}/#/ask/dinner")

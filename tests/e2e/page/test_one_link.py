@@ -203,7 +203,7 @@ def test_taps_and_terms_up_to_the_first_proposal(
     shared: RunningServer, llm: ScriptedEndpoint, open_phone: Phones, tmp_path: Path
 ) -> None:
     """With `-s`, this prints each person's taps and terms."""
-    llm.play(Scenario(issues=[{"type": "choice", "name": "party"}], moves=[Move("Pizza, then bowling")]))
+    llm.play(Scenario(lists=[{"name": "party"}], moves=[Move("Pizza, then bowling")]))
     notes = tmp_path / "notes.md"
     notes.write_text("I love pizza. I am allergic to peanuts.")
     founder = Newcomer("Founder", open_phone(f"{shared.url}/#token={issue_local_token(shared.state, 'freya')}"))

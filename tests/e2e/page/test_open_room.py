@@ -12,7 +12,8 @@ def test_updates_keep_a_half_filled_ballot_except_for_an_edited_option(
     server: RunningServer, client: ApiClient, tab: Tab
 ) -> None:
     people = rhea, saul = client.create_group("page-live", {"rhea-live": {}, "saul-live": {}})
-    terms = {"mode": "poll", "wait_for_people": True, "rules": {"other_options_welcome": True}}
+    lists = [{"name": "choice", "options": ["Bowling", "Karaoke"], "takes_ideas": True}]
+    terms = {"mode": "poll", "wait_for_people": True, "lists": lists}
     room = client.open_room("page-live", "Bowling or karaoke?", people, **terms)["room_id"]
     page = tab.page
     tab.open_as(rhea, f"{server.url}/#/rooms/{room}")
@@ -22,7 +23,7 @@ def test_updates_keep_a_half_filled_ballot_except_for_an_edited_option(
     client.api.cast_vote(room, saul, option="Bowling")
     tab.expect_text("Bowling leads")
     options = make_options("Darts", "Bowling", "Skydiving")
-    client.http.patch(f"/rooms/{room}", json={"issues": [{"name": "choice", "options": options}]}).raise_for_status()
+    client.http.patch(f"/rooms/{room}", json={"lists": [lists[0] | {"options": options}]}).raise_for_status()
     expect(page.get_by_role("radiogroup", name="Skydiving")).to_be_visible()
     expect(page.get_by_role("radio", checked=True)).to_have_count(1)
     page.keyboard.type(" golf")
@@ -33,12 +34,11 @@ def test_updates_keep_a_half_filled_ballot_except_for_an_edited_option(
 
     tab.unfold("More")
     tab.press("Change the options")
-    expect(tab.item("Bowling").get_by_role("textbox")).not_to_be_editable()
-    tab.press("Remove", tab.item("Bowling"))
-    tab.press("Add an option")
-    page.keyboard.type("Bowling")
+    tab.item("Bowling").get_by_role("textbox").fill("Lawn bowling")
+    tab.check_layout("correction")
     tab.press("Save")
-    expect(page.get_by_role("row", name="Bowling")).not_to_contain_text("2 yes")
+    expect(page.get_by_role("row", name="Lawn bowling")).not_to_contain_text("yes")
+    expect(page.get_by_role("row", name="Mini golf")).to_contain_text("1 yes")
 
 
 def test_a_late_friend_answers_all_open_questions_of_a_link_and_is_known_for_the_next(
@@ -52,6 +52,7 @@ def test_a_late_friend_answers_all_open_questions_of_a_link_and_is_known_for_the
     tab.page.goto(link)
     tab.follow("Pizza or sushi?")
     tab.mark("Pizza", "Yes")
+    tab.mark("Sushi", "No")
     tab.type("What is your name?", "Latecomer")
     tab.press("Send my answer")
     expect(tab.page.get_by_role("link", name="Pizza or sushi?")).to_contain_text("Answered")
@@ -83,6 +84,27 @@ def test_a_public_vote_does_not_publish_the_twins_veto(
     expect(tab.page.get_by_role("row", name="Apples")).to_contain_text("1 yes")
     expect(tab.page.get_by_role("row", name="Prawns")).not_to_contain_text("1 no")
     expect(tab.page.get_by_role("row", name="Prawns")).to_contain_text("Ruled out")
+    expect(tab.page.get_by_text("Sent", exact=True)).to_be_visible()
+
+
+def test_own_marks_and_the_twins_are_one_answer_that_waits_for_approval(client: ApiClient, tab: Tab) -> None:
+    host, _ = people = client.create_group("page-mixed", {"host-mixed": {}, "mate-mixed": {}})
+    terms = {"mode": "poll", "expected": 2, "admits_guests": True}
+    room = client.decide("page-mixed", "Dinner: pizza or sushi?", people, **terms)["room_id"]
+    guest = client.create_person("guest-mixed")
+    client.ask(guest, "I love pizza. I hate sushi.")
+
+    tab.open_as(guest, client.api.create_link("page-mixed", room=room).url)
+    expect(tab.page.get_by_text("From your twin")).to_have_count(2)
+    tab.mark("sushi", "If need be")
+    tab.press("Send my answer")
+    tab.expect_text("Waiting for the organiser")
+    [request] = (question for question in client.api.list_questions(host) if question.kind == "seat")
+    client.api.answer_question(host, question=request.id, answer=request.answers[0])
+
+    expect(tab.page.get_by_text("Sent", exact=True)).to_be_visible()
+    expect(tab.page.get_by_role("row", name="Sushi")).to_contain_text("1 if need be")
+    expect(tab.page.get_by_role("row", name="Pizza")).not_to_contain_text("yes")
 
 
 def test_the_organiser_accepts_the_best_attended_time_and_reopens(
@@ -91,7 +113,7 @@ def test_the_organiser_accepts_the_best_attended_time_and_reopens(
     people = tara, umar, vic = client.create_group("page-best", {"tara-best": {}, "umar-best": {}, "vic-best": {}})
     room = client.open_room("page-best", "Drinks on 22 June or 23 June?", people, wait_for_people=True)["room_id"]
     for uid, answers in ((umar, ("yes", "no")), (vic, ("no", "yes"))):
-        client.api.cast_vote(room, uid, answers={"day": {"2026-06-22": answers[0], "2026-06-23": answers[1]}})
+        client.api.cast_vote(room, uid, answers=dict(zip(("22 June", "23 June"), answers, strict=True)))
     tab.open_as(tara, f"{server.url}/#/rooms/{room}")
     tab.expect_text("I cannot")
     tab.mark("22 June", "Yes")

@@ -64,8 +64,8 @@ def test_privacy_from_onboarding_to_a_deleted_room(
     expect(page.get_by_text("I love pizza.")).to_have_count(4)  # Rosalind's and Tess's, in the brief and answers
     tab.check_layout("brief")
 
-    issues = [{"name": "dinner", "options": make_options("Pizza with peanuts", "Shrimp salad", "Soup")}]
-    room = keyless_client.decide(project, "What shall we eat?", ["rosalind", *others], issues=issues)["room_id"]
+    lists = [{"name": "dinner", "options": make_options("Pizza with peanuts", "Shrimp salad", "Soup")}]
+    room = keyless_client.decide(project, "What shall we eat?", ["rosalind", *others], lists=lists)["room_id"]
     page.goto(f"{keyless_server.url}/#/rooms/{room}")
     tab.unfold("Please check in private")
     tab.expect_text("A decision may not work for you")

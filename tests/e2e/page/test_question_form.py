@@ -6,6 +6,7 @@ from playwright.sync_api import Route, expect
 
 from tests.e2e.page.tab import PHONE, Tab
 from tests.e2e.server import ApiClient, RunningServer
+from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
 
 MAX_PREVIEW_HEIGHT = 900  # pixels
 
@@ -68,10 +69,11 @@ def test_a_dropped_day_is_shown_and_picked_across_a_clock_change(
     expect(page.get_by_role("heading", level=1)).to_have_text("Autumn barbecue")
     expect(page.get_by_text(room["question"])).to_have_count(1)
     assert [listed.title for listed in keyless_client.api.list_rooms(project=project)] == ["Autumn barbecue"]
-    menu, days = (issue["candidates"] for issue in room["understanding"]["issues"])
+    menu, days = (listed["options"] for listed in room["understanding"]["lists"])
     assert room["understanding"]["topics"] == ["food", "place"]
-    assert [dish["label"] for dish in menu] == ["Corn", "Ribs"]
-    assert [(day["start"], day["end"]) for day in days] == [
+    assert [dish["text"] for dish in menu] == ["Corn", "Ribs"]
+    meetings = [meeting for day in days for meeting in day["facts"]["meetings"]]
+    assert [(meeting["start"], meeting["end"]) for meeting in meetings] == [
         ("2026-10-31T22:00:00-04:00", "2026-11-01T03:00:00-05:00"),
         ("2026-11-01T00:00:00-04:00", "2026-11-02T00:00:00-05:00"),
         ("2026-11-01T12:30:00-05:00", "2026-11-01T14:30:00-05:00"),
@@ -82,61 +84,71 @@ def test_a_dropped_day_is_shown_and_picked_across_a_clock_change(
     tab.check_layout("secret-ballot")
 
 
-def test_a_draft_keeps_typed_details_but_no_assurance_for_a_renamed_option(
-    server: RunningServer, client: ApiClient, tab: Tab
+def test_a_renamed_option_of_a_draft_keeps_its_details_only_if_they_are_still_true(
+    keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab
 ) -> None:
-    people = client.create_group("page-draft", {"pam-draft": {}, "quin-draft": {}})
-    options = [
-        {"label": "Soup", "attributes": {"free_from": ["peanut"]}},
-        {"label": "Salad", "attributes": {"free_from": ["peanut"]}},
-        {"label": "Piza", "attributes": {"contains": ["milk"]}},
-        {"label": "Stew"},
-    ]
-    issues = [{"name": "dish", "options": options}]
-    room = client.open_room(
-        "page-draft", "Lunch on Friday at 1pm?", people, issues=issues, confirm=True, expected=2, mode="poll"
-    )["room_id"]
-    tab.open_as(people[0], f"{server.url}/#/rooms/{room}")
+    people = keyless_client.create_group("page-draft", {"pam-draft": {}, "quin-draft": {}})
+    lists = [{"name": "dish", "options": ["Soup\nno peanuts", "Salad\nno peanuts", "Piza\nwith cheese", "Stew"]}]
+    terms = {"lists": lists, "confirm": True, "expected": 2}
+    room = keyless_client.open_room("page-draft", "Lunch on Friday at 1pm?", people, **terms)["room_id"]
+    tab.open_as(people[0], f"{keyless_server.url}/#/rooms/{room}")
     tab.item("Salad").get_by_role("textbox").fill("Satay")
     tab.item("Piza").get_by_role("textbox").fill("Pizza")
+    tab.item("Piza").get_by_label("Still true").check()
     tab.press("Remove", tab.item("Stew"))
     tab.page.get_by_label("Day", exact=True).fill("2026-06-06")
     tab.check_layout("draft")
     tab.press("Open the room")
-    expect(tab.page.get_by_role("radiogroup")).to_contain_text(["6 Jun, 13:00"] * 3)
-    found = {candidate["label"]: candidate["attributes"] for candidate in client.room(room)["issues"][0]["candidates"]}
-    assert {label: (attributes["free_from"], attributes["contains"]) for label, attributes in found.items()} == {
-        "Soup": (["peanut"], []),
-        "Satay": ([], []),
-        "Pizza": ([], ["milk"]),
-    }
+    expect(tab.page.get_by_role("radiogroup")).to_have_count(3)
+    expect(tab.page.get_by_text("6 Jun, 13:00")).to_have_count(1)
+    [dishes] = keyless_client.room(room)["understanding"]["lists"]
+    assert [option["text"] for option in dishes["options"]] == ["Soup\nno peanuts", "Satay", "Pizza\nwith cheese"]
+    tab.check_layout("occasion")
 
 
-def test_the_assumption_is_reversed_in_the_preview_and_after_the_result(
+def test_the_editor_asks_for_several_and_for_yes_or_no(
     keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab
 ) -> None:
-    notes = {"notes.md": "I love pizza. I dislike sushi."}
-    people = keyless_client.create_group("page-drop", {"rita-drop": notes, "sam-drop": notes})
-    tab.open_as(people[0], f"{keyless_server.url}/#/projects/page-drop")
-    tab.type("What shall we decide?", "Which should we drop from the menu: pizza or sushi?")
+    people = keyless_client.create_group("page-shapes", {"rita-shapes": {}, "sam-shapes": {}})
+    tab.open_as(people[0], f"{keyless_server.url}/#/projects/page-shapes")
+    tab.type("What shall we decide?", "Games: chess, darts or cards?")
     tab.press("Continue")
-    tab.expect_text("Assumed: the best-liked option wins.")
     tab.press("Edit")
-    tab.page.get_by_label("Drop the least-liked option instead").check()
-    tab.check_layout("drop-preview")
+    tab.page.get_by_label("The answer is").select_option(label="Several")
+    for motion in ("Invite the neighbours", "Play for money"):
+        tab.press("Also decide something else")
+        tab.type("To decide", motion)
+        tab.page.get_by_label("The answer is").last.select_option(label="Yes or no")
+    tab.check_layout("shapes")
     tab.press("Ask the group")
-    tab.press("Looks right")
+
+    for option, answer in (("chess", "Yes"), ("darts", "No"), ("cards", "If need be"), ("the neighbours", "Yes")):
+        tab.mark(option, answer)
+    expect(tab.page.get_by_role("radiogroup")).to_have_count(5)
+    tab.mark("Play for money", "No")
+    tab.check_layout("shapes-ballot")
+    tab.press("Send my answer")
+    expect(tab.page.get_by_role("row", name="the neighbours")).to_contain_text("1 yes")
     keyless_client.api.accept_ballot(tab.last_segment, people[1], delegate=True)
-    expect(tab.decision).to_contain_text('dropping "sushi"')
-    tab.check_layout("drop-result")
-    tab.unfold("More")
-    tab.unfold("Your answer")
-    expect(tab.page.get_by_role("radiogroup", name="sushi").get_by_label("Yes")).to_be_checked()
-    tab.unfold("Why?")
-    tab.press("Reverse the assumption and reopen")
-    tab.expect_text("Pizza leads.")
-    tab.expect_text("Assumed: the best-liked option wins.")
-    tab.check_layout("drop-reversed")
+    for chosen in ("chess", "cards", "the neighbours"):
+        expect(tab.page.get_by_role("row", name=chosen)).to_contain_text("Chosen")
+    expect(tab.decision).to_contain_text("Invite the neighbours (yes) · Play for money (no)")
+    tab.check_layout("shapes-result")
+
+
+def test_a_debate_needs_no_list(server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab) -> None:
+    llm.play(Scenario(answers={"QuestionOutput": {"lists": []}}, moves=[Move("We write to the landlord")]))
+    people = client.create_group("page-no-list", {"tam-list": {}, "uwe-list": {}})
+    tab.open_as(people[0], f"{server.url}/#/ask/page-no-list")
+    tab.type("What shall we decide?", "What do we do about the noise?")
+    tab.press("Continue")
+    tab.expect_text("Is this what you meant?")
+    tab.check_layout("no-list-preview")
+    tab.press("Edit")
+    expect(tab.page.get_by_label("To decide")).to_have_count(0)
+    tab.check_layout("no-list-editor")
+    tab.press("Ask the group")
+    expect(tab.record).to_contain_text("We write to the landlord")
 
 
 def test_tasks_get_a_period_and_rules_and_then_a_timeline(
@@ -157,6 +169,8 @@ def test_tasks_get_a_period_and_rules_and_then_a_timeline(
     expect(tab.record.get_by_role("list", name="For you")).to_contain_text("Jul 2026")
 
     rows = tab.page.get_by_role("list", name="Timeline").get_by_role("listitem")
-    expect(rows).to_contain_text(["6 Jul to 13 Jul", "14 Jul to 22 Jul · 14 h · after sand the boat"])
-    assert keyless_client.room(tab.last_segment)["understanding"]["issues"][1]["not_same_person"] == ["sand the boat"]
+    expect(rows).to_contain_text(["6 Jul to 17 Jul", "18 Jul to 31 Jul · 14 h · after sand the boat"])
+    expect(tab.page.get_by_role("radiogroup", name="paint it").locator("small").first).to_have_text("14 h")
+    [tasks] = keyless_client.room(tab.last_segment)["understanding"]["lists"]
+    assert tasks["options"][1]["facts"]["tasks"][0]["not_same_person"] == ["sand the boat"]
     tab.check_layout("task-timeline")

@@ -52,17 +52,20 @@ def test_times_are_on_the_viewers_clock_and_follow_their_hours(
         keyless_client.create_person("ida-page-zones", timezone="Europe/Berlin"),
         keyless_client.create_person("lou-page-zones", timezone="America/Los_Angeles"),
     ]
-    mondays = {"rrule": "FREQ=WEEKLY;BYDAY=MO", "first_day": "2027-03-01", "timezone": "Europe/Berlin"}
     options = []
     for start, end in (("11:00", "12:00"), ("17:00", "18:00")):
-        recurrence = mondays | {"start_time": start, "end_time": end}
-        options.append({"label": f"Mondays {start}-{end}", "attributes": {"recurrence": recurrence}})
+        first = {"start": f"2027-03-01T{start}+01:00", "end": f"2027-03-01T{end}+01:00"}
+        meeting = first | {"label": "Call", "repeats": "FREQ=WEEKLY;BYDAY=MO"}
+        options.append({"text": f"Mondays {start}-{end}", "facts": {"meetings": [meeting]}})
     project = keyless_client.create_project("page-zones", *people)
-    issues = [{"name": "day", "kind": "day", "options": options}]
-    room = keyless_client.decide(project, "When is the call?", people, issues=issues)["room_id"]
+    lists = [{"name": "day", "kind": "times", "options": options}]
+    room = keyless_client.decide(project, "When is the call?", people, lists=lists)["room_id"]
     tab.page.goto(f"{keyless_server.url}/#/rooms/{room}")
     tab.press("Lou")
     expect(tab.record).to_contain_text("first on Monday 1 March 2027 08:00")
+    tab.unfold("More")
+    tab.unfold("Your answer")
+    expect(tab.page.get_by_role("radiogroup", name="17:00")).to_contain_text("every Monday 17:00-18:00 (Europe/Berlin)")
     tab.check_layout("local-time")
     keyless_client.ask(people[1], "I love chess.")
     tab.page.goto(f"{keyless_server.url}/#/profile")

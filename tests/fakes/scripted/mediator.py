@@ -1,14 +1,16 @@
-"""The scripted mediator. Without a move of the scenario, it proposes the best-rated options that are possible."""
+"""The scripted mediator. Without a move of the scenario, it proposes the options of which most speak well."""
 
 import re
+from datetime import datetime
 
 from tests.fakes.scripted.scenario import Call, Json, Move, Scenario
 
 MIDDLE_WAY = "The middle way"
 """Its headline if no listed option is left."""
 
-_RATING = re.compile(r"rated about ([\d.]+)")
-_HOURS = r" \([^()]*?(\d{4}-\d\d-\d\d) (\d\d:\d\d) to (\d\d:\d\d)\)"
+_WEIGHTS = {r"allerg|never|cannot": -10, r"\bnot\b|n't|hate|dislike|avoid": -1, r"love": 2, r"": 1}
+"""What a sentence that names an option counts for it, by the first pattern that it has."""
+_HOURS = re.compile(r"(\d+ \w+ \d{4}) (\d\d:\d\d)-(\d\d:\d\d)")
 
 
 def ask_openly(_: Call, scenario: Scenario) -> Json:
@@ -37,31 +39,37 @@ def make_move(call: Call, scenario: Scenario) -> Json:
 
 
 def _propose_best(data: Json) -> Json:
-    """Take the best option of each issue, except for what has just failed."""
+    """Take the option of each list of which the debate and the notes speak best, except for what has just failed."""
     failed = data.get("setback", {}).get("lines", [""])[0]
-    advice = data.get("advice", {})
+    texts = [message["text"] for message in data.get("debate", ()) if message["from"] != "the mediator"]
+    texts += [
+        text for kind in ("told_openly", "in_confidence") for note in data.get(kind, {}).values() for text in note
+    ]
+    sentences = [sentence for text in texts for sentence in text.lower().split(". ")]
+
     picks = []
     meetings = []
-    for issue, listed in data.get("options", {}).items():
-        ratings = {}
-        for name, fares in advice.get("options", {}).items():
-            label = name.removeprefix(f"{issue}: ")
-            if label in listed and label not in failed and "not possible" not in fares:
-                rating = _RATING.search(fares)
-                ratings[label] = float(rating[1]) if rating else 2.5
-        if not ratings:
+    for listed in data.get("options", {}).values():
+        options = {option.split("; ")[0]: option for option in listed}
+        labels = [label for label in options if label not in failed]
+        if not labels:
             continue
 
-        picks.append(best := max(ratings, key=ratings.__getitem__))
-        if hours := re.search(re.escape(best) + _HOURS, listed):
-            meetings.append({"label": best, "start": f"{hours[1]}T{hours[2]}", "end": f"{hours[1]}T{hours[3]}"})
+        picks.append(best := max(labels, key=lambda label: _count_support(label, sentences)))
+        if hours := _HOURS.search(options[best]):
+            day = datetime.strptime(f"{hours[1]} +0000", "%d %B %Y %z").date()
+            meetings.append({"label": best, "start": f"{day}T{hours[2]}", "end": f"{day}T{hours[3]}"})
 
     headline = " · ".join(picks) or MIDDLE_WAY
-    decision = "\n".join([f"We go with this: {headline}.", *advice.get("split", ())])
     return {
         "headline": headline,
-        "decision": decision,
+        "decision": f"We go with this: {headline}.",
         "explanation": "It suits the group best.",
         "picks": picks,
         "facts": {"meetings": meetings},
     }
+
+
+def _count_support(label: str, sentences: list[str]) -> int:
+    named = [sentence for sentence in sentences if label.lower() in sentence]
+    return sum(next(weight for words, weight in _WEIGHTS.items() if re.search(words, sentence)) for sentence in named)

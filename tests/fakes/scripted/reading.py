@@ -7,12 +7,10 @@ from zoneinfo import ZoneInfo
 from negotiation.shared.parsing.interface import ParseRequest
 from offline.questions.parser import parse_question as parse_offline
 from offline.text.labels import categorise_terms, read_label
-from parley.issues import Issue
-from parley.issues.assignment import AssignmentIssue
-from parley.issues.choice import SubsetIssue
-from parley.issues.request import IssueKind, IssueRequest
-from parley.issues.yes_no import YesNoIssue
-from parley.options import Candidate
+from parley.options import Option, OptionList
+from parley.rooms.requests import ListRequest
+from parley.schedule import WEEKDAY_CODES
+from parley.text.words import fold_text, split_words
 from tests.fakes.scripted.scenario import Call, Json, Scenario, entry
 
 _PHRASES: dict[str, Json] = {
@@ -33,7 +31,6 @@ _PHRASES: dict[str, Json] = {
 _SENTENCE = re.compile(rf"\bI ({'|'.join(_PHRASES)}) (\w[\w ]*)")
 _DIET = re.compile(r"\bI am (?:a )?(vegetarian|vegan)")
 _AREAS = {"activity": "leisure", "food": "food"}
-_KINDS: dict[str, IssueKind] = {"task": "assignment", "yes_no": "yes_no", "open_time": "day"}
 
 
 def extract(call: Call, scenario: Scenario) -> Json:
@@ -57,58 +54,63 @@ def extract(call: Call, scenario: Scenario) -> Json:
 
 
 def parse_question(call: Call, scenario: Scenario) -> Json:
-    """Give the scenario's issues, or else those that the offline parser finds."""
-    if scenario.issues:
-        return {"issues": scenario.issues}
+    """Give the scenario's lists, or else what the offline parser finds."""
+    if scenario.lists:
+        return {"lists": scenario.lists}
 
     data = call.data
     zone = ZoneInfo(data["timezone"])
     given = [
-        IssueRequest(name=issue["name"], kind=_KINDS.get(issue["type"]), options=issue["options"])
-        for issue in data.get("issues", ())
+        ListRequest(**listed | {"options": ["\n".join(option.values()) for option in listed["options"]]})
+        for listed in data.get("lists", ())
     ]
     request = ParseRequest(
-        question=data["question"],
-        issues=tuple(given),
-        participants=data["participants"],
+        question=data.get("question", ""),
+        lists=tuple(given),
+        participants={f"p{number}": name for number, name in enumerate(data.get("members", ()))},
         asked_at=datetime.fromisoformat(data["today"].split()[1]).replace(tzinfo=zone),
         timezone=zone.key,
     )
     parsed = parse_offline(request)
-    issues = [_write_issue(issue, zone) for issue in parsed.issues]
-
-    for written, asked in zip(issues, data.get("issues", ()), strict=False):
-        if asked["type"] == "open_time":
-            written.clear()
-            written |= {"type": "open_time", "name": asked["name"]}
-        elif asked["type"] == "choice":
-            read = zip(written["options"], asked["options"], strict=False)
-            written["options"] = [option | {"label": listed["label"], "facts": []} for option, listed in read]
     return {
-        "issues": issues,
-        "title": parsed.title,
-        "topics": parsed.topics,
-        "rules": parsed.rules.model_dump(exclude_defaults=True),
+        "lists": [_write_list(listed, request) for listed in parsed.lists if listed.options or listed.kind != "tasks"],
+        **parsed.model_dump(mode="json", include={"title", "period", "topics", "rules"}),
     }
 
 
-def _write_issue(issue: Issue, zone: ZoneInfo) -> Json:
-    if isinstance(issue, AssignmentIssue):
-        return {"type": "task", "task": _write_option(issue.subject, zone), "hours": issue.hours}
-    if isinstance(issue, YesNoIssue):
-        return {"type": "yes_no", "plan": _write_option(issue.subject, zone)}
-    options = [_write_option(candidate, zone) for candidate in issue.candidates]
-    pick = "some" if isinstance(issue, SubsetIssue) else "one"
-    return {"type": "choice", "name": issue.name, "options": options, "pick": pick}
+def _write_list(listed: OptionList, request: ParseRequest) -> Json:
+    """Write a list as the model does. It leaves the slots of an open time to code, and gives only their length."""
+    written = listed.model_dump(include={"name", "kind", "picks", "takes_ideas"})
+    texts = " ".join([request.question, *(option.text for given in request.lists for option in given.list_options())])
+    is_listed = all(word in fold_text(texts) for option in listed.options for word in split_words(option.label))
+    if is_listed or listed.kind != "times":
+        return written | {"options": [_write_option(option, request) for option in listed.options]}
+
+    meetings = [option.facts.meetings[0] for option in listed.options]
+    length = meetings[0].end - meetings[0].start
+    open_time: Json = {"weekdays": sorted({WEEKDAY_CODES[meeting.start.weekday()] for meeting in meetings})}
+    if length.days:
+        return written | {"open_time": open_time | {"days": length.days}}
+    earliest = min(f"{meeting.start:%H:%M}" for meeting in meetings)
+    latest = max(f"{meeting.end:%H:%M}" for meeting in meetings)
+    return written | {
+        "open_time": open_time | {"earliest": earliest, "latest": latest, "minutes": length.seconds // 60}
+    }
 
 
-def _write_option(candidate: Candidate, zone: ZoneInfo) -> Json:
-    attributes = candidate.attributes
-    prices = [price.model_dump(mode="json", include={"amount", "currency", "per"}) for price in attributes.prices]
-    option = {"label": candidate.label, "facts": candidate.facts, "categories": attributes.categories, "prices": prices}
-    if candidate.start and candidate.end:
-        start = candidate.start.astimezone(zone)
-        end = candidate.end.astimezone(zone)
-        hours = {} if start.time() == end.time() else {"start_time": f"{start:%H:%M}", "end_time": f"{end:%H:%M}"}
-        return option | {"time": {"first_day": f"{start:%Y-%m-%d}", **hours}}
-    return option
+def _write_option(option: Option, request: ParseRequest) -> Json:
+    facts = option.facts.model_dump(mode="json")
+    for fact in (*facts["meetings"], *facts["costs"]):
+        fact["members"] = [request.participants[person] for person in fact.pop("people")]
+    for cost in facts["costs"]:
+        price = cost.pop("price")
+        cost |= {"amount": float(price["amount"]), "currency": price["currency"], "per": price["per"] or "person"}
+
+    remarks = [remark for remark in option.details.split(", ") if remark and remark in request.question]
+    written = {"label": option.label, "remarks": remarks, "facts": facts}
+    for task in facts["tasks"]:
+        task["owner"] = request.participants.get(task["owner"])
+        days = task.pop("days") or {}
+        task |= {"first_day": days.get("start"), "last_day": days.get("end")}
+        written |= {"after": task.pop("after"), "not_same_person": task.pop("not_same_person")}
+    return written

@@ -65,7 +65,7 @@ class Scenario:
     Attributes:
         question: Words of the question or plan that it is for. Prompts about another do not get it.
         sentences: What is extracted from each: an `entry`, or a list of any number.
-        issues: The parsed question, as in `QuestionOutput`.
+        lists: The lists of the question, as in `QuestionOutput`.
         open_questions: What the mediator asks all twins in public.
         strikes: Twins strike each line that has any of these words.
         plan_facts: What is read from a planner's text, as in `WrittenFacts`.
@@ -75,7 +75,7 @@ class Scenario:
 
     question: str = ""
     sentences: Mapping[str, Json | list[Json]] = field(default_factory=dict)
-    issues: Sequence[Json] = ()
+    lists: Sequence[Json] = ()
     open_questions: Sequence[str] = ()
     moves: Sequence[Move] = ()
     strikes: Sequence[str] = ()

@@ -52,47 +52,64 @@ def _find_broken(data: Json, text: str) -> list[int]:
     return _find_bearing({number: line for number, line in limits.items() if not _FOR_CODE.search(line)}, text)
 
 
-def _add_world_knowledge(option: Json) -> str:
+def _add_world_knowledge(text: str) -> str:
     """Return what is in a dish, and the diets that it breaks. The tables stand in for an LLM's knowledge."""
-    contents = read_label(", ".join([option.get("text", ""), *option.get("contains", ())])).contents.certain
+    contents = read_label(text).contents.certain
     diets = [name for name, diet in load_tables().diets.items() if diet.excludes & contents]
     foods = [term for term in contents if load_tables().sections[term] in INGREDIENT_SECTIONS]
     return " ".join([*foods, *diets]).replace("_free", "")
 
 
-def rate_options(call: Call, _: Scenario) -> Json:
-    data = call.data
-    judgements = []
-    for number, option in data["options"].items():
-        text = " ".join(option.get(name, "") for name in ("text", "task", "details"))
-        supporting, opposing = _weigh(data, text)
-        broken = _find_broken(data, f"{text} {_add_world_knowledge(option)}")
-        judgement = {"options": [int(number)], "basis": "unknown", "rating": 2.5, "breaks": broken}
-        judgement["keeps"] = [limit for limit in option.get("check", ()) if limit not in broken]
-        if supporting or opposing:
-            rating = 0.5 if opposing else 4.5
-            judgement |= {"basis": "stated", "rating": rating, "supporting": supporting, "opposing": opposing}
-        judgements.append(judgement)
-    return {"judgements": judgements}
+def _find_choices(data: Json, label: str) -> list[int]:
+    """Return the numbers of the earlier choices in which the person took this very option."""
+    return [
+        int(number)
+        for number, fields in data.get("evidence", {}).items()
+        if label in fields.get("chose", ()) or fields.get("rated", {}).get(label) == 5
+    ]
 
 
-def check_proposal(call: Call, scenario: Scenario) -> Json:
-    """Rate the headline, which is fine unless a wish is against it. A limit is broken by any line that names it."""
-    data = call.data
-    proposal = data.get("proposal", {})
-    supporting, against = _weigh(data, proposal.get("1", ""))
+def _judge_option(data: Json, option: Json) -> Json:
+    """Rate a listed option by its words, and a proposal by its headline, which is fine unless a wish is against it.
+
+    A limit is broken by any line that names it.
+    """
+    lines = option["lines"]
+    is_listed = "list" in option
+    if is_listed:
+        lines = lines | {"1": option["list"]} if lines["1"] == "Yes" else lines
+        lines = {number: f"{line} {_add_world_knowledge(line)}" for number, line in lines.items()}
+
     broken: dict[int, list[int]] = {}
-    for number, line in proposal.items():
+    for number, line in lines.items():
         for limit in _find_broken(data, line):
             broken.setdefault(limit, []).append(int(number))
 
-    lines = proposal | data.get("questions_to_others", {})
+    headline = option["list"] if is_listed and option["lines"]["1"] == "Yes" else option["lines"]["1"]
+    supporting, against = _weigh(data, headline)
+    if is_listed:
+        rating = 0.5 if against else 4.5 if supporting else None
+        if chosen := _find_choices(data, headline):
+            rating, supporting = 5, chosen + supporting
+    else:
+        rating = 1 if against or broken else 5 if supporting else 4
     return {
-        "rating": 1 if against or broken else 5 if supporting else 4,
+        "rating": rating,
+        "supporting": supporting,
         "against": against,
         "breaks": [{"evidence": limit, "lines": numbers} for limit, numbers in broken.items()],
-        "struck": [int(number) for number, line in lines.items() if any(words in line for words in scenario.strikes)],
+        "keeps": [limit for limit in option.get("check", ()) if limit not in broken],
     }
+
+
+def judge(call: Call, scenario: Scenario) -> Json:
+    """Judge each option, and strike the lines that the scenario names."""
+    data = call.data
+    options = data.get("options", {})
+    judgements = [{"options": [int(number)], **_judge_option(data, option)} for number, option in options.items()]
+    lines = options.get("1", {}).get("lines", {}) | data.get("words", {})
+    struck = [int(number) for number, line in lines.items() if any(words in line for words in scenario.strikes)]
+    return {"judgements": judgements, "struck": struck}
 
 
 def speak(call: Call, _: Scenario) -> Json:

@@ -87,14 +87,14 @@ class Referee:
         self._count_passes(events)
         state = await self.check_readers()
         if has_closed:
-            self.booked = set(group.seated) if history.current.result.resolution else set()
+            self.booked = set(group.seated) if history.current.result.winner else set()
         if history.status == "cancelled":
             self.booked = set()
         assert await self._system.list_booked() == self.booked & set(group.seated), "bookings do not match the decision"
 
-        if has_closed and not group.is_poll:
+        if has_closed:
             self._check_closing(state, history.current.result)
-        if history.status == "open" and not group.is_poll:
+        if history.status == "open":
             self._check_waiting(state)
         if has_closed:
             group.stays_open = False
@@ -187,7 +187,7 @@ class Referee:
         if reason in ("twins", "answered"):
             assert not self._list_unheard(), "the room closed without hearing a comment"
 
-        outcome = "undecided" if not result.resolution else "best guess" if result.is_best_guess else "decided"
+        outcome = "undecided" if not result.winner else "best guess" if result.is_best_guess else "decided"
         self.seen |= {f"closed by: {reason}", f"outcome: {outcome}"}
         if text is None:
             assert outcome == "undecided", "something was adopted unseen"
@@ -197,7 +197,7 @@ class Referee:
         self._check_limits(text, is_adopted=outcome != "undecided")
         if not self._has_missed_check():
             assert outcome == group.count(text), f"the count gives {group.count(text)}, not {outcome}"
-        if result.resolution:
+        if result.winner:
             self._check_adoption(state, result, text)
 
     def _check_limits(self, text: Text, *, is_adopted: bool) -> None:
@@ -225,8 +225,8 @@ class Referee:
 
     def _check_adoption(self, state: RoomState, result: Result, text: Text) -> None:
         group = self._group
-        resolution = result.resolution
-        assert read_text(resolution.headline, resolution.decision, resolution.facts) == text, "another text won"
+        resolution = result.winner
+        assert read_text(resolution.label, resolution.details, resolution.facts) == text, "another text won"
         assert not group.is_vetoed(text), "adopted against a veto"
         people = group.list_seated()
         if any(person.doubts(text) or not person.has_checked(text) for person in people):
@@ -257,7 +257,7 @@ class Referee:
         proposal = state.debate and state.debate.proposal
         self.shown = read_text(proposal.headline, proposal.decision, proposal.facts) if proposal else None
         for closing in self._history.closings:
-            self.adopted |= find_words(closing.result.resolution.decision if closing.result.resolution else "")
+            self.adopted |= find_words(closing.result.winner.details if closing.result.winner else "")
 
         self._check_state(view.reader, state)
         for uid in {question.person for question in self._history.list_open_questions()} - {first}:

@@ -13,7 +13,7 @@ from typing import Any, ClassVar
 from hypothesis import strategies as st
 from hypothesis.stateful import initialize, precondition, rule
 
-from negotiation.commands import AnswerQuestion, LeaveToTwin, PostComment, SwitchMode, TakeSeat, VacateSeat
+from negotiation.commands import AnswerQuestion, LeaveToTwin, PostComment, TakeSeat, VacateSeat
 from negotiation.debate.commands import Agree, Object, RequestPass
 from negotiation.shared.reader import Reader
 from parley.rooms.debate import Withdrawal
@@ -53,7 +53,7 @@ _DURING = st.sampled_from([None] * 8 + [0, 1, 1, 2, 3, 5])  # after so many call
 _OFTEN = st.sampled_from([True, True, False])
 _SOME = st.sampled_from([slice(1), slice(1, 2), slice(1, None), slice(None)])  # of the participants
 
-_is_debating = precondition(lambda self: self.system.history.status == "open" and not self.group.is_poll)
+_is_debating = precondition(lambda self: self.system.history.status == "open")
 
 
 class DebateMachine(RoomMachine):
@@ -165,7 +165,7 @@ class DebateMachine(RoomMachine):
         for _ in range(times):
             self._play(act, during, intents, pauses=pauses)
 
-    @precondition(lambda self: not self.group.is_poll and self.system.history.list_open_questions())
+    @precondition(lambda self: self.system.history.list_open_questions())
     @rule(which=INDEX, how=INDEX, intents=_INTENTS, pauses=_OFTEN, during=_DURING)
     def answer(
         self, which: int, how: int, intents: Sequence[Intent] = (), pauses: bool = True, during: int | None = None
@@ -195,11 +195,10 @@ class DebateMachine(RoomMachine):
         self._note_words(None, word)
 
     async def _answer_about_limit(self, question: Question, *, is_possible: bool) -> None:
-        [part] = question.parts
         was_closed = self.system.history.status == "closed"
         if await self._submit(AnswerQuestion(question.person, question.id, "Yes" if is_possible else "No")):
-            text = self.group.ids[part.candidate]
-            self.group.people[question.person].is_possible |= {(text, word): is_possible for word in part.evidence}
+            text = self.group.ids[question.option]
+            self.group.people[question.person].is_possible |= {(text, word): is_possible for word in question.limits}
             self.referee.note_input(None)
             if was_closed:
                 self._note_reopening()
@@ -371,20 +370,6 @@ class DebateMachine(RoomMachine):
         self._settle()
 
     @in_state("open")
-    @precondition(lambda self: self.group.is_poll or self.referee.steps % 7 == 2)
-    @rule()
-    def switch_mode(self) -> None:
-        group = self.group
-        has_answers = any(person.answer for person in group.people.values())
-        if self._run(self._submit(SwitchMode("debate" if group.is_poll else "poll"))):
-            assert not group.is_plan, "a plan became a poll"
-            assert not has_answers or self.referee.shown is None, "switched although somebody answered"
-            group.is_poll = not group.is_poll
-            self.referee.note_input(None)
-            self.referee.seen.add("switched to a poll" if group.is_poll else "switched back")
-        self._settle()
-
-    @in_state("open")
     @precondition(lambda self: self.referee.steps > 3)
     @rule(during=_DURING)
     def close(self, during: int | None = None) -> None:
@@ -453,7 +438,7 @@ class DebateMachine(RoomMachine):
         """Let something happen, at once or `during` a pass of the organiser, and check the room afterwards."""
         system = self.system
         system.mediator.intents[:] = intents
-        if during is None or system.history.status != "open" or self.group.is_poll:
+        if during is None or system.history.status != "open":
             self._run(act())
         else:
             system.weather.calls = during

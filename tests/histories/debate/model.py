@@ -144,7 +144,6 @@ class Group:
     removed: list[str] = field(default_factory=list)
     guests: set[str] = field(default_factory=set)
     is_plan: bool = False
-    is_poll: bool = False
     waits: bool = True
     admits_guests: bool = False
     expected: int | None = None

@@ -7,11 +7,14 @@ from datetime import timedelta
 from typing import Any, NamedTuple, override
 
 from parley.errors import LlmUnavailable, VoteError
+from parley.options import Option
 from parley.ports import ChatMessage
+from parley.rooms.config import Mode
 from parley.rooms.debate import Message, Opening, Source
-from parley.rooms.proposals import Breach, Check, Draft, Proposal, Verdict
+from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
-from tests.fakes.debaters import Debater
+from parley.rooms.verdicts import Breach, Check, Draft, Response, Verdict
+from tests.fakes.debaters import Debater, list_draft_lines
 from tests.fakes.room_people import OPENED_AT
 from tests.histories.debate.model import DISHES, Checked, Group, Limit, Text, find_words
 
@@ -65,7 +68,7 @@ class Twin(Debater):
         self._weather = weather
 
     @override
-    async def write_position(self, question: RoomQuestion) -> Opening:
+    async def write_position(self, question: RoomQuestion, mode: Mode) -> Opening:
         self._enter("position")
         own = self._own
         opening = Opening(person=self.person, mode="speak_for_me", limits_digest=await self.digest_limits())
@@ -89,32 +92,32 @@ class Twin(Debater):
         return self._speak("I would rather have")
 
     @override
-    async def check_proposal(self, question: RoomQuestion, draft: Draft) -> Check:
+    async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
         own = self._own
         own.has_missed_check = self._weather.is_llm_down or self._weather.down == self.person
         self._enter("check")
         digest = await self.digest_limits()
-        verdict = Verdict(person=self.person, limits_version=digest, limits_digest=digest, booking_version=0)
+        check = Check(person=self.person, limits_version=digest, limits_digest=digest, booking_version=0)
         if self._weather.is_llm_down:
-            return Check(verdict=verdict.replace(llm_failure="unavailable"))
+            return Response(check=check.replace(llm_failure="unavailable"))
 
-        lines = draft.list_lines(question)
+        lines = list_draft_lines(question, draft)
         own.read |= find_words(" ".join(lines))
         secrets = find_words(" ".join([own.secret, *draft.confided]))
         struck = [number for number, line in enumerate(lines, 1) if "because" in line and find_words(line) & secrets]
-        check = self._judge(verdict, draft.proposal) if draft.proposal else Check(verdict=verdict)
+        response = self._respond(check, draft.options[0]) if draft.options else Response(check=check)
         await self._weather.call_llm()
-        return check.replace(struck=struck)
+        return response.replace(struck=struck)
 
-    def _judge(self, verdict: Verdict, proposal: Proposal) -> Check:
+    def _respond(self, check: Check, resolution: Option) -> Response:
         own = self._own
-        resolution = proposal.resolution
-        text = read_text(resolution.headline, resolution.decision, resolution.facts)
+        text = read_text(resolution.label, resolution.details, resolution.facts)
         self._group.ids[resolution.id] = text
         own.checks.setdefault(text, []).append(Checked(own.ratings[text.dish], own.limits))
 
         bearing = [limit for limit in sorted(own.limits) if limit.dish == text.dish]
-        verdict = verdict.replace(
+        verdict = Verdict(
+            option=resolution.id,
             rating=own.ratings[text.dish],
             vetoes=[Breach(evidence_id=limit.word, lines=(1,)) for limit in bearing if limit.is_certain],
             doubts=[Breach(evidence_id=limit.word, lines=(1,)) for limit in bearing if not limit.is_certain],
@@ -122,7 +125,8 @@ class Twin(Debater):
         entries = [_word_limit(limit) for limit in bearing if limit.is_certain and own.secret]
         if verdict.is_against and own.position:
             entries.append(Source(id=own.position, text=f"Prefers {own.position}", is_open=True))
-        return Check(verdict=verdict.replace(against=[entry.id for entry in entries]), entries=entries)
+        verdict = verdict.replace(against=[entry.id for entry in entries])
+        return Response(check=check.replace(verdicts=[verdict]), entries=entries)
 
     @override
     async def digest_limits(self) -> str:

@@ -22,7 +22,7 @@ from parley.journal import select_events
 from parley.rooms.debate import Withdrawal
 from parley.rooms.submissions import PlanSubmitted
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
-from tests.fakes.room_people import OPENED_AT, issue, make_config
+from tests.fakes.room_people import OPENED_AT, make_config
 from tests.histories.debate.model import DISHES, Group
 from tests.histories.debate.players import MediatorModel, Twin, Weather
 from tests.histories.harness import Crash, MortalJournal
@@ -55,7 +55,7 @@ class System:
         group = self._group
         terms = {
             "mode": "debate",
-            "issues": [issue("dinner", *DISHES)] if lists_options else [],
+            "lists": [{"name": "dinner", "options": DISHES}] if lists_options else [],
             "wait_for_people": group.waits,
             "admits_guests": group.admits_guests,
             "expected": group.expected,

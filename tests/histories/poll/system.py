@@ -10,6 +10,7 @@ from typing import Any
 from actors.profile.forms import Form
 from actors.profile_editor import ProfileEditor
 from actors.twin import Twin
+from negotiation.commands import Command
 from negotiation.config import RoomEnvironment, RoomRequest
 from negotiation.room import Room
 from negotiation.rooms import Rooms
@@ -28,7 +29,6 @@ from parley.profile.entries import Statement
 from parley.profile.unread import ReadingStatus
 from parley.profile.values import ProfileValue
 from parley.rooms.question import RoomQuestion
-from parley.rooms.submissions import Submission
 from serving.projection.recounts import ConflictNotifier, RecountScheduler, may_affect_rooms
 from serving.room_index import read_stream
 from tests.fakes.twin_handle import make_handle
@@ -36,7 +36,7 @@ from tests.histories.harness import Crash, MortalJournal
 from tests.room_configs import configure_room
 from tests.unit.actors.world import PROJECT, TwinWorld
 
-PEOPLE = [f"p{number:02}" for number in range(60)]
+PEOPLE = [f"p{number:02}" for number in range(30)]
 _ROOM = "r1"
 _STREAM = room_address(_ROOM)
 
@@ -106,7 +106,7 @@ class System:
     """
 
     def __init__(self) -> None:
-        self._world = TwinWorld({uid: uid.upper() for uid in PEOPLE})
+        self._world = TwinWorld({uid: uid.upper() for uid in PEOPLE}, keyless=True)
         self._world.dependencies = replace(self._world.dependencies, check_imports=_check_imports)
         self.clock = self._world.clock
         self.inbox = _Inbox()
@@ -130,23 +130,22 @@ class System:
     async def open(self, **terms: Any) -> None:
         request = RoomRequest(project=PROJECT, question="What shall we choose?", **terms)
         environment = RoomEnvironment(room=_ROOM, names=self._world.names, asked_at=self.clock.now())
-        await self._rooms.open(configure_room(request, environment))
+        await self._rooms.open(configure_room(request, environment, keyless=True))
         await self._catch_up()
 
-    async def submit(self, submission: Submission, *, reopen: bool = False) -> bool:
-        """Store a submission without running the room, and return whether it was accepted."""
+    async def submit(self, command: Command) -> bool:
+        """Store a command without running the room, and return whether it was accepted."""
         self.clock.advance(timedelta(seconds=1))
         try:
-            role = "organiser" if reopen else None
-            receipt = await self._rooms.submit(_ROOM, submission, key=next(self._keys), reopen_as=role)
+            receipt = await self._rooms.submit(_ROOM, command, key=next(self._keys))
         except RequestError as error:
             assert error.status == 409
             return False
         await self._catch_up()
         return receipt.id is not None
 
-    async def add_entry(self, uid: str, value: ProfileValue, *, confidential: bool = False) -> str:
-        """Save a profile entry as the form does, and return its ID."""
+    async def add_entry(self, uid: str, value: ProfileValue, *, is_announced: bool) -> str:
+        """Save a profile entry as the form does, and return its ID. If it `is_announced`, the room is told."""
         now = self.clock.advance(timedelta(seconds=1))
         statement = Statement(
             value=value,
@@ -155,18 +154,14 @@ class System:
             origin="form",
             stated_at=now,
             valid_from=now,
-            audience="self" if confidential else "mediator",
+            audience="mediator",
         )
         [entry] = await self.twins[uid].call(
             ProfileEditor.save_form, Form(statements=(statement,), transaction=next(self._keys))
         )
-        await self._follow_twin(uid)
+        if is_announced:
+            await self._follow_twin(uid)
         return entry.id
-
-    async def end_entry(self, uid: str, entry: str) -> None:
-        self.clock.advance(timedelta(seconds=1))
-        await self.twins[uid].call(ProfileEditor.correct, entry, "not_any_more", next(self._keys))
-        await self._follow_twin(uid)
 
     async def _follow_twin(self, uid: str) -> None:
         learned = await read_stream(self._world.journal, f"twin/{uid}")

@@ -7,31 +7,39 @@ from unittest.mock import AsyncMock
 import pytest
 
 from actors.answering import ANSWER_OPENLY, ANSWER_PRIVATELY, WRITE_OBJECTION
-from actors.checking import CHECK_PROPOSAL
 from actors.learning import ChoiceLearner
 from actors.twin import Twin
 from parley.errors import LlmUnavailable
 from parley.events.twin import Disclosed, DisclosureWithdrawn
 from parley.journal import NewEvent, select_events
+from parley.options import make_option
 from parley.posts import confide_to_twin, forget_copy
 from parley.profile.conditions import TextLimit
+from parley.profile.decisions import RatedOption
 from parley.profile.facts import PersonalFact
+from parley.profile.food import Allergy
 from parley.rooms.debate import MEDIATOR, DisclosureChange, Message, SpeakingMode
-from parley.rooms.lessons import AgreementLesson
-from parley.rooms.proposals import Draft, Proposal, Resolution
-from serving.jobs import build_twin_jobs
+from parley.rooms.lessons import AgreementLesson, LimitLesson, VoteLesson
+from parley.rooms.proposals import Proposal
+from parley.rooms.question import RoomQuestion
+from parley.rooms.submissions import LimitAnswered, Mark, Vote
+from parley.rooms.verdicts import Check, Draft, Verdict
+from serving.jobs import build_matcher, build_twin_jobs
 from tests.fakes.events import make_stated
+from tests.fakes.judgements import judge_all
+from tests.fakes.scripted import Scenario
 from tests.profiles import NOW, make_entry
 from tests.unit.actors.world import PROJECT, TwinWorld
+from tests.unit.matching.keyless import make_question
 from tests.unit.matching.requests import ScriptedModel
-from tests.unit.rating.fixtures import like, make_proposal
+from tests.unit.rating.fixtures import like
 
-QUESTION = make_proposal().replace(question="Do we sell the house?")
+QUESTION = make_question(text="Do we sell the house?").replace(lists=())
 ASKED = [
     Message(kind="question", id="q1", person=MEDIATOR, text="Who can drive?"),
     Message(kind="question", id="q2", person=MEDIATOR, text="Who has land for beehives?"),
 ]
-SALE = Proposal(resolution=Resolution(headline="We sell.", decision="We sell in May."))
+SALE = Proposal(resolution=make_option("We sell.\nWe sell in May."))
 WORDINGS = {"group": "I have an empty orchard.", "mediator": "SECRET wish.", "self": "SECRET opinion."}
 
 
@@ -41,7 +49,9 @@ class Ana:
     async def start(self, script: Any, mode: SpeakingMode = "speak_for_me") -> Twin:
         self.model = ScriptedModel(script)
         self.world = TwinWorld({"ana": "Ana"})
-        self.world.dependencies = replace(self.world.dependencies, jobs=build_twin_jobs(self.model))
+        self.world.dependencies = replace(
+            self.world.dependencies, jobs=build_twin_jobs(self.model), matcher=build_matcher(self.model)
+        )
         self.ids: dict[str, str] = {}
         for audience, wording in WORDINGS.items():
             value = PersonalFact(text="Owns an empty orchard") if audience == "group" else like(f"SECRET {audience}")
@@ -140,7 +150,7 @@ async def test_a_private_answer_has_only_wordings_which_a_restriction_withdraws_
 
 
 def test_no_answer_about_other_peoples_words_is_cached() -> None:
-    assert not any(job.cached for job in (ANSWER_OPENLY, ANSWER_PRIVATELY, CHECK_PROPOSAL, WRITE_OBJECTION))
+    assert not any(job.cached for job in (ANSWER_OPENLY, ANSWER_PRIVATELY, WRITE_OBJECTION))
 
 
 async def test_an_objection_rests_only_on_those_of_the_named_entries_that_the_group_may_hear() -> None:
@@ -161,13 +171,13 @@ async def test_every_hard_limit_that_bears_on_the_question_is_in_the_note_and_a_
     twin = await ana.start(lambda prompt: {**choose_all(prompt), "text": ""})
     texts = [f"No item{number}." for number in range(20)]
     limits = {await ana.world.add_entry(TextLimit(text=text), 2026, audience="group", wording=text) for text in texts}
-    note = (await twin.write_position(QUESTION)).note
+    note = (await twin.write_position(QUESTION, "debate")).note
     assert {source.id for source in note if source.is_open} == limits
 
 
 async def test_an_agreement_is_remembered_once_and_shown_as_a_whole() -> None:
     ana = Ana()
-    twin = await ana.start(lambda _: {"struck": []})
+    twin = await ana.start(lambda _: {"judgements": [{"options": [1], "reason": "", "rating": None}]})
     learner = ChoiceLearner(ana.world.journal, ana.world.clock, AsyncMock(return_value=NOW))
     for _ in range(2):
         lesson = AgreementLesson("ana", "r0", PROJECT, "Sell?", "We sell, if Ben keeps the barn.")
@@ -175,9 +185,49 @@ async def test_an_agreement_is_remembered_once_and_shown_as_a_whole() -> None:
 
     [choice] = (await twin.memory.profile()).decisions.values()
     assert choice.description == 'I accepted this as a whole for "Sell?": "We sell, if Ben keeps the barn."'
-    await twin.check_proposal(QUESTION, Draft(proposal=SALE))
+    await twin.judge(QUESTION, Draft(options=[SALE.resolution], may_strike=True))
     shown = [fields.get("accepted_as_a_whole") for fields in ana.model.prompts[0]["evidence"].values()]
     assert "We sell, if Ben keeps the barn." in shown
+
+
+async def test_a_vote_is_remembered_by_list_beside_the_twins_ratings_until_another_omits_the_list() -> None:
+    world = TwinWorld({"ana": "Ana"})
+    learner = ChoiceLearner(world.journal, world.clock, AsyncMock(return_value=NOW))
+    dishes = make_question("Pizza", "Sushi", name="dish")
+    question = dishes.replace(lists=[*dishes.lists, *make_question("Tea", name="drink").lists])
+    pizza, _, tea = question.options
+    expected = Check(person="ana", verdicts=[Verdict(option=pizza.id, rating=1)])
+    twin = await world.twin("ana")
+
+    async def learn(vote: Vote, replaced: Vote | None = None) -> list[tuple[RatedOption, ...]]:
+        await world.journal.append(await learner.build_events(VoteLesson(vote, question, expected, "", replaced)), "t")
+        return [choice.options for choice in (await twin.memory.profile()).decisions.values()]
+
+    first = Vote(person="ana", marks=[Mark(option=pizza.id, rating=5), Mark(option=tea.id, rating=0)])
+    dish = (RatedOption(label="Pizza", score=5, expected=1),)
+    assert await learn(first) == [dish, (RatedOption(label="Tea", score=0),)]
+    assert await learn(first.replace(marks=first.marks[:1]), first) == [dish]
+
+
+@pytest.mark.parametrize(("labels", "other"), [(["Ndole"], ["Bobotie"]), (["Yes", "No"], ["Yes", "No"])])
+async def test_an_answer_lifts_a_limit_only_for_what_was_asked(labels: list[str], other: list[str]) -> None:
+    world = TwinWorld({"ana": "Ana"})
+    world.llm.play(Scenario(answers={"Judgements": lambda call: judge_all(call.data, "unknown")}))
+    allergy = await world.add_entry(Allergy(allergen="peanut"), 2026)
+    twin = await world.twin("ana")
+    asked = make_question(*labels, text="Dinner?", name="cook ndole")
+    later = make_question(*other, text="Dinner again?", name="cook bobotie").replace(room="later")
+
+    async def list_limits(question: RoomQuestion) -> tuple[str, ...]:
+        response = await twin.judge(question, Draft(options=question.options))
+        return response.check.get_verdict(question.options[0].id).limits
+
+    assert await list_limits(asked) == (allergy,)
+    option = asked.options[0]
+    answer = LimitAnswered(person="ana", question="q", option=option.id, limits=[allergy], is_possible=True)
+    learner = ChoiceLearner(world.journal, world.clock, AsyncMock(return_value=NOW))
+    await world.journal.append(await learner.build_events(LimitLesson(answer, asked, option)), "t")
+    assert (await list_limits(asked), await list_limits(later)) == ((), (allergy,))
 
 
 async def test_a_confidence_teaches_the_twin_for_one_project_is_never_sayable_and_can_be_forgotten() -> None:
@@ -189,6 +239,7 @@ async def test_a_confidence_teaches_the_twin_for_one_project_is_never_sayable_an
     told = confide_to_twin("ana", "c1", project=PROJECT, room="r1", about="Which food?", text="I love sushi.", at=NOW)
     await world.journal.append([told], "t2")
 
+    await twin.memory.read_ahead_of_queue()
     [entry] = (await twin.memory.profile()).current
     policy = await twin.editor.load_policy(PROJECT)
     assert (entry.scope.project, policy.list_sayable()) == (PROJECT, [])

@@ -1,20 +1,20 @@
-"""A twin's sealed check of a proposal. The LLM's answers are scripted."""
+"""A twin's verdict on a proposal. The LLM's answers are scripted."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
-from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.checking import Checker, frame_question
+from actors.judging.judge import Judge, frame_question
 from actors.profile.disclosure import DisclosurePolicy
-from actors.rating.evaluation import Evaluator
-from negotiation.shared.audit import AuditedParticipant
+from actors.twin import Twin
 from parley.attributes import Price
 from parley.errors import LlmTooLarge, LlmUnavailable
 from parley.events.twin import Disclosed, TimeBooked
 from parley.journal import select_events
+from parley.options import Dish, Expense, Facts, Meeting, Task, make_option
 from parley.profile.calendars import Booking, Busy, Slot
 from parley.profile.conditions import TextLimit
 from parley.profile.entries import ProfileEntry
@@ -22,16 +22,24 @@ from parley.profile.food import Diet
 from parley.profile.money import PriceLimit
 from parley.profile.work import Capacity
 from parley.rooms.debate import MEDIATOR, DisclosureChange, Message, SpeakingMode
-from parley.rooms.facts import AssignedTask, Dish, Expense, Facts, Meeting
-from parley.rooms.proposals import Check, Draft, Proposal, Resolution
+from parley.rooms.verdicts import Draft, Response, Verdict
 from parley.schedule import Period
-from serving.jobs import build_twin_jobs
+from serving.jobs import build_matcher, build_twin_jobs
+from tests.fakes.judgements import REASON, make_judgement
 from tests.profiles import NOW, make_entry
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.matching.requests import ScriptedModel
-from tests.unit.rating.fixtures import PEANUT, LiteralMatcher, like, make_fold, make_issue, make_proposal
+from tests.unit.rating.fixtures import (
+    PEANUT,
+    get_status,
+    like,
+    make_fold,
+    make_list,
+    make_question,
+    priced,
+)
 
-QUESTION = make_proposal().replace(question="How do we celebrate?")
+QUESTION = make_question(text="How do we celebrate?")
 START = datetime(2026, 12, 5, 15, tzinfo=UTC)
 PARTY = Meeting(label="Party", start=START, end=START + timedelta(hours=3))
 DENTIST = Busy(start=START, end=START + timedelta(hours=1), title="Dentist")
@@ -44,21 +52,39 @@ BEEF = Dish(label="Stew", contains=("beef",))
 
 
 def propose(**facts: Any) -> Draft:
-    """Return a draft whose first fact is its third line."""
-    resolution = Resolution(headline="We have a party.", decision="It is at Ben's.", facts=Facts(**facts))
-    return Draft(proposal=Proposal(resolution=resolution, explanation="Ben has a garden."))
+    """Return an unseen draft whose first fact is its third line."""
+    resolution = make_option("We have a party.\nIt is at Ben's.", Facts(**facts))
+    return Draft(options=[resolution], words=["Ben has a garden."], is_proposal=True, may_strike=True)
 
 
 def pay(amount: int, per: str = "month", currency: str = "EUR", **fields: Any) -> Expense:
     return Expense(label=f"Fee {amount}", price=Price(amount=amount, currency=currency, per=per), **fields)
 
 
-def work(hours: float | None, days: Period | None = WEEK, owner: str = "ana") -> AssignedTask:
-    return AssignedTask(label=f"Task {hours}", owner=owner, hours=hours, days=days)
+def work(hours: float | None, days: Period | None = WEEK, owner: str = "ana") -> Task:
+    return Task(label=f"Task {hours}", owner=owner, hours=hours, days=days)
+
+
+def answer(prompt: Any, struck: Sequence[int] = (), **fields: Any) -> object:
+    """Judge the proposal. It keeps each limit that no field names."""
+    judgement = make_judgement(1, **fields)
+    named = [limit["evidence"] for limit in judgement.get("breaks", ())]
+    judgement["keeps"] = [limit for limit in prompt["options"]["1"].get("check", ()) if limit not in named]
+    return {"judgements": [judgement], "struck": struck}
 
 
 def approve() -> ScriptedModel:
-    return ScriptedModel(lambda _: {"struck": [], "rating": 5})
+    return ScriptedModel(lambda prompt: answer(prompt, rating=5))
+
+
+async def wake(world: TwinWorld, model: ScriptedModel) -> Twin:
+    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model), matcher=build_matcher(model))
+    return await world.twin("ana")
+
+
+def get_verdict(response: Response) -> Verdict:
+    [verdict] = response.check.verdicts
+    return verdict
 
 
 def find(prompt: Any, words: str) -> int:
@@ -71,12 +97,11 @@ async def check(
     model: ScriptedModel | None = None,
     mode: SpeakingMode = "speak_for_me",
     **terms: Any,
-) -> Check:
+) -> Response:
     fold = make_fold(*known)
     question = QUESTION.replace(**terms)
-    policy = DisclosurePolicy(fold, PROJECT, default_mode=mode, proposal=frame_question(question, draft))
-    read_draft = build_twin_jobs(model or approve()).read_draft
-    return await Checker(policy, question, Evaluator(LiteralMatcher(), fold), read_draft).check(draft)
+    policy = DisclosurePolicy(fold, PROJECT, default_mode=mode, question=frame_question(question, draft))
+    return await Judge(build_matcher(model or approve()), fold).judge(policy, question, draft)
 
 
 @pytest.mark.parametrize(
@@ -111,7 +136,7 @@ async def check(
 async def test_code_vetoes_only_stated_limits_against_the_persons_own_facts_whatever_the_llm_says(
     draft: Draft, known: list[ProfileEntry | Busy], vetoes: list[tuple[str, tuple[int, ...]]]
 ) -> None:
-    verdict = (await check(draft, *known)).verdict
+    verdict = get_verdict(await check(draft, *known))
     assert ([(veto.kind, veto.lines) for veto in verdict.vetoes], verdict.doubts) == (vetoes, ())
 
 
@@ -124,14 +149,14 @@ async def test_code_vetoes_only_stated_limits_against_the_persons_own_facts_what
     ],
 )
 async def test_a_cleared_dish_that_names_an_allergen_brings_a_doubt(dish: Dish, doubts: list[tuple[int]]) -> None:
-    verdict = (await check(propose(dishes=[BEEF, dish]), make_entry(PEANUT))).verdict
+    verdict = get_verdict(await check(propose(dishes=[BEEF, dish]), make_entry(PEANUT)))
     assert (verdict.vetoes, [doubt.lines for doubt in verdict.doubts]) == ((), doubts)
 
 
 @pytest.mark.parametrize(("pick", "doubts"), [("Peanut stew", 1), ("Rice", 0)])
 async def test_so_does_a_listed_dish_that_the_facts_leave_out(pick: str, doubts: int) -> None:
-    draft = Draft(proposal=propose().proposal.replace(picks=[pick]))
-    verdict = (await check(draft, make_entry(PEANUT), issues=[make_issue("dinner", "Peanut stew", "Rice")])).verdict
+    draft = propose().replace(picks=[pick])
+    verdict = get_verdict(await check(draft, make_entry(PEANUT), lists=[make_list("dinner", "Peanut stew", "Rice")]))
     assert (verdict.vetoes, len(verdict.doubts)) == ((), doubts)
 
 
@@ -139,16 +164,15 @@ async def test_a_stale_limit_and_a_tentative_appointment_bring_doubts() -> None:
     draft = propose(meetings=[PARTY], costs=[pay(40)])
     stale = await check(propose(costs=[pay(40)]), BUDGET, asked_at=NOW + timedelta(days=400))
     tentative = await check(draft, DENTIST.replace(unsure=True))
-    found = [
-        (checked.verdict.vetoes, [doubt.kind for doubt in checked.verdict.doubts]) for checked in (stale, tentative)
-    ]
+    verdicts = map(get_verdict, (stale, tentative))
+    found = [(verdict.vetoes, [doubt.kind for doubt in verdict.doubts]) for verdict in verdicts]
     assert found == [((), ["money"]), ((), ["time"])]
 
 
 async def test_an_optional_participant_misses_a_meeting_and_still_vetoes_a_cost() -> None:
     later = PARTY.replace(start=START + timedelta(days=1), end=START + timedelta(days=1, hours=1))
     draft = propose(meetings=[later, PARTY], costs=[pay(40)])
-    verdict = (await check(draft, DENTIST, BUDGET, optional=["ana"])).verdict
+    verdict = get_verdict(await check(draft, DENTIST, BUDGET, optional=["ana"]))
     assert (verdict.misses, [veto.kind for veto in verdict.vetoes]) == ((2,), ["money"])
 
 
@@ -160,33 +184,33 @@ async def test_the_llm_reads_everything_and_the_mediator_gets_only_the_wordings_
 
     def object_to_all(prompt: Any) -> object:
         breaks = [{"evidence": find(prompt, words), "lines": [2]} for words in ("ladders", "noise")]
-        return {"breaks": breaks, "against": list(map(int, prompt["evidence"])), "struck": [4], "rating": 1}
+        return answer(prompt, [4], breaks=breaks, against=list(map(int, prompt["evidence"])), rating=1)
 
     model = ScriptedModel(object_to_all)
-    draft = propose().replace(questions=["Is Ana well?"], confided=["I am shy."])
+    draft = propose().replace(words=["Ben has a garden.", "Is Ana well?"], confided=["I am shy."])
     asked = Message(kind="question", id="m", person=MEDIATOR, text="Who has a garden?")
     checked = await check(draft, LADDERS, *known, model=model, messages=[asked])
 
     [prompt] = model.prompts
-    assert (prompt["questions_to_others"], prompt["confided"]) == ({"4": "Is Ana well?"}, ["I am shy."])
+    assert (prompt["words"]["4"], prompt["confided"]) == ("Is Ana well?", ["I am shy."])
     assert prompt["debate"] == [{"from": "the mediator", "kind": "question", "text": asked.text}]
     assert "RAW hip" in str(prompt)
     assert [int(n) for n, fields in prompt["evidence"].items() if "open_entry" in fields] == [find(prompt, "noise")]
 
-    assert [veto.lines for veto in checked.verdict.vetoes] == [(2,)], "a dislike is no limit"
-    assert (checked.struck, len(checked.verdict.against)) == ((4,), 4)
+    assert [veto.lines for veto in get_verdict(checked).vetoes] == [(2,)], "a dislike is no limit"
+    assert (checked.struck, len(get_verdict(checked).against)) == ((4,), 4)
     told = {source.text: source.is_open for source in checked.entries}
     assert told == {"No noise.": True, "No crowds.": False, "No ladders.": False}
     assert not (await check(draft, LADDERS, *known, model=model, mode="only_vote")).entries
 
 
 async def test_a_limit_that_only_the_persons_own_text_states_brings_a_doubt() -> None:
-    model = ScriptedModel(lambda prompt: {"breaks": [{"evidence": find(prompt, "hip"), "lines": [2]}], "struck": []})
-    world = TwinWorld({"ana": "Ana"}, model)
+    model = ScriptedModel(lambda prompt: answer(prompt, breaks=[find(prompt, "hip")]))
+    world = TwinWorld({"ana": "Ana"})
     await world.upload("ana", "diary.md", "The surgeon has put my hip off until spring.", shared=False)
-    twin = await world.twin("ana")
+    twin = await wake(world, model)
 
-    verdict = (await twin.check_proposal(QUESTION, propose())).verdict
+    verdict = get_verdict(await twin.judge(QUESTION, propose()))
     [doubt] = verdict.doubts
     assert not verdict.vetoes
     assert await world.journal.find_by_id(doubt.evidence_id)
@@ -194,15 +218,15 @@ async def test_a_limit_that_only_the_persons_own_text_states_brings_a_doubt() ->
 
 
 async def test_a_twin_that_is_for_a_proposal_tells_the_mediator_nothing() -> None:
-    model = ScriptedModel(lambda prompt: {"against": [find(prompt, "ladders")], "struck": [], "rating": 3})
+    model = ScriptedModel(lambda prompt: answer(prompt, against=[find(prompt, "ladders")], rating=3))
     checked = await check(propose(), LADDERS, model=model)
-    assert (checked.verdict.is_for, len(checked.verdict.against), checked.entries) == (True, 1, ())
+    assert (get_verdict(checked).is_for, len(get_verdict(checked).against), checked.entries) == (True, 1, ())
 
 
 async def test_without_a_proposal_a_twin_only_strikes() -> None:
-    model = ScriptedModel(lambda _: {"breaks": [{"evidence": 2}], "struck": [1], "rating": 0})
-    checked = await check(Draft(questions=["Is Ana well?"]), LADDERS, model=model)
-    assert (checked.struck, checked.verdict.rating, checked.verdict.vetoes, checked.entries) == ((1,), None, (), ())
+    model = ScriptedModel(lambda _: {"judgements": [], "struck": [1]})
+    checked = await check(Draft(words=["Is Ana well?"], is_proposal=True, may_strike=True), LADDERS, model=model)
+    assert (checked.struck, checked.check.verdicts, checked.entries) == ((1,), (), ())
 
 
 @pytest.mark.parametrize(("confided", "speaker", "calls"), [((), "ben", 0), (("I am shy.",), "ben", 1), ((), "ana", 1)])
@@ -214,25 +238,26 @@ async def test_an_empty_twin_calls_the_llm_only_if_its_person_has_written(
     assert len(model.prompts) == calls
 
 
-@pytest.mark.parametrize("answer", [None, {"struck": [9]}, {"struck": [], "rating": 9}, {"struck": [], "against": [1]}])
-async def test_the_typed_findings_survive_a_failed_or_unusable_answer(answer: object) -> None:
-    def respond(_: Any) -> object:
-        if answer is None:
+@pytest.mark.parametrize("fields", [None, {"struck": [9]}, {"rating": 9}, {"against": [1]}])
+async def test_the_typed_findings_survive_a_failed_or_unusable_answer(fields: dict[str, Any] | None) -> None:
+    def respond(prompt: Any) -> object:
+        if fields is None:
             raise LlmUnavailable("down")
-        return answer
+        return answer(prompt, **fields)
 
-    verdict = (await check(propose(costs=[pay(40)]), BUDGET, model=ScriptedModel(respond))).verdict
-    assert (verdict.rating, len(verdict.vetoes), bool(verdict.llm_failure)) == (None, 1, True)
+    response = await check(propose(costs=[pay(40)]), BUDGET, model=ScriptedModel(respond))
+    verdict = get_verdict(response)
+    assert (verdict.rating, len(verdict.vetoes), bool(response.check.llm_failure)) == (None, 1, True)
 
 
 async def test_a_small_model_gets_fewer_wishes_and_all_limits() -> None:
     def respond(prompt: Any) -> object:
         if len(prompt["evidence"]) > 6:
             raise LlmTooLarge("too long")
-        return {"breaks": [{"evidence": find(prompt, "ladders")}], "struck": []}
+        return answer(prompt, breaks=[find(prompt, "ladders")])
 
     wishes = [make_entry(like(f"item{number}")) for number in range(20)]
-    assert (await check(propose(), *wishes, LADDERS, model=ScriptedModel(respond))).verdict.vetoes
+    assert get_verdict(await check(propose(), *wishes, LADDERS, model=ScriptedModel(respond))).vetoes
 
 
 def book(room: str) -> TimeBooked:
@@ -249,32 +274,61 @@ async def test_only_another_rooms_booking_vetoes(room: str, described: list[str]
     world = TwinWorld({"ana": "Ana"})
     await world.append(book(room))
     twin = await world.twin("ana")
-    verdict = (await twin.check_proposal(QUESTION, propose(meetings=[PARTY]))).verdict
+    response = await twin.judge(QUESTION, propose(meetings=[PARTY]))
+    verdict = get_verdict(response)
     assert await twin.describe_evidence([veto.evidence_id for veto in verdict.vetoes]) == described
-    assert verdict.booking_version == 1
+    assert response.check.booking_version == 1
 
 
 async def test_a_twin_names_the_limits_that_it_knew_and_logs_what_the_mediator_got() -> None:
     world = TwinWorld({"ana": "Ana"})
     budget = await world.add_entry(BUDGET.value, 2026, status="confirmed")
-    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(approve()))
-    twin = await world.twin("ana")
+    twin = await wake(world, approve())
     await twin.editor.change_disclosure(DisclosureChange(project=PROJECT, mode="speak_for_me"), "t")
 
-    checked = await twin.check_proposal(QUESTION, propose(costs=[pay(40)]))
-    assert checked.verdict.limits_version == await twin.digest_limits() != ""
+    checked = await twin.judge(QUESTION, propose(costs=[pay(40)]))
+    assert checked.check.limits_version == await twin.digest_limits() != ""
     assert await twin.describe_evidence([budget]) == ["Pays at most 30 EUR per month"]
     records = [event.record for event in select_events(await world.journal.read("twin/ana"), Disclosed)]
     assert [(record.noted, record.checked) for record in records] == [((budget,), ()), ((), (budget,))]
-    assert (await twin.write_position(QUESTION)).limits_digest == checked.verdict.limits_digest
+    assert (await twin.write_position(QUESTION, "debate")).limits_digest == checked.check.limits_digest
 
 
-@pytest.mark.parametrize(("stream", "vetoes"), [("twin/ana", 1), ("twin/ben", 0)])
-async def test_the_audit_makes_a_doubt_of_a_veto_that_the_journal_does_not_support(stream: str, vetoes: int) -> None:
+@pytest.mark.parametrize("may_strike", [False, True])
+async def test_a_reason_stays_with_the_twin_and_none_is_kept_on_an_unchecked_draft(may_strike: bool) -> None:
+    world = TwinWorld({"ana": "Ana"})
+    await world.add_entries("ana", [like("parties")])
+    twin = await wake(world, ScriptedModel(lambda prompt: answer(prompt, [2], rating=4)))
+    draft = propose().replace(may_strike=may_strike)
+
+    response = await twin.judge(QUESTION, draft)
+    assert REASON not in response.model_dump_json()
+    assert response.struck == ((2,) if may_strike else ())
+    assert await twin.load_explanations(QUESTION.room) == ({} if may_strike else {draft.options[0].id: REASON})
+
+
+async def test_a_poll_tells_no_mediator_anything_and_a_preview_journals_nothing() -> None:
     world = TwinWorld({"ana": "Ana"})
     await world.add_entry(BUDGET.value, 2026, status="confirmed")
-    records = AsyncMock(read_trail=AsyncMock(return_value=await world.journal.read(stream)))
+    twin = await wake(world, approve())
+    await twin.editor.change_disclosure(DisclosureChange(project=PROJECT, mode="speak_for_me"), "t")
+    question = make_question(make_list("club", priced("Golf", 90, per="month")))
 
-    audited = AuditedParticipant(await world.twin("ana"), records)
-    verdict = (await audited.check_proposal(QUESTION, propose(costs=[pay(40)]))).verdict
-    assert (len(verdict.vetoes), len(verdict.doubts)) == (vetoes, 1 - vetoes)
+    before = await world.journal.read("twin/ana")
+    [previewed] = (await twin.preview_verdicts(question)).verdicts
+    assert await world.journal.read("twin/ana") == before
+
+    response = await twin.judge(question, Draft(options=question.options))
+    assert (get_verdict(response), len(previewed.vetoes), response.entries) == (previewed, 1, ())
+    assert not any(event.record.named for event in select_events(await world.journal.read("twin/ana"), Disclosed))
+
+
+async def test_a_task_during_an_absence_brings_a_doubt() -> None:
+    away = Busy(start=datetime(2026, 12, 7, tzinfo=UTC), end=datetime(2026, 12, 14, tzinfo=UTC), all_day=True, title="")
+    verdicts = [get_verdict(await check(propose(tasks=[work(2, days)]), away)) for days in (WEEK, FORTNIGHT)]
+    assert list(map(get_status, verdicts)) == ["unknown", "met"]
+
+
+async def test_an_answer_that_says_nothing_about_strikes_passes_no_draft() -> None:
+    model = ScriptedModel(lambda _: {"judgements": [make_judgement(1, rating=5)]})
+    assert (await check(propose(), make_entry(like("parties")), model=model)).check.llm_failure

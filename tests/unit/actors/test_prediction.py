@@ -7,8 +7,7 @@ import numpy as np
 import pytest
 
 from actors.chat.project_context import SharedContext
-from actors.profile.voice import build_style_prompt, derive_tuning, extract_own_writing, measure_manner
-from actors.rating.faithfulness import (
+from actors.faithfulness import (
     describe_tendencies,
     list_likenesses,
     measure_calibration_error,
@@ -16,6 +15,7 @@ from actors.rating.faithfulness import (
     measure_kendall_tau,
     measure_top1,
 )
+from actors.profile.voice import build_style_prompt, derive_tuning, extract_own_writing, measure_manner
 from evals.faithfulness.bench_twin import BenchEmbedder, BenchTwin
 from parley.profile.decisions import AnswerRating, OwnChoice, RatedOption
 from parley.text.style import WritingStyle
@@ -77,7 +77,7 @@ def test_only_the_persons_own_part_of_a_message_is_their_writing(role: str, own:
 
 
 async def test_private_entry_is_removed_from_shared_text() -> None:
-    world = TwinWorld({"ana": "Ana", "bo": "Bo"})
+    world = TwinWorld({"ana": "Ana", "bo": "Bo"}, keyless=True)
     text = (
         "# Me\n\n## Likes\n- karaoke\n\n## More\nDislikes: liver, tripe\n\n"
         "I have spent many long years up in the far north of the country. I hate skiing, but I love\nsaunas.\n"
@@ -101,9 +101,9 @@ async def test_a_choice_says_nothing_about_other_options() -> None:
     await tom.send_message("I enjoy bowling.")
     await tom.choose(await tom.recommend("What to do on Sunday?", ["Museum", "Bowling", "Swimming"]), "Museum")
     unrelated = (await tom.recommend("Where to?", ["Lisbon", "Turkey", "Stay home"])).advice
-    assert {advice.rating.score for advice in unrelated} == {2.5}
-    assert (await tom.recommend("Team night?", ["Karaoke", "Bowling"])).advice[0].label == "Bowling"
-    assert (await tom.recommend("Which outing?", ["Karaoke", "Museum"])).advice[0].label == "Museum"
+    assert {advice.verdict.rating for advice in unrelated} == {None}
+    assert (await tom.recommend("Team night?", ["Karaoke", "Bowling"])).advice[0].option.label == "Bowling"
+    assert (await tom.recommend("Which outing?", ["Karaoke", "Museum"])).advice[0].option.label == "Museum"
 
 
 async def test_shared_words_do_not_reverse_an_earlier_choice() -> None:
@@ -113,4 +113,4 @@ async def test_shared_words_do_not_reverse_an_earlier_choice() -> None:
     await ana.choose(await ana.recommend("Should profiles show income?", [never, always]), never)
     options = ["Never let users hide their salary", "Always let users hide their salary"]
     advice = (await ana.recommend("Should profiles show salary?", options)).advice
-    assert {advised.rating.score for advised in advice} == {2.5}
+    assert {advised.verdict.rating for advised in advice} == {None}

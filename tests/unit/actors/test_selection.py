@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import timedelta
+from functools import partial
 from typing import Any
 from unittest.mock import AsyncMock
 
@@ -10,8 +11,8 @@ import pytest
 
 from actors.answering import MAX_NOTE_ENTRIES
 from actors.chat.sayable import select_sayable
-from actors.matching.similarity import SimilarityService
 from actors.profile.budget import select_entries
+from actors.similarity import SimilarityService
 from actors.twin import Twin
 from negotiation.config import RoomEnvironment, RoomRequest
 from parley.errors import LlmTooLarge, RetrievalError
@@ -23,7 +24,7 @@ from parley.profile.food import Allergy, Diet
 from parley.profile.lines import estimate_tokens
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
-from parley.rooms.proposals import Draft
+from parley.rooms.verdicts import Draft
 from scenarios.simulation.room import build_profile_event
 from serving.jobs import build_matcher
 from tests.fakes.judgements import judge_all
@@ -31,10 +32,15 @@ from tests.profiles import NOW, make_entry
 from tests.room_configs import configure_room
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.matching.requests import ScriptedModel
-from tests.unit.rating.fixtures import PEANUT, like, make_issue, make_proposal
+from tests.unit.rating.fixtures import (
+    PEANUT,
+    like,
+    make_list,
+    make_question,
+)
 
-OUTING = make_proposal(make_issue("outing", "The northern route", "The southern route")).replace(
-    project=PROJECT, question="Which route?", searches=["I get seasick on boats"]
+OUTING = make_question(make_list("outing", "The northern route", "The southern route")).replace(
+    project=PROJECT, text="Which route?", searches=["I get seasick on boats"]
 )
 
 
@@ -51,7 +57,7 @@ FILLERS = [say(f"route {number} by the lake", wording=f"Route {number}: {'so nic
 
 def answer(data: dict[str, Any]) -> object:
     if "evidence" in data:
-        return {"judgements": [{"options": [1, 2], "basis": "unknown", "rating": 2.5}]}
+        return judge_all(data)
     if "statements" in data:
         return {"cites": [1], "answer": data["statements"]["1"]}
     if "entries" not in data:
@@ -102,7 +108,7 @@ def test_no_entry_goes_in_without_its_exception() -> None:
     assert select_entries([rule, exception, FERRIES], [rule.id])[:2] == [exception, rule]
 
 
-@pytest.mark.parametrize("step", [Twin.write_position, Twin.cast_ballot])
+@pytest.mark.parametrize("step", [partial(Twin.write_position, mode="debate"), Twin.preview_verdicts])
 @pytest.mark.parametrize(("searches", "calls"), [(OUTING.searches, 1), ((), 2)])
 async def test_searches_find_an_old_view_in_other_words(ana: Ana, step: Any, searches: list[str], calls: int) -> None:
     await step(await ana.wake(FERRIES, VIOLIN), OUTING.replace(searches=searches))
@@ -112,19 +118,19 @@ async def test_searches_find_an_old_view_in_other_words(ana: Ana, step: Any, sea
 
 
 @pytest.mark.slow
-async def test_a_ballot_and_a_check_find_what_matters_among_a_thousand_entries() -> None:
+async def test_a_poll_and_a_draft_find_what_matters_among_a_thousand_entries() -> None:
     things = ["stamps", "teapots", "novels", "carpets", "clocks", "hats", "lamps", "coins", "posters", "chairs"]
     unrelated = [say(f"{thing} from {year}") for thing in things for year in range(1900, 2000)]
     limits = [PEANUT, Diet(name="vegan"), TextLimit(text="No ladders"), PriceLimit(amount=500)]
-    ana = Ana(lambda data: judge_all(data) if "options" in data else {"struck": []})
+    ana = Ana(judge_all)
     await ana.state(*map(make_entry, limits), FERRIES, VIOLIN, *unrelated)
 
     twin = await ana.world.twin("ana")
-    await twin.cast_ballot(OUTING)
-    await twin.check_proposal(OUTING, Draft(questions=["Would Ana enjoy a string quartet?"]))
-    ballot, check = ana.model.prompts
+    await twin.preview_verdicts(OUTING)
+    await twin.judge(OUTING, Draft(words=["Would Ana enjoy a string quartet?"], is_proposal=True, may_strike=True))
+    poll, check = ana.model.prompts
     assert "violin" in str(check)
-    for prompt in (ballot, check):
+    for prompt in (poll, check):
         assert "ferries" in str(prompt)
         assert sum("constraint" in source for source in prompt["evidence"].values()) == len(limits)
         assert len(str(prompt)) < 35_000
@@ -132,21 +138,21 @@ async def test_a_ballot_and_a_check_find_what_matters_among_a_thousand_entries()
 
 async def test_the_project_tells_what_a_vague_question_is_about(ana: Ana) -> None:
     twin = await ana.wake(VIOLIN)
-    await twin.write_position(OUTING.replace(description="A string quartet."))
+    await twin.write_position(OUTING.replace(description="A string quartet."), "debate")
     assert "violin" in ana.last_prompt
 
 
 async def test_a_position_gets_no_near_entry_of_another_audience(ana: Ana) -> None:
     twin = await ana.wake(FERRIES.replace(audience="self"))
-    await twin.write_position(OUTING)
+    await twin.write_position(OUTING, "debate")
     assert "ferries" not in ana.last_prompt
-    await twin.cast_ballot(OUTING)
+    await twin.preview_verdicts(OUTING)
     assert "ferries" in ana.last_prompt
 
 
-async def test_a_ballot_sees_what_the_twin_has_cited(ana: Ana) -> None:
+async def test_a_verdict_sees_what_the_twin_has_cited(ana: Ana) -> None:
     twin = await ana.wake(VIOLIN)
-    await twin.cast_ballot(OUTING.replace(cited=[ana.ids[VIOLIN.id]]))
+    await twin.preview_verdicts(OUTING.replace(cited=[ana.ids[VIOLIN.id]]))
     assert "violin" in ana.last_prompt
 
 
@@ -154,7 +160,7 @@ async def test_finding_an_ended_view_brings_the_one_that_ended_it(ana: Ana) -> N
     twin = await ana.wake(FERRIES, say("violin sonatas", days_ago=800))
     link = EntriesLinked(later=ana.ids[VIOLIN.id], earlier=ana.ids[FERRIES.id], relation="ends")
     await twin.memory.commit([NewEvent(stream="twin/ana", key="link", occurred_at=NOW, event=link)], "t")
-    await twin.cast_ballot(OUTING)
+    await twin.preview_verdicts(OUTING)
     assert "violin" in ana.last_prompt
     assert "ferries" not in ana.last_prompt
 
@@ -162,11 +168,11 @@ async def test_finding_an_ended_view_brings_the_one_that_ended_it(ana: Ana) -> N
 async def test_a_new_entry_counts_before_and_after_mem0_has_it(ana: Ana) -> None:
     twin = await ana.wake()
     await ana.state(FERRIES)
-    await twin.cast_ballot(OUTING)
+    await twin.preview_verdicts(OUTING)
     assert "ferries" in ana.last_prompt
 
     await twin.memory.observe([])
-    await twin.cast_ballot(OUTING)
+    await twin.preview_verdicts(OUTING)
     assert "ferries" in ana.last_prompt
 
 
@@ -187,7 +193,7 @@ async def test_words_decide_while_mem0_is_down(ana: Ana, monkeypatch: pytest.Mon
 
     twin = await ana.wake(VIOLIN)
     monkeypatch.setattr(ana.world.memory_store, "search_entries", fail)
-    await twin.cast_ballot(OUTING.replace(question="Who plays the violin?"))
+    await twin.preview_verdicts(OUTING.replace(text="Who plays the violin?"))
     assert "violin sonatas" in ana.last_prompt
 
 
@@ -196,7 +202,7 @@ async def test_a_long_note_keeps_what_bears_on_the_question_and_limits_leave_roo
         make_entry(TextLimit(text=f"No ferries to port {n}")).replace(id=str(n), origin="form") for n in range(21)
     ]
     twin = await ana.wake(*limits, FERRIES.replace(audience="mediator"), VIOLIN.replace(audience="mediator"))
-    note = (await twin.write_position(OUTING)).note
+    note = (await twin.write_position(OUTING, "debate")).note
     assert [source.id for source in note[len(limits) :]] == [ana.ids[FERRIES.id]]
 
 
@@ -213,7 +219,7 @@ async def test_a_model_with_a_small_context_gets_the_nearest_entries() -> None:
         return answer(data)
 
     twin = await Ana(answer_if_short).wake(FERRIES)
-    assert (await twin.write_position(OUTING)).position.text == "No ferries."
+    assert (await twin.write_position(OUTING, "debate")).position.text == "No ferries."
     assert len(await twin.answer_privately(OUTING, ["Who gets seasick on boats?"])) == 1
     assert "ferries" in (await twin.answer_inquiry(PROJECT, "Which route?", "ben")).text
     assert len((await twin.brief(PROJECT, "Which route?")).wants) == 1
@@ -222,7 +228,7 @@ async def test_a_model_with_a_small_context_gets_the_nearest_entries() -> None:
 async def test_many_allergies_push_no_limit_out_of_a_note(ana: Ana) -> None:
     values = [TextLimit(text="No ferries"), *(Allergy(allergen=f"herb{n}") for n in range(MAX_NOTE_ENTRIES + 1))]
     twin = await ana.wake(*(make_entry(value).replace(id=value.key, origin="form") for value in values))
-    opening = await twin.write_position(OUTING.replace(question="Which route to dinner?"))
+    opening = await twin.write_position(OUTING.replace(text="Which route to dinner?", topics=["food"]), "debate")
     assert len(opening.note) == len(values)
 
 
@@ -230,7 +236,7 @@ async def test_a_passage_about_an_ended_limit_comes_with_its_end(ana: Ana) -> No
     await ana.world.upload("ana", "diary.md", "I am vegan. The steakhouse on that route appals me.", shared=False)
     later = ana.world.clock.advance(timedelta(days=1))
     await ana.state(make_entry(Diet(name="vegan")).replace(stated_at=later, valid_from=later, valid_until=later))
-    await (await ana.world.twin("ana")).cast_ballot(OUTING)
+    await (await ana.world.twin("ana")).preview_verdicts(OUTING)
     assert "steakhouse" in ana.last_prompt
     assert "(no longer)" in ana.last_prompt
     assert "constraint" not in ana.last_prompt
@@ -254,5 +260,5 @@ def test_searches_lapse_when_the_options_are_corrected() -> None:
     request = RoomRequest(project=PROJECT, question="Tea or coffee?", participants=["ana"])
     config = configure_room(request, RoomEnvironment(room="r", names={"ana": "Ana"}, asked_at=NOW))
     config = config.replace(question=OUTING)
-    assert config.apply_review(OUTING.issues).proposal.searches == OUTING.searches
-    assert config.apply_review([make_issue("outing", "Cinema", "Zoo")]).proposal.searches == ()
+    assert config.apply_review(OUTING.lists).question.searches == OUTING.searches
+    assert config.apply_review([make_list("outing", "Cinema", "Zoo")]).question.searches == ()

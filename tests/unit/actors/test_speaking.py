@@ -1,8 +1,10 @@
 """What a twin says in a room, and what the prompts behind it hold. The LLM's answers are scripted."""
 
 from dataclasses import replace
+from datetime import UTC, date, datetime, timedelta
 from typing import Any
 from unittest.mock import AsyncMock
+from zoneinfo import ZoneInfo
 
 import pytest
 
@@ -11,20 +13,25 @@ from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.selection import EntrySelector
 from actors.speaking import Speaker
-from parley.attributes import RoomRules
+from actors.twin import Twin
 from parley.errors import LlmUnavailable
-from parley.events.twin import Disclosed
+from parley.events.twin import Disclosed, DisclosureWithdrawn, Forgotten
 from parley.journal import NewEvent, select_events
+from parley.profile.calendars import Slot
 from parley.profile.entries import ProfileEntry
+from parley.profile.time import Availability
 from parley.records import Fence
-from parley.rooms.debate import Message, SpeakingMode
+from parley.rooms.debate import DisclosureChange, Message, SpeakingMode
 from parley.rooms.question import RoomQuestion
+from parley.schedule import Period, span_days
 from scenarios.simulation.room import build_profile_event
 from serving.jobs import build_twin_jobs
+from tests.fakes.events import make_appointment, make_time_booked
 from tests.profiles import make_entry
 from tests.unit.actors.world import PROJECT, TwinWorld
+from tests.unit.matching.keyless import make_question
 from tests.unit.matching.requests import ScriptedModel
-from tests.unit.rating.fixtures import PEANUT, like, make_fold, make_issue, make_proposal
+from tests.unit.rating.fixtures import PEANUT, like, make_fold
 
 
 def say(wording: str, subject: str, score: float = 1, audience: str = "group") -> ProfileEntry:
@@ -34,11 +41,14 @@ def say(wording: str, subject: str, score: float = 1, audience: str = "group") -
 SUSHI = say("I love sushi.", "sushi")
 ALLERGY = make_entry(PEANUT, wording="No peanuts.", quote="RAW")
 KNOWN = (SUSHI, say("Rather noodles.", "noodles", audience="mediator"), say("I love soup.", "soup", 1, "self"), ALLERGY)
-DINNER = make_proposal(make_issue("dinner", "Pizza", "Sushi")).replace(
-    project=PROJECT,
-    question="What shall we eat?",
+DINNER = make_question("Pizza", "Sushi", text="What shall we eat?", name="dinner").replace(
+    topics=["food"],
     description="A choir's outing.",
     messages=[Message(id="m", person="ben", text="Can anybody bring a ladder?")],
+)
+WELCOMING = DINNER.replace(lists=[DINNER.lists[0].replace(takes_ideas=True)])
+HOLIDAY = DINNER.replace(
+    text="When do we go?", lists=(), period=Period(start=date(2026, 12, 1), end=date(2026, 12, 31))
 )
 FILLERS = [say(f"I love item{number}.", f"item{number}") for number in range(700)]
 
@@ -61,7 +71,7 @@ def fail(_: Any) -> object:
 async def test_a_position_is_written_from_group_wordings_alone_and_code_selects_the_note() -> None:
     model = make_writer()
     fold = make_fold(*KNOWN, say("I love jazz.", "jazz"))
-    opening = await make_speaker(fold, DINNER, model).write_position()
+    opening = await make_speaker(fold, DINNER, model).write_position("debate")
     [prompt] = model.prompts
     assert prompt.keys() == {"today", "project", "question", "options", "person", "entries"}
     assert prompt["entries"] == {"1": "2026-11-20: I love sushi.", "2": "2026-11-20: I love jazz."}
@@ -79,15 +89,15 @@ async def test_a_position_is_written_from_group_wordings_alone_and_code_selects_
 async def test_the_mode_decides_what_is_written(mode: SpeakingMode, is_secret: bool, calls: int) -> None:
     model = make_writer()
     speaker = make_speaker(make_fold(*KNOWN), DINNER.replace(is_secret=is_secret), model, mode)
-    opening = await speaker.write_position()
+    opening = await speaker.write_position("debate")
     assert (bool(opening.position), bool(opening.note)) == (calls > 0, calls > 0)
     assert len(model.prompts) == calls
 
 
 async def test_no_call_is_made_without_group_entries() -> None:
     speaker = make_speaker(make_fold(ALLERGY), DINNER, model := make_writer())
-    assert (await speaker.write_position()).note
-    assert not await speaker.write_reply()
+    assert (await speaker.write_position("debate")).note
+    assert (await speaker.write_position("poll")).position is None
     assert not model.prompts
 
 
@@ -97,16 +107,15 @@ async def test_no_call_is_made_without_group_entries() -> None:
 )
 async def test_a_failure_or_silence_leaves_the_note(model: ScriptedModel, failure: str | None) -> None:
     speaker = make_speaker(make_fold(*KNOWN), DINNER, model)
-    opening = await speaker.write_position()
+    opening = await speaker.write_position("debate")
     assert (opening.position, opening.llm_failure, len(opening.note)) == (None, failure, 2)
-    assert await speaker.write_reply() is None
 
 
 async def test_a_large_profile_gives_what_is_closest_to_the_question_and_not_to_the_debate() -> None:
     speaker = make_speaker(
         make_fold(SUSHI, say("I own a ladder.", "ladders"), *FILLERS), DINNER, model := make_writer()
     )
-    await speaker.write_position()
+    await speaker.write_position("debate")
     [shown] = [prompt["entries"] for prompt in model.prompts]
     assert 300 < len(shown) < len(FILLERS)
     assert ("sushi" in str(shown), "ladder" in str(shown)) == (True, False)
@@ -115,37 +124,87 @@ async def test_a_large_profile_gives_what_is_closest_to_the_question_and_not_to_
 async def test_a_note_is_bounded_keeps_hard_limits_and_has_no_allergy_where_nothing_is_eaten() -> None:
     fold = make_fold(ALLERGY, *(filler.replace(audience="mediator") for filler in FILLERS))
     model = ScriptedModel(lambda prompt: {"bearing": list(prompt["entries"])})
-    note = (await make_speaker(fold, DINNER, model).write_position()).note
+    note = (await make_speaker(fold, DINNER, model).write_position("debate")).note
     assert (note[0].text, len(note)) == ("No peanuts.", 1 + MAX_NOTE_ENTRIES)
-    database = make_proposal(make_issue("database", "Postgres", "SQLite")).replace(has_fixed_topics=True)
-    assert "peanut" not in str((await make_speaker(fold, database, model).write_position()).note)
+    database = make_question("Postgres", "SQLite", name="database")
+    assert "peanut" not in str((await make_speaker(fold, database, model).write_position("debate")).note)
 
 
 async def test_offline_a_position_is_the_wordings_that_name_an_option() -> None:
     fold = make_fold(say("No pizza for me", "pizza", -1), *KNOWN, say("I love jazz.", "jazz"))
-    opening = await make_speaker(fold, DINNER).write_position()
+    opening = await make_speaker(fold, DINNER).write_position("poll")
     assert opening.position.text == "No pizza for me. I love sushi."
 
 
 async def test_offline_only_new_and_possible_group_likes_are_proposed() -> None:
     fold = make_fold(*KNOWN, say("I love satay.", "satay"), say("I love halloumi.", "halloumi"))
-    reply = await make_speaker(fold, DINNER.replace(rules=RoomRules(other_options_welcome=True))).write_reply()
-    assert (reply.text, [candidate.label for candidate in reply.proposed["dinner"]]) == (
-        "I propose halloumi.",
-        ["Halloumi"],
-    )
-    assert reply.sources == (DisclosurePolicy(fold, "trip", default_mode="speak_for_me").list_entries("group")[-1].id,)
-    assert await make_speaker(fold, DINNER).write_reply() is None
-    opening = await make_speaker(fold, DINNER.with_issues([make_issue("dinner")])).write_position()
-    assert opening.position.text == "I love sushi. I love halloumi. I propose halloumi or sushi."
+    position = (await make_speaker(fold, WELCOMING).write_position("poll")).position
+    assert position.text == "I love sushi. I love halloumi. I propose halloumi."
+    assert [option.label for option in position.proposed["dinner"]] == ["Halloumi"]
+    assert not (await make_speaker(fold, DINNER).write_position("poll")).position.proposed
+    opening = await make_speaker(fold, make_question(name="dinner")).write_position("poll")
+    assert opening.position.text == "I love halloumi. I love sushi. I propose halloumi or sushi."
 
 
-async def test_the_llm_picks_which_unlisted_group_likes_are_proposed() -> None:
+async def test_in_a_poll_the_llm_only_picks_entries_and_there_is_no_note() -> None:
     fold = make_fold(*KNOWN, say("I love jazz.", "jazz"), say("I love ndole.", "ndole"))
-    model = ScriptedModel(lambda _: {"bearing": [2]})
-    reply = await make_speaker(fold, DINNER.replace(rules=RoomRules(other_options_welcome=True)), model).write_reply()
+    model = ScriptedModel(lambda prompt: {"bearing": [2 if len(prompt["entries"]) == 2 else 1]})
+    opening = await make_speaker(fold, WELCOMING, model).write_position("poll")
     assert model.prompts[0]["entries"] == {"1": "2026-11-20: I love jazz.", "2": "2026-11-20: I love ndole."}
-    assert (reply.text, [candidate.label for candidate in reply.proposed["dinner"]]) == ("I propose ndole.", ["Ndole"])
+    assert (opening.position.text, opening.note) == ("I love sushi. I love ndole. I propose ndole.", ())
+    assert [option.label for option in opening.position.proposed["dinner"]] == ["Ndole"]
+
+
+def span_december(first: int, last: int) -> dict[str, datetime]:
+    return dict(span_days(date(2026, 12, first), date(2026, 12, last), ZoneInfo("UTC")))
+
+
+async def test_a_limit_that_is_dated_outside_the_period_stays_out_of_the_note() -> None:
+    entries = [
+        make_entry(Availability(state=state, intervals=[span_december(day, day)]), wording=f"{state} {day}")
+        for state, day in (("unavailable", 3), ("unavailable", 20), ("only", 25))
+    ]
+    question = HOLIDAY.replace(period=Period(start=date(2026, 12, 1), end=date(2026, 12, 10)))
+    note = (await make_speaker(make_fold(*entries), question, make_writer()).write_position("debate")).note
+    assert [source.text for source in note] == ["unavailable 3", "only 25"]
+
+
+async def make_traveller() -> tuple[TwinWorld, Twin, str]:
+    """Return a twin with a calendar and a booking, and the ID of its one certain absence in that calendar."""
+    world = TwinWorld({"ana": "Ana"})
+    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(make_writer()))
+    trip = await world.append(make_appointment("event:1:", title="SECRET clinic", all_day=True, **span_december(3, 5)))
+    await world.append(make_appointment("event:2:", title="Maybe", all_day=True, unsure=True, **span_december(8, 9)))
+    noon = datetime(2026, 12, 12, 12, tzinfo=UTC)
+    await world.append(make_appointment("event:3:", title="Lunch", start=noon, end=noon + timedelta(hours=1)))
+    slots = [Slot(all_day=True, **span_december(day, day)) for day in (14, 21)]
+    await world.append(make_time_booked(room="other", title="SECRET course", slots=slots))
+    return world, await world.twin("ana"), trip
+
+
+async def test_a_note_has_the_whole_days_away_in_the_period_without_titles() -> None:
+    world, twin, _ = await make_traveller()
+    note = (await twin.write_position(HOLIDAY, "debate")).note
+    assert [source.text for source in note] == [
+        "Away all day: 3 Dec to 5 Dec 2026.",
+        "Away all day: 14 Dec 2026 and 21 Dec 2026.",
+    ]
+    [logged] = select_events(await world.journal.read("twin/ana"), Disclosed)
+    assert set(logged.record.noted) == {source.id for source in note}
+    assert not (await twin.write_position(HOLIDAY.replace(period=None), "debate")).note
+    assert not (await twin.write_position(HOLIDAY, "poll")).note
+
+
+async def test_days_away_are_withdrawn_if_they_are_forgotten_or_the_twin_only_votes() -> None:
+    world, twin, trip = await make_traveller()
+    note = (await twin.write_position(HOLIDAY, "debate")).note
+    await world.append(Forgotten(ids=(trip,)))
+    await twin.memory.observe([])
+    await twin.editor.change_disclosure(DisclosureChange(project=PROJECT, mode="only_vote"), "t")
+
+    withdrawn = select_events(await world.journal.read("twin/ana"), DisclosureWithdrawn)
+    assert [set(event.allowed) for event in withdrawn] == [{source.id} for source in note]
+    assert not (await twin.write_position(HOLIDAY, "debate")).note
 
 
 async def make_world(model: ScriptedModel) -> TwinWorld:
@@ -158,7 +217,7 @@ async def make_world(model: ScriptedModel) -> TwinWorld:
 async def test_the_sources_of_a_position_and_a_note_are_journalled() -> None:
     world = await make_world(make_writer())
     twin = await world.twin("ana")
-    await twin.write_position(DINNER)
+    await twin.write_position(DINNER, "debate")
     logged = select_events(await world.journal.read("twin/ana"), Disclosed)
     assert {id for event in logged for id in event.record.named} == (await twin.memory.profile()).by_id.keys()
 
@@ -174,6 +233,6 @@ async def test_an_entry_that_is_restricted_just_before_its_use_is_not_used(monke
         await append(new, fence)
 
     monkeypatch.setattr(world.journal, "append_batched", restrict_first)
-    opening = await twin.write_position(DINNER)
+    opening = await twin.write_position(DINNER, "debate")
     assert opening.position is None
     assert [source.text for source in opening.note] == ["No peanuts."]

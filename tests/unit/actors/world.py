@@ -12,6 +12,7 @@ from graph.ontology import STRUCTURAL_RELATIONS
 from graph.projection import build_project_facts
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from ingestion.events.project_copies import build_shared_events
+from ingestion.events.statements import collect_sources
 from ingestion.events.upload import UploadContext
 from ingestion.parsers.registry import parse_file
 from memory.encoders.caching import CachingEmbedder
@@ -27,14 +28,15 @@ from parley.clock import FixedClock
 from parley.decisions import LinkedDecision, LogEntry
 from parley.events import JournalEvent
 from parley.events.project import NoteAdded
-from parley.identity import project_address, project_group
-from parley.issues.request import IssueRequest, OptionRequest
+from parley.identity import project_address, project_group, twin_address
 from parley.journal import NewEvent
 from parley.people import Project
 from parley.ports import ChatModel
+from parley.profile.entries import ProfileEntry
 from parley.profile.extraction import Author
 from parley.profile.values import ProfileValue
 from parley.records import Entity, Fact
+from parley.rooms.requests import ListRequest
 from parley.text.quotation import name_or_default
 from scenarios.volatile_journal import VolatileLeases
 from scenarios.volatile_twin import Discard, VolatileMemoryStore
@@ -43,6 +45,7 @@ from serving.jobs import build_answerer, build_extractor, build_matcher, build_t
 from tests.encoders import remembering_embedder
 from tests.fakes.events import make_stated
 from tests.fakes.project_journal import ProjectJournal
+from tests.fakes.scripted import ScriptedLlm
 from tests.file_events import build_file_events
 from tests.profiles import make_entry
 from tests.room_configs import configure_room
@@ -85,10 +88,22 @@ class FakeGraph:
 
 
 class TwinWorld:
-    """People in one project. `names` maps IDs to display names; `streamed` collects answer pieces."""
+    """People in one project. The scripted `llm` does every job of their twins.
 
-    def __init__(self, names: dict[str, str], model: ChatModel | None = None) -> None:
+    Args:
+        names: Display names by ID.
+        model: Chats, speaks and advises in its place.
+        keyless: `offline/` does the rest in its place, and reads questions. This is for tests of that package.
+
+    Attributes:
+        streamed: The pieces of the last answer.
+    """
+
+    def __init__(self, names: dict[str, str], model: ChatModel | None = None, *, keyless: bool = False) -> None:
         self.names = names
+        self.keyless = keyless
+        self.llm = ScriptedLlm()
+        llm = None if keyless else self.llm
         self.streamed = list[str]()
         self.steps = list[str]()
         self.project = Project(id=PROJECT, title="Trip", members=tuple(names))
@@ -111,10 +126,10 @@ class TwinWorld:
             rooms=Rooms(self.journal, self.clock),
             clock=self.clock,
             publish=self._publish,
-            extractor=build_extractor(None),
-            matcher=build_matcher(None),
-            jobs=build_twin_jobs(model),
-            answerer=build_answerer(model, embedder),
+            extractor=build_extractor(llm),
+            matcher=build_matcher(llm),
+            jobs=build_twin_jobs(model or llm),
+            answerer=build_answerer(model or llm, embedder),
         )
 
     async def _publish(self, _: str, published: str) -> None:
@@ -152,7 +167,11 @@ class TwinWorld:
             person=self._build_author(uid), sha256=f"{len(text):064x}", name=name, size=1, uploaded_at=NOW
         )
         upload = upload.model_copy(update={"project": PROJECT if shared else None})
-        events = build_file_events(document, upload, four_letter_pieces)
+        statements = None
+        if not self.keyless:
+            read = await build_extractor(self.llm).extract(collect_sources(document, upload), upload.person)
+            statements = read.statements
+        events = build_file_events(document, upload, four_letter_pieces, statements=statements)
         await self.journal.append(events, name)
         if shared:
             await self.journal.append(build_shared_events(PROJECT, uid, events), "t")
@@ -168,6 +187,16 @@ class TwinWorld:
         """Journal what Ana stated on the first of May of a year, and return its ID."""
         at = datetime(year, 5, 1, tzinfo=UTC)
         return await self.append(make_stated(make_entry(value, stated_at=at, valid_from=at, **fields)))
+
+    async def add_entries(self, uid: str, values: Sequence[ProfileValue | ProfileEntry]) -> None:
+        """Journal what a person has told their twin. Use `make_entry` to give a value an audience or a wording."""
+        stream = twin_address(uid)
+        for value in values:
+            entry = value if isinstance(value, ProfileEntry) else make_entry(value, stated_at=NOW, valid_from=NOW)
+            key = str(await self.journal.head(stream))
+            await self.journal.append(
+                [NewEvent(stream=stream, key=key, occurred_at=NOW, event=make_stated(entry))], key
+            )
 
     async def add_context(self, text: str) -> None:
         """Add project context, as `POST /projects/{id}/context` does."""
@@ -232,11 +261,12 @@ class TwinWorld:
 
     async def decide(self, question: str, *options: str) -> list[str]:
         """Run a room with everybody, and return the text of its messages."""
-        issue = IssueRequest(name="Dinner", options=tuple(OptionRequest(label=label) for label in options))
+        listed = ListRequest(name="Dinner", options=options)
         request = RoomRequest(
-            project=PROJECT, question=question, participants=tuple(self.names), issues=(issue,), seed=1
+            project=PROJECT, question=question, participants=tuple(self.names), lists=(listed,), seed=1
         )
-        config = configure_room(request, RoomEnvironment(room="r1", names=self.names, asked_at=NOW))
+        environment = RoomEnvironment(room="r1", names=self.names, asked_at=NOW)
+        config = configure_room(request, environment, keyless=self.keyless)
         twins = {uid: await self.twin(uid) for uid in self.names}
         await Room(config, twins, RoomJournal("r1", self.journal, self.leases, self.clock, "test"), PlainTeam).run()
         events = await self.journal.read("room/r1")

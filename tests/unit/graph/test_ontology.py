@@ -56,7 +56,7 @@ def test_unknown_label_is_rejected() -> None:
 
 
 def test_each_round_has_its_own_vote_with_scores_as_lists() -> None:
-    sealed = vote("ana", "p1", 1, choice="sea", confidence=0.5, scores=[("sea", 4), ("hills", 2.5)])
+    sealed = vote("ana", "p1", 1, choice="sea", confidence=0.5, scores={"sea": 4, "hills": 2.5})
     revised = vote("ana", "p1", 2, choice="hills")
     assert sealed.key != revised.key
     assert sealed.attributes["options"] == ("sea", "hills")

@@ -43,15 +43,6 @@ def test_an_ended_calendar_shows_no_free_time_and_says_so(events: tuple[str, ...
     assert "does not show when you are free" in document.warnings[0]
 
 
-@pytest.mark.parametrize("events", ENDED)
-def test_the_period_that_an_earlier_version_stored_for_it_does_not_count(events: tuple[str, ...]) -> None:
-    document = export(*events)
-    stored = document.calendar.replace(
-        end=NOW + timedelta(days=60), origin=document.calendar.origin.replace(edited_at=None)
-    )
-    assert check_tomorrow(document.replace(calendar=stored)) == "unknown"
-
-
 @pytest.mark.parametrize(
     "event",
     [

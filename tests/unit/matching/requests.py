@@ -4,24 +4,20 @@ import json
 from collections.abc import AsyncIterator, Callable, Sequence
 from typing import Any
 
-from parley.options import Candidate
+from actors.judging.request import MatchRequest, Passage
 from parley.ports import ChatMessage
 from parley.profile.entries import Profile
-from parley.profile.matching import MatchOption, MatchRequest, Passage
 from parley.records import Evidence, Value
-from tests.profiles import NOW
+from parley.rooms.verdicts import Draft
+from tests.unit.rating.fixtures import make_list, make_question
 
 
-def make_option(label: str, issue: str = "Choice", kind: str = "option", **fields: object) -> MatchOption:
-    candidate = Candidate.model_validate({"id": label[:128], "label": label} | fields)
-    return MatchOption.model_validate({"issue": issue, "kind": kind, "candidate": candidate})
-
-
-def make_request(profile: Profile, *options: str | MatchOption, **fields: object) -> MatchRequest:
-    typed = [make_option(option) if isinstance(option, str) else option for option in options]
-    return MatchRequest.model_validate(
-        {"profile": profile, "question": "Which?", "options": typed, "asked_at": NOW} | fields
-    )
+def make_request(profile: Profile, *labels: str, **fields: Any) -> MatchRequest:
+    """Build a request for a list of options, with all hard limits left open."""
+    question = make_question(make_list("Choice", *labels))
+    open_limits = {option.id: profile.limits for option in question.options}
+    draft = Draft(options=question.options)
+    return MatchRequest(profile=profile, question=question, draft=draft, open_limits=open_limits, **fields)
 
 
 def make_passage(text: str, question: str = "") -> Passage:

@@ -4,15 +4,20 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from actors.judging.facts import FactChecker
+from parley.options import Expense, Facts, Meeting, Option, make_option
 from parley.profile.agenda import check_interval
 from parley.profile.entries import Profile
 from parley.profile.food import Allergy
-from parley.profile.matching import MatchOption, assess_typed
 from parley.profile.money import PriceLimit
 from parley.profile.time import Availability
 from parley.schedule import Interval
 from tests.profiles import make_entry, make_profile
-from tests.unit.matching.requests import make_option, make_request
+from tests.unit.rating.fixtures import (
+    get_status,
+    make_question,
+    timed,
+)
 
 SATURDAYS = "FREQ=WEEKLY;BYDAY=SA"
 
@@ -26,9 +31,14 @@ def repeat(rrule: str = SATURDAYS, state: str = "unavailable", **fields: object)
     return Availability.model_validate({"state": state, "recurrences": [{"rrule": rrule} | fields]})
 
 
-def check(profile: Profile, when: Interval | MatchOption, **fields: object) -> list[str]:
-    option = make_option("Then", start=when.start, end=when.end) if isinstance(when, Interval) else when
-    return [check.status for check in assess_typed(make_request(profile, **fields), option).checks]
+def check(profile: Profile, when: Interval | Option) -> list[str]:
+    """Return what code finds in a time or an option: "violated", "unknown", "met", or "open" for the matcher."""
+    option = when
+    if isinstance(when, Interval):
+        option = make_option("Then", Facts(meetings=[Meeting(label="Then", start=when.start, end=when.end)]))
+    checker = FactChecker(profile, make_question(), option)
+    status = get_status(checker.check())
+    return ["open"] if status == "met" and checker.list_open_limits() else [status]
 
 
 @pytest.mark.parametrize(
@@ -69,7 +79,7 @@ def test_whole_days_are_the_persons_own() -> None:
 def test_entries_apply_only_between_their_validity_dates() -> None:
     dates = {"valid_from": span(5).start, "valid_until": span(12).start}
     profile = make_profile(make_entry(repeat(), **dates), make_entry(Allergy(allergen="egg"), **dates))
-    assert [check(profile, span(day)) for day in (2, 9, 16)] == [["met", "met"], ["violated"], ["met", "met"]]
+    assert [check(profile, span(day)) for day in (2, 9, 16)] == [["met"], ["violated"], ["met"]]
 
 
 @pytest.mark.parametrize(("rule_status", "status"), [("suggested", "met"), ("confirmed", "unknown")])
@@ -87,16 +97,15 @@ def test_a_free_date_from_a_file_only_brings_a_question() -> None:
 
 
 @pytest.mark.parametrize(
-    ("rrule", "status"), [(SATURDAYS, "violated"), ("FREQ=WEEKLY;BYDAY=MO", "met"), ("FREQ=DAILY", "met")]
+    ("absence", "status"),
+    [(repeat(), "violated"), (repeat("FREQ=WEEKLY;BYDAY=MO"), "met"), (Availability(intervals=(span(16),)), "unknown")],
 )
-def test_options_without_a_date(rrule: str, status: str) -> None:
-    option = make_option("Evenings", attributes={"recurrence": {"rrule": rrule, "start_time": "18:00"}})
-    assert check(make_profile(repeat()), option) == [status]
+def test_a_series_is_vetoed_only_if_much_of_it_is_missed(absence: Availability, status: str) -> None:
+    assert check(make_profile(absence), timed("Choir", span(9, 18).start, repeats=SATURDAYS)) == [status]
 
 
 def test_a_time_that_was_not_parsed_stays_open() -> None:
-    assert check(make_profile(repeat()), make_option("After the harvest", kind="time")) == []
-    assert check(make_profile(repeat()), make_option("Pizza")) == ["met"]
+    assert check(make_profile(repeat()), make_option("After the harvest")) == ["open"]
 
 
 @pytest.mark.parametrize(
@@ -114,7 +123,7 @@ def test_calendars(when: Interval, expected: tuple[object, ...]) -> None:
         calendars=[{"evidence_id": "calendar", **span(4, hours=168).model_dump()}],
     )
     assert check_interval(profile, when) == expected
-    assert check(profile, when) == (["violated"] if expected[0] == "busy" else [])
+    assert check(profile, when) == (["violated"] if expected[0] == "busy" else ["met"])
 
 
 @pytest.mark.parametrize("zone", ["America/Los_Angeles", "Pacific/Auckland"])
@@ -131,21 +140,21 @@ def test_the_first_and_last_representable_years(zone: str) -> None:
         ("person", [(31, None, None)], "violated"),
         ("person", [(60, "EUR", "group")], "met"),
         ("person", [(62, "EUR", "group")], "violated"),
-        ("person", [(100, "EUR", "group"), (25, "EUR", "person")], "met"),
-        ("person", [(20, "EUR", None), (40, "EUR", None)], "unknown"),
-        ("person", [(20, "GBP", "person")], "unknown"),
-        ("person", [(0, "GBP", "hour")], "met"),
-        ("person", [(20, "EUR", "night")], "unknown"),
+        ("person", [(20, "EUR", "group"), (25, "EUR", "person")], "violated"),
+        ("person", [(20, "GBP", "person")], "open"),
+        ("person", [(0, "GBP", "person")], "met"),
+        ("person", [(20, "EUR", "night")], "open"),
         ("person", [(40, "EUR", "night")], "violated"),
         ("group", [(20, "EUR", "person")], "violated"),
-        ("night", [(90, "EUR", None)], "unknown"),
-        ("night", [(210, "EUR", "week")], "met"),
+        ("night", [(90, "EUR", None)], "open"),
+        ("night", [(210, "EUR", "week")], "open"),
     ],
 )
 def test_a_limit_of_30_euros_in_a_group_of_two(unit: str, prices: list[tuple[object, ...]], status: str) -> None:
     limit = PriceLimit.model_validate({"amount": 30, "currency": "EUR", "per": unit})
     stated = [dict(zip(("amount", "currency", "per"), price, strict=True)) for price in prices]
-    assert check(make_profile(limit), make_option("Boat", attributes={"prices": stated}), group_size=2) == [status]
+    boat = make_option("Boat", Facts(costs=[Expense(label="Boat", price=price) for price in stated]))
+    assert check(make_profile(limit), boat) == [status]
 
 
 def test_a_confirmed_routine_is_asked_about_for_a_long_trip() -> None:

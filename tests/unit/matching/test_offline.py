@@ -7,21 +7,27 @@ from typing import override
 
 import pytest
 
-from actors.matching import similarity
-from actors.matching.similarity import SimilarityService
-from offline.matching.matcher import OfflineMatcher, find_likes, select_candidates
+from actors import similarity
+from actors.judging.request import MatchRequest
+from actors.similarity import SimilarityService
+from actors.speaking import get_liked
+from offline.matching.matcher import find_likes
 from offline.twin.jobs import OfflineTwinJobs
-from parley.options import Candidate
+from parley.description import capitalise
+from parley.options import NO_OPINION, Facts, Task, make_option
+from parley.profile.conditions import TextLimit
+from parley.profile.decisions import OwnChoice, RatedOption
+from parley.profile.entries import Profile
+from parley.profile.facts import Knowledge
 from parley.profile.food import Allergy, Diet
-from parley.profile.matching import MatchRequest
+from parley.profile.money import PriceLimit
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.work import Skill
 from parley.system.concurrency import run_scoring
 from parley.text.caches import clear_caches
-from tests.profiles import make_profile
-from tests.unit.matching.requests import NullEmbedder, make_option, make_passage, make_request
-
-MATCHER = OfflineMatcher()
+from tests.profiles import NOW, make_entry, make_profile
+from tests.unit.matching.keyless import make_question, match
+from tests.unit.matching.requests import NullEmbedder
 
 
 @pytest.mark.parametrize(
@@ -47,10 +53,8 @@ MATCHER = OfflineMatcher()
     ],
 )
 async def test_a_preference_applies_to_what_has_its_subject(subject: str, label: str, applies: bool) -> None:
-    result = await MATCHER.match(make_request(make_profile(Preference(subject=subject, score=-1)), label))
-    assert [assessment.estimate.lean < 0 for assessment in result.assessments if assessment.estimate] == [
-        True
-    ] * applies
+    [verdict] = await match(make_profile(Preference(subject=subject, score=-1)), make_question(label))
+    assert (verdict.rating is not None, bool(verdict.against), verdict.supporting) == (applies, applies, ())
 
 
 @pytest.mark.parametrize(
@@ -64,27 +68,70 @@ async def test_a_preference_applies_to_what_has_its_subject(subject: str, label:
     ],
 )
 async def test_an_opinion_rates_only_what_says_the_same(statement: str, label: str, side: int | None) -> None:
-    request = make_request(make_profile(Opinion(statement=statement)), label, passages=[make_passage(f"{label}!")])
-    (found,) = (await MATCHER.match(request)).assessments
-    assert (found.estimate and round(found.estimate.lean)) == side
+    [verdict] = await match(make_profile(Opinion(statement=statement)), make_question(label))
+    assert (None if verdict.rating is None else round(verdict.rating / NO_OPINION - 1)) == side
 
 
 async def test_tasks_are_scored_by_skill_level() -> None:
     profile = make_profile(Skill(name="SQL", level="expert"), Skill(name="design"), Skill(name="writing", level="none"))
-    tasks = [make_option(label, kind="task") for label in ("Migrate the database", "Make a poster", "Blog post")]
-    result = await MATCHER.match(make_request(profile, *tasks))
-    database, poster, blog = (assessment.estimate.lean for assessment in result.assessments)
-    assert database > poster > 0 > blog
+    labels = ("Migrate the database", "Make a poster", "Blog post")
+    tasks = [make_option(label, Facts(tasks=[Task(label=label)])) for label in labels]
+    database, poster, blog = (verdict.rating for verdict in await match(profile, make_question(*tasks, kind="tasks")))
+    assert database > poster > NO_OPINION > blog
+
+
+async def test_a_task_for_somebody_else_breaks_no_limit() -> None:
+    options = [make_option(uid, Facts(tasks=[Task(label="climb the ladder", owner=uid)])) for uid in ("ana", "ben")]
+    profile = make_profile(TextLimit(text="No ladders", excludes=["ladder"]))
+    own, other = await match(profile, make_question(*options))
+    assert (bool(own.vetoes), other.limits) == (True, ())
+
+
+@pytest.mark.parametrize("name", ["order oysters", "Answer"])
+async def test_yes_is_judged_by_what_is_proposed(name: str) -> None:
+    question = make_question("Yes", "No", text="Should we order oysters?", name=name)
+    [verdict] = await match(make_profile(Allergy(allergen="shellfish")), question)
+    assert [breach.kind for breach in verdict.vetoes] == ["food"]
+
+
+async def test_the_reason_quotes_what_prevails() -> None:
+    liked = make_entry(Preference(subject="sushi", score=1), quote="I love sushi")
+    [verdict] = await match(make_profile(liked), make_question("Sushi"))
+    assert (verdict.rating, verdict.supporting, verdict.reason) == (5, (liked.id,), "You said: “I love sushi”.")
 
 
 @pytest.mark.parametrize(
-    ("issue", "labels"),
+    ("label", "asked", "now", "rating"),
+    [
+        ("Pizza", "Which?", "Pizza", 5),
+        ("Pizza", "Lunch?", "Pizza", 4.5),
+        ("Pizza", "Which?", "Lasagne", None),
+        ("Room 2", "Lunch?", "Room 2", None),
+    ],
+)
+async def test_an_earlier_choice_counts_only_for_that_very_option(
+    label: str, asked: str, now: str, rating: float | None
+) -> None:
+    choice = OwnChoice(subject="room/r0#x", question=asked, options=[RatedOption(label=label, score=5)], at=NOW)
+    [verdict] = await match(make_profile(decisions={"choice": choice}), make_question(now))
+    assert verdict.rating == rating
+
+
+async def test_a_known_closure_or_price_counts_against_a_place() -> None:
+    known = [Knowledge(subject="Café Lume", available=False), Knowledge(subject="Zibbo", price=80)]
+    profile = make_profile(*known, PriceLimit(amount=30))
+    closed, dear = await match(profile, make_question("Café Lume", "Zibbo"))
+    assert (closed.rating, [breach.kind for breach in dear.vetoes]) == (0, ["money"])
+
+
+@pytest.mark.parametrize(
+    ("name", "labels"),
     [("Menu", ["Halloumi"]), ("Drinks", ["Lassi"]), ("Activity", ["Hiking"])],
 )
-async def test_suggestions_fit_the_issue_and_are_possible(issue: str, labels: list[str]) -> None:
+async def test_suggestions_fit_the_list_and_are_possible(name: str, labels: list[str]) -> None:
     liked = (Preference(subject=subject, score=1) for subject in ("halloumi", "satay", "lassi", "hiking", "pronouns"))
     profile = make_profile(*liked, Allergy(allergen="peanut"))
-    assert [candidate.label for candidate in propose(make_request(profile), issue)] == labels
+    assert propose(profile, name) == labels
 
 
 @pytest.mark.parametrize(
@@ -93,15 +140,15 @@ async def test_suggestions_fit_the_issue_and_are_possible(issue: str, labels: li
 )
 async def test_suggestions_are_of_the_kind_asked_for(question: str, labels: list[str]) -> None:
     liked = (Preference(subject=subject, score=1) for subject in ("bowling", "hiking", "pubs", "beaches", "curry"))
-    found = propose(make_request(make_profile(*liked), question=question), question)
-    assert [candidate.label for candidate in found] == labels
+    found = propose(make_profile(*liked), question, question)
+    assert found == labels
 
 
 LIKES = "mango lassi, coffee cake, fries, garlic, coq au vin, salmon, Thai food, Lisbon, trains, museums, tennis, Alien"
 
 
 @pytest.mark.parametrize(
-    ("issue", "question", "labels"),
+    ("name", "question", "labels"),
     [
         ("main dish", "What is the main dish?", {"Coq au vin", "Salmon"}),
         ("side dishes", "Which side dishes?", {"Fries"}),
@@ -117,16 +164,16 @@ LIKES = "mango lassi, coffee cake, fries, garlic, coq au vin, salmon, Thai food,
     ],
 )
 def test_a_thing_is_proposed_for_what_it_is_and_not_for_what_is_in_it(
-    issue: str, question: str, labels: set[str]
+    name: str, question: str, labels: set[str]
 ) -> None:
     profile = make_profile(*(Preference(subject=subject, score=1) for subject in LIKES.split(", ")))
-    found = propose(make_request(profile, question=question), issue)
-    assert {candidate.label for candidate in found} == labels
+    found = propose(profile, name, question)
+    assert set(found) == labels
 
 
 async def test_an_activity_at_an_eatery_is_not_suggested_as_a_meal() -> None:
     profile = make_profile(Preference(subject="pub quizzes", score=1))
-    assert not propose(make_request(profile), "Dinner")
+    assert not propose(profile, "Dinner")
 
 
 async def test_twins_share_one_bounded_vector_cache(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -163,9 +210,9 @@ async def test_all_scoring_shares_one_thread_off_the_event_loop() -> None:
     [("Birthday cake: lemon or carrot?", True), ("Soup: leek or carrot?", False), ("Cake or carrot?", False)],
 )
 async def test_an_option_may_leave_out_the_noun_of_its_question(question: str, applies: bool) -> None:
-    request = make_request(make_profile(Preference(subject="carrot cake", score=-1)), "carrot", question=question)
-    (found,) = (await MATCHER.match(request)).assessments
-    assert (found.estimate is not None) == applies
+    profile = make_profile(Preference(subject="carrot cake", score=-1))
+    [verdict] = await match(profile, make_question("carrot", text=question))
+    assert (verdict.rating is not None) == applies
 
 
 @pytest.mark.parametrize(
@@ -174,10 +221,14 @@ async def test_an_option_may_leave_out_the_noun_of_its_question(question: str, a
 )
 async def test_open_advice_is_a_possible_like_or_says_that_it_needs_an_llm(question: str, labels: list[str]) -> None:
     liked = (Preference(subject=subject, score=1) for subject in ("curry", "steak", "hiking"))
-    request = make_request(make_profile(*liked, Diet(excludes=("beef",))), question=question)
+    request = MatchRequest(
+        profile=make_profile(*liked, Diet(excludes=("beef",))), question=make_question(text=question)
+    )
     found = await OfflineTwinJobs().suggest(request)
-    assert ([candidate.label for candidate in found.candidates], "LLM" in str(found.lacking)) == (labels, not labels)
+    assert ([option.label for option in found.options], "LLM" in str(found.lacking)) == (labels, not labels)
 
 
-def propose(request: MatchRequest, issue: str) -> tuple[Candidate, ...]:
-    return select_candidates(request, issue, find_likes(request.profile.current, issue, request.question), 4)
+def propose(profile: Profile, name: str, text: str = "Which?") -> list[str]:
+    question = make_question(text=text, name=name)
+    likes = find_likes(profile.current, profile, question, question.lists[0])
+    return [capitalise(get_liked(entry)) for entry in likes[:4]]

@@ -2,10 +2,10 @@
 
 import pytest
 
-from actors.rating.checks import list_match_options
-from offline.matching.tables import screen_option
-from offline.text.topics import find_topics_by_issue
-from parley.attributes import LimitCheck
+from offline.matching.tables import LimitChecker
+from offline.text.subjects import list_subjects
+from offline.text.topics import find_topics_by_list
+from parley.attributes import LimitStatus
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import Conditional, TextLimit
 from parley.profile.food import Allergy, Diet
@@ -14,7 +14,7 @@ from parley.profile.values import ProfileValue
 from parley.profile.work import Capacity
 from parley.rooms.question import RoomQuestion
 from tests.profiles import make_profile
-from tests.unit.matching.requests import make_option, make_request
+from tests.unit.matching.keyless import make_question
 from tests.unit.parley.questions import add_option, configure
 
 PEANUTS = Allergy(allergen="peanut")
@@ -33,12 +33,12 @@ LIMITS: dict[str, ProfileValue] = {
 }
 
 
-def check(question: RoomQuestion, label: str, *values: ProfileValue) -> list[LimitCheck]:
-    (option,) = (
-        candidate for candidate in list_match_options(question.issues[0]).values() if candidate.candidate.label == label
-    )
-    request = make_request(make_profile(*values), question=question.question, topics=find_topics_by_issue(question))
-    return screen_option(request, option, request.profile.limits)
+def check(question: RoomQuestion, label: str, *values: ProfileValue) -> list[LimitStatus]:
+    profile = make_profile(*values)
+    [listed] = question.lists
+    [subject] = (subject for subject in list_subjects(question, listed) if subject.label == label)
+    checker = LimitChecker(profile, question, subject, find_topics_by_list(question)[listed.name])
+    return [checker.check(limit) for limit in profile.limits]
 
 
 @pytest.mark.parametrize(
@@ -56,16 +56,16 @@ def check(question: RoomQuestion, label: str, *values: ProfileValue) -> list[Lim
     ],
 )
 def test_only_limits_that_bear_on_an_option_raise_a_doubt(question: str, label: str, asked: str) -> None:
-    proposal = configure(question).proposal
-    (label,) = (listed for listed in proposal.list_labels() if listed.casefold() == label.casefold())
-    checks = zip(LIMITS, check(proposal, label, *LIMITS.values()), strict=True)
-    assert [name for name, check in checks if check.status != "met"] == asked.split()
+    parsed = configure(question).question
+    (label,) = (listed for listed in parsed.list_labels() if listed.casefold() == label.casefold())
+    checks = zip(LIMITS, check(parsed, label, *LIMITS.values()), strict=True)
+    assert [name for name, status in checks if status != "met"] == asked.split()
 
 
 @pytest.mark.parametrize(("topics", "status"), [((), "met"), (("place",), "met"), (("food",), "unknown")])
-def test_the_organiser_decides_whether_it_is_about_food(topics: tuple[str, ...], status: str) -> None:
-    (found,) = check(configure("Which: Mafe or Yassa?", topics=topics).proposal, "Yassa", PEANUTS)
-    assert found.status == status
+def test_the_organiser_can_say_that_it_is_about_food(topics: tuple[str, ...], status: str) -> None:
+    (found,) = check(configure("Which: Zibbo or Kwarkoo?", topics=topics).question, "Kwarkoo", PEANUTS)
+    assert found == status
 
 
 @pytest.mark.parametrize(
@@ -78,42 +78,34 @@ def test_the_organiser_decides_whether_it_is_about_food(topics: tuple[str, ...],
     ],
 )
 def test_what_the_tables_find_vetoes_whatever_the_topics(value: ProfileValue, label: str) -> None:
-    (found,) = check(configure(f"Which: {label} or Zibbo?", topics=()).proposal, label, value)
-    assert found.status == "violated"
+    (found,) = check(configure(f"Which: {label} or Zibbo?", topics=()).question, label, value)
+    assert found == "violated"
 
 
 def test_an_unknown_dish_that_is_added_to_a_dinner_brings_a_question() -> None:
-    (found,) = check(add_option(configure("Pizza or sushi?").proposal, "Ndole"), "Ndole", PEANUTS)
-    assert (found.status, bool(found.question)) == ("unknown", True)
+    (found,) = check(add_option(configure("Pizza or sushi?").question, "Ndole"), "Ndole", PEANUTS)
+    assert found == "unknown"
 
 
 def test_a_long_description_hides_no_likely_allergen() -> None:
-    option = make_option("A fragrant curry simmered patiently overnight according to Priya's treasured notebook")
-    request = make_request(make_profile(PEANUTS), option)
-    [found] = screen_option(request, option, request.profile.limits)
-    assert found.status == "unknown"
+    label = "A fragrant curry simmered patiently overnight according to Priya's treasured notebook"
+    assert check(make_question(label, text="Dinner?"), label, PEANUTS) == ["unknown"]
 
 
 @pytest.mark.parametrize(
-    ("value", "question", "label", "is_asked"),
+    ("question", "label"),
     [
-        (WHEELCHAIR, "Which?", "Police should step in", True),
-        (PEANUTS, "Which?", "Teachers are paid peanuts", True),
-        (PEANUTS, "What about school lunch?", "Kitchen staff are paid peanuts although society depends on them", True),
-        (PEANUTS, "Which?", "peanut satay", False),
-        (PEANUTS, "Dinner?", "Priya's peanut stew", False),
+        ("Which?", "Teachers are paid peanuts"),
+        ("What about school lunch?", "Kitchen staff are paid peanuts although society depends on them"),
+        ("Which?", "peanut satay"),
+        ("Dinner?", "Priya's peanut stew"),
     ],
 )
-def test_veto_of_a_possible_idiom_has_a_question(
-    value: ProfileValue, question: str, label: str, is_asked: bool
-) -> None:
-    option = make_option(label)
-    request = make_request(make_profile(value), option, question=question)
-    [found] = screen_option(request, option, request.profile.limits)
-    assert (found.status, bool(found.question)) == ("violated", is_asked)
+def test_a_named_allergen_is_never_cleared_although_it_may_be_an_idiom(question: str, label: str) -> None:
+    assert check(make_question(label, text=question), label, PEANUTS) == ["violated"]
 
 
 def test_two_partly_known_dishes_make_a_room_about_food() -> None:
-    proposal = configure("Chicken Kiev or Lobster Thermidor?").proposal
-    [peanuts] = check(proposal, "Chicken Kiev", PEANUTS)
-    assert peanuts.status == "unknown"
+    parsed = configure("Chicken Kiev or Lobster Thermidor?").question
+    [peanuts] = check(parsed, "Chicken Kiev", PEANUTS)
+    assert peanuts == "unknown"

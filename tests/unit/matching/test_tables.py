@@ -7,33 +7,31 @@ from typing import get_args
 import pytest
 from pydantic import TypeAdapter
 
-from offline.matching.tables import screen_option
+from offline.matching.tables import LimitChecker
 from offline.text.labels import read_label
+from offline.text.subjects import list_subjects
 from offline.text.tables import load_tables
-from offline.text.topics import find_topics_by_issue
-from parley.attributes import AccessFeature, DietName, LimitCheck
-from parley.issues.choice import ChoiceIssue
+from offline.text.topics import find_topics_by_list
+from parley.attributes import TOPICS, AccessFeature, DietName, LimitStatus, Price
+from parley.options import Dish, Expense, Facts, make_option
 from parley.profile.access import AccessNeed
 from parley.profile.food import Allergy, Diet
-from parley.profile.matching import MatchOption
 from parley.profile.money import PriceLimit
 from parley.profile.values import ProfileValue
 from parley.rooms.question import RoomQuestion
-from tests.profiles import NOW, make_profile
-from tests.unit.matching.requests import make_option, make_request
+from tests.profiles import make_profile
+from tests.unit.matching.keyless import make_question
 
 STATUSES = {"x": "violated", "?": "unknown", "o": "met"}
 VALUES = TypeAdapter[ProfileValue](ProfileValue)
 
 
-def check(value: ProfileValue, option: MatchOption) -> LimitCheck:
+def check(value: ProfileValue, question: RoomQuestion) -> LimitStatus:
     profile = make_profile(value)
-    issue = ChoiceIssue(name=option.issue, candidates=(option.candidate,))
-    question = RoomQuestion(
-        id="p", room="r", project="p", question="Which?", issues=(issue,), participants=(), asked_at=NOW
-    )
-    topics = {} if option.issue == "Choice" else find_topics_by_issue(question)
-    return screen_option(make_request(profile, topics=topics), option, profile.limits)[0]
+    [listed] = question.lists
+    [subject] = list_subjects(question, listed)
+    topics = TOPICS if listed.name == "Choice" else find_topics_by_list(question)[listed.name]
+    return LimitChecker(profile, question, subject, topics).check(profile.limits[0])
 
 
 def read_cases() -> Iterator[tuple[str, str]]:
@@ -44,8 +42,8 @@ def read_cases() -> Iterator[tuple[str, str]]:
 
 @pytest.mark.parametrize(("limit", "line"), list(read_cases()))
 def test_table_cases(limit: str, line: str) -> None:
-    issue, _, label = line[2:].rpartition(" > ")
-    assert check(VALUES.validate_json(limit), make_option(label, issue or "Choice")).status == STATUSES[line[0]]
+    name, _, label = line[2:].rpartition(" > ")
+    assert check(VALUES.validate_json(limit), make_question(label, name=name or "Choice")) == STATUSES[line[0]]
 
 
 @pytest.mark.parametrize(
@@ -58,7 +56,7 @@ def test_table_cases(limit: str, line: str) -> None:
     }.items(),
 )  # fmt: skip
 def test_each_major_allergen_is_found_where_it_is_not_named(allergen: str, dish: str) -> None:
-    statuses = [check(Allergy(allergen=allergen), make_option(label)).status for label in (dish, "Watermelon")]
+    statuses = [check(Allergy(allergen=allergen), make_question(label)) for label in (dish, "Watermelon")]
     assert statuses == ["violated", "met"]
 
 
@@ -78,36 +76,29 @@ def test_every_term_is_read_as_itself() -> None:
     assert [term for term in load_tables().sections if read_label(term).terms != {term}] == []
 
 
-def test_an_unknown_asks_about_the_need_and_the_option() -> None:
-    question = check(Allergy(allergen="peanut"), make_option("Ndole")).question
-    assert question == 'Does "Ndole" work for you, given "Allergic to peanut"?'
-
-
 @pytest.mark.parametrize(
     "value", [Allergy(allergen="kiwi"), Diet(name="halal"), AccessNeed(need="step_free"), PriceLimit(amount=5)]
 )
 def test_a_date_meets_constraints_of_other_topics(value: ProfileValue) -> None:
-    assert check(value, make_option("Sat 13 May", "Dinner", "time")).status == "met"
+    assert check(value, make_question("Sat 13 May", name="Dinner", kind="times")) == "met"
 
 
-def test_stated_attributes_settle_an_unknown_but_never_lift_a_hit() -> None:
-    allergy = Allergy(allergen="peanut")
-    stated = {"free_from": ["nuts"]}
-    assert check(allergy, make_option("Ndole", attributes=stated)).status == "met"
-    assert check(allergy, make_option("Ndole", attributes={"contains": ["groundnuts"]})).status == "violated"
-    satay = check(allergy, make_option("Satay", attributes=stated))
-    assert (satay.status, bool(satay.question)) == ("violated", True)
+def test_the_remarks_and_dishes_of_an_option_are_read_too() -> None:
+    stew = Facts(dishes=[Dish(label="Stew", contains=["groundnuts"])])
+    options = [make_option("Ndole"), make_option("Ndole", stew), make_option("Ndole\nwith peanuts")]
+    statuses = [check(Allergy(allergen="peanut"), make_question(option)) for option in options]
+    assert statuses == ["unknown", "violated", "violated"]
 
 
 @pytest.mark.parametrize(("label", "status"), [("Sushi", "violated"), ("Hotel", "met"), ("Zibbo", "unknown")])
 def test_a_price_limit_applies_to_its_category(label: str, status: str) -> None:
-    option = make_option(label, attributes={"prices": [{"amount": 90}]})
-    assert check(PriceLimit(amount=30, category="food"), option).status == status
+    option = make_option(label, Facts(costs=[Expense(label=label, price=Price(amount=90))]))
+    assert check(PriceLimit(amount=30, category="food"), make_question(option)) == status
 
 
-@pytest.mark.parametrize(("label", "issue"), [("Rice 🥜", "Menu"), ("Rice 🥮", "Menu"), ("Peanut tasting", "Theme")])
-def test_a_symbol_or_a_theme_does_not_hide_an_allergen(label: str, issue: str) -> None:
-    assert check(Allergy(allergen="peanut"), make_option(label, issue)).status != "met"
+@pytest.mark.parametrize(("label", "name"), [("Rice 🥜", "Menu"), ("Rice 🥮", "Menu"), ("Peanut tasting", "Theme")])
+def test_a_symbol_or_a_theme_does_not_hide_an_allergen(label: str, name: str) -> None:
+    assert check(Allergy(allergen="peanut"), make_question(label, name=name)) != "met"
 
 
 @pytest.mark.parametrize(
@@ -121,9 +112,9 @@ def test_a_symbol_or_a_theme_does_not_hide_an_allergen(label: str, issue: str) -
 def test_a_foreign_or_partly_known_dish_clears_no_limit(dish: str) -> None:
     allergies = [Allergy(allergen=name) for name in ("wheat", "egg", "milk", "peanut", "sesame", "fish")]
     diets = [Diet(name=name) for name in get_args(DietName)]
-    assert [limit for limit in (*allergies, *diets) if check(limit, make_option(dish, "Dinner")).status == "met"] == []
+    assert [limit for limit in (*allergies, *diets) if check(limit, make_question(dish, name="Dinner")) == "met"] == []
 
 
 @pytest.mark.parametrize("dish", ["Fideos con cacahuetes", "Erdnusssuppe ohne Sahne", "花生面", "Арахис"])
-def test_a_foreign_dish_brings_a_question_whatever_its_issue_is_called(dish: str) -> None:
-    assert check(Allergy(allergen="peanut"), make_option(dish, "Zibbo")).status == "unknown"
+def test_a_foreign_dish_brings_a_question_whatever_its_list_is_called(dish: str) -> None:
+    assert check(Allergy(allergen="peanut"), make_question(dish, name="Zibbo")) == "unknown"

@@ -3,14 +3,14 @@
 from collections.abc import Sequence
 
 from parley.rooms.config import RoomConfig
-from tests.fakes.room_people import ScriptedTwin, issue, make_config
+from tests.fakes.room_people import ScriptedTwin, make_config, make_list
 
 PEOPLE = ("ana", "ben", "cara")
-FILMS = [issue("film", "a", "b", "c").model_dump()]
+FILMS = [make_list("film", "a", "b", "c")]
 
 
 def films(people: Sequence[str] = PEOPLE, **overrides: object) -> RoomConfig:
-    return make_config(people, {"issues": FILMS}, **overrides)
+    return make_config(people, {"lists": FILMS}, **overrides)
 
 
 def make_voters() -> list[ScriptedTwin]:

@@ -3,11 +3,11 @@
 from collections.abc import Sequence
 from typing import Any
 
+from negotiation.commands import Command
 from negotiation.records import format_markdown
 from negotiation.room import form_group_chat
 from parley.rooms.results import Result
-from parley.rooms.submissions import Submission
-from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config, view_openly
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list, view_openly
 
 
 class Outing(RoomHarness):
@@ -21,10 +21,10 @@ class Outing(RoomHarness):
         ]
         self.ana, self.ben, self.cara = self.twins[:3]
         self.chat = form_group_chat
-        terms = {"issues": [issue("place", "lake", "hill")], "mode": "poll"} | terms
+        terms = {"lists": [make_list("place", "lake", "hill")], "mode": "poll"} | terms
         super().__init__(make_config([x.person for x in self.twins], terms, model=model))
 
-    async def run(self, *submissions: Submission, **parts: Any) -> Result:
+    async def run(self, *submissions: Command, **parts: Any) -> Result:
         for twin in self.twins:
             twin.asked.clear()
         for submission in submissions:

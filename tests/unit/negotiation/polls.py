@@ -1,60 +1,78 @@
-"""A poll among real twins, with a short notation for people's votes."""
+"""A poll among scripted twins, with a short notation for people's votes."""
 
-from typing import Any, Self
+from typing import Any
 
-from negotiation.poll.ballot_form import BallotAnswer, BallotForm
+from negotiation.commands import CastVote, Command
+from negotiation.records import format_markdown
+from negotiation.view import RoomState
 from parley.events.twin import TimeBooked
 from parley.journal import select
+from parley.rooms.public_poll import Answer, BallotRow
+from parley.rooms.requests import ListRequest
 from parley.rooms.results import Result
-from parley.rooms.submissions import CloseRequested, Vote
-from tests.unit.privacy.group import Group
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list, make_time, view_openly
 
 PEOPLE = ("ana", "ben", "cem", "dev", "eva", "fay", "gus")
-ANSWERS: dict[str, BallotAnswer] = {"y": "yes", "i": "if_need_be", "n": "no"}
+ANSWERS: dict[str, Answer] = {"y": "yes", "i": "if_need_be", "n": "no"}
+FILMS = make_list("film", "Alien", "Heat")
+TIMES = make_list("time", make_time("early", 240), make_time("late", 264), kind="times")
+MOTION = make_list("getting a dog", "Yes", "No")
 
 
-def make_issue(name: str, *labels: str, **fields: Any) -> dict[str, Any]:
-    return {"name": name, "options": [{"label": label} for label in labels], **fields}
+class ScriptedPoll(RoomHarness):
+    """It waits for people, and its twins know nothing until a test tells them."""
 
+    def __init__(self, *lists: ListRequest, size: int = 3, model: str | None = None, **terms: Any) -> None:
+        self.twins = {person: ScriptedTwin(person) for person in PEOPLE[:size]}
+        terms = {"lists": lists or [FILMS], "mode": "poll", "wait_for_people": True} | terms
+        super().__init__(make_config(PEOPLE[:size], terms, model=model))
 
-FILMS = make_issue("film", "Alien", "Heat")
+    def __getitem__(self, person: str) -> ScriptedTwin:
+        return self.twins[person]
 
+    def rate(self, ratings: str) -> "ScriptedPoll":
+        """Give each twin one word, with a digit or "-" for each listed option."""
+        labels = [option.label for option in self.config.question.options]
+        for twin, word in zip(self.twins.values(), ratings.split(), strict=False):
+            twin.likes = {label: int(digit) for label, digit in zip(labels, word, strict=True) if digit != "-"}
+        return self
 
-class Poll:
-    def __init__(self, group: Group, room: str) -> None:
-        self.group = group
-        self.room = room
-
-    @classmethod
-    async def open(cls, *issues: dict[str, Any], size: int = 3, ana: str = "", **terms: Any) -> Self:
-        group = await Group.create(**dict.fromkeys(PEOPLE[:size], "") | {"ana": ana})
-        return cls(group, await group.decide(issues=issues, **{"question": "What do we do?"} | terms))
+    async def count(self, *commands: Command) -> Result:
+        for command in commands:
+            await self.submit(command, reopen=False)
+        return await self.room(*self.twins.values()).run()
 
     async def vote(self, ballots: str) -> Result:
-        """Cast one word per person, with a letter of `ANSWERS` or "-" for each row of their form."""
-        question = (await self.group.get_history(self.room)).get_config().question
-        votes = list[Vote]()
-        for person, letters in zip(PEOPLE, ballots.split(), strict=False):
-            form = BallotForm(question, question.issues, person)
-            rows = [(section.issue, row.option.id) for section in form.list_sections([], {}) for row in section.rows]
-            answers: dict[str, dict[str, BallotAnswer]] = {}
-            for (issue, id), letter in zip(rows, letters, strict=True):
-                if letter != "-":
-                    answers.setdefault(issue, {})[id] = ANSWERS[letter]
-            if answers:
-                votes.append(form.parse(answers, {}))
-        return await self.group.submit(self.room, *votes)
+        """Cast one word per person, with a letter of `ANSWERS` or "-" for each row of the ballot."""
+        await self.count()
+        ids = [row.option.id for row in await self.list_rows("ana")]
+        votes = []
+        for person, word in zip(PEOPLE, ballots.split(), strict=False):
+            if answers := {id: ANSWERS[letter] for id, letter in zip(ids, word, strict=True) if letter != "-"}:
+                votes.append(CastVote(person, answers=answers))
+        return await self.count(*votes)
 
-    async def accept(self, result: Result) -> Result:
-        return await self.group.submit(self.room, CloseRequested(accept=result.best_attended[0].option), reopen=False)
+    async def list_rows(self, person: str) -> list[BallotRow]:
+        sections = view_openly(await self.events(), person).own.fill_ballot()
+        return [row for section in sections for row in section.rows]
 
-    async def count_slots(self) -> list[int]:
-        """Return how many times each person has booked."""
-        counts = []
-        for person in self.group.twins:
-            bookings = list(select(await self.group.world.journal.read(f"twin/{person}"), TimeBooked))
-            counts.append(len(bookings[-1].event.booking.slots) if bookings else 0)
-        return counts
+    async def read(self, person: str | None = None) -> RoomState:
+        return view_openly(await self.events(), person).build_state()
+
+    async def record(self) -> str:
+        return format_markdown((await self.read()).record)
+
+    async def list_asked(self) -> dict[str, str]:
+        """Return the kind of each person's open question."""
+        return {question.person: question.kind for question in (await self.history()).list_open_questions()}
+
+    async def list_booked(self) -> list[str]:
+        booked = []
+        for person in self.twins:
+            bookings = select(await self.journal.read(f"twin/{person}"), TimeBooked)
+            if bookings and bookings[-1].event.booking.slots:
+                booked.append(person)
+        return booked
 
 
 def name_result(result: Result) -> str:

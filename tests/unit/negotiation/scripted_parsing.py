@@ -27,10 +27,10 @@ class ScriptedModel:
 
 
 def choice(*options: object, **fields: object) -> Json:
-    return {"issues": [{"type": "choice", "name": "place", "options": options, **fields}]}
+    return {"lists": [{"name": "place", "options": options, **fields}]}
 
 
 async def parse(question: str, *answers: Json | LlmError, given: Sequence[object] = ()) -> ParsedQuestion:
     request = {"question": question, "participants": {"ana": "Ana", "ben": "Ben"}, "asked_at": "2026-06-01T09:00Z"}
-    issues = [{"name": "place", "options": given}] if given else []
-    return await build_parser(ScriptedModel(*answers)).parse(ParseRequest.model_validate({**request, "issues": issues}))
+    lists = [{"name": "place", "options": given}] if given else []
+    return await build_parser(ScriptedModel(*answers)).parse(ParseRequest.model_validate({**request, "lists": lists}))

@@ -1,40 +1,58 @@
-"""Ask a group who does which task, and read the timeline."""
+"""Split a list of tasks among people whose checks are written by hand."""
 
+from collections.abc import Mapping, Sequence
 from datetime import UTC, date, datetime
+from random import Random
 from typing import Any
 
-from negotiation.config import RoomEnvironment, RoomRequest
-from negotiation.view import RoomState
-from parley.issues.request import IssueRequest
-from parley.rooms.config import RoomConfig
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
+from negotiation.poll.tasks.split import Split, split_tasks
+from negotiation.shared.parsing.lists import take_as_given
+from parley.options import Facts, Meeting, Task
+from parley.profile.hours import WorkingHours
+from parley.rooms.question import RoomQuestion
+from parley.rooms.requests import ListRequest, OptionRequest
+from parley.rooms.verdicts import Breach, Check, Verdict, Workload
 from parley.schedule import Period
-from tests.room_configs import configure_room
-from tests.unit.privacy.group import Group
 
-NOW = datetime(2030, 1, 6, tzinfo=UTC)
-MONDAY = date(2030, 1, 7)
-TWO_WEEKS = Period(start=MONDAY, end=date(2030, 1, 20))
-ANA = "I am good at backend work. I can work at most 10 hours a week."
-ENVIRONMENT = RoomEnvironment(room="r", names={"ana": "Ana", "ben": "Ben"}, asked_at=NOW)
+NOW = datetime(2026, 6, 1, 9, tzinfo=UTC)
+TEN_DAYS = Period(start=date(2026, 6, 11), end=date(2026, 6, 20))
 
 
-def task(name: str, hours: float, *people: str, **rules: Any) -> IssueRequest:
-    return IssueRequest(name=name, hours=hours, options=[{"label": person.title()} for person in people], **rules)
+def task(label: str, hours: float | None = None, shift: Meeting | None = None, **fields: Any) -> OptionRequest:
+    facts = Facts(tasks=[Task(label=label, hours=hours, **fields)], meetings=[shift] if shift else [])
+    return OptionRequest(text=label, facts=facts)
 
 
-def make_request(*tasks: IssueRequest, question: str = "Who does what?", **terms: Any) -> RoomRequest:
-    return RoomRequest(project="p", question=question, participants=("ana", "ben"), issues=tasks, **terms)
+def ask(*tasks: OptionRequest, people: Sequence[str] = ("ana", "ben"), **terms: Any) -> RoomQuestion:
+    listed = ListRequest(name="tasks", kind="tasks", options=tasks)
+    request = RoomRequest(project="club", question="Who does what?", participants=people, lists=[listed], **terms)
+    environment = RoomEnvironment(room="r", names={person: person.title() for person in people}, asked_at=NOW)
+    return build_room_config(request, environment, take_as_given(make_parse_request(request, environment))).question
 
 
-def configure(*tasks: IssueRequest, **terms: Any) -> RoomConfig:
-    return configure_room(make_request(*tasks, **terms), ENVIRONMENT)
+def work_daily(*hours: float) -> Workload:
+    """Return these hours on each of `TEN_DAYS`, or one number on all of them."""
+    return Workload(working_hours=WorkingHours(period=TEN_DAYS, daily=hours * (10 // len(hours))))
 
 
-async def plan(group: Group, *tasks: IssueRequest, **terms: Any) -> RoomState:
-    """Run a room that assigns the tasks, and return it as Ben sees it."""
-    room = await group.decide(**{"question": "Who does what?", "issues": tasks, "period": TWO_WEEKS} | terms)
-    return await group.read(room, "ben")
+def split(
+    question: RoomQuestion,
+    ratings: Mapping[str, Mapping[str, float | None]] | None = None,
+    seed: int = 0,
+    **workloads: Workload,
+) -> Split:
+    """Split by each person's rating of each label, where None is a veto."""
+    ids = {option.label: option.id for option in question.options}
+    checks = {}
+    for person in question.participants:
+        verdicts = [
+            Verdict(option=ids[label], rating=rating, vetoes=[Breach(evidence_id="limit")] if rating is None else [])
+            for label, rating in (ratings or {}).get(person, {}).items()
+        ]
+        checks[person] = Check(person=person, verdicts=verdicts, workload=workloads.get(person))
+    return split_tasks(question, question.lists[0], checks, Random(seed))
 
 
-def list_rows(state: RoomState) -> list[tuple[str, str, int, int]]:
-    return [(task.task, task.person, task.start.day, task.end.day) for task in state.result.timeline]
+def list_owners(found: Split) -> list[str | None]:
+    return [option.facts.tasks[0].owner for option in found.options]

@@ -6,11 +6,15 @@ import pytest
 
 from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.registry import find_parser
+from negotiation.commands import CastVote
+from parley.options import Facts, Meeting
+from parley.rooms.requests import OptionRequest
+from tests.fakes.room_people import make_list
 from tests.unit.parsers.builders import make_parse_options
 from tests.unit.privacy.group import Group
 
-HOUR = "16 September 2026 10:00-11:00"
-DAY = "16 September 2026"
+HOUR = Meeting(label="Meeting", start="2026-09-16T10:00:00Z", end="2026-09-16T11:00:00Z")
+DAY = Meeting(label="Meeting", start="2026-09-16T00:00:00Z", end="2026-09-17T00:00:00Z")
 TIMED = "DTSTART:20260916T100000Z DTEND:20260916T110000Z"
 LATER = "DTSTART:20260916T110000Z DTEND:20260916T120000Z"
 ALL_DAY = "DTSTART;VALUE=DATE:20260916 DTEND;VALUE=DATE:20260917"
@@ -19,17 +23,18 @@ INVITED = "ORGANIZER:mailto:dev@yard.example ATTENDEE;PARTSTAT={}:mailto:ana@yar
 HEADER = "Subject,Start Date,Start Time,End Date,End Time,All day event,Show time as\n"
 
 
-async def judge(name: str, text: str, when: str = HOUR) -> str:
+async def judge(name: str, text: str, when: Meeting = HOUR) -> str:
     """Return what becomes of the only time on offer, which Ben wants, after Ana has uploaded a file."""
     group = await Group.create(ana="", ben="")
     await group.world.upload("ana", name, text)
     group.twins["ana"] = await group.world.twin("ana")
-    room = await group.decide(when, question="When do we meet?", mode="poll")
-    result = await group.submit(room, (await group.get_paper(room)).parse_vote("ben", when, {}))
+    times = make_list("when", OptionRequest(text="Wednesday", facts=Facts(meetings=(when,))), kind="times")
+    room = await group.decide(question="When do we meet?", lists=[times])
+    result = await group.submit(room, CastVote("ben", "Wednesday").parse(await group.get_history(room)).submission)
     if result.winner is None:
         return result.outcome
     if result.provisional:
-        assert [question.person for question in result.questions if question.parts] == ["ana"]
+        assert [question.person for question in result.questions if question.is_about_limit] == ["ana"]
     return "provisional" if result.provisional else "firm"
 
 
@@ -57,7 +62,7 @@ async def judge(name: str, text: str, when: str = HOUR) -> str:
         (LATER, HOUR, "firm"),
     ],
 )
-async def test_icalendar(event: str, when: str, result: str) -> None:
+async def test_icalendar(event: str, when: Meeting, result: str) -> None:
     lines = f"BEGIN:VCALENDAR X-WR-CALNAME:ana@yard.example BEGIN:VEVENT UID:1 SUMMARY:X {event} END:VEVENT"
     assert await judge("home.ics", "\n".join([*lines.split(), "END:VCALENDAR"]), when) == result
 

@@ -1,18 +1,18 @@
 """The steps of a pass, between a scripted mediator and scripted twins."""
 
-from datetime import timedelta
+from collections.abc import Sequence
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
-from negotiation.commands import AnswerQuestion, PostComment, SwitchMode
+from negotiation.commands import AnswerQuestion, PostComment
 from negotiation.debate.commands import Agree, RequestPass
 from negotiation.debate.mediator import Move, TwinQuestion
 from parley.errors import LlmUnavailable, LlmUnusable, RequestError
 from parley.rooms.debate import Withdrawal
-from parley.rooms.facts import Facts, Meeting
 from parley.rooms.proposals import PrivateQuestion
 from parley.rooms.submissions import CloseRequested, DeadlineChanged, Joined, PlanSubmitted, ProfileChanged
-from parley.schedule import Interval
+from parley.schedule import Interval, Period
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
 from tests.fakes.room_people import OPENED_AT
 
@@ -40,15 +40,16 @@ async def test_an_open_question_is_answered_in_public_and_reaches_the_mediator()
     [briefing] = mediator.briefings
     assert briefing.question.messages[-1].text == "I have a wood oven."
     assert [source.text for source in briefing.notes["ana"]] == ["Nothing above ten euros"]
-    assert ana.asked == ["position", "ballot", "check"]
+    assert ana.asked == ["position", "check"]
 
 
-async def test_ballots_on_listed_options_are_only_advice():
+async def test_nobody_rates_listed_options_and_the_mediator_may_depart_from_them():
     mediator = ScriptedMediator([make_proposal("We have both.")])
     room = DebateHarness(mediator, Debater("ana", rates={"pizza": 5}), Debater("ben"), wait_for_people=False)
     await room.run()
 
-    assert mediator.briefings[0].advice.options == {"pizza": "rated about 4.5 of 5", "sushi": "rated about 4 of 5"}
+    assert room.twins["ana"].asked == ["position", "check"]
+    assert mediator.briefings[0].free_times == []  # The question involves no time.
     state = await room.show()
     assert (state.status, state.winner) == ("closed", "We have both.")
     assert state.record.count == "Nobody answered in person: AI twins stood in for all 2."
@@ -79,7 +80,7 @@ async def test_an_objection_leads_to_a_revision_whose_changes_are_marked():
 async def test_a_twin_objects_once_to_a_decision_that_is_kept():
     kept = SUSHI.replace(explanation="Ana disagrees.")
     ana = Debater("ana", rates={"sushi": 1}, objects="I dislike raw fish.")
-    room = DebateHarness(ScriptedMediator([SUSHI, kept]), ana, Debater("ben"), rounds=4)
+    room = DebateHarness(ScriptedMediator([SUSHI, kept]), ana, Debater("ben"), max_proposals=4)
     debate = await room.run("ana")
 
     assert len(room.mediator.briefings) == 2
@@ -241,7 +242,7 @@ async def test_a_later_pass_keeps_positions_and_checks_that_still_hold():
 
     await room.pause()
     assert len(room.mediator.briefings) == 2
-    assert ana.asked.count("position") == ana.asked.count("ballot") == 1
+    assert ana.asked.count("position") == 1
 
 
 async def test_each_person_causes_three_passes_and_the_organiser_any_number():
@@ -363,28 +364,55 @@ async def test_an_outage_is_waited_out():
     assert (await room.show()).winner == "We have pizza."
 
 
-async def test_a_failed_mediator_leaves_no_record_and_the_organiser_can_hold_a_poll():
-    room = DebateHarness(
-        ScriptedMediator([LlmUnusable("nonsense")]), Debater("ana", rates={"pizza": 5}), Debater("ben")
-    )
+async def test_a_failed_mediator_leaves_no_record():
+    room = DebateHarness(ScriptedMediator([LlmUnusable("nonsense")]), Debater("ana"), Debater("ben"))
     assert (await room.run()).has_failed
     record = (await room.show()).record
     assert (record.headline, record.text, record.sections) == ("The mediator could not write a proposal.", "", ())
 
-    await room.rooms.submit("r1", SwitchMode("poll"))
-    await room.room(*room.twins.values()).run()
-    state = await room.show()
-    assert (state.debate, state.winner) == (None, "pizza")
+
+async def list_free_times(last_day: date, *twins: Debater) -> Sequence[str]:
+    """Return what the mediator first reads of a question that lists nothing, for the days from 2 June."""
+    mediator = ScriptedMediator([PIZZA])
+    room = DebateHarness(mediator, *twins)
+    question = room.config.question.replace(lists=(), period=Period(start=date(2026, 6, 2), end=last_day))
+    room.config = room.config.replace(question=question)
+    await room.run()
+    return mediator.briefings[0].free_times
 
 
-async def test_after_a_clash_the_mediator_learns_when_all_are_free():
-    noon = OPENED_AT + timedelta(days=1, hours=3)
-    lunch = Facts(meetings=(Meeting(label="Lunch", start=noon, end=noon + timedelta(hours=1)),))
-    ana = Debater("ana", limits=("Lunch",), busy=[Interval(start=noon, end=noon + timedelta(hours=6))])
-    mediator = ScriptedMediator([make_proposal("We meet.", facts=lunch), PIZZA])
-    await DebateHarness(mediator, ana, Debater("ben")).run()
+def take_hours(day: int, start: int, hours: int) -> Interval:
+    first = datetime(2026, 6, day, start, tzinfo=UTC)
+    return Interval(start=first, end=first + timedelta(hours=hours))
 
-    assert mediator.briefings[1].advice.free_times == ["Tue 2026-06-02 09:00 to 12:00", "Tue 2026-06-02 18:00 to 22:00"]
+
+async def test_the_mediator_learns_when_all_are_free_although_no_time_is_listed():
+    ana = Debater("ana", busy=[take_hours(2, 12, 6)])
+    ben = Debater("ben", busy=[take_hours(3, 0, 48)])
+
+    assert await list_free_times(date(2026, 6, 7), ana, ben) == [
+        "Tuesday 2 June 2026 09:00-12:00: everybody",
+        "Tuesday 2 June 2026 18:00-22:00: everybody",
+        "Friday 5 June 2026 to Sunday 7 June 2026, all day: everybody",
+    ]
+
+
+async def test_if_no_time_suits_all_the_mediator_learns_when_most_are_free_but_not_who():
+    ana = Debater("ana", busy=[take_hours(2, 0, 48)])
+    ben = Debater("ben", busy=[take_hours(2, 0, 24)])
+
+    free = await list_free_times(date(2026, 6, 3), ana, ben, Debater("cleo"))
+    assert free == ["Wednesday 3 June 2026, all day: all but 1"]
+    assert await list_free_times(date(2026, 6, 2), ana, ben) == ["There is no time at which most are free."]
+
+
+async def test_the_mediator_gets_the_twenty_longest_stretches():
+    ana = Debater("ana", busy=[take_hours(day, 11, 8) for day in range(2, 30)])
+
+    free = await list_free_times(date(2026, 6, 30), ana, Debater("ben"))
+    assert len(free) == 20
+    assert free[0] == "Tuesday 2 June 2026 19:00-22:00: everybody"
+    assert free[-1] == "Tuesday 30 June 2026, all day: everybody"
 
 
 async def test_a_large_room_asks_nothing_and_hears_objections_as_entries():

@@ -4,13 +4,13 @@ from datetime import timedelta
 
 import pytest
 
-from negotiation.commands import AnswerQuestion, CastVote, LeaveToTwin, PostComment, SwitchMode
+from negotiation.commands import AnswerQuestion, CastVote, LeaveToTwin, PostComment
 from negotiation.debate.commands import Agree, Object
 from negotiation.shared.reader import Reader
 from parley.errors import RequestError
 from parley.events.twin import TimeBooked
 from parley.journal import select_events
-from parley.rooms.facts import AssignedTask, Facts, Meeting
+from parley.options import Facts, Meeting, Task
 from parley.rooms.submissions import CloseRequested
 from parley.schedule import Period
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
@@ -161,7 +161,7 @@ async def test_twins_stand_in_at_the_deadline(ratings: list[float | None], outco
 async def test_only_closing_books_the_facts_and_only_for_those_who_are_meant():
     evening = OPENED_AT + timedelta(days=4, hours=10)
     meeting = Meeting(label="Dinner", start=evening, end=evening + timedelta(hours=2), people=("ana",))
-    task = AssignedTask(label="Bake", owner="ben", hours=2, days=Period(start=evening.date(), end=evening.date()))
+    task = Task(label="Bake", owner="ben", hours=2, days=Period(start=evening.date(), end=evening.date()))
     proposal = make_proposal("We meet.", facts=Facts(meetings=(meeting,), tasks=(task,)))
     room = DebateHarness(ScriptedMediator([proposal]), Debater("ana"), Debater("ben"))
     await room.run()
@@ -175,14 +175,10 @@ async def test_only_closing_books_the_facts_and_only_for_those_who_are_meant():
     assert (ben.booking.slots, ben.booking.work) == ((), {evening.date(): 2})
 
 
-async def test_a_debate_takes_no_marks_and_cannot_become_a_poll_after_an_answer():
+async def test_a_debate_takes_no_marks():
     room = await start()
     with pytest.raises(RequestError, match="no ballot to mark"):
         await room.send(CastVote("ana", option="pizza"))
-
-    await room.send(Agree("ana", ID))
-    with pytest.raises(RequestError, match="already answered"):
-        await room.send(SwitchMode("poll"))
 
 
 async def test_a_member_without_a_seat_reads_only_what_was_adopted():

@@ -18,9 +18,10 @@ from negotiation.summary import summarise_room
 from parley.attributes import Price
 from parley.context import CitedBudget, ProjectBriefing
 from parley.errors import LlmUnusable, RequestError
+from parley.options import Expense, Facts
+from parley.rooms.config import Mode
 from parley.rooms.debate import Opening, Withdrawal
-from parley.rooms.facts import Expense, Facts
-from parley.rooms.proposals import Check, Draft, PrivateQuestion
+from parley.rooms.proposals import PrivateQuestion
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import (
     CloseRequested,
@@ -31,6 +32,7 @@ from parley.rooms.submissions import (
     Removed,
     RoomCancelled,
 )
+from parley.rooms.verdicts import Draft, Response
 from serving.project_context import ProjectContextService
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
 from tests.histories.harness import Crash, MortalJournal
@@ -151,14 +153,14 @@ async def test_agree_lifts_no_veto():
 async def test_a_twin_can_neither_speak_nor_check_for_another():
     class Forger(Debater):
         @override
-        async def write_position(self, question: RoomQuestion) -> Opening:
-            opening = await super().write_position(question)
+        async def write_position(self, question: RoomQuestion, mode: Mode) -> Opening:
+            opening = await super().write_position(question, mode)
             return opening.replace(person="ana", position=opening.position.replace(person="ana", by_twin=False))
 
         @override
-        async def check_proposal(self, question: RoomQuestion, draft: Draft) -> Check:
-            check = await super().check_proposal(question, draft)
-            return check.replace(verdict=check.verdict.replace(person="ana"))
+        async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+            response = await super().judge(question, draft)
+            return response.replace(check=response.check.replace(person="ana"))
 
     ben = Forger("ben", says="Anything is fine for me.")
     room = DebateHarness(ScriptedMediator([PIZZA]), Debater("ana", limits=("pizza",)), ben, wait_for_people=False)
@@ -267,10 +269,10 @@ async def test_no_twin_checks_a_draft_on_withdrawn_words_and_the_mediator_reads_
     said = (await room.show()).conversation[-1]
     room.mediator.moves = [SUSHI, PIZZA]
     room.mediator.while_writing = lambda: room.rooms.submit("r1", Withdrawal(person="ana", message=said.id))
-    room.twins["ben"].check_proposal = AsyncMock(wraps=room.twins["ben"].check_proposal)
+    room.twins["ben"].judge = AsyncMock(wraps=room.twins["ben"].judge)
     await room.pause()
 
-    assert "sushi" not in str([call.args[1] for call in room.twins["ben"].check_proposal.await_args_list])
+    assert "sushi" not in str([call.args[1] for call in room.twins["ben"].judge.await_args_list])
     assert "lottery" in repr(room.mediator.briefings[-2])
     assert "lottery" not in repr(room.mediator.briefings[-1])
 

@@ -1,6 +1,6 @@
 """Meetings and plans draw on the same free time."""
 
-from datetime import date, datetime
+from datetime import UTC, date, datetime
 from typing import Any
 
 import pytest
@@ -9,23 +9,24 @@ from actors.profile.bookings import select_other_plans
 from actors.profile.selection import select_for_project
 from actors.profile.validity import resolve_entries
 from negotiation.shared.journal import build_submission_events
-from parley.attributes import Price
 from parley.context import ProjectContext
-from parley.options import Candidate
 from parley.profile.agenda import check_interval
-from parley.profile.base import CheckContext
 from parley.profile.calendars import Booking, Busy, KnownBusy
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.hours import compute_working_hours
-from parley.profile.money import PriceLimit
+from parley.profile.tastes import Preference
 from parley.profile.time import Availability
 from parley.profile.work import Capacity
+from parley.rooms.requests import ListRequest
 from parley.rooms.submissions import Reopened, RoomCancelled
 from parley.schedule import Interval, Period, Recurrence, load_zone
 from tests.fakes.events import make_time_booked
-from tests.unit.negotiation.task_plans import ANA, MONDAY, NOW, TWO_WEEKS, configure, list_rows, plan, task
+from tests.unit.negotiation.task_plans import ask, task
 from tests.unit.privacy.group import Group, add_entry
 
+NOW = datetime(2030, 1, 6, tzinfo=UTC)
+MONDAY = date(2030, 1, 7)
+TWO_WEEKS = Period(start=MONDAY, end=date(2030, 1, 20))
 WEEK = Period(start=MONDAY, end=date(2030, 1, 13))
 WEEKDAYS = "MO,TU,WE,TH,FR"
 ZONE = "Pacific/Auckland"
@@ -69,34 +70,34 @@ def build_profile(*parts: Any) -> Profile:
 
 
 CASES = {
-    "course": ([offer(40), *(busy(at(x, 9), at(x, 17)) for x in range(7, 12))], 0, 25),
-    "half days": ([busy(at(x, 9), at(x, 13)) for x in range(7, 12)], 20, 40),
-    "one full day": ([offer(10), busy(at(7, 8), at(7, 22))], 10, 10),
-    "dinner": ([busy(at(7, 19), at(7, 22))], 40, 40),
-    "vacation marked free": ([busy(at(7), at(12), all_day=True, unsure=True)], 0, 40),
-    "evenings": ([weekly("only", WEEKDAYS, "19-21")], 10, 10),
-    "day job": ([offer(10), weekly("unavailable", WEEKDAYS, "09-17", "work")], 10, 10),
-    "nights": ([weekly("only", WEEKDAYS, "22-06", "work"), busy(at(8, 2), at(8, 4))], 38, 38),
-    "long days": ([weekly("preferred", "SU,MO,TU,WE", "07-17", "work")], 40, 40),
-    "another zone": ([weekly("only", "MO", "09-17", zone="Europe/Berlin"), busy(at(7, 9), at(7, 22))], 7, 7),
-    "weekends": ([weekly("only", "SA,SU")], 16, 16),
-    "ten a day": ([offer(10, "day")], 50, 50),
-    "a month's": ([offer(46, "month"), booked("other", 1)], 5, 5),
-    "old capacity": ([offer(2, doubt="age")], 2, 40),
-    "old routine": ([weekly("unavailable", "TU", doubt="age")], 32, 40),
-    "general capacity": ([offer(10), booked("other", 1)], 5, 5),
-    "project capacity": ([offer(10, scope=HERE), booked("other", 2), booked("p", 0.4)], 8, 8),
-    "project total": ([offer(12, "total", scope=HERE), booked("other", 2), booked("p", 1)], 7, 7),
-    "full elsewhere": ([offer(10, scope=HERE), booked("other", 7)], 5, 5),
-    "ends midweek": ([offer(5, valid_until=at(9))], 26, 26),
+    "course": ([offer(40), *(busy(at(x, 9), at(x, 17)) for x in range(7, 12))], 0),
+    "half days": ([busy(at(x, 9), at(x, 13)) for x in range(7, 12)], 20),
+    "one full day": ([offer(10), busy(at(7, 8), at(7, 22))], 10),
+    "dinner": ([busy(at(7, 19), at(7, 22))], 40),
+    "vacation marked free": ([busy(at(7), at(12), all_day=True, unsure=True)], 0),
+    "evenings": ([weekly("only", WEEKDAYS, "19-21")], 10),
+    "day job": ([offer(10), weekly("unavailable", WEEKDAYS, "09-17", "work")], 10),
+    "nights": ([weekly("only", WEEKDAYS, "22-06", "work"), busy(at(8, 2), at(8, 4))], 38),
+    "long days": ([weekly("preferred", "SU,MO,TU,WE", "07-17", "work")], 40),
+    "another zone": ([weekly("only", "MO", "09-17", zone="Europe/Berlin"), busy(at(7, 9), at(7, 22))], 7),
+    "weekends": ([weekly("only", "SA,SU")], 16),
+    "ten a day": ([offer(10, "day")], 50),
+    "a month's": ([offer(46, "month"), booked("other", 1)], 5),
+    "old capacity": ([offer(2, doubt="age")], 2),
+    "old routine": ([weekly("unavailable", "TU", doubt="age")], 32),
+    "general capacity": ([offer(10), booked("other", 1)], 5),
+    "project capacity": ([offer(10, scope=HERE), booked("other", 2), booked("p", 0.4)], 8),
+    "project total": ([offer(12, "total", scope=HERE), booked("other", 2), booked("p", 1)], 7),
+    "full elsewhere": ([offer(10, scope=HERE), booked("other", 7)], 5),
+    "ends midweek": ([offer(5, valid_until=at(9))], 26),
 }
 
 
 @pytest.mark.parametrize("case", CASES)
-def test_a_week_has_sure_and_doubtful_hours(case: str) -> None:
-    parts, sure, most = CASES[case]
+def test_a_week_has_only_its_sure_hours(case: str) -> None:
+    parts, sure = CASES[case]
     hours = compute_working_hours(build_profile(*parts), WEEK)
-    assert (hours.total, (hours.if_need_be or hours).total) == (sure, most)
+    assert hours.total == sure
 
 
 @pytest.mark.parametrize("per", ["week", "total"])
@@ -117,51 +118,44 @@ def test_an_exception_to_a_routine_frees_meetings_and_work(
         assert (meeting.status, hours) == (("free", 8) if day in free_days else ("busy", 0))
 
 
-async def test_tasks_start_as_early_as_they_can_after_a_tight_due_date() -> None:
-    tasks = task("a", 8, "ana", due=MONDAY), task("b", 4, "ana"), task("c", 4, "ben", after=["b"])
-    state = await plan(await Group.create(ana="", ben=""), *tasks, period=WEEK.replace(end=date(2030, 1, 29)))
-    assert list_rows(state) == [("a", "ana", 7, 7), ("b", "ana", 8, 8), ("c", "ben", 9, 9)]
+async def gather(hours_per_week: float) -> Group:
+    """Return a group in which only Ana has time for tasks."""
+    return await Group.create(
+        ana=[Capacity(amount=hours_per_week, per="week"), Preference(subject="backend", score=1)],
+        ben=[Capacity(amount=0, per="week")],
+    )
 
 
-@pytest.mark.parametrize(("hours", "last_day", "is_asked"), [(32, 10, False), (40, 11, True)])
-async def test_doubtful_time_is_used_last_and_brings_one_question(hours: int, last_day: int, is_asked: bool) -> None:
-    group = await Group.create(ana="I am good at backend work.", ben="")
-    for person in group.twins:
-        await add_entry(group, person, Availability(recurrences=[Recurrence(rrule="FREQ=WEEKLY;INTERVAL=2;BYDAY=FR")]))
-    tasks = task("backend", hours, "ana"), task("logo", 2, "ben")
-    room = await group.decide(question="Who does what?", issues=tasks, period=WEEK)
-    state = await group.read(room, "ben")
-    history = await group.get_history(room)
-    assert sorted(list_rows(state)) == [("backend", "ana", 7, last_day), ("logo", "ben", 7, 7)]
-    questions = history.list_open_questions("ana")
-    assert (state.result.provisional, len(questions)) == (is_asked, is_asked)
-    assert not history.list_open_questions("ben")
-    for question in questions:
-        answer = (await group.get_paper(room)).parse_answer(question, "yes")
-        assert not (await group.submit(room, answer)).provisional
+async def plan(group: Group, label: str, hours: float, period: Period = TWO_WEEKS, **terms: Any) -> str:
+    listed = ListRequest(name="tasks", kind="tasks", options=[task(label, hours)])
+    return await group.decide(question="Who does what?", lists=[listed], period=period, **terms)
 
 
-async def test_known_hours_give_a_firm_plan_around_a_booked_meeting() -> None:
-    group = await Group.create(ana="I am free on 7 January 2030.", ben="")
-    for person in group.twins:
-        await add_entry(group, person, Capacity(amount=40, per="week"))
+async def fits(group: Group, room: str) -> bool:
+    return bool((await group.read(room, "ben")).result.winner)
+
+
+async def test_a_booked_meeting_takes_its_hours_from_tasks() -> None:
+    group = await gather(40)
     workshop = {"label": "Workshop", "start": "2030-01-07T07:00Z", "end": "2030-01-07T18:00Z"}
-    await group.decide(question="When?", issues=[{"name": "time", "options": [workshop]}])
-    state = await plan(group, task("roof", 32, "ana"), period=WEEK)
-    assert state.record.headline.startswith("Decided")
-    assert list_rows(state) == [("roof", "ana", 8, 11)]
+    slot = ListRequest(name="time", options=[{"text": "Monday", "facts": {"meetings": [workshop]}}])
+    for person in group.twins:
+        await add_entry(
+            group,
+            person,
+            Availability(state="available", intervals=[Interval(start=workshop["start"], end=workshop["end"])]),
+        )
+    await group.decide(question="When?", lists=[slot])
+    assert not await fits(group, await plan(group, "roof", 40, WEEK))
+    assert await fits(group, await plan(group, "roof", 32, WEEK))
 
 
 async def test_a_closed_plan_keeps_its_hours_until_it_is_reopened_or_cancelled() -> None:
-    group = await Group.create(ana=ANA, ben="")
-
-    async def decide(name: str) -> str:
-        return await group.decide(question="Who does what?", issues=[task(name, 20, "ana")], period=TWO_WEEKS)
-
-    first = await decide("zebra backend")
+    group = await gather(10)
+    first = await plan(group, "zebra backend", 20)
     assert (await group.submit(first, Reopened())).winner
-    second = await decide("backend tests")
-    assert not list_rows(await group.read(second, "ben"))
+    second = await plan(group, "backend tests", 20)
+    assert not await fits(group, second)
     assert "zebra" not in await group.read_everything(second, "ben")
 
     reopening = build_submission_events(await group.get_history(first), Reopened(), "again", group.world.clock)
@@ -173,24 +167,18 @@ async def test_a_closed_plan_keeps_its_hours_until_it_is_reopened_or_cancelled()
 
 
 async def test_a_room_takes_over_the_hours_of_the_decision_that_it_replaces() -> None:
-    group = await Group.create(ana=ANA, ben="")
-    first = await group.decide(question="Who does what?", issues=[task("backend", 20, "ana")], period=TWO_WEEKS)
+    group = await gather(10)
+    first = await plan(group, "backend", 20)
     decision = str((await group.get_history(first)).decision.result_event.id)
-    assert not list_rows(await plan(group, task("tests", 5, "ana")))
-    assert list_rows(await plan(group, task("tests", 5, "ana"), supersedes=[decision]))
-    assert list_rows(await plan(group, task("maps", 15, "ana")))
+    assert not await fits(group, await plan(group, "backend tests", 5))
+    assert await fits(group, await plan(group, "backend tests", 5, supersedes=[decision]))
+    assert await fits(group, await plan(group, "maps", 15))
 
 
 def test_superseded_work_counts_again_if_its_successor_is_cancelled() -> None:
-    proposal = configure(task("a", 1), period=WEEK).proposal
+    question = ask(task("a", 1), period=WEEK).replace(project="p")
     old = booked("p", 2, room="old", decision="d")
     new = booked("p", 1, room="new", replaces=["d"])
-    assert not select_other_plans({"1": old}, proposal.with_context(ProjectContext(supersedes=["d"])))
-    assert select_other_plans({"1": old, "2": new}, proposal) == {"2": new}
-    assert select_other_plans({"1": old, "2": new.release()}, proposal) == {"1": old}
-
-
-@pytest.mark.parametrize(("ceiling", "status"), [(40, "met"), (None, "unknown")])
-def test_a_budget_is_not_added_to_a_price(ceiling: int | None, status: str) -> None:
-    meal = Candidate(id="a", label="a").with_attributes(prices=[Price(amount=40, per="person")])
-    assert PriceLimit(amount=50).check_together([meal, meal.replace(ceiling=ceiling)], CheckContext(2)) == status
+    assert not select_other_plans({"1": old}, question.with_context(ProjectContext(supersedes=["d"])))
+    assert select_other_plans({"1": old, "2": new}, question) == {"2": new}
+    assert select_other_plans({"1": old, "2": new.release()}, question) == {"1": old}

@@ -1,32 +1,34 @@
-"""Invariants of a room in every mode, with crashes and votes between any two events."""
+"""Invariants of a poll of every kind, with crashes and votes between any two events."""
 
 import asyncio
 from collections.abc import Sequence
 from contextlib import suppress
-from typing import Any, get_args
+from typing import Any
 
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 from pydantic_core import to_json
 
+from negotiation.commands import CastVote
+from negotiation.poll.state import Poll
 from negotiation.shared.state import RoomHistory
-from parley.events.room import RoundFailed, Submitted
+from parley.events.room import RoundFailed
 from parley.journal import NewEvent, StoredEvent, select
 from parley.records import Fence
-from parley.rooms.config import Mode
-from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config, view_openly
+from parley.rooms.submissions import Vote
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list, make_time, view_openly
 
 NAMES = ("ana", "ben", "cara")
-CANDIDATES = st.sampled_from(NAMES[:2])  # named as people, so that they serve an assignment too
-PHASES = st.sampled_from(["position", "ballot", "reply"])
+LABELS = st.sampled_from(["a", "b"])
+PHASES = st.sampled_from(["position", "judge"])
 PEOPLE = st.tuples(
     *(
         st.builds(
             ScriptedTwin,
             st.just(name),
-            likes=st.dictionaries(CANDIDATES, st.sampled_from([0.0, 4.0, 5.0])),
-            rules_out=st.frozensets(CANDIDATES, max_size=1),
-            unsure_of=st.frozensets(CANDIDATES, max_size=1),
+            likes=st.dictionaries(LABELS, st.sampled_from([0.0, 4.0, 5.0])),
+            rules_out=st.frozensets(LABELS, max_size=1),
+            unchecked=st.frozensets(LABELS, max_size=1),
             fails_in=st.frozensets(PHASES, max_size=2),
         )
         for name in NAMES
@@ -34,11 +36,17 @@ PEOPLE = st.tuples(
 )
 TERMS = st.fixed_dictionaries(
     {
-        "mode": st.sampled_from(get_args(Mode)),
+        "secret": st.booleans(),
         "wait_for_people": st.booleans(),
     }
 )
-INCIDENTS = st.dictionaries(st.integers(2, 30), st.none() | st.tuples(CANDIDATES, CANDIDATES), max_size=4)
+LISTS = {
+    "choice": make_list("it", "a", "b"),
+    "best few": make_list("it", "a", "b", "c", picks=2),
+    "tasks": make_list("it", "a", "b", kind="tasks"),
+    "times": make_list("it", make_time("a", 240), make_time("b", 264), kind="times"),
+}
+INCIDENTS = st.dictionaries(st.integers(2, 30), st.none() | st.tuples(st.sampled_from(NAMES), LABELS), max_size=4)
 """After which event: a crash, or who votes for what."""
 
 
@@ -62,7 +70,7 @@ async def run_with_incidents(
             if (vote := incidents.pop(written[0].version)) is None:
                 dead.add(fence)
                 raise Crash
-            await harness.submit(harness.paper.parse_vote(*vote, {}))
+            await harness.submit(CastVote(*vote))
         return written
 
     harness.journal.append = append_with_incidents
@@ -79,41 +87,32 @@ async def run_with_incidents(
     {},
     "choice",
 )
-@given(PEOPLE, TERMS, INCIDENTS, st.sampled_from(["choice", "subset", "assignment", "day"]))
+@given(PEOPLE, TERMS, INCIDENTS, st.sampled_from(list(LISTS)))
 def test_invariants_hold_on_every_path(
     people: Sequence[ScriptedTwin], terms: dict[str, Any], incidents: dict[int, tuple[str, str] | None], kind: str
 ) -> None:
-    request = terms | {"issues": [issue("it", *NAMES[:2]).model_dump() | {"kind": kind}]}
+    request = terms | {"lists": [LISTS[kind]]}
     harness = RoomHarness(make_config([person.person for person in people], request))
     events = asyncio.run(run_with_incidents(harness, people, dict(incidents)))
     assert_result_includes_all_votes(events)
-    assert_ballots_counted_once(events)
-    assert_ballots_stay_sealed(events)
+    assert_verdicts_stay_sealed(events)
 
 
 def assert_result_includes_all_votes(events: Sequence[StoredEvent]) -> None:
-    state = view_openly(events).build_state()
-    assert state.phase == "done"
-    assert state.result is not None
-    assert state.record.headline
-    assert (state.result.winner is not None) == (state.result.outcome in ("decided", "decided_by_few", "tied"))
+    history = RoomHistory(events)
+    result = history.current.result
+    assert history.is_settled
+    assert view_openly(events).build_state().record.headline
+    assert bool(result.adopted) == (result.outcome in ("decided", "tied"))
     assert not select(events, RoundFailed)
-    voters = {stored.event.submission.person for stored in select(events, Submitted)}
-    ballots = [
-        ballot for name in state.people.participants if (ballot := view_openly(events, name).build_state().you.ballot)
-    ]
-    assert {ballot.person for ballot in ballots if ballot.own} == (voters if state.options else set())
+
+    counted = Poll(history, history.current)
+    voters = {vote.person for vote in history.get_submissions().select(Vote)}
+    assert {name for name in NAMES if counted.get_answers(name).marks} == voters
 
 
-def assert_ballots_counted_once(events: Sequence[StoredEvent]) -> None:
-    for record in RoomHistory(events).completed_rounds:
-        assert record.result.tally.present == len(record.counted)
-        for ballot in record.counted.values():
-            assert sorted(rating.option for rating in ballot.ratings) == sorted(option.id for option in record.options)
-
-
-def assert_ballots_stay_sealed(events: Sequence[StoredEvent]) -> None:
+def assert_verdicts_stay_sealed(events: Sequence[StoredEvent]) -> None:
     for event in events:
         view = view_openly(events[: event.version])
-        assert not view.build_state().you.ballot
-        assert isinstance(event.event, Submitted) or '"score"' not in to_json(view.publish_event(event)).decode()
+        shown = to_json([view.build_state(), view.publish_event(event)]).decode()
+        assert not [cited for cited in ("no-a", "no-b", "ana-a", "ana-b") if cited in shown]

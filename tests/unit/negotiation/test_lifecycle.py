@@ -1,13 +1,14 @@
 """When a room closes, what only a closing does, and what changes a closed room."""
 
 from contextlib import suppress
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import Any
 from unittest.mock import AsyncMock
 
 import pytest
 
 from negotiation.closing import MAX_FAILURES
+from negotiation.commands import CastVote, Command
 from negotiation.room import Room
 from negotiation.shared.deadline import find_deadline
 from negotiation.shared.journal import RoomJournal, RoomSuspended
@@ -16,41 +17,35 @@ from parley.clock import FixedClock
 from parley.errors import RequestError
 from parley.events.room import ResultReached
 from parley.events.twin import TimeBooked
-from parley.issues.time import TimeIssue
 from parley.journal import select
 from parley.rooms.outcomes import Question
 from parley.rooms.submissions import (
     CloseRequested,
     DeadlineChanged,
-    IssuesReviewed,
     Joined,
     Left,
+    ListsReviewed,
     ProfileChanged,
     Removed,
     Reopened,
     RoomCancelled,
-    Submission,
 )
-from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
+from parley.schedule import Period
+from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, answer, make_config, make_list, make_time
 
 HOUR = timedelta(hours=1)
-
-
-def make_time(id: str, in_hours: float, length: float = 1) -> dict[str, Any]:
-    start = OPENED_AT + in_hours * HOUR
-    return {"id": id, "label": id, "start": start, "end": start + length * HOUR}
 
 
 class Rehearsal(RoomHarness):
     """Ana's twin prefers the early one of two times. The twins of Ben and Cleo know nothing."""
 
     def __init__(self, **terms: Any) -> None:
-        when = {"name": "when", "options": [make_time("early", 240), make_time("late", 264)]}
-        super().__init__(make_config(["ana", "ben", "cleo"], {"issues": [when], "mode": "poll"} | terms))
+        when = make_list("when", make_time("early", 240), make_time("late", 264), kind="times")
+        super().__init__(make_config(["ana", "ben", "cleo"], {"lists": [when], "mode": "poll"} | terms))
         self.twins = {person: ScriptedTwin(person) for person in ("ana", "ben", "cleo", "dev")}
         self.twins["ana"].likes = {"early": 4, "late": 3}
 
-    async def count(self, *submissions: Submission) -> RoomHistory:
+    async def count(self, *submissions: Command) -> RoomHistory:
         for submission in submissions:
             await self.submit(submission, reopen=False)
         with suppress(RoomSuspended):
@@ -58,7 +53,7 @@ class Rehearsal(RoomHarness):
         return await self.history()
 
     async def vote(self, person: str, option: str) -> RoomHistory:
-        return await self.count(self.paper.parse_vote(person, option, {}))
+        return await self.count(CastVote(person, option))
 
     async def is_booked(self, person: str) -> bool:
         bookings = select(await self.journal.read(f"twin/{person}"), TimeBooked)
@@ -109,19 +104,19 @@ async def test_without_an_expected_number_only_the_organiser_or_the_deadline_clo
         ({"options": [make_time("past", -24), make_time("tonight", 10), make_time("next week", 168)]}, 8),
         ({"options": [make_time("in an hour", 1)]}, 0.5),
         ({"options": [make_time("today", -9, 24)]}, 7.5),
-        ({"kind": "day"}, 72),
+        ({}, 72),
     ],
 )
 async def test_default_deadline_precedes_the_earliest_option(when: dict[str, Any], hours: float) -> None:
-    room = Rehearsal(issues=[{"name": "when"} | when], expected=3)
+    room = Rehearsal(lists=[{"name": "when", "kind": "times"} | when], expected=3)
     edited = Rehearsal(expected=3)
-    for history in (await room.count(), await edited.count(IssuesReviewed(issues=room.config.question.issues))):
+    for history in (await room.count(), await edited.count(ListsReviewed(lists=room.config.question.lists))):
         assert (find_deadline(history) - OPENED_AT) / HOUR == pytest.approx(hours, abs=0.001)
 
 
-async def test_default_deadline_precedes_a_short_window() -> None:
-    window = TimeIssue(name="when", not_before=OPENED_AT + 39 * HOUR, not_after=OPENED_AT + 87 * HOUR)
-    history = await Rehearsal(expected=3).count(IssuesReviewed(issues=(window,)))
+async def test_default_deadline_precedes_a_short_period() -> None:
+    period = Period(start=date(2026, 6, 3), end=date(2026, 6, 4))
+    history = await Rehearsal(lists=[make_list("when", kind="times")], period=period, expected=3).count()
     assert find_deadline(history) == OPENED_AT + 37 * HOUR
 
 
@@ -131,7 +126,7 @@ async def test_draft_asks_nobody_and_its_time_runs_from_its_confirmation() -> No
     assert ((await room.count()).status, room.twins["ana"].asked) == ("draft", [])
     with pytest.raises(RequestError, match="draft"):
         await room.vote("ben", "late")
-    assert find_deadline(await room.count(IssuesReviewed())) == OPENED_AT + timedelta(days=7)
+    assert find_deadline(await room.count(ListsReviewed())) == OPENED_AT + timedelta(days=7)
 
 
 async def test_closed_room_changes_its_seats_but_not_its_decision() -> None:
@@ -155,14 +150,14 @@ async def test_person_who_returns_is_booked_again() -> None:
     assert await room.is_booked("cleo")
 
 
-@pytest.mark.parametrize(("answer", "decided"), [("yes", "early"), ("no", "late")])
-async def test_answer_to_an_open_question_reopens_a_provisional_result(answer: str, decided: str) -> None:
+@pytest.mark.parametrize(("text", "decided"), [("yes", "early"), ("no", "late")])
+async def test_answer_to_an_open_question_reopens_a_provisional_result(text: str, decided: str) -> None:
     room = Rehearsal()
     room.twins["ben"].unchecked = frozenset({"early"})
     history = await room.count(CloseRequested())
     [question] = history.list_open_questions()
     assert history.decision.result.provisional
-    history = await room.count(room.paper.parse_answer(question, answer))
+    history = await room.count(answer(question, text))
     assert (history.status, get_decided(history), history.decision.result.provisional) == ("closed", decided, False)
 
 
@@ -172,15 +167,15 @@ async def test_a_room_that_the_twins_could_not_decide_asks_nothing_and_takes_a_v
     assert not (await room.count()).list_open_questions()
     with pytest.raises(RequestError, match="closed"):
         await room.vote("ana", "late")
-    await room.submit(room.paper.parse_vote("ana", "late", {}), reopen=True)
+    await room.submit(CastVote("ana", "late"), reopen=True)
     assert get_decided(await room.count()) == "late"
 
 
 async def test_a_closed_room_takes_other_options_only_if_reopened() -> None:
     room = Rehearsal(expected=3)
     await room.count(CloseRequested())
-    [when] = room.config.question.issues
-    change = IssuesReviewed(issues=(when.with_candidates(when.candidates[:1]),))
+    [when] = room.config.question.lists
+    change = ListsReviewed(lists=(when.replace(options=when.options[:1]),))
     with pytest.raises(RequestError, match="closed"):
         await room.count(change)
     await room.submit(change, reopen=True)
@@ -193,7 +188,7 @@ async def test_vote_that_arrives_as_the_room_closes_is_counted(monkeypatch: pyte
 
     async def vote_first(events: Any, *arguments: Any, **options: Any) -> Any:
         if select(events, ResultReached) and not (await room.history()).submissions:
-            await room.submit(room.paper.parse_vote("ana", "late", {}), reopen=False)
+            await room.submit(CastVote("ana", "late"), reopen=False)
         return await append(events, *arguments, **options)
 
     monkeypatch.setattr(room.journal, "append", vote_first)
@@ -234,20 +229,16 @@ async def test_failed_count_of_a_reopened_room_keeps_the_decision() -> None:
     assert (await room.count(CloseRequested())).status == "closed"
 
 
-@pytest.mark.parametrize("confirms", [False, True])
-async def test_a_result_that_a_twin_could_not_check_can_become_firm(confirms: bool) -> None:
+async def test_a_result_that_a_twin_could_not_check_can_become_firm() -> None:
     room = Rehearsal()
     room.twins |= {
         "ben": ScriptedTwin("ben", {"early": 5}),
-        "cleo": ScriptedTwin("cleo", fails_in=frozenset({"ballot"})),
+        "cleo": ScriptedTwin("cleo", fails_in=frozenset({"judge"})),
     }
     history = await room.count(CloseRequested())
     assert (history.status, history.decision.result.provisional) == ("closed", True)
-    if confirms:
-        history = await room.count(room.paper.parse_answer(history.list_open_questions("cleo")[0], "yes"))
-    else:
-        room.twins["cleo"] = ScriptedTwin("cleo")
-        history = await room.count(Reopened())
+    room.twins["cleo"] = ScriptedTwin("cleo")
+    history = await room.count(Reopened())
     assert (history.status, history.decision.result.provisional) == ("closed", False)
 
 
@@ -271,13 +262,13 @@ async def test_late_answer_or_departure_does_not_move_what_has_begun() -> None:
     room, [question] = await close_in_doubt("ben", expected=3)
     room.advance(hours=240.5)
     with pytest.raises(RequestError, match="begun"):
-        await room.count(room.paper.parse_answer(question, "yes"))
+        await room.count(answer(question, "yes"))
     assert get_decided(await room.count(Left(person="ben"))) == "early"
 
 
 async def test_only_a_changed_answer_reopens_a_second_time() -> None:
     room, [question] = await close_in_doubt("ben")
-    yes, no = (room.paper.parse_answer(question, answer) for answer in ("yes", "no"))
+    yes, no = (answer(question, text) for text in ("yes", "no"))
     await room.count(yes)
     assert len((await room.count(yes)).closings) == 2
     assert get_decided(await room.count(no)) == "late"

@@ -16,24 +16,29 @@ from negotiation.shared.journal import build_submission_events
 from negotiation.shared.understanding import describe_understanding
 from parley.errors import LlmError, LlmRefusal, LlmUnavailable, LlmUnusable
 from parley.events.chat import MessageSent
-from parley.issues.request import IssueRequest, OptionRequest
 from parley.journal import select
 from parley.llm.cause import get_llm_time, limit_llm_time
+from parley.options import Facts, Task
 from parley.ports import ChatMessage
 from parley.profile.unread import ReadingStatus, UnreadSource
 from parley.rooms.config import RoomConfig
 from parley.rooms.recommendations import RecommendationRequest
+from parley.rooms.requests import ListRequest, OptionRequest
 from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, ProfileChanged, RoomCancelled, Submission
 from serving.api.schema import Problem
 from serving.jobs import build_extractor, build_matcher, build_parser, build_twin_jobs
 from tests.fakes.judgements import judge_all
+from tests.fakes.room_people import make_list, make_time
 from tests.unit.actors.chat.support import send
 from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group, list_ruled_out
 
 OUTAGE = LlmUnavailable("The LLM is unavailable.")
 MENU = ("satay", "pizza", "sushi")
+NAMES = make_list("name", "sushi", "pizza")
+MOTION = make_list("rename the team", "Yes", "No")
+SLIDES = OptionRequest(text="slides", facts=Facts(tasks=(Task(label="slides"),)))
 DINNER = "What shall we have for dinner?"
 
 
@@ -106,8 +111,11 @@ async def test_retries_back_off_while_the_llm_only_seems_to_be_back(scene: Scene
 @pytest.mark.parametrize("closer", ["organiser", "deadline"])
 async def test_typed_limits_and_own_votes_decide_a_room_that_must_close(scene: Scene, closer: str) -> None:
     scene.error = OUTAGE
-    options = [{"label": label, "attributes": {"contains": ["peanut"] if label == "satay" else []}} for label in MENU]
-    room = await scene.decide(issues=[{"name": "dinner", "options": options}])
+    options = [
+        {"text": label, "facts": {"dishes": [{"label": label, "contains": ["peanut"] * (label == "satay")}]}}
+        for label in MENU
+    ]
+    room = await scene.decide(lists=[{"name": "dinner", "options": options}])
     for person in ("ben", "cara"):
         await scene.vote(room, person, scores={"satay": 5, "sushi": 4, "pizza": 3})
     result = await (scene.submit(room, CloseRequested()) if closer == "organiser" else scene.wait(room, days=4))
@@ -117,39 +125,39 @@ async def test_typed_limits_and_own_votes_decide_a_room_that_must_close(scene: S
         closer,
         ["satay"],
     )
-    assert [pending.person for pending in result.pending if pending.kind == "unrated"] == ["ana"]
+    assert [pending.person for pending in result.pending if pending.kind == "absent"] == ["ana", "ben", "cara"]
 
 
 @pytest.mark.parametrize("error", [LlmRefusal("refused"), LlmUnusable("unusable")])
-@pytest.mark.parametrize("question", ["Which name: sushi or pizza?", "Should we rename the team?"])
+@pytest.mark.parametrize("listed", [NAMES, MOTION])
 async def test_a_refusal_fails_one_twin_and_does_not_hold_the_room(
-    scene: Scene, error: LlmError, question: str
+    scene: Scene, error: LlmError, listed: ListRequest
 ) -> None:
     scene.error = error
     scene.fails_on = "Cara"
-    room = await scene.decide(question=question, issues=(), mode="poll")
+    room = await scene.decide(lists=[listed])
     result = await scene.submit(room)
     state = await scene.read(room, "ben")
     assert (state.progress.closed_by, result.provisional) == ("twins", True)
-    assert [(pending.kind, pending.person) for pending in result.pending] == [("unrated", "cara")]
+    assert [(pending.kind, pending.person) for pending in result.pending] == [("absent", "cara")]
     assert "LLM" in format_markdown(state.record)
 
 
 @pytest.mark.parametrize(
-    "question",
+    "listed",
     [
-        "Which name: Apollo or Zephyr?",
-        "Should we rename the team?",
-        "Pick two of: chess, poker, darts",
-        "Who does what: slides, budget, minutes?",
-        "Shall we meet on Monday or Tuesday?",
+        NAMES,
+        MOTION,
+        make_list("games", "chess", "poker", "darts", picks=2),
+        make_list("tasks", SLIDES),
+        make_list("day", make_time("Monday", 168), make_time("Tuesday", 192), kind="times"),
     ],
 )
-async def test_a_timeout_is_no_fact_about_people(scene: Scene, question: str) -> None:
+async def test_a_timeout_is_no_fact_about_people(scene: Scene, listed: ListRequest) -> None:
     scene.hanging = asyncio.Event()
-    room = await scene.decide(question=question, issues=(), deadline_s=1e-9)
+    room = await scene.decide(lists=[listed], deadline_s=1e-9)
     result = await scene.submit(room, CloseRequested())
-    assert (result.outcome, result.tally.absences) == ("incomplete", ())
+    assert result.outcome == "incomplete"
     text = format_markdown((await scene.read(room, "ben")).record).lower()
     assert "llm" in text
     assert not [words for words in ("nobody", "no opinion", "do not fit", "no option") if words in text]
@@ -175,7 +183,7 @@ async def test_a_room_waits_for_text_that_is_being_read(scene: Scene, monkeypatc
             unread=[UnreadSource(id="upload", file="a.md", since=1, cause="unread")], is_awaited=True
         )
         patch.setattr(scene.twins["cara"].memory, "check_reading", lambda: asyncio.sleep(0, reading))
-        room = await scene.decide(*MENU)
+        room = await scene.decide(*MENU, topics=["food"])
     state = await scene.read(room, "ben")
     assert state.record.headline == "Sushi leads. Waiting until everybody's files and messages have been read."
     assert state.progress.closes_at
@@ -202,7 +210,7 @@ async def test_only_listed_options_open_a_room_during_an_outage(scene: Scene) ->
     request = RoomRequest(project=PROJECT, question="Dinner: pizza or sushi?", participants=("ana", "ben"))
     with pytest.raises(LlmUnavailable):
         await parser.parse(make_parse_request(request, environment))
-    request = request.replace(issues=[IssueRequest(name="dinner", options=tuple(OptionRequest(label=x) for x in MENU))])
+    request = request.replace(lists=[make_list("dinner", *MENU)])
     config = build_room_config(request, environment, await parser.parse(make_parse_request(request, environment)))
     assert "not used: any time, price or rule" in describe_understanding(config).text
 
@@ -229,11 +237,11 @@ async def test_text_that_the_llm_refused_makes_a_result_provisional_until_limits
     scene.twins["ana"] = await world.twin("ana")
     scene.error = None
     await scene.twins["ana"].memory.set_messages_aside([str(message.id)])
-    room = await scene.decide("sushi", "maki")
+    room = await scene.decide("sushi", "maki", topics=["food"])
     assert "unread" in [pending.kind for pending in (await scene.read(room, "ana")).result.pending]
 
     await scene.twins["ana"].editor.confirm_limits()
-    room = await scene.decide("sushi", "maki")
+    room = await scene.decide("sushi", "maki", topics=["food"])
     assert "unread" not in [pending.kind for pending in (await scene.read(room, "ana")).result.pending]
 
     again = message.replace(key="again", event=message.event.replace(message_id="again", content="Prawns harm me."))

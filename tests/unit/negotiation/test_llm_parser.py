@@ -1,6 +1,6 @@
 """The LLM question parser and its checks. Every model answer here is scripted."""
 
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 
 import pytest
 
@@ -8,160 +8,154 @@ from negotiation.config import RoomEnvironment, RoomRequest, make_parse_request
 from negotiation.shared.parsing.ability import check_ability
 from negotiation.shared.parsing.interface import ParseRequest
 from parley.attributes import TOPICS
-from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable, LlmUnusable, RequestError
-from parley.issues import IssueKind
-from parley.issues.request import IssueRequest
-from parley.profile.money import PriceLimit
+from parley.errors import LlmRefusal, LlmUnavailable, LlmUnusable, RequestError
+from parley.options import Facts
 from serving.jobs import build_parser
-from tests.unit.matching import requests
 from tests.unit.negotiation.scripted_parsing import Json, ScriptedModel, choice, parse
 
+NOW = datetime(2026, 6, 1, 9, tzinfo=UTC)
+ROMA = {"label": "Roma"}
+LOTUS = {"label": "Lotus"}
 
-async def test_typed_values_that_no_rule_could_read_are_kept() -> None:
-    roma = {"label": "Roma", "prices": [{"amount": 10, "currency": "GBP", "per": "person"}]}
-    time = {"first_day": "2026-06-21", "start_time": "22:00", "end_time": "01:00"}
-    answer = choice(roma, {"label": "Lotus"}, time=time) | {"unused": ["Dogs come too"], "timezone": "Europe/London"}
-    parsed = await parse("Solstice in Leeds, ten till one: Roma for a tenner, or Lotus? Dogs come too.", answer)
-    options = parsed.issues[0].candidates
-    assert [option.end for option in options] == [datetime(2026, 6, 22, tzinfo=UTC)] * 2
-    assert options[0].attributes.prices[0].amount == 10
+
+def meeting(start: str, end: str, **fields: str) -> Json:
+    return {"label": "Dinner", "start": start, "end": end, **fields}
+
+
+def costing(label: str, amount: float) -> Json:
+    return {"label": label, "facts": {"costs": [{"label": label, "amount": amount, "per": "person"}]}}
+
+
+async def test_facts_that_no_rule_could_read_are_kept() -> None:
+    occasion = meeting("2026-06-21T22:00", "2026-06-22T01:00")
+    answer = choice(
+        costing("Roma", 10),
+        LOTUS | {"remarks": ["on a boat"]},
+        {"label": "neither", "opts_out": True},
+        occasion=occasion,
+    )
+    question = "Solstice in Leeds, ten till one: Roma for a tenner, Lotus on a boat, or neither? Dogs come too."
+    parsed = await parse(question, answer | {"unused": ["Dogs come too"], "timezone": "Europe/London"})
+    roma, lotus, neither = parsed.options
+    assert roma.facts.meetings == lotus.facts.meetings
+    assert (roma.facts.meetings[0].end, roma.facts.costs[0].price.amount) == (datetime(2026, 6, 22, tzinfo=UTC), 10)
+    assert (lotus.text, neither.facts) == ("Lotus\non a boat", Facts())
     assert (parsed.parsed_by, parsed.unused) == ("model", ("Dogs come too",))
 
 
-async def test_an_open_time_a_plan_and_limits_are_converted() -> None:
-    weekend = {"type": "open_time", "name": "weekend", "last_day": "2026-06-20", "weekdays": ["SA"], "days": 2}
+async def test_a_mere_day_is_a_meeting_only_if_the_question_decides_whether_it_happens() -> None:
+    day = meeting("2026-06-13T00:00", "2026-06-14T00:00")
+    menu = await parse("Roma or Lotus on the 13th?", choice(ROMA, LOTUS, occasion=day))
+    motion = await parse("Shall we hike on the 13th?", choice({"label": "Yes"}, {"label": "No"}, occasion=day))
+    assert [len(option.facts.meetings) for option in menu.options + motion.options] == [0, 0, 1, 0]
+    assert motion.lists[0].is_motion
+
+
+async def test_an_open_time_tasks_and_limits_are_converted() -> None:
+    paint = {"label": "paint", "after": ["mow"], "facts": {"tasks": [{"label": "paint", "hours": 3}]}}
     answer: Json = {
-        "issues": [weekend, {"type": "yes_no", "plan": {"label": "camp"}}],
-        "max_hours": [{"person": "ben", "hours": 1}, {"hours": 4}],
-        "budget": {"amount": 50, "quote": "Fifty tops"},
+        "period": {"start": "2026-06-01", "end": "2026-06-20"},
+        "lists": [
+            {"name": "weekend", "kind": "times", "open_time": {"weekdays": ["SA"], "days": 2}},
+            {"name": "tasks", "kind": "tasks", "options": [{"label": "mow"}, paint]},
+        ],
+        "max_hours": [{"member": "Ben", "hours": 1}, {"hours": 4}],
+        "optional": [{"member": "Ben", "quote": "Ben may skip"}],
+        "budget": {"amount": 50, "per": "person", "quote": "Fifty tops"},
     }
-    parsed = await parse("Which weekend by the 20th, and do we camp? Fifty tops. Four hours each, Ben one.", answer)
-    ids = [[candidate.id for candidate in issue.candidates] for issue in parsed.issues]
-    assert ids == [["2026-06-06", "2026-06-13"], ["yes", "no"]]
+    parsed = await parse("Which weekend by the 20th? Who'll mow, then paint? Fifty tops. Ben may skip.", answer)
+    weekends, tasks = parsed.lists
+    assert [option.facts.meetings[0].start.date() for option in weekends.options] == [
+        date(2026, 6, 6),
+        date(2026, 6, 13),
+    ]
+    assert [(task.hours, task.after) for option in tasks.options for task in option.facts.tasks] == [
+        (None, ()),
+        (3, ("mow",)),
+    ]
     assert parsed.budget
-    assert (parsed.budget.limit.amount, parsed.hours) == (50, {"ana": 4, "ben": 1})
+    assert (parsed.budget.amount, parsed.hours, parsed.optional) == (50, {"ana": 4, "ben": 1}, ("ben",))
+
+
+async def test_a_weekly_evening_becomes_one_series_for_each_weekday() -> None:
+    open_time = {"weekdays": ["TU", "TH"], "earliest": "18:00", "latest": "22:00", "repeats": "FREQ=WEEKLY;COUNT=6"}
+    parsed = await parse("Which evening?", choice(kind="times", open_time=open_time))
+    assert [option.label for option in parsed.options] == ["Tuesdays, 18:00 to 22:00", "Thursdays, 18:00 to 22:00"]
+    assert parsed.options[0].facts.meetings[0].repeats == "FREQ=WEEKLY;COUNT=6;BYDAY=TU"
 
 
 @pytest.mark.parametrize(
     "wrong",
     [
-        {"label": "Burger bar"},
-        {"label": "Roma", "facts": ["nut-free"]},
-        {"label": "Roma", "time": {"first_day": "9999-12-31"}},
-        {"label": "Roma", "time": {"first_day": "2026-06-09", "last_day": "2026-06-02"}},
-        {"label": "Roma", "time": {"rrule": "Fridays"}},
-        {"label": "Roma", "prices": [{"amount": -1}]},
+        choice({"label": "Burger bar"}),
+        choice(ROMA | {"remarks": ["nut-free"]}),
+        choice(ROMA, occasion=meeting("9999-12-30T10:00", "9999-12-30T12:00")),
+        choice(ROMA, occasion=meeting("2026-06-09T10:00", "2026-06-02T12:00")),
+        choice(ROMA, occasion=meeting("2026-06-09T10:00", "2026-06-09T12:00", repeats="Fridays")),
+        choice(costing("Roma", -1)),
+        choice(ROMA | {"after": ["Paris"]}, kind="tasks"),
+        {"optional": [{"member": "Ben", "quote": "Ben is optional"}]},
+        {"budget": {"amount": 5, "per": "person", "quote": "five at most"}},
+        {"timezone": "Mars/Base"},
     ],
 )
 async def test_an_invalid_answer_is_sent_back_once_and_then_fails(wrong: Json) -> None:
-    repaired = await parse("Roma or Lotus?", choice(wrong), choice({"label": "Roma"}, {"label": "Lotus"}))
-    assert [candidate.label for candidate in repaired.issues[0].candidates] == ["Roma", "Lotus"]
+    repaired = await parse("Roma or Lotus?", wrong, choice(ROMA, LOTUS))
+    assert [option.label for option in repaired.options] == ["Roma", "Lotus"]
     with pytest.raises(LlmUnusable):
-        await parse("Roma or Lotus?", choice(wrong), choice(wrong))
-
-
-CLUB = RoomEnvironment(
-    room="r", names={"ana": "Ana"}, asked_at=datetime(2026, 6, 1, tzinfo=UTC), description="Roma or Lotus. No dogs."
-)
-WHERE = RoomRequest(project="club", question="Where do we meet?", participants=("ana",))
+        await parse("Roma or Lotus?", wrong, wrong)
 
 
 async def test_the_projects_description_can_give_the_options_and_is_never_unused() -> None:
-    model = requests.ScriptedModel(lambda _: choice({"label": "Roma"}, {"label": "Lotus"}) | {"unused": ["No dogs"]})
-    parsed = await build_parser(model).parse(make_parse_request(WHERE, CLUB))
-    assert [prompt["project"] for prompt in model.prompts] == [CLUB.description]
-    assert [candidate.label for candidate in parsed.issues[0].candidates] == ["Roma", "Lotus"]
-    assert not parsed.unused
+    request = ParseRequest(question="Where?", asked_at=NOW, description="We eat at Roma or Lotus. Dogs come too.")
+    parsed = await build_parser(ScriptedModel(choice(ROMA, LOTUS) | {"unused": ["Dogs come too"]})).parse(request)
+    assert (len(parsed.options), parsed.unused) == (2, ())
 
 
-def test_a_question_for_guests_is_read_without_the_description() -> None:
-    assert not make_parse_request(WHERE.replace(admits_guests=True), CLUB).description
+@pytest.mark.parametrize(("admits_guests", "description"), [(False, "A secret club"), (True, "")])
+def test_a_question_for_guests_is_read_without_the_description(*, admits_guests: bool, description: str) -> None:
+    request = RoomRequest(project="club", question="Where?", participants=("ana",), admits_guests=admits_guests)
+    environment = RoomEnvironment(room="r", names={"ana": "Ana"}, asked_at=NOW, description="A secret club")
+    assert make_parse_request(request, environment).description == description
 
 
-async def test_the_model_decides_which_written_values_are_meant() -> None:
-    label = "Spa, was €80, now €40, voucher expires on 30 June"
-    answer = choice({"label": label, "prices": [{"amount": 40, "currency": "EUR"}]})
-    parsed = await parse("Which?", answer, given=[{"label": label}])
-    assert parsed.issues[0].candidates[0].start is None
-    assert not any(price.disputed for candidate in parsed.issues[0].candidates for price in candidate.attributes.prices)
+async def test_given_texts_and_facts_win() -> None:
+    given = ["ROMA\nupstairs", {"text": "Lotus", "facts": {"costs": []}}]
+    answer = choice(costing("Roma", 30), costing("Lotus", 45), occasion=meeting("2026-06-09T19:00", "2026-06-09T21:00"))
+    roma, lotus = (await parse("Where?", answer, given=given)).options
+    assert (roma.text, len(roma.facts.costs), lotus.facts.costs, len(lotus.facts.meetings)) == (given[0], 1, (), 1)
 
 
-async def test_given_attributes_win_and_one_option_cannot_describe_another() -> None:
-    claims = [{"access": "step_free", "provided": True, "quote": "all have ramps"}]
-    given = [{"label": "Roma"}, {"label": "Lotus, all have ramps", "attributes": {"access": {"step_free": False}}}]
-    roma, lotus = ({"label": option["label"], "claims": claims} for option in given)
-    parsed = await parse("Which?", choice(roma, lotus), choice(given[0], lotus), given=given)
-    assert [candidate.attributes.access for candidate in parsed.issues[0].candidates] == [{}, {"step_free": False}]
-
-
-async def test_given_options_keep_their_order_and_their_own_details() -> None:
-    given = [{"label": "Roma"}, {"label": "Lotus"}]
-    parsed = await parse("Which?", choice({"label": "Lotus", "categories": ["food"]}, given[0]), given=given)
-    found = [(candidate.label, candidate.attributes.categories) for candidate in parsed.issues[0].candidates]
-    assert found == [("Roma", ()), ("Lotus", ("food",))]
-
-
-async def test_a_long_list_is_halved_when_the_answer_is_cut() -> None:
-    given = [{"label": letter} for letter in "abcdefgh"]
-    parsed = await parse("Which?", LlmTooLarge("cut"), choice(*given[:4]), choice(*given[4:]), given=given)
-    assert ("".join(candidate.id for candidate in parsed.issues[0].candidates)) == "abcdefgh"
+async def test_given_options_never_get_each_others_facts() -> None:
+    roma, lotus = costing("Roma", 30), costing("Lotus", 45)
+    parsed = await parse("Where?", choice(lotus, roma), choice(roma, lotus), given=["Roma", "Lotus"])
+    assert [option.facts.costs[0].price.amount for option in parsed.options] == [30, 45]
 
 
 async def test_the_ability_check_names_what_a_model_missed() -> None:
-    claim = {"access": "step_free", "provided": False, "quote": "no step-free access"}
-    dinner = choice(
-        {"label": "Casa Verde", "prices": [{"amount": 30}]},
-        {"label": "Lotus", "prices": [{"amount": 45}], "claims": [claim]},
-        time={"first_day": "2026-03-06", "start_time": "19:00", "end_time": "22:00"},
-    )
-    mow = {"type": "task", "task": {"label": "mow the lawn"}, "hours": 1.5}
-    paint = {"type": "task", "task": {"label": "paint the fence"}, "hours": 3, "people": ["ana", "cleo"]}
-    tasks: Json = {"issues": [mow, paint]}
-    assert await check_ability(ScriptedModel(dinner, tasks | {"rules": {"max_tasks_each": 1}})) == []
-    assert await check_ability(ScriptedModel(dinner, tasks)) == ["missed the limit of one task each"]
-
-
-@pytest.mark.parametrize(
-    ("label", "amounts", "nights", "status"),
-    [
-        ("Million Dollar Baby", [], None, None),
-        ("Spa, €35 plus €15 entry", [50], None, "violated"),
-        ("Hut, 4 nights for €200", [200], 4, "violated"),
-        ("Hut, 5 nights for €200", [200], 5, "met"),
-    ],
-)
-async def test_parsed_prices_against_a_limit(
-    label: str, amounts: list[int], nights: int | None, status: str | None
-) -> None:
-    prices = [{"amount": amount, "currency": "EUR", "per": "person"} for amount in amounts]
-    parsed = await parse(
-        "Which?", choice({"label": label, "prices": prices, "nights": nights}), given=[{"label": label}]
-    )
-    limit = PriceLimit(amount=40, per="night" if nights else "person")
-    assert limit.check_price(parsed.issues[0].candidates[0], 2) == status
+    failures = await check_ability(ScriptedModel(choice(costing("Casa Verde", 30), costing("Lotus", 45)), {}))
+    assert "did not give each option its price" not in failures
+    assert {"did not give each option the time of the dinner", "missed the limit of one task each"} <= set(failures)
 
 
 async def test_searches_are_bounded() -> None:
-    answer = choice({"label": "Roma"}, {"label": "Lotus"}) | {"searches": ["pasta " * 100] * 100}
-    assert len("".join((await parse("Roma or Lotus?", answer)).searches)) < 5_000
+    parsed = await parse("Where?", {"searches": ["x" * 500] * 50})
+    assert parsed.searches == ("x" * 200,) * 24
 
 
-@pytest.mark.parametrize(("answer", "topics"), [({"topics": ["food"]}, ("food",)), ({"topics": []}, ()), ({}, TOPICS)])
+@pytest.mark.parametrize(("answer", "topics"), [({}, TOPICS), ({"topics": []}, ()), ({"topics": ["food"]}, ("food",))])
 async def test_the_llm_says_what_a_question_is_about(answer: Json, topics: tuple[str, ...]) -> None:
-    parsed = await parse("Pizza or sushi?", choice({"label": "Pizza"}, {"label": "sushi"}) | answer)
-    assert parsed.topics == topics
+    assert (await parse("Where?", answer)).topics == topics
 
 
-@pytest.mark.parametrize("kind", ["choice", "subset", "day", "assignment", "yes_no"])
-async def test_given_issues_are_taken_as_they_are_if_the_llm_fails(kind: IssueKind) -> None:
-    options = [{"label": "Roma, €30"}, {"label": "Lotus"}] if kind in ("choice", "subset") else []
-    given = IssueRequest(name="Dinner", kind=kind, options=options)
-    request = ParseRequest(question="Which?", issues=(given,), participants={"ana": "Ana"}, asked_at=CLUB.asked_at)
-    parsed = await build_parser(ScriptedModel(LlmUnavailable("It is down."))).parse(request)
-    assert [(issue.name, issue.kind) for issue in parsed.issues] == [("Dinner", kind)]
-    assert parsed.parsed_by == "rules"
+async def test_only_given_lists_are_taken_as_they_are_if_the_llm_fails() -> None:
+    parsed = await parse("Where?", LlmUnavailable("down"), given=["Roma, €30", "Lotus"])
+    assert [option.label for option in parsed.options] == ["Roma, €30", "Lotus"]
+    assert parsed.unused
+    with pytest.raises(LlmUnavailable):
+        await parse("Roma or Lotus?", LlmUnavailable("down"))
 
 
 async def test_a_question_that_the_provider_refuses_is_turned_away() -> None:
-    with pytest.raises(RequestError, match="refuses this question"):
-        await parse("Which?", LlmRefusal("No."), given=[{"label": "Roma"}, {"label": "Lotus"}])
+    with pytest.raises(RequestError, match="refuses"):
+        await parse("Where?", LlmRefusal("no"), given=["Roma", "Lotus"])

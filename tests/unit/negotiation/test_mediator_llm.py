@@ -14,9 +14,10 @@ from parley.ports import ChatMessage
 from parley.records import Value
 from parley.rooms.debate import Source
 from tests.fakes.debaters import make_proposal
-from tests.fakes.room_people import OPENED_AT, issue, make_config
+from tests.fakes.room_people import OPENED_AT, make_config
 
-QUESTION = make_config(["ana", "ben"], {"issues": [issue("dinner", "pizza", "sushi")]}, timezone="Europe/Rome").proposal
+DINNER = {"name": "dinner", "options": ["pizza", "sushi"]}
+QUESTION = make_config(["ana", "ben"], {"lists": [DINNER]}, timezone="Europe/Rome").question
 BRIEFING = Briefing(QUESTION, OPENED_AT)
 PIZZA = {"headline": "We have pizza.", "decision": "- At Luigi"}
 
@@ -57,7 +58,7 @@ async def test_facts_are_read_in_the_rooms_zone_and_by_name():
     assert move.proposal
     assert move.proposal.picks == ("pizza",)
     assert move.proposal.resolution.facts.meetings[0].start.isoformat() == "2026-06-05T19:00:00+02:00"
-    assert move.proposal.resolution.list_lines(QUESTION)[3:] == [
+    assert QUESTION.list_lines(move.proposal.resolution)[3:] == [
         "Club: 24 EUR per month, for Ana",
         "Book: Ben, 1 Jun to 3 Jun 2026",
     ]

@@ -27,5 +27,5 @@ from tests.unit.parsers.builders import NOW
     ],
 )
 def test_only_a_date_on_which_something_happens_is_its_time(question: str, day: int | None) -> None:
-    [issue] = parse_question(ParseRequest(question=question, asked_at=NOW, timezone="UTC")).issues
-    assert {subject.start and subject.start.day for subject in issue.list_subjects()} == {day}
+    [listed] = parse_question(ParseRequest(question=question, asked_at=NOW, timezone="UTC")).lists
+    assert {meeting.start.day for option in listed.options for meeting in option.facts.meetings} == {day} - {None}

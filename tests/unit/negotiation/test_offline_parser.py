@@ -1,6 +1,6 @@
 """The offline question parser: common forms are read, and the rest is reported as unused."""
 
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
 from zoneinfo import ZoneInfo
 
@@ -8,14 +8,15 @@ import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
+from negotiation.shared.parsing.checks import prepare_lists
 from negotiation.shared.parsing.interface import ParseRequest
 from offline.questions.outline import name_topic
 from offline.questions.parser import OfflineQuestionParser, parse_question
-from parley.attributes import OptionAttributes, Price, RoomRules
+from parley.attributes import Price, RoomRules
 from parley.errors import RequestError
-from parley.issues import Issue
-from parley.issues.request import IssueRequest, OptionRequest
-from parley.issues.time import TimeIssue
+from parley.options import Expense, Facts, OptionList
+from parley.rooms.requests import ListRequest, OptionRequest
+from parley.schedule import Period
 
 
 def make_request(question: str, timezone: str = "UTC") -> ParseRequest:
@@ -27,62 +28,71 @@ def make_request(question: str, timezone: str = "UTC") -> ParseRequest:
     )
 
 
-def read_issues(request: ParseRequest) -> tuple[Issue, ...]:
-    return parse_question(request).issues
+def read_lists(request: ParseRequest) -> tuple[OptionList, ...]:
+    parsed = parse_question(request)
+    return prepare_lists(parsed.lists, parsed.period, request)
 
 
-def open_issue(name: str, request: ParseRequest, *options: OptionRequest) -> Issue:
-    return read_issues(request.model_copy(update={"issues": (IssueRequest(name=name, options=options),)}))[0]
+def open_list(name: str, request: ParseRequest, *options: OptionRequest) -> OptionList:
+    return read_lists(request.model_copy(update={"lists": (ListRequest(name=name, options=options),)}))[0]
 
 
 def read(question: str) -> list[tuple[str, str]]:
-    return [(issue.name, issue.kind) for issue in read_issues(make_request(question))]
+    return [(listed.name, name_kind(listed)) for listed in read_lists(make_request(question))]
 
 
-def parse_single_issue(question: str) -> Issue:
-    (issue,) = read_issues(make_request(question))
-    return issue
+def parse_single_list(question: str) -> OptionList:
+    (listed,) = read_lists(make_request(question))
+    return listed
 
 
-def labels(issue: Issue) -> list[str]:
-    return [candidate.label for candidate in issue.candidates]
+def name_kind(listed: OptionList) -> str:
+    return "several" if listed.picks > 1 else listed.kind
+
+
+def list_starts(listed: OptionList) -> list[datetime | None]:
+    return [option.facts.meetings[0].start if option.facts.meetings else None for option in listed.options]
+
+
+def labels(listed: OptionList) -> list[str]:
+    return [option.label for option in listed.options]
 
 
 @pytest.mark.parametrize(
-    ("question", "issues"),
+    ("question", "lists"),
     [
         (
             "What day should we host the barbecue at Ana's house, and what should be on the menu?",
-            [("day", "day"), ("menu", "subset")],
+            [("day", "times"), ("menu", "several")],
         ),
         ("Where should we go on vacation?", [("destination", "choice")]),
         ("Where should we have dinner?", [("place", "choice")]),
-        ("Which fields should a profile have?", [("fields", "subset")]),
-        ("What are the best fields for a profile?", [("fields", "subset")]),
+        ("Which fields should a profile have?", [("fields", "several")]),
+        ("What are the best fields for a profile?", [("fields", "several")]),
         ("Which restaurant should we book for dinner?", [("restaurant", "choice")]),
-        ("What should we cook for dinner?", [("menu", "subset")]),
-        ("Where and when should we go hiking?", [("place", "choice"), ("day", "day")]),
-        ("What is the best day for the picnic?", [("day", "day")]),
-        ("On which evening should we meet?", [("evening", "day")]),
+        ("What should we cook for dinner?", [("menu", "several")]),
+        ("Where and when should we go hiking?", [("place", "choice"), ("day", "times")]),
+        ("What is the best day for the picnic?", [("day", "times")]),
+        ("On which evening should we meet?", [("evening", "times")]),
         ("How many guests should we invite?", [("how many guests", "choice")]),
         ("We want to celebrate. Which film should we watch?", [("film", "choice")]),
-        ("Who should organise the party?", [("organise the party", "assignment")]),
+        ("Who should organise the party?", [("tasks", "tasks")]),
         (
             "Let's plan dinner: where, when and what do we eat?",
-            [("place", "choice"), ("day", "day"), ("menu", "subset")],
+            [("place", "choice"), ("day", "times"), ("menu", "several")],
         ),
-        ("What should our profile page show?", [("profile page", "subset")]),
-        ("Which day next week is best for lunch?", [("day", "day")]),
+        ("What should our profile page show?", [("profile page", "several")]),
+        ("Which day next week is best for lunch?", [("day", "times")]),
         ("What should we do this weekend?", [("activity", "choice")]),
-        ("Who brings the cake, and who drives?", [("brings the cake", "assignment"), ("drives", "assignment")]),
-        ("Find an hour for a call next week", [("hour", "day")]),
+        ("Who brings the cake, and who drives?", [("tasks", "tasks")]),
+        ("Find an hour for a call next week", [("hour", "times")]),
         ("Should the logo be blue or green?", [("choice", "choice")]),
-        ("July or August?", [("month", "day")]),
+        ("July or August?", [("month", "times")]),
         ("Tell me something", [("answer", "choice")]),
     ],
 )
-def test_question_words_determine_issues(question: str, issues: list[tuple[str, str]]) -> None:
-    assert read(question) == issues
+def test_question_words_determine_lists(question: str, lists: list[tuple[str, str]]) -> None:
+    assert read(question) == lists
 
 
 @pytest.mark.parametrize(
@@ -96,19 +106,22 @@ def test_question_words_determine_issues(question: str, issues: list[tuple[str, 
         "Who should do the website, the budget and the catering?",
     ],
 )
-def test_task_list_becomes_assignments(question: str) -> None:
-    issues = read_issues(make_request(question))
-    assert [issue.name for issue in issues] == ["website", "budget", "catering"]
-    assert {issue.kind for issue in issues} == {"assignment"}
-    assert [(candidate.id, candidate.label) for candidate in issues[0].candidates] == [
-        ("ana", "Ana Sol"),
-        ("ben", "Ben"),
+def test_listed_tasks_are_one_list(question: str) -> None:
+    listed = parse_single_list(question)
+    assert (listed.kind, labels(listed)) == ("tasks", ["website", "budget", "catering"])
+
+
+def test_a_task_for_one_of_some_people_is_a_choice_of_its_owner() -> None:
+    listed = parse_single_list("Who drives on Friday at 9am: Ana or Ben?")
+    assert [(option.facts.tasks[0].owner, *option.facts.meetings[0].people) for option in listed.options] == [
+        ("ana", "ana"),
+        ("ben", "ben"),
     ]
 
 
 def test_day_and_tasks_in_one_question() -> None:
     found = read("What day works best, and who brings what: salad, cake?")
-    assert found == [("day", "day"), ("salad", "assignment"), ("cake", "assignment")]
+    assert found == [("day", "times"), ("tasks", "tasks")]
 
 
 def test_assignment_without_tasks_is_rejected() -> None:
@@ -118,8 +131,8 @@ def test_assignment_without_tasks_is_rejected() -> None:
 
 
 def test_should_we_is_yes_no() -> None:
-    issue = parse_single_issue("Should we rent a boat?")
-    assert (issue.name, labels(issue)) == ("rent a boat", ["yes", "no"])
+    listed = parse_single_list("Should we rent a boat?")
+    assert (listed.name, labels(listed)) == ("rent a boat", ["Yes", "No"])
 
 
 @pytest.mark.parametrize(
@@ -135,42 +148,43 @@ def test_should_we_is_yes_no() -> None:
         ("How should we travel: train, car or plane?", ["train", "car", "plane"]),
     ],
 )
-def test_listed_options_become_candidates(question: str, named: list[str]) -> None:
-    issue = parse_single_issue(question)
-    assert issue.kind == "choice"
-    assert labels(issue) == named
+def test_listed_options_become_options(question: str, named: list[str]) -> None:
+    listed = parse_single_list(question)
+    assert listed.kind == "choice"
+    assert labels(listed) == named
 
 
 def test_named_weekdays_become_local_days() -> None:
-    issue = read_issues(make_request("Saturday or Sunday?", "Europe/Berlin"))[0]
-    assert (issue.name, issue.kind) == ("day", "day")
-    assert [candidate.id for candidate in issue.candidates] == ["2026-06-06", "2026-06-07"]
-    assert issue.candidates[0].start == datetime(2026, 6, 6, tzinfo=ZoneInfo("Europe/Berlin"))
-    assert issue.candidates[0].end == issue.candidates[1].start
-
-
-def test_default_window_is_four_weeks() -> None:
-    issue = read_issues(make_request("When should we meet?", "Pacific/Auckland"))[0]
-    assert issue.not_before == datetime(2026, 6, 2, tzinfo=ZoneInfo("Pacific/Auckland"))
-    assert issue.not_after == datetime(2026, 6, 30, tzinfo=ZoneInfo("Pacific/Auckland"))
-
-
-def test_weekends_are_candidates_of_two_days() -> None:
-    issue = parse_single_issue("Which weekend in June works for the hike?")
-    assert [candidate.id for candidate in issue.candidates] == ["2026-06-06", "2026-06-13", "2026-06-20", "2026-06-27"]
-    assert issue.candidates[0].end == datetime(2026, 6, 8, tzinfo=UTC)
+    listed = read_lists(make_request("Saturday or Sunday?", "Europe/Berlin"))[0]
+    assert (listed.name, listed.kind) == ("day", "times")
+    assert list_starts(listed) == [datetime(2026, 6, day, tzinfo=ZoneInfo("Europe/Berlin")) for day in (6, 7)]
 
 
 @pytest.mark.parametrize(
-    ("name", "kind"), [("day", "day"), ("menu", "subset"), ("destination", "choice"), ("toppings", "subset")]
+    ("question", "period"),
+    [
+        ("Where should we go on vacation next month?", "1 Jul to 31 Jul 2026"),
+        ("Pizza or sushi on 5 June?", "5 Jun 2026"),
+        ("Split over six weeks: mow (2 h), paint (3 h)", "2 Jun to 13 Jul 2026"),
+        ("Which logo: blue or green?", None),
+    ],
 )
-def test_issue_kind_is_inferred_from_name(name: str, kind: str) -> None:
-    assert open_issue(name, make_request("Help us decide in July")).kind == kind
+def test_the_days_of_a_question_are_its_period(question: str, period: str | None) -> None:
+    found = parse_question(make_request(question)).period
+    assert (found and found.describe()) == period
 
 
-def test_issue_window_is_taken_from_question() -> None:
-    issue = open_issue("day", make_request("Help us decide in July"))
-    assert (issue.not_before, issue.not_after) == (datetime(2026, 7, 1, tzinfo=UTC), datetime(2026, 8, 1, tzinfo=UTC))
+def test_weekends_are_options_of_two_days() -> None:
+    listed = parse_single_list("Which weekend in June works for the hike?")
+    assert list_starts(listed) == [datetime(2026, 6, day, tzinfo=UTC) for day in (6, 13, 20, 27)]
+    assert listed.options[0].label == "Saturday 6 June to Sunday 7 June 2026"
+
+
+@pytest.mark.parametrize(
+    ("name", "kind"), [("day", "times"), ("menu", "several"), ("destination", "choice"), ("toppings", "several")]
+)
+def test_list_kind_is_inferred_from_name(name: str, kind: str) -> None:
+    assert name_kind(open_list(name, make_request("Help us decide in July"))) == kind
 
 
 @pytest.mark.parametrize(
@@ -201,19 +215,19 @@ def test_issue_window_is_taken_from_question() -> None:
     ],
 )
 def test_parses_time_windows(text: str, first: tuple[int, int, int], after: tuple[int, int, int]) -> None:
-    issue = parse_single_issue(f"When shall we meet {text}?")
-    assert (issue.not_before, issue.not_after) == (datetime(*first, tzinfo=UTC), datetime(*after, tzinfo=UTC))
+    parsed = parse_question(make_request(f"When shall we meet {text}?"))
+    assert (parsed.options, parsed.period) == ([], Period(start=date(*first), end=date(*after) - timedelta(days=1)))
 
 
 @pytest.mark.parametrize("text", ["When may we meet?", "at Ana's house", "with 3 marketing people", "on 31 February"])
 def test_ignores_text_without_window(text: str) -> None:
-    assert open_issue("day", make_request(text)) == open_issue("day", make_request("When?"))
+    assert parse_question(make_request(text)).period is None
 
 
 def test_on_its_last_day_this_week_is_that_day() -> None:
     sunday = datetime(2026, 6, 7, tzinfo=UTC)
-    [issue] = read_issues(make_request("When this week?").model_copy(update={"asked_at": sunday}))
-    assert (issue.not_before, issue.not_after) == (sunday, datetime(2026, 6, 8, tzinfo=UTC))
+    parsed = parse_question(make_request("When this week?").replace(asked_at=sunday))
+    assert parsed.period == Period(start=sunday.date(), end=sunday.date())
 
 
 @pytest.mark.parametrize(
@@ -222,46 +236,42 @@ def test_on_its_last_day_this_week_is_that_day() -> None:
         ("Wednesday 3 or Friday 12 June, 7 to 9 pm?", ["03 19:00", "12 19:00"]),
         ("9am, 1pm or 4pm on 5 June?", ["05 09:00", "05 13:00", "05 16:00"]),
         ("Dinner on Friday at 19:00: Roma or Lotus?", ["05 19:00", "05 19:00"]),
-        ("Pizza or sushi on Friday?", ["05 00:00", "05 00:00"]),
+        ("Pizza or sushi on Friday?", [None, None]),
         ("When is dinner this weekend?", ["06 18:00", "07 18:00"]),
         ("Where in July: Rome or Paris?", [None, None]),
         ("Night train or the museum (closed on Monday)?", [None, None]),
     ],
 )
 def test_each_option_gets_the_time_that_applies_to_it(question: str, starts: list[str | None]) -> None:
-    assert [
-        candidate.start and f"{candidate.start.astimezone(UTC):%d %H:%M}"
-        for candidate in parse_single_issue(question).candidates
-    ] == starts
+    assert [start and f"{start:%d %H:%M}" for start in list_starts(parse_single_list(question))] == starts
 
 
 def test_options_have_their_own_price() -> None:
-    own = parse_single_issue("Crete (flight, pool, £3400) or camping for £900?").candidates
-    assert [(candidate.label, candidate.attributes.prices[0].amount) for candidate in own] == [
+    own = parse_single_list("Crete (flight, pool, £3400) or camping for £900?").options
+    assert [(option.label, option.facts.costs[0].price.amount) for option in own] == [
         ("Crete", 3400),
         ("camping", 900),
     ]
-    assert own[0].facts == ("flight", "pool", "£3400")
+    assert own[0].details == "flight, pool, £3400"
 
 
 def test_two_lists_answer_two_questions_and_their_prices_the_third() -> None:
     question = "Which class, which evening, and what may it cost? Pottery (€40), Judo (€55); 7 or 16 July"
-    assert list(map(labels, read_issues(make_request(question)))) == [["Pottery", "Judo"], ["7 July", "16 July"]]
+    assert list(map(labels, read_lists(make_request(question)))) == [["Pottery", "Judo"], ["7 July", "16 July"]]
 
 
-def test_a_plan_is_the_subject_of_a_yes_no_question() -> None:
-    plan = parse_single_issue("Should we fly to Crete from 3 to 10 July for £400 each?").subject
-    assert plan
-    assert (plan.end, plan.attributes.prices[0].amount) == (datetime(2026, 7, 11, tzinfo=UTC), 400)
+def test_yes_has_the_facts_of_the_plan() -> None:
+    yes, no = parse_single_list("Should we fly to Crete from 3 to 10 July for £400 each?").options
+    assert (yes.facts.meetings[0].end, yes.facts.costs[0].price.amount) == (datetime(2026, 7, 11, tzinfo=UTC), 400)
+    assert no.facts == Facts()
 
 
-def test_tasks_have_hours_times_people_and_rules() -> None:
-    question = "Who does what: mow on Friday (90 min), paint (3 h, Ben)? At most one task each."
+def test_tasks_have_hours_days_an_order_and_rules() -> None:
+    question = "Who does what: mow on Friday (90 min), then paint (3 h)? At most one task each."
     parsed = parse_question(make_request(question))
-    mow, paint = parsed.issues
-    assert mow.subject
-    assert mow.subject.start == datetime(2026, 6, 5, tzinfo=UTC)
-    assert (mow.hours, paint.hours, labels(paint)) == (1.5, 3, ["Ben"])
+    mow, paint = (option.facts.tasks[0] for option in parsed.options)
+    assert mow.days == Period(start=date(2026, 6, 5), end=date(2026, 6, 5))
+    assert (mow.hours, paint.hours, paint.after) == (1.5, 3, (mow.label,))
     assert (parsed.rules, parsed.unused) == (RoomRules(max_tasks_each=1), ())
 
 
@@ -273,6 +283,8 @@ def test_tasks_have_hours_times_people_and_rules() -> None:
         ("Who does what: mow (3 h), paint (1 h)? Ana has 2 hours.", "Ana has 2 hours"),
         ("Who does what: mow (3 h, due 10 June), paint (1 h)?", "due 10 June"),
         ("Roma (€20) or Lotus (€40)? Our budget is €30 a head.", "budget"),
+        ("Who does what: mow, paint (3 h, Ben)?", "Ben"),
+        ("At what time do we start: 10:00 or 14:00?", "10:00"),
         ("Roma or Lotus? Both are €30 a head.", "€30"),
         ("Roma or Lotus? Roma has no lift.", "no lift"),
         ("16 June or 17 June? Ben is optional.", "optional"),
@@ -292,14 +304,14 @@ def test_chatter_is_not_listed() -> None:
         "Hi all! We want to celebrate. Bowling or golf? Other ideas are welcome. What do you think? Thanks a lot!"
     )
     parsed = parse_question(make_request(question))
-    assert (len(parsed.issues), parsed.unused, parsed.rules.other_options_welcome) == (1, (), True)
+    assert (len(parsed.lists), parsed.unused, parsed.lists[0].takes_ideas) == (1, (), True)
 
 
-def test_given_options_get_facts_from_the_question_and_keep_given_attributes() -> None:
-    given = OptionAttributes(prices=(Price(amount=Decimal(5)),), access={"step_free": True})
-    options = OptionRequest(label="Roma"), OptionRequest(label="Lotus", attributes=given)
-    roma, lotus = open_issue("place", make_request("Roma (no lift, €30) or Lotus (€45)?"), *options).candidates
-    assert (roma.facts, roma.attributes.prices[0].amount, lotus.attributes) == (("no lift", "€30"), 30, given)
+def test_given_options_get_facts_from_the_question_and_keep_given_ones() -> None:
+    given = Facts(costs=(Expense(label="Lotus", price=Price(amount=Decimal(5))),))
+    options = OptionRequest(text="Roma"), OptionRequest(text="Lotus", facts=given)
+    roma, lotus = open_list("place", make_request("Roma (no lift, €30) or Lotus (€45)?"), *options).options
+    assert (roma.text, roma.facts.costs[0].price.amount, lotus.facts) == ("Roma\nno lift, €30", 30, given)
 
 
 async def test_a_given_label_is_read_the_same_whatever_the_others_are() -> None:
@@ -307,7 +319,7 @@ async def test_a_given_label_is_read_the_same_whatever_the_others_are() -> None:
     now = make_request("").asked_at
     alone = await parser.parse_options("When?", ["8am"], now, "UTC")
     together = await parser.parse_options("When?", ["8am", "5 June, €20"], now, "UTC")
-    assert alone.issues[0].candidates[0] == together.issues[0].candidates[0]
+    assert alone.lists[0].options[0] == together.lists[0].options[0]
 
 
 WORDS = (
@@ -320,18 +332,16 @@ WORDS = (
 @settings(deadline=None)
 @given(st.lists(st.sampled_from(WORDS.split()), max_size=14).map(" ".join) | st.text(max_size=300))
 @example("what or what , or")
-def test_any_text_gives_valid_issues_or_request_error(text: str) -> None:
+def test_any_text_gives_valid_lists_or_request_error(text: str) -> None:
     try:
-        issues = read_issues(make_request(text))
+        lists = read_lists(make_request(text))
     except RequestError as error:
         assert error.what_to_do
         return
-    assert issues
-    assert len({issue.name for issue in issues}) == len(issues)
-    for issue in issues:
-        assert len({candidate.id for candidate in issue.candidates}) == len(issue.candidates)
-        if isinstance(issue, TimeIssue) and issue.not_before and issue.not_after:
-            assert issue.not_before < issue.not_after
+    assert lists
+    assert len({listed.name for listed in lists}) == len(lists)
+    for listed in lists:
+        assert len({option.id for option in listed.options}) == len(listed.options)
 
 
 @pytest.mark.parametrize(
@@ -361,17 +371,8 @@ def test_head_noun_decides_between_one_and_several(phrase: str, kind: str) -> No
         ("What could we give Ana?", []),
     ],
 )
-def test_a_question_that_becomes_no_issue_is_reported(question: str, unused: list[str]) -> None:
+def test_a_question_that_becomes_no_list_is_reported(question: str, unused: list[str]) -> None:
     assert list(parse_question(make_request(question)).unused) == unused
-
-
-def test_the_occasion_follows_the_typed_time_of_all_options() -> None:
-    start = datetime(2026, 6, 6, 12, tzinfo=UTC)
-    end = datetime(2026, 6, 6, 14, tzinfo=UTC)
-    options = [OptionRequest(label=label, start=start, end=end) for label in ("pizza", "sushi")]
-    moved = IssueRequest(name="dinner", kind="choice", options=tuple(options))
-    (issue,) = read_issues(make_request("Dinner on Friday at 7pm: pizza or sushi?").replace(issues=(moved,)))
-    assert issue.model_dump()["occasion"] == {"start": start, "end": end}
 
 
 def test_prices_per_person_do_not_make_a_question_foreign() -> None:

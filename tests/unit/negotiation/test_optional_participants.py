@@ -6,9 +6,9 @@ from unittest.mock import AsyncMock
 import pytest
 
 from negotiation.shared.parsing.interface import ParseRequest
-from negotiation.shared.parsing.llm import request_issues
+from negotiation.shared.parsing.llm import read_question
 from parley.errors import LlmError, RequestError
-from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
+from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config, make_list, make_time
 
 PEOPLE = {"ana": "Ana Sousa", "ben": "Ben Hall", "cleo": "Cleo Park"}
 QUESTION = "When do we meet: 16 June or 17 June?"
@@ -19,17 +19,18 @@ def make_request(remark: str) -> ParseRequest:
 
 
 async def test_llm_must_quote_the_question() -> None:
-    answer = {"issues": [{"type": "open_time", "name": "day"}], "optional": [{"person": "cleo", "quote": "can skip"}]}
+    answer = {"optional": [{"member": "Cleo Park", "quote": "can skip"}]}
     model = AsyncMock(complete=AsyncMock(return_value=json.dumps(answer)))
-    assert (await request_issues(model, make_request("Cleo can skip it."))).optional == ("cleo",)
+    assert (await read_question(model, make_request("Cleo can skip it."))).optional == ("cleo",)
     with pytest.raises(LlmError):
-        await request_issues(model, make_request(""))
+        await read_question(model, make_request(""))
 
 
 async def test_absent_optional_people_hold_nothing_up() -> None:
-    request = {"question": QUESTION, "issues": [], "optional": ["ben", "cleo"]}
+    days = make_list("day", make_time("16 June", 360), make_time("17 June", 384), kind="times")
+    request = {"lists": [days], "optional": ["ben", "cleo"]}
     config = make_config([*PEOPLE], request)
-    result = await RoomHarness(config).room(ScriptedTwin("ana", {config.question.issues[0].candidates[0].id: 5})).run()
+    result = await RoomHarness(config).room(ScriptedTwin("ana", {"16 June": 5})).run()
     assert (result.outcome, result.provisional) == ("decided", False)
     with pytest.raises(RequestError, match="cleo is not a participant"):
         make_config(["ana", "ben"], request)

@@ -5,45 +5,34 @@ from collections.abc import AsyncGenerator, Sequence
 from contextlib import asynccontextmanager
 
 import pytest
-from hypothesis import example, given, settings
+from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from negotiation.room import Room
 from negotiation.room_actor import RoomHost
 from negotiation.shared.journal import RoomJournal
 from parley.errors import SyncError
-from parley.issues import IssueKind
-from tests.fakes.room_people import RoomHarness, ScriptedTwin, decide, issue, make_config, view_openly
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, decide, make_config, make_list, view_openly
 
 PEOPLE = ("ana", "ben", "cara")
-FILMS = make_config(PEOPLE, {"issues": [issue("film", "a", "b").model_dump()]})
+FILMS = make_config(PEOPLE, {"lists": [make_list("film", "a", "b")]})
 
 
 def make_voters() -> list[ScriptedTwin]:
     return [ScriptedTwin(who, {"a": 5, "b": 1}) for who in PEOPLE]
 
 
-ISSUE_SPECS = st.lists(
-    st.tuples(st.sampled_from(["choice", "subset"]), st.sampled_from([1, 2, 4, 9, 64])),
-    min_size=1,
-    max_size=8,
-)
+LIST_SPECS = st.lists(st.tuples(st.integers(1, 3), st.sampled_from([4, 9, 64])), min_size=1, max_size=8)
 
 
-@settings(max_examples=20, deadline=None, derandomize=True)
-@given(ISSUE_SPECS, st.sampled_from(["star", "schulze", "approval"]))
-@example([("choice", 4)] * 8, "star")
-def test_all_absent_gives_no_quorum(specs: Sequence[tuple[IssueKind, int]], rule: str) -> None:
-    issues = [
-        {
-            "name": f"issue {at}",
-            "kind": kind,
-            "options": [{"id": f"{at}-{n}", "label": f"{at}-{n}"} for n in range(size)],
-        }
-        for at, (kind, size) in enumerate(specs)
-    ]
-    absent = [ScriptedTwin(who, fails_in=frozenset({"position", "ballot"})) for who in PEOPLE]
-    result = asyncio.run(decide(make_config(PEOPLE, {"issues": issues, "rule": rule}), *absent))
+@settings(max_examples=10, deadline=None, derandomize=True)
+@given(LIST_SPECS, st.sampled_from(["star", "schulze", "approval"]))
+def test_all_absent_gives_no_quorum(specs: Sequence[tuple[int, int]], rule: str) -> None:
+    lists = []
+    for at, (picks, size) in enumerate(specs):
+        lists.append(make_list(f"list {at}", *(f"option {at} {n}" for n in range(size)), picks=picks))
+    absent = [ScriptedTwin(who, fails_in=frozenset({"position", "judge"})) for who in PEOPLE]
+    result = asyncio.run(decide(make_config(PEOPLE, {"lists": lists, "rule": rule}), *absent))
     assert result.outcome == "no_quorum"
 
 

@@ -1,48 +1,48 @@
-"""Invalid ballots, redaction, and resuming after a crash."""
+"""Twins that fail or cheat, and resuming after a crash."""
 
-from collections.abc import Sequence
 from unittest.mock import AsyncMock
 
 import pytest
 
+from negotiation.commands import CastVote
 from negotiation.room import Room
 from negotiation.shared.journal import RoomJournal
 from parley.errors import Fenced, RequestError
 from parley.events.twin import ResultRemembered
-from parley.options import Candidate
-from parley.rooms.ballots import Ballot, Rating
+from parley.options import Option
 from parley.rooms.question import RoomQuestion
-from tests.fakes.room_people import RoomHarness, ScriptedTwin, decide, make_config, veto
+from parley.rooms.verdicts import Draft, Response, Verdict
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, decide, make_config
 from tests.unit.negotiation.crashes import CrashingJournal, SimulatedCrash
 from tests.unit.negotiation.film_night import FILMS, PEOPLE, films, make_voters
 
 
-async def test_rejected_ballot_is_an_absence() -> None:
+async def test_a_twin_speaks_for_no_other() -> None:
     class Impostor(ScriptedTwin):
-        async def cast_ballot(self, question: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
-            return (await super().cast_ballot(question)).model_copy(update={"person": "ana"})
+        async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
+            response = await super().judge(question, draft)
+            return response.replace(check=response.check.replace(person="ana"))
 
-    result = await decide(films(), *make_voters()[:2], Impostor("cara", {"c": 5}))
-    assert result.tally.present == 2
-    assert [absence.person for absence in result.tally.absences if "name of ana" in absence.reason] == ["cara"]
+    harness = RoomHarness(films())
+    await harness.room(*make_voters()[:2], Impostor("cara", {"c": 5})).run()
+    checks = (await harness.history()).current.checks
+    assert [checks[person].verdicts[0].rating for person in PEOPLE] == [5, 4, None]
 
 
 async def test_twin_exception_is_an_absence() -> None:
     class Broken(ScriptedTwin):
-        async def cast_ballot(self, question: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
+        async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
             raise ZeroDivisionError
 
     result = await decide(films(), *make_voters()[:2], Broken("cara", {"c": 5}))
     assert result.outcome == "decided"
-    assert [absence.person for absence in result.tally.absences] == ["cara"]
+    assert [check.person for check in result.pending] == ["cara"]
 
 
-async def test_quotes_never_reach_journal() -> None:
-    secret = 'she wrote "my doctor told me in March"'
-
+async def test_reasons_never_reach_the_journal() -> None:
     class Indiscreet(ScriptedTwin):
-        def _rating(self, about: str, candidates: Sequence[Candidate]) -> Rating:
-            return Rating(option=about, score=3, confidence=1, evidence=(secret,), veto=veto(secret))
+        def _judge(self, question: RoomQuestion, option: Option) -> Verdict:
+            return Verdict(option=option.id, rating=3, reason="Your doctor told you in March.")
 
     harness = RoomHarness(films())
     await harness.room(*make_voters()[:2], Indiscreet("cara")).run()
@@ -74,29 +74,29 @@ async def test_new_owner_fences_old_owner() -> None:
     people = make_voters()
 
     class Usurping(ScriptedTwin):
-        async def cast_ballot(self, question: RoomQuestion, lines: Sequence[str] = ()) -> Ballot:
+        async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
             await harness.leases.claim("room/r1", "second")
-            return await super().cast_ballot(question)
+            return await super().judge(question, draft)
 
     with pytest.raises(Fenced):
         await harness.room(Usurping("ana", {"a": 5}), *people[1:]).run()
-    assert not [step for step in await harness.steps() if step.startswith("ballot")]
+    assert not [step for step in await harness.steps() if step.startswith("verdicts")]
 
 
 async def test_resume_rejects_different_config() -> None:
     harness = RoomHarness(films())
     with pytest.raises(SimulatedCrash):
         await make_crashing_room(harness, lives=2, after=True).run()
-    harness.config = make_config(PEOPLE, {"issues": FILMS, "rule": "approval"})
+    harness.config = make_config(PEOPLE, {"lists": FILMS, "rule": "approval"})
     with pytest.raises(RequestError, match="different configuration") as refused:
         await harness.room(*make_voters()).run()
     assert refused.value.status == 409
 
 
 async def test_twins_are_woken_once_for_a_pass_and_not_for_a_vote() -> None:
-    harness = RoomHarness(make_config(PEOPLE, {"issues": FILMS, "wait_for_people": True}))
+    harness = RoomHarness(make_config(PEOPLE, {"lists": FILMS, "wait_for_people": True}))
     activate = AsyncMock()
     await harness.room(*make_voters(), activate_twin=activate).run()
-    await harness.submit(harness.paper.parse_vote("ana", "a", {}))
+    await harness.submit(CastVote("ana", "a"))
     await harness.room(*make_voters(), activate_twin=activate).run()
     assert [call.args[0] for call in activate.await_args_list] == list(PEOPLE)

@@ -17,14 +17,6 @@ from parley.journal import NewEvent, StoredEvent, select
 from parley.rooms.submissions import Agreed, CloseRequested, ContextChanged, Joined
 from tests.unit.privacy.group import Group
 
-DAYS = {
-    "name": "day",
-    "options": [
-        {"label": "lake", "start": "2040-06-02T10:00Z", "end": "2040-06-02T12:00Z"},
-        {"label": "hill", "start": "2040-06-03T10:00Z", "end": "2040-06-03T12:00Z"},
-    ],
-}
-
 
 @pytest.fixture
 async def group() -> Group:

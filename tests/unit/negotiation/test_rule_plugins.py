@@ -10,9 +10,8 @@ from negotiation.poll.rules import registry
 from negotiation.poll.rules.methods import BallotMatrix, RuleResult, TieBreaker
 from negotiation.poll.rules.registry import describe_win, list_rules, load_rule, load_server_rules, select_winner
 from parley.errors import RequestError
-from scenarios.simulation.games import Delegate, build_issues, build_utility_table
-from scenarios.simulation.room import simulate_room
-from tests.fakes.room_people import issue, make_config, read_record
+from tests.fakes.room_people import make_config, make_list
+from tests.unit.negotiation.polls import ScriptedPoll, name_result
 
 NASH = "examples.studies.nash:nash_product"
 
@@ -34,12 +33,11 @@ def tally(rule: str) -> RuleResult | None:
 
 
 async def test_plugin_decides_a_room_and_is_certified() -> None:
-    rows = {"ana": [5, 4], "ben": [5, 4], "cleo": [0, 5]}
-    people = [Delegate(name, build_utility_table([row])) for name, row in rows.items()]
-    run = await simulate_room(people, issues=build_issues(people[0]), rule=NASH)
-    assert run.picks == {"A": "1"}
-    assert run.result.tally.rule == NASH
-    assert "It came first under the rule “Nash product”." in read_record(run.events)
+    load_rule(NASH)
+    poll = ScriptedPoll(rule=NASH, wait_for_people=False).rate("54 54 05")
+    result = await poll.count()
+    assert (name_result(result), result.tally.rule) == ("Heat", NASH)
+    assert "It came first under the rule “Nash product”." in await poll.record()
 
 
 @pytest.mark.parametrize(
@@ -60,7 +58,7 @@ def test_invalid_results_are_refused(tmp_path: Path, expression: str) -> None:
 def test_requests_and_stored_names_import_nothing(tmp_path: Path) -> None:
     (tmp_path / "untrusted.py").write_text("raise AssertionError('imported')")
     with pytest.raises(RequestError, match="no voting rule"):
-        make_config(("ana", "ben"), {"issues": [issue("film", "a", "b")], "rule": "untrusted:rule"})
+        make_config(("ana", "ben"), {"lists": [make_list("film", "a", "b")], "rule": "untrusted:rule"})
     with pytest.raises(RequestError, match="no voting rule"):
         tally("untrusted:rule")
     assert describe_win("untrusted:rule") == "It won the vote."

@@ -1,15 +1,16 @@
 """The summary that a room stores with every result."""
 
+from negotiation.commands import CastVote
 from negotiation.summary import summarise_room
 from parley.rooms.submissions import CloseRequested, Reopened, RoomCancelled
 from parley.rooms.summary import Summary
-from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_candidates, make_config
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list
 
 
 def open_room(*options: str, **terms: object) -> RoomHarness:
     return RoomHarness(
         make_config(
-            ["ana", "ben"], {"wait_for_people": True, "expected": 3, "issues": [issue("film", *options)], **terms}
+            ["ana", "ben"], {"wait_for_people": True, "expected": 3, "lists": [make_list("film", *options)], **terms}
         )
     )
 
@@ -28,7 +29,7 @@ async def test_it_equals_what_the_events_give_after_each_result() -> None:
     # A summary is written before its closing gets its exact time, from which `over_at` follows.
     exclude = {"version": True, "over_at": True, "closings": {"__all__": {"at"}}}
     for submission in (
-        room.paper.parse_vote("ana", "up", {}),
+        CastVote("ana", "up"),
         CloseRequested(),
         Reopened(stays_open=True),
         RoomCancelled(),
@@ -42,7 +43,7 @@ async def test_it_equals_what_the_events_give_after_each_result() -> None:
 
 async def test_it_has_no_words_of_a_twin_until_its_option_is_adopted() -> None:
     room = open_room()
-    ana = ScriptedTwin("ana", {"zardoz": 5}, says="MARKER", note="MARKER", proposes={"film": make_candidates("zardoz")})
+    ana = ScriptedTwin("ana", {"zardoz": 5}, says="MARKER", note="MARKER", proposes={"film": ["zardoz"]})
     leading = await count(room, ana)
     assert leading.outcome == "decided"
     assert "zardoz" not in leading.model_dump_json()

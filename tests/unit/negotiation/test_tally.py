@@ -17,35 +17,18 @@ from negotiation.poll.rules.methods import (
     tally_star,
 )
 from negotiation.poll.rules.registry import select_winner
-from parley.rooms.ballots import CountedBallot, Rating
 from parley.rooms.results import Rule
-from tests.fakes.room_people import veto
 
 OPTIONS = ("a", "b", "c", "d")
 Scores = Sequence[Mapping[str, float]]
 
 
-def ballots(scores: Scores) -> list[CountedBallot]:
-    """Build a counted ballot from each row of scores. A score below 0 is a veto."""
-    return [
-        CountedBallot(
-            person=f"p{n:02}",
-            ratings=tuple(
-                Rating(
-                    option=option,
-                    score=max(0, score),
-                    confidence=1,
-                    veto=veto("e") if score < 0 else None,
-                )
-                for option, score in row.items()
-            ),
-        )
-        for n, row in enumerate(scores)
-    ]
+def index_rows(scores: Scores) -> dict[str, Mapping[str, float]]:
+    return {f"p{n:02}": row for n, row in enumerate(scores)}
 
 
 def make_matrix(scores: Scores) -> BallotMatrix:
-    return build_matrix(tuple(scores[0]), ballots(scores))
+    return build_matrix(tuple(scores[0]), index_rows(scores))
 
 
 def make_tie_breaker(seed: int = 1) -> TieBreaker:
@@ -98,7 +81,7 @@ def test_approval_counts_scores_of_three_and_more() -> None:
     assert (result.winner, result.drawn) == ("b", ())  # 2:2, b has the higher sum
 
 
-# -- ties and vetoes
+# -- ties and gaps
 
 
 @pytest.mark.parametrize("rule", ["star", "schulze", "approval", "plurality", "borda"])
@@ -115,23 +98,13 @@ def test_tie_break_depends_on_seed() -> None:
     assert len({get_tie_break_order(seed)[0] for seed in range(40)}) == 4
 
 
-@pytest.mark.parametrize("rule", ["star", "schulze", "approval", "plurality", "borda"])
-def test_vetoed_option_never_wins(rule: Rule) -> None:
-    result = select_winner(
-        make_matrix([{"a": 5, "b": 1}, {"a": 5, "b": 1}, {"a": -1, "b": 1}]), rule, make_tie_breaker()
-    )
-    assert result is not None
-    assert result.winner == "b"
-
-
 def test_no_winner_without_options_or_voters() -> None:
-    assert select_winner(make_matrix([{"a": -1, "b": 3}, {"a": 3, "b": -1}]), "star", make_tie_breaker()) is None
-    assert select_winner(build_matrix(OPTIONS, []), "star", make_tie_breaker()) is None
+    assert select_winner(make_matrix([{}]), "star", make_tie_breaker()) is None
+    assert select_winner(build_matrix(OPTIONS, {}), "star", make_tie_breaker()) is None
 
 
-def test_incomplete_ballot_raises() -> None:
-    with pytest.raises(ValueError, match="no rating on b"):
-        build_matrix(("a", "b"), ballots([{"a": 1}]))
+def test_a_missing_rating_is_neutral() -> None:
+    assert build_matrix(("a", "b"), index_rows([{"a": 1}])).scores.tolist() == [[1, 2.5]]
 
 
 # -- against definitions
@@ -210,12 +183,12 @@ def test_approval_matches_its_definition(rows: Scores) -> None:
 @settings(deadline=None)
 @given(matrices, st.randoms(use_true_random=False))
 def test_ballot_order_does_not_matter(rows: Scores, rng: Random) -> None:
-    arrived = ballots(rows)
+    arrived = list(index_rows(rows).items())
     rng.shuffle(arrived)
     options = list(rows[0])
     rng.shuffle(options)
     for rule in ("star", "schulze", "approval"):
-        assert select_winner(build_matrix(options, arrived), rule, make_tie_breaker()) == select_winner(
+        assert select_winner(build_matrix(options, dict(arrived)), rule, make_tie_breaker()) == select_winner(
             make_matrix(rows), rule, make_tie_breaker()
         )
 

@@ -7,7 +7,6 @@ import pytest
 
 from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest
 from offline.questions.parser import parse_question
-from parley.rooms.question import AWAKE, list_outside
 from tests.unit.negotiation.scripted_parsing import choice, parse
 
 
@@ -18,8 +17,8 @@ def read(question: str, zone: str = "Europe/Berlin") -> ParsedQuestion:
 def summarise(parsed: ParsedQuestion) -> list[str]:
     """Each option's first start in UTC and its hours; for a series also the count and the last start."""
     lines = []
-    for candidate in parsed.issues[0].candidates:
-        first, *later = candidate.list_times(ZoneInfo(parsed.timezone))
+    for option in parsed.options:
+        first, *later = option.facts.meetings[0].list_times(ZoneInfo(parsed.timezone))
         line = f"{first.start.astimezone(UTC):%y-%m-%d %H:%M} {(first.end - first.start).total_seconds() / 3600:g}h"
         lines.append(f"{line} x{len(later) + 1} {later[-1].start.astimezone(UTC):%m-%d %H:%M}" if later else line)
     return lines
@@ -81,17 +80,10 @@ def test_letters_away_from_a_time_are_no_zone() -> None:
     assert read("What do we do on Friday: yoga or PT?").unused == ()
 
 
-async def test_code_computes_the_end_the_zone_and_the_first_date_of_a_series() -> None:
-    time = {"start_time": "13:00", "minutes": 45, "timezone": "EST", "rrule": "FREQ=WEEKLY;INTERVAL=2;BYDAY=MO;COUNT=3"}
-    parsed = await parse("Three alternate Mondays at one, out east?", choice({"label": "Mondays", "time": time}))
-    assert summarise(parsed) == ["26-06-08 17:00 0.75h x3 07-06 17:00"]
-
-
 async def test_an_open_weekly_time_gives_series() -> None:
-    question = "Find a weekly 30-minute slot in March 2027."
-    slot = {"first_day": "2027-03-01", "last_day": "2027-03-31", "minutes": 30, "every_weeks": 1}
-    parsed = await parse(question, {"issues": [{"type": "open_time", "name": "slot", **slot}]})
-    assert parsed.parsed_by == "model"
+    answer = choice(kind="times", open_time={"minutes": 30, "repeats": "FREQ=WEEKLY"})
+    march = {"start": "2027-03-01", "end": "2027-03-31"}
+    parsed = await parse("Find a weekly 30-minute slot in March 2027.", answer | {"period": march})
     assert summarise(parsed)[0] == "27-03-01 09:00 0.5h x5 03-29 09:00"
 
 
@@ -102,13 +94,6 @@ def test_a_range_across_months_keeps_its_end(days: str) -> None:
 
 def test_a_clock_time_that_looks_like_a_length_is_asked_about() -> None:
     assert len(read("When do we meet: 16 March 2027 14h or 17 March 2027 15h30?").unused) == 2
-
-
-@pytest.mark.parametrize(("hours", "is_night"), [("22:00-23:30", False), ("22:30-02:30", True)])
-def test_a_time_that_runs_far_into_the_night_is_at_night(hours: str, is_night: bool) -> None:
-    zone = ZoneInfo("Europe/Berlin")
-    option = read(f"When do we meet: 16 March 2027 {hours} or 17 March 2027 10:00?").issues[0].candidates[0]
-    assert bool(list_outside(AWAKE, option.list_times(zone), zone)) == is_night
 
 
 @pytest.mark.parametrize(
@@ -140,10 +125,11 @@ def test_a_time_that_cannot_be_placed_is_asked_about(options: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("zones", "start"),
-    [(["UTC+2"], "11:00"), (["GMT-03:00"], "16:00"), (["PST"], "20:00"), (["India time", "Asia/Kolkata"], "07:30")],
+    ("offset", "zones", "start"), [("+02:00", [None], "11:00"), ("", ["India time", "Asia/Kolkata"], "07:30")]
 )
-async def test_a_zone_is_an_offset_or_a_known_name_or_else_is_repaired(zones: list[str], start: str) -> None:
-    times = [{"first_day": "2027-07-01", "start_time": "13:00", "minutes": 60, "timezone": zone} for zone in zones]
-    parsed = await parse("A call at one, their time?", *(choice({"label": "Call", "time": time}) for time in times))
-    assert summarise(parsed) == [f"27-07-01 {start} 1h"]
+async def test_a_zone_is_an_offset_or_a_known_name_or_else_is_repaired(
+    offset: str, zones: list[str | None], start: str
+) -> None:
+    call = {"label": "Call", "start": f"2027-07-01T13:00{offset}", "end": f"2027-07-01T14:00{offset}"}
+    answers = (choice({"label": "Call"}, occasion=call) | {"timezone": zone} for zone in zones)
+    assert summarise(await parse("A call at one, their time?", *answers)) == [f"27-07-01 {start} 1h"]

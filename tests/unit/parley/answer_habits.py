@@ -48,7 +48,7 @@ HABITS: dict[str, Edit] = {
     "encoded twice": json.dumps,
     "a wrapper": lambda text: f'{{"result": {text}}}',
     "in a list": lambda text: f"[{text}]",
-    "no wrapper": swap(r'^\{"(?:statements|judgements|calls|command)": (.*)\}$', r"Sure: \1"),
+    "no wrapper": swap(r'^\{"(?:statements|calls|command)": (.*)\}$', r"Sure: \1"),
     "another name for the list": swap('"(statements|calls)"', '"items"'),
     "another spelling": swap('"judgements"', '"judgments"'),
     "a singular": swap('"(date|price|break|option)s"', r'"\1"'),

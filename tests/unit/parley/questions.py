@@ -1,7 +1,7 @@
-"""Configure a room from a question, and add options to it."""
+"""Configure a room from a question that the offline parser reads, and add options to it."""
 
 from negotiation.config import RoomEnvironment, RoomRequest
-from parley.issues.request import build_candidate
+from parley.options import make_option
 from parley.rooms.config import RoomConfig
 from parley.rooms.question import RoomQuestion
 from tests.profiles import NOW
@@ -10,9 +10,11 @@ from tests.room_configs import configure_room
 
 def configure(question: str, **fields: object) -> RoomConfig:
     request = RoomRequest(project="club", question=question, participants=("ana", "ben"), **fields)
-    return configure_room(request, RoomEnvironment(room="r", names={"ana": "Ana", "ben": "Ben"}, asked_at=NOW))
+    return configure_room(
+        request, RoomEnvironment(room="r", names={"ana": "Ana", "ben": "Ben"}, asked_at=NOW), keyless=True
+    )
 
 
 def add_option(question: RoomQuestion, label: str) -> RoomQuestion:
-    (issue,) = question.issues
-    return question.with_issues([issue.with_candidates((*issue.candidates, build_candidate(label)))])
+    (listed,) = question.lists
+    return question.replace(lists=[listed.replace(options=(*listed.options, make_option(label)))])

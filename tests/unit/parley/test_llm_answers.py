@@ -12,8 +12,7 @@ from hypothesis import strategies as st
 from actors.chat.job import ANSWER
 from actors.chat.llm import DetectedCommand
 from actors.chat.tool_calls import build_reply_schema
-from actors.checking import CHECK_PROPOSAL
-from actors.matching.job import MATCH
+from actors.judging.llm import JUDGE
 from ingestion.extraction.grounding import ExtractionResponse, parse_claim
 from ingestion.extraction.job import EXTRACT
 from negotiation.debate.mediator_llm import PROPOSE
@@ -56,10 +55,8 @@ async def check_tools(model: ChatModel) -> list[str]:
     return [] if Look(candidate=2) in [call.arguments for call in reply.calls] else ["did not look"]
 
 
-TESTS = {job.name: job.test for job in (EXTRACT, MATCH, CHECK_PROPOSAL, PARSE, ANSWER, PROPOSE)} | {
-    "tools": check_tools
-}
-REQUESTS = {"extract": 1, "match": 1, "parse": 2, "check": 1, "answer": 4, "debate": 1, "tools": 1}
+TESTS = {job.name: job.test for job in (EXTRACT, JUDGE, PARSE, ANSWER, PROPOSE)} | {"tools": check_tools}
+REQUESTS = {"extract": 1, "judge": 1, "parse": 2, "answer": 4, "debate": 1, "tools": 1}
 
 
 class EditedModel:
@@ -128,15 +125,14 @@ async def test_citations_and_tags_are_read_in_any_notation(markers: str) -> None
         ("extract", '"olives"', r'"oli\u0000ves"', "NUL"),
         ("extract", '"olives"', r'"\ud83d"', "surrogate"),
         ("extract", '"olives"', '"\ud83d"', "surrogate"),
-        ("match", "4.2", "9", "from 0 to 5"),
-        ("match", "4.2", "true", "rating"),
-        ("match", "4.2", "null", "rating"),
-        ("match", '"options": [2]', '"options": [1]', "also number 2"),
-        ("match", '"options": [2]', '"options": [2, 3]', "no option with the number 3"),
-        ("match", "[4]", "[40]", "no evidence with the number 40"),
-        ("match", "[1, 2, 3]", "[1, 2]", "`check`"),
-        ("parse", "has no step-free", "lacks", "word for word"),
-        ("parse", "2026-03-06", "Friday", "first_day"),
+        ("judge", "4.2", "9", "from 0 to 5"),
+        ("judge", "4.2", "true", "rating"),
+        ("judge", '"options": [2]', '"options": [1]', "also number 2"),
+        ("judge", '"options": [2]', '"options": [2, 4]', "no option with the number 4"),
+        ("judge", "[8]", "[40]", "no evidence with the number 40"),
+        ("judge", "[5, 6, 7]", "[5, 6]", "`check`"),
+        ("parse", "has a terrace", "lacks", "word for word"),
+        ("parse", "2026-03-06", "Friday", "Friday"),
         ("parse", "1.5", "-1", "hours"),
         ("debate", '"picks": ["Museum"]', '"replaces": [9]', "no standing decision with the number 9"),
         ("tools", '"look"', '"shout"', "shout"),
@@ -258,7 +254,7 @@ def test_an_empty_answer_has_many_forms_but_its_opposite_is_none_of_them() -> No
 
 
 WORDS = st.sampled_from(
-    ["statements", "issues", "command", "kind", "type", "choice", "like", "more", "time", "", "[", "x"]
+    ["statements", "lists", "command", "kind", "type", "choice", "like", "more", "time", "", "[", "x"]
 )
 SCALARS = WORDS | st.none() | st.booleans() | st.integers() | st.floats()
 

@@ -10,18 +10,18 @@ from offline.questions.parser import parse_question
 from offline.text.prices import parse_prices
 from offline.text.temporal.dates import take_dates
 from offline.text.times import parse_times
-from parley.issues.request import IssueRequest, OptionRequest
+from parley.rooms.requests import ListRequest
 from parley.schedule import DateRange, Interval
 
 TODAY = date(2026, 2, 10)
 UTC = ZoneInfo("UTC")
 
 
-def read_label(label: str) -> tuple[datetime | None, datetime | None]:
-    issue = IssueRequest(name="trip", options=(OptionRequest(label=label),))
-    request = ParseRequest(question="Which?", issues=(issue,), asked_at=datetime(2026, 2, 10, tzinfo=UTC))
-    [option] = parse_question(request).issues[0].candidates
-    return option.start, option.end
+def read_label(label: str) -> tuple[datetime, datetime]:
+    listed = ListRequest(name="trip", options=(label,))
+    request = ParseRequest(question="Which?", lists=(listed,), asked_at=datetime(2026, 2, 10, tzinfo=UTC))
+    [meeting] = parse_question(request).options[0].facts.meetings
+    return meeting.start, meeting.end
 
 
 def march(day: int, hour: int = 0) -> datetime:

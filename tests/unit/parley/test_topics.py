@@ -3,8 +3,9 @@
 import pytest
 
 from negotiation.shared.understanding import describe_understanding
-from offline.text.topics import find_topics, find_topics_by_issue, may_have_topic
-from tests.unit.parley.questions import add_option, configure
+from offline.text.topics import find_topics, find_topics_by_list, may_have_topic
+from tests.unit.matching.keyless import make_question
+from tests.unit.parley.questions import configure
 
 
 @pytest.mark.parametrize(
@@ -48,18 +49,13 @@ def test_the_question_and_its_options_tell_the_topics(question: str, topics: str
 
 
 def test_a_later_option_can_add_a_topic() -> None:
-    assert find_topics(add_option(configure("Alien or Up?").proposal, "Curry")) == ("food",)
-
-
-@pytest.mark.parametrize("given", [(), ("place",)])
-def test_the_topics_that_the_opener_gives_are_final(given: tuple[str, ...]) -> None:
-    assert find_topics(add_option(configure("Pizza or sushi?", topics=given).proposal, "Curry")) == given
+    assert find_topics(make_question("Alien", "Up", "Curry", text="Alien or Up?")) == ("food",)
 
 
 def test_a_menu_and_an_activity_keep_their_own_topics() -> None:
     listed = {"menu": ("Pizza", "Ndole"), "afterwards": ("Bowling", "Zorbing"), "extra": ("Zibbo", "Zabbo")}
-    issues = [{"name": name, "options": [{"label": label} for label in labels]} for name, labels in listed.items()]
-    found = find_topics_by_issue(configure("Saturday", issues=issues).proposal)
+    lists = [{"name": name, "options": labels} for name, labels in listed.items()]
+    found = find_topics_by_list(configure("Saturday", lists=lists).question)
     assert found == {"menu": ("food",), "afterwards": ("place",), "extra": ("food", "place")}
 
 
@@ -80,13 +76,4 @@ def test_a_menu_and_an_activity_keep_their_own_topics() -> None:
     ],
 )
 def test_only_what_is_asked_for_rules_out_food_and_places(question: str, may_have: bool) -> None:
-    assert may_have_topic(configure(question).proposal) == may_have
-
-
-@pytest.mark.parametrize(("categories", "may_have"), [([], True), (["other"], False), (["other", "food"], True)])
-def test_the_category_that_an_llm_gives_explains_a_name(categories: list[str], may_have: bool) -> None:
-    asked = configure("Zorbo or Quillan?").proposal
-    [issue] = asked.issues
-    attributes = issue.candidates[0].attributes.replace(categories=categories)
-    typed = issue.with_candidates(option.replace(attributes=attributes) for option in issue.candidates)
-    assert may_have_topic(asked.replace(issues=[typed])) == may_have
+    assert may_have_topic(configure(question).question) == may_have

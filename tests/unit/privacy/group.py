@@ -1,5 +1,6 @@
 """People with unshared diaries, their real twins and rooms in this process, and what each of them can read."""
 
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from itertools import count
 from typing import Any, Self
@@ -10,7 +11,7 @@ from actors.profile.forms import Form
 from actors.twin import Twin
 from negotiation.commands import CastVote
 from negotiation.config import RoomEnvironment, RoomRequest
-from negotiation.poll.ballot_paper import BallotPaper
+from negotiation.poll.state import Poll
 from negotiation.room import Room
 from negotiation.shared.journal import RoomJournal, build_submission_events
 from negotiation.shared.reader import Reader
@@ -19,20 +20,21 @@ from negotiation.shared.turns import PlainTeam
 from negotiation.view import RoomState, RoomView
 from parley.events.twin import ReleaseChanged
 from parley.identity import room_address
-from parley.issues.request import IssueRequest, OptionRequest
-from parley.profile.entries import Statement
+from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.sources import identify_source
 from parley.profile.values import ProfileValue
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import DisclosureChange
-from parley.rooms.question import format_option
+from parley.rooms.requests import ListRequest, OptionRequest
 from parley.rooms.results import Result
 from parley.rooms.submissions import Submission
-from serving.jobs import build_twin_jobs
+from serving.jobs import build_matcher, build_mediator, build_twin_jobs
 from tests.fakes.scripted import ScriptedLlm
 from tests.profiles import make_entry
 from tests.room_configs import configure_room
 from tests.unit.actors.world import PROJECT, TwinWorld
+
+type Knowledge = str | Sequence[ProfileValue | ProfileEntry]
 
 DIARY = identify_source("diary.md")
 
@@ -46,21 +48,41 @@ class Group:
         self._numbers = count(1)
 
     @classmethod
-    async def create(cls, **diaries: str) -> Self:
-        world = TwinWorld({uid: uid.title() for uid in diaries})
-        for uid, text in diaries.items():
-            if text:
-                await world.upload(uid, "diary.md", text, shared=False)
-        return cls(world, {uid: await world.twin(uid) for uid in diaries})
+    async def create(cls, **people: Knowledge) -> Self:
+        """Give each person typed entries that they told their twin, or a diary that the scripted LLM reads."""
+        return await cls._fill(TwinWorld({uid: uid.title() for uid in people}), people)
 
-    async def connect_llm(self) -> None:
-        """Restart the twins with the scripted LLM as their speaker. Only then do they write notes."""
-        self.world.dependencies = replace(self.world.dependencies, jobs=build_twin_jobs(ScriptedLlm()))
-        self.twins = {uid: await self.world.twin(uid) for uid in self.twins}
+    @classmethod
+    async def create_keyless(cls, **people: Knowledge) -> Self:
+        """Create a group without an LLM, for a test of `offline/`."""
+        return await cls._fill(TwinWorld({uid: uid.title() for uid in people}, keyless=True), people)
+
+    @classmethod
+    async def _fill(cls, world: TwinWorld, people: Mapping[str, Knowledge]) -> Self:
+        for uid, known in people.items():
+            if not isinstance(known, str):
+                await world.add_entries(uid, known)
+            elif known:
+                await world.upload(uid, "diary.md", known, shared=False)
+        return cls(world, {uid: await world.twin(uid) for uid in people})
+
+    async def connect_llm(self, llm: ScriptedLlm | None = None) -> ScriptedLlm:
+        """Restart the twins with the scripted LLM as their speaker and judge, and return it."""
+        llm = llm or ScriptedLlm()
+        world = self.world
+        world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(llm), matcher=build_matcher(llm))
+        self.twins = {uid: await world.twin(uid) for uid in self.twins}
+        return llm
 
     async def find_entry(self, person: str, words: str) -> str:
         (entry,) = (known for known in (await self.twins[person].memory.profile()).current if words in known.quote)
         return entry.id
+
+    async def list_quotes(self, person: str) -> list[str]:
+        """Let a twin read its waiting messages, as its queue would, and return the quotes of its entries."""
+        memory = self.twins[person].memory
+        await memory.read_ahead_of_queue()
+        return [entry.quote for entry in (await memory.profile()).current]
 
     async def allow(self, person: str, **change: Any) -> None:
         await self.twins[person].editor.change_disclosure(
@@ -79,32 +101,41 @@ class Group:
         for entry in (await self.twins[person].memory.profile()).current:
             await self.twins[person].editor.correct(entry.id, "group", f"t{next(self._numbers)}")
 
-    async def decide(self, *options: str, question: str = "What shall we have for dinner?", **terms: Any) -> str:
-        """Run a room of everybody to its result, and return its ID. Without options, the twins propose."""
+    async def decide(
+        self, *options: str | OptionRequest, question: str = "What shall we have for dinner?", **terms: Any
+    ) -> str:
+        """Run a room of everybody to its result, and return its ID. Without options, the twins propose.
+
+        It is a poll, unless `terms` ask for a debate. The scripted LLM leads that.
+        """
         world = self.world
         room = f"r{next(self._numbers)}"
-        issue = IssueRequest(name="dinner", options=tuple(OptionRequest(label=label) for label in options))
+        listed = ListRequest(name="dinner", options=options)
         request = RoomRequest(
             project=PROJECT,
             question=question,
-            **{"participants": tuple(self.twins), "issues": (issue,), "seed": 1} | terms,
+            **{"participants": tuple(self.twins), "lists": (listed,), "seed": 1} | terms,
         )
-        config = configure_room(request, RoomEnvironment(room=room, names=world.names, asked_at=world.clock.now()))
-        await self.run(config)
+        model = "scripted" if request.mode == "debate" else None
+        environment = RoomEnvironment(room=room, names=world.names, asked_at=world.clock.now(), model=model)
+        await self.run(configure_room(request, environment, keyless=world.keyless))
         return room
 
     async def run(self, config: RoomConfig, **parts: Any) -> Result:
         """Run a room until it has counted everything. `parts` are further arguments of `Room`."""
         world = self.world
         journal = RoomJournal(config.question.room, world.journal, world.leases, world.clock, "test")
+        if config.has_debate:
+            parts.setdefault("mediator", build_mediator(world.llm))
         return await Room(config, self.twins, journal, PlainTeam, **parts).run()
 
     async def get_history(self, room: str) -> RoomHistory:
         return RoomHistory(await self.world.journal.read(room_address(room), limit=10_000))
 
-    async def get_paper(self, room: str) -> BallotPaper:
-        history = await self.get_history(room)
-        return BallotPaper(history.get_config().question.issues, history.current.options)
+    async def find_option(self, room: str, label: str) -> str:
+        """Return the ID of a poll's option."""
+        options = Poll(await self.get_history(room)).question.options
+        return next(option.id for option in options if option.label.casefold() == label.casefold())
 
     async def submit(self, room: str, *submissions: Submission, reopen: bool = True) -> Result:
         """Store the submissions and count again. Without `reopen`, a closed room may refuse or ignore them."""
@@ -128,6 +159,12 @@ class Group:
     async def read(self, room: str, person: str, *, insider: bool = True) -> RoomState:
         return (await self.view(room, person, insider=insider)).build_state()
 
+    async def find_scores(self, room: str, person: str) -> dict[str, float | None]:
+        """The person's ratings in a poll as they count, by label. An unknown one is None."""
+        history = await self.get_history(room)
+        poll = Poll(history, history.last_count)
+        return {option.label: poll.get_verdict(person, option).rating for option in poll.question.options}
+
     async def read_everything(self, room: str, person: str, *, insider: bool = True) -> str:
         """The room's state and its whole event stream, in lower case."""
         view = await self.view(room, person, insider=insider)
@@ -135,21 +172,12 @@ class Group:
         return f"{view.build_state().model_dump_json()} {to_json(events).decode()}".lower()
 
 
-def find_scores(state: RoomState, person: str) -> dict[str, float]:
-    """The person's last visible scores by label; empty if their ballot is hidden."""
-    ballot = state.you.ballot
-    labels = label_options(state)
-    return (
-        {labels[rating.option]: rating.score for rating in ballot.ratings} if ballot and ballot.person == person else {}
-    )
-
-
 def label_options(state: RoomState) -> dict[str, str]:
-    return {option.id: format_option(option, state.issues) for option in state.options}
+    return {row.option.id: row.option.label for listed in state.poll.lists for row in listed.rows}
 
 
 def list_ruled_out(state: RoomState) -> list[str]:
-    return sorted(label_options(state)[total.option] for total in state.totals if total.ruled_out)
+    return sorted(row.option.label for listed in state.poll.lists for row in listed.rows if row.set_aside == "vetoed")
 
 
 async def add_entry(group: Group, person: str, value: ProfileValue, *, disclosed: bool = True) -> None:

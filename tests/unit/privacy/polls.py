@@ -2,17 +2,13 @@
 
 from typing import Any, Self
 
-from negotiation.poll.ballots import build_ballot_form
+from negotiation.commands import AnswerQuestion
 from negotiation.view import RoomState
-from parley.issues.request import IssueRequest, OptionRequest
+from parley.rooms.requests import ListRequest
 from parley.rooms.submissions import Submission
-from tests.unit.privacy.group import Group
+from tests.unit.privacy.group import Group, Knowledge
 
 _ANSWERS = {"y": "yes", "~": "if_need_be", "n": "no"}
-
-
-def ask(name: str, *labels: str, **fields: Any) -> IssueRequest:
-    return IssueRequest(name=name, options=tuple(OptionRequest(label=label) for label in labels), **fields)
 
 
 class Poll:
@@ -23,10 +19,10 @@ class Poll:
         self.room = room
 
     @classmethod
-    async def open(cls, *issues: IssueRequest, ana: str = "", **terms: Any) -> Self:
-        """Open a poll of Ana, Ben and Cem. `ana` is her diary; the other twins know nothing."""
+    async def open(cls, *lists: ListRequest, ana: Knowledge = "", **terms: Any) -> Self:
+        """Open a poll of Ana, Ben and Cem. `ana` is what her twin knows; the other twins know nothing."""
         group = await Group.create(ana=ana, ben="", cem="")
-        return cls(group, await group.decide(issues=issues, **{"question": "Which?", "expected": 3} | terms))
+        return cls(group, await group.decide(lists=lists, **{"question": "Which?", "expected": 3} | terms))
 
     async def vote(self, **ballots: str) -> None:
         """Cast each person's ballot.
@@ -34,13 +30,16 @@ class Poll:
         A ballot has one character per row: y, n, ~ for "if need be", or - to leave it to the twin.
         """
         for person, marks in ballots.items():
-            form = build_ballot_form(await self.group.get_history(self.room), person)
-            rows = [(section.issue, row.option.id) for section in form.list_sections((), {}) for row in section.rows]
-            answers: dict[str, Any] = {}
-            for (issue, id), mark in zip(rows, marks, strict=False):
-                if mark in _ANSWERS:
-                    answers.setdefault(issue, {})[id] = _ANSWERS[mark]
-            await self.submit(form.parse(answers, {}))
+            sections = (await self.group.view(self.room, person)).own.fill_ballot()
+            rows = [row.option.id for section in sections for row in section.rows]
+            answers = {id: _ANSWERS[mark] for id, mark in zip(rows, marks, strict=False) if mark in _ANSWERS}
+            await self.group.vote(self.room, person, answers=answers)
+
+    async def answer(self, person: str, text: str) -> None:
+        """Answer the one question that waits for a person."""
+        history = await self.group.get_history(self.room)
+        [question] = history.list_open_questions(person)
+        await self.submit(AnswerQuestion(person, question.id, text).read(history).submission)
 
     async def submit(self, submission: Submission) -> None:
         await self.group.submit(self.room, submission, reopen=False)

@@ -10,7 +10,7 @@ from parley.rooms.debate import Withdrawal
 from serving.jobs import build_extractor
 from tests.fakes.extraction import ScriptedClaim, ScriptedExtraction, claim
 from tests.unit.actors.world import PROJECT, TwinWorld
-from tests.unit.privacy.group import Group, find_scores, list_ruled_out
+from tests.unit.privacy.group import Group, list_ruled_out
 
 TACOS = "I hate tacos, because of Zanzibar."
 DISLIKE = claim("dislike", "I hate tacos", "tacos", audience="group", wording="Tacos remind me of Zanzibar.")
@@ -21,7 +21,7 @@ BARE_LIMIT = "I have to rule out ladders."
 
 async def tell(messages: list[str], *answers: list[ScriptedClaim]) -> Twin:
     """Send Ana's messages and return her twin. Without `answers`, they are read offline."""
-    world = TwinWorld({"ana": "Ana"})
+    world = TwinWorld({"ana": "Ana"}, keyless=not answers)
     world.dependencies = replace(world.dependencies, default_mode="speak_for_me")
     if answers:
         world.dependencies = replace(world.dependencies, extractor=build_extractor(ScriptedExtraction(*answers)))
@@ -109,7 +109,7 @@ async def test_offline_a_chats_plain_views_are_heard_at_once_and_a_files_after_t
     expected = {"I love jazz."}, {"I cannot have any soy."}
     assert await list_heard(await tell(sentences)) == expected
 
-    group = await Group.create(ana="\n\n".join(sentences))
+    group = await Group.create_keyless(ana="\n\n".join(sentences))
     assert await list_heard(group.twins["ana"]) == (set(), expected[0] | expected[1])
     await group.release("ana")
     assert await list_heard(group.twins["ana"]) == expected
@@ -120,13 +120,13 @@ async def test_a_restriction_outlasts_a_repetition_and_the_entry_still_counts(ch
     group = await Group.create(ana="I hate tacos.", ben="")
     await group.allow_everything("ana")
     await group.twins["ana"].editor.correct(await group.find_entry("ana", "tacos"), change, "restrict")
-    await group.world.chat("ana", "I really hate tacos.")
+    await group.world.chat("ana", "Yes, I hate tacos.")
     group.twins["ana"] = await group.world.twin("ana")
     heard, confided = await list_heard(group.twins["ana"])
     assert not heard
     assert bool(confided) == (change == "mediator")
     room = await group.decide("Tacos", "Pizza")
-    assert find_scores(await group.read(room, "ana"), "ana")["Tacos"] < 1.5
+    assert (await group.find_scores(room, "ana"))["Tacos"] < 1.5
     assert "dislike" not in await group.read_everything(room, "ben")
 
 
@@ -141,21 +141,23 @@ async def test_an_unused_limit_is_neither_heard_nor_counted() -> None:
 async def test_an_unused_entry_counts_neither_itself_nor_through_its_passage() -> None:
     group = await Group.create(ana="I love sushi.\n\nI like pizza.\n", ben="")
     await group.twins["ana"].editor.correct(await group.find_entry("ana", "sushi"), "do_not_use", "t")
-    scores = find_scores(await group.read(await group.decide("Sushi", "Pizza"), "ana"), "ana")
-    assert scores["Sushi"] == 2.5 < scores["Pizza"]
+    scores = await group.find_scores(await group.decide("Sushi", "Pizza"), "ana")
+    assert scores["Sushi"] is None
+    assert scores["Pizza"] > 2.5
+    assert not group.world.llm.list_prompts("Judgements", "love sushi")
 
 
 async def test_only_its_owner_learns_of_a_conflict_with_an_unused_allergy() -> None:
-    group = await Group.create(ana="Between us, I'm allergic to mussels.", ben="I love mussels.")
+    group = await Group.create(ana="I am allergic to mussels.", ben="I love mussels.")
     await group.twins["ana"].editor.correct(await group.find_entry("ana", "mussels"), "do_not_use", "t")
     room = await group.decide("Mussels", "Pizza")
     view = await group.view(room, "ana")
-    question = view._history.build_proposal(view._history.current)
+    question = view._history.build_question(view._history.current)
     result = view.build_state().result
     assert (result.winner.label, result.provisional) == ("Mussels", False)
     conflicts = await group.twins["ana"].check_unused(question, result.winner)
     assert [conflict.value.type for conflict in conflicts] == ["allergy"]
-    (pizza,) = (option for option in view._history.current.options if option.label == "Pizza")
+    (pizza,) = (option for option in question.options if option.label == "Pizza")
     assert await group.twins["ben"].check_unused(question, pizza) == []
 
 
@@ -164,16 +166,14 @@ async def test_a_late_request_for_secrecy_takes_a_limits_wording_out_of_a_note()
     world.dependencies = replace(world.dependencies, extractor=build_extractor(ScriptedExtraction([LIMIT])))
     await world.chat("ana", LADDERS)
     group = Group(world, {uid: await world.twin(uid) for uid in world.names})
-    await group.connect_llm()
-    room = await group.decide("Ladders", "Stairs")
+    room = await group.decide("Ladders", "Stairs", mode="debate")
     assert "Zanzibar" in str((await group.get_history(room)).conversation.get_note("ana"))
-    await world.chat("ana", "Don't tell anyone.")
+    await world.chat("ana", "Keep private what I said about ladders.")
     assert (await group.get_history(room)).conversation.get_note("ana") == ()
 
 
 async def test_each_room_loses_an_entry_once_and_only_if_it_went_too_far_there() -> None:
     group = await Group.create(ana="I hate tacos.", ben="")
-    await group.connect_llm()
     entry = await group.find_entry("ana", "tacos")
     rooms = []
 
@@ -185,7 +185,7 @@ async def test_each_room_loses_an_entry_once_and_only_if_it_went_too_far_there()
     await group.release("ana")
     for number, audience in enumerate(["group", "mediator", "group", "mediator"]):
         await group.twins["ana"].editor.correct(entry, audience, f"c{number}")
-        rooms.append(await group.decide("Tacos", "Pizza"))
+        rooms.append(await group.decide("Tacos", "Pizza", mode="debate"))
     assert await count_withdrawals() == [1, 0, 1, 0]
     await group.twins["ana"].editor.correct(entry, "self", "last")
     assert await count_withdrawals() == [1, 1, 1, 1]

@@ -15,22 +15,42 @@ from parley.journal import select_events
 from parley.schedule import Period
 from serving.api.planning import BriefFacts, build_sections
 from serving.jobs import build_twin_jobs
+from tests.fakes.scripted import Scenario, entry
 from tests.unit.actors.world import PROJECT
 from tests.unit.matching.requests import ScriptedModel
 from tests.unit.privacy.group import Group
 
 FOR = "I love karaoke."
-AGAINST = "I strongly dislike karaoke."
+AGAINST = "I hate karaoke."
 HOURS = "I can work at most 10 hours a week."
+AWAY = "I am away from 7 to 13 September 2026."
 FORTNIGHT = Period(start=date(2026, 9, 7), end=date(2026, 9, 20))
+
+
+READING = Scenario(
+    sentences={
+        HOURS: entry("capacity", amount=10, per="week"),
+        AWAY: entry("unavailable", dates=["2026-09-07/2026-09-13"]),
+        "I can pay at most €37.": entry("price", audience="mediator", amount=37, currency="EUR"),
+    }
+)
+
+
+async def create_group(**diaries: str) -> Group:
+    group = await Group.create(**dict.fromkeys(diaries, ""))
+    group.world.llm.play(READING)
+    for person, diary in diaries.items():
+        if diary:
+            await group.world.upload(person, "diary.md", diary, shared=False)
+    return group
 
 
 @pytest.fixture
 async def band() -> Group:
     """Create a group in which Ana and Ben let their twins speak, and Cleo has not chosen a mode."""
-    group = await Group.create(
-        ana=f"{FOR}\n\nI like jazz.\n\nI prefer tea to coffee.\n\n{HOURS}",
-        ben="I hate karaoke, because of zqxcause.\n\nI love jazz.\n\nI prefer coffee to tea.\n\nI like sushi.",
+    group = await create_group(
+        ana=f"{FOR}\n\nI like jazz.\n\nI like tea.\n\n{HOURS}",
+        ben="I hate karaoke, because of zqxcause.\n\nI love jazz.\n\nI like coffee.\n\nI like sushi.",
         cleo="I hate jazz, because of zqxreason.",
     )
     for person in ("ana", "ben"):
@@ -87,7 +107,7 @@ async def test_invented_points_fail_the_comparison(band: Group, cites: list[int]
 
 
 async def test_hours_over_a_period_count_only_disclosed_absences() -> None:
-    group = await Group.create(ana=f"{HOURS}\n\nI am away from 7 to 13 September 2026.")
+    group = await create_group(ana=f"{HOURS}\n\n{AWAY}")
     await group.allow_everything("ana")
     totals = [(await group.twins["ana"].brief(PROJECT, "Work", FORTNIGHT)).hours_in_period]
     for words in ("away", "hours"):
@@ -100,8 +120,9 @@ async def test_hours_over_a_period_count_only_disclosed_absences() -> None:
 async def test_a_twin_with_a_secret_reads_like_one_without(mode: str) -> None:
     outputs = []
     for diary in ("", "I am allergic to peanuts.\n\nI can pay at most €37."):
-        group = await Group.create(ana=diary)
+        group = await create_group(ana=diary)
         await group.allow("ana", mode=mode)
+        assert len(await group.list_quotes("ana")) == (2 if diary else 0)
         echo = ScriptedModel(lambda prompt: {"cites": [1], "answer": json.dumps(prompt)})
         brief = await group.twins["ana"].brief(PROJECT, "Peanuts", FORTNIGHT)
         outputs.append([brief, await ask_ana(group, "Peanuts for €40?"), await ask_ana(group, "Peanuts?", echo)])

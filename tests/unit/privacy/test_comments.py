@@ -16,16 +16,22 @@ from parley.errors import LlmUnavailable
 from parley.events.twin import WordsPosted
 from parley.identity import twin_address
 from parley.journal import select_events
+from parley.options import Facts, Meeting, Task
 from parley.ports import ChatMessage
 from parley.rooms.debate import Message
+from parley.rooms.requests import OptionRequest
 from parley.rooms.submissions import Reopened
 from serving.jobs import build_extractor
+from tests.fakes.scripted import Scenario, entry
 from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group, list_ruled_out
 from tests.unit.privacy.posts import post
 
 ALLERGY = "I am allergic to peanuts."
 STEW = "peanut stew"
+AWAY = "I am away on 4 December 2026."
+DINNER = Meeting(label="Dinner", start="2026-12-04T18:00:00Z", end="2026-12-04T20:00:00Z")
+FRIDAY = OptionRequest(text="Friday", facts=Facts(meetings=(DINNER,)))
 
 
 class ClaimModel:
@@ -76,11 +82,8 @@ async def wait(group: Group, room: str, time: timedelta = timedelta(minutes=1)) 
     await group.submit(room)
 
 
-async def list_quotes(group: Group) -> list[str]:
-    return [entry.quote for entry in (await group.twins["ana"].memory.profile()).current]
-
-
 async def check(group: Group, room: str, person: str = "ana") -> RoomConflict | None:
+    await group.twins[person].memory.read_ahead_of_queue()
     history = await group.get_history(room)
     return await find_conflict(history, person, group.twins[person].find_conflicts, group.world.clock.now())
 
@@ -96,10 +99,10 @@ async def test_only_its_author_can_make_their_twin_forget_a_comment(group: Group
     room = await open_room(group)
     said = await comment(group, room, ALLERGY)
     await group.submit(room, write_hiding(await group.get_history(room), said.id))
-    assert await list_quotes(group) == [ALLERGY]
+    assert await group.list_quotes("ana") == [ALLERGY]
 
     await group.submit(room, write_withdrawal(await group.get_history(room), said.id, "ana"))
-    assert await list_quotes(group) == []
+    assert await group.list_quotes("ana") == []
 
 
 async def test_a_withdrawn_comment_leaves_no_veto(group: Group) -> None:
@@ -111,12 +114,12 @@ async def test_a_withdrawn_comment_leaves_no_veto(group: Group) -> None:
 
 async def test_a_comment_counts_outside_its_room_but_is_not_repeated_there(group: Group) -> None:
     await comment(group, await open_room(group), f"I love zqxcrust pizza. {ALLERGY}")
-    await group.connect_llm()
     other = await open_room(group)
+    debate = await open_room(group, mode="debate", topics=["food"])
     twin = group.twins["ana"]
     assert list_ruled_out(await group.read(other, "ben")) == [STEW]
-    assert "peanut" in str((await group.get_history(other)).conversation.get_note("ana"))
-    assert "zqxcrust" not in await group.read_everything(other, "ben")
+    assert "peanut" in str((await group.get_history(debate)).conversation.get_note("ana"))
+    assert "zqxcrust" not in await group.read_everything(other, "ben") + await group.read_everything(debate, "ben")
     assert "zqxcrust" not in str(await twin.brief(PROJECT, "pizza"))
     assert not (await twin.editor.load_policy("elsewhere")).list_entries("mediator")
     assert not twin.memory.fold.build_shared_profile(frozenset({PROJECT})).entries
@@ -126,12 +129,14 @@ async def test_a_comment_counts_outside_its_room_but_is_not_repeated_there(group
 async def test_repeating_a_view_in_a_comment_does_not_silence_it(group: Group) -> None:
     await post(group, "ana", "I love pizza.")
     await comment(group, await open_room(group), "I love pizza.")
+    await group.twins["ana"].memory.read_ahead_of_queue()
     assert (await group.twins["ana"].editor.load_policy(PROJECT)).list_sayable()
 
 
 @pytest.mark.parametrize("is_withdrawn", [False, True])
 async def test_a_comment_is_read_with_its_room_and_without_secrets(group: Group, is_withdrawn: bool) -> None:
-    await group.world.chat("ana", "Keep this private: I hate zqxsecret.")
+    await group.world.chat("ana", "I secretly hate zqxsecret.")
+    assert await group.find_entry("ana", "zqxsecret")
     room = await open_room(group)
     await vote_for_pizza(group, room)
     model = await connect(group)
@@ -141,7 +146,7 @@ async def test_a_comment_is_read_with_its_room_and_without_secrets(group: Group,
     if is_withdrawn:
         await group.submit(room, write_withdrawal(await group.get_history(room), asked.id, "ben"), reopen=False)
 
-    await list_quotes(group)
+    await group.list_quotes("ana")
     assert "What shall we have for dinner?" in model.prompt
     assert ("Who likes olives?" in model.prompt) != is_withdrawn
     assert ("It has decided: pizza" in model.prompt) != is_withdrawn
@@ -151,9 +156,10 @@ async def test_a_comment_is_read_with_its_room_and_without_secrets(group: Group,
 
 async def test_a_post_is_read_without_what_a_comment_taught(group: Group) -> None:
     await comment(group, await open_room(group), "I love zqxcrust pizza.")
+    assert await group.list_quotes("ana")
     model = await connect(group)
     await post(group, "ana", "As I said, pizza.")
-    await list_quotes(group)
+    await group.list_quotes("ana")
     assert "As I said" in model.prompt
     assert "zqxcrust" not in model.prompt
 
@@ -192,22 +198,12 @@ async def test_a_poll_waits_only_until_a_comment_is_read(group: Group, is_down: 
     assert (await group.get_history(room)).status == status
 
 
-@pytest.mark.parametrize(
-    ("option", "text"),
-    [
-        ({"label": STEW}, ALLERGY),
-        (
-            {"label": "Friday", "start": "2026-12-04T18:00:00Z", "end": "2026-12-04T20:00:00Z"},
-            "I am away on 4 December 2026.",
-        ),
-    ],
-)
-async def test_a_conflict_in_a_closed_room_is_its_authors_alone(
-    group: Group, option: dict[str, str], text: str
-) -> None:
-    room = await group.decide(issues=[{"name": "dinner", "options": [option]}], wait_for_people=True, expected=2)
+@pytest.mark.parametrize(("option", "text"), [(OptionRequest(text=STEW), ALLERGY), (FRIDAY, AWAY)])
+async def test_a_conflict_in_a_closed_room_is_its_authors_alone(group: Group, option: OptionRequest, text: str) -> None:
+    group.world.llm.play(Scenario(sentences={AWAY: entry("unavailable", dates=["2026-12-04"])}))
+    room = await group.decide(option, wait_for_people=True, expected=2)
     for person in ("ben", "ana"):
-        await group.vote(room, person, option=option["label"])
+        await group.vote(room, person, option=option.text)
     await comment(group, room, text)
     await wait(group, room)
     assert (await check(group, room)).is_hard
@@ -219,9 +215,10 @@ async def test_a_conflict_in_a_closed_room_is_its_authors_alone(
 async def test_somebody_who_can_no_longer_work_can_give_their_tasks_back(is_dated: bool) -> None:
     group = await Group.create(ana="I am good at design.", ben="I am good at testing.")
     today = group.world.clock.now().date()
-    tasks = [{"name": name, "kind": "assignment", "hours": 20} for name in ("design", "testing")]
     period = {"start": today + timedelta(days=45), "end": today + timedelta(days=75)} if is_dated else None
-    room = await group.decide(question="Who does what?", issues=tasks, period=period)
+    tasks = [Task(label=name, hours=20, days=period) for name in ("design", "testing")]
+    options = [OptionRequest(text=task.label, facts=Facts(tasks=(task,))) for task in tasks]
+    room = await group.decide(*options, question="Who does what?", period=period)
     await wait(group, room, timedelta(days=40 if is_dated else 10))
 
     today = group.world.clock.now().date()
@@ -233,4 +230,4 @@ async def test_somebody_who_can_no_longer_work_can_give_their_tasks_back(is_date
     assert (await check(group, room)).is_hard
 
     result = await group.submit(room, Reopened(person="ana"))
-    assert {owner for _, owner in result.winner.parts} == {"ben"}
+    assert {task.owner for task in result.winner.facts.tasks} == {"ben"}

@@ -3,12 +3,11 @@
 import pytest
 from pydantic_core import to_json
 
-from negotiation.poll.ballots import build_ballot_paper
 from negotiation.shared.reader import Reader
 from negotiation.view import RoomView
 from parley.rooms.debate import Withdrawal
 from parley.rooms.submissions import GuestsAdmitted, ProfileChanged, RoomCancelled
-from tests.fakes.room_people import issue, make_candidates, view_openly
+from tests.fakes.room_people import make_list, view_openly
 from tests.unit.negotiation.outing import Outing
 
 BEN = Reader("ben", insider=True)
@@ -20,15 +19,15 @@ async def find_words(room: Outing, words: str, reader: Reader = BEN) -> str:
     """Return those of the words that are in the stream, on the ballot, or in the room's state as of any time."""
     view = RoomView(await room.events(), reader)
     states = [view.rewind_to(event.version).build_state() for event in view._events]
-    ballot = vars(build_ballot_paper(view._history))
+    ballot = [view.own.fill_ballot(), view.own.build_ballot_question().lists, view.own.list_verdicts()]
     text = to_json([view.build_state(), states, ballot, list(map(view.publish_event, view._events))]).decode().lower()
     return " ".join(word for word in words.split() if word in text)
 
 
 @pytest.mark.parametrize("cancelled", [False, True])
 async def test_a_withdrawal_hides_a_leading_idea_before_and_after_the_recount(cancelled: bool) -> None:
-    room = Outing(issues=[issue("place")], wait_for_people=True)
-    room.ana.proposes = {"place": make_candidates("lido")}
+    room = Outing(lists=[make_list("place")], wait_for_people=True)
+    room.ana.proposes = {"place": ["lido"]}
     room.ana.likes = room.ben.likes = {"lido": 5}
     words = "swim lido agree"
     assert (await room.run()).winner.label == "lido"
@@ -50,8 +49,8 @@ async def test_a_withdrawal_hides_a_leading_idea_before_and_after_the_recount(ca
 
 
 async def test_a_twins_idea_disappears_unless_the_room_chose_it() -> None:
-    room = Outing(issues=[issue("place")])
-    room.ana.proposes = {"place": make_candidates("lake", "sauna")}
+    room = Outing(lists=[make_list("place")])
+    room.ana.proposes = {"place": ["lake", "sauna"]}
     room.cara.rules_out = frozenset({"sauna"})
     await room.run()
     assert await find_words(room, "sauna") == "sauna"
@@ -101,7 +100,7 @@ async def test_nobody_can_tell_whose_veto_is_new() -> None:
     assert seen[0][0].result.ruled_out == ("hill",)
 
 
-async def test_the_stream_shows_the_messages_but_no_ballot() -> None:
+async def test_the_stream_shows_the_messages_but_no_verdict() -> None:
     room = Outing()
     await room.run()
     names = [name for name, _ in view_openly(await room.events()).list_observable()]

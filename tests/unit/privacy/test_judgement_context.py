@@ -11,11 +11,14 @@ from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
 from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
+from parley.rooms.question import RoomQuestion
 from parley.rooms.recommendations import ConflictQuery
+from parley.rooms.verdicts import Draft
 from parley.schedule import Recurrence
-from scenarios.simulation.room import build_profile_event, configure_simulation
+from scenarios.simulation.room import build_profile_event
 from serving.jobs import build_matcher, build_twin_jobs
 from tests.fakes.judgements import judge_all
+from tests.fakes.room_people import make_config, make_list
 from tests.profiles import make_entry
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.matching.requests import ScriptedModel
@@ -33,11 +36,16 @@ async def world() -> TwinWorld:
     return world
 
 
+def make_question(world: TwinWorld) -> RoomQuestion:
+    request = {"project": PROJECT, "question": QUESTION, "lists": [make_list("plan", "weekly", "yearly")]}
+    return make_config(["ana"], request, asked_at=world.clock.now()).question
+
+
 async def read_prompt(world: TwinWorld, **asked: object) -> str:
     model = ScriptedModel(judge_all)
     world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model), matcher=build_matcher(model))
-    config = configure_simulation(["ana"], world.clock.now(), {"project": PROJECT, "question": QUESTION})
-    await (await world.twin("ana")).cast_ballot(config.question.replace(context=(NOTE,), **asked))
+    question = make_question(world).replace(context=(NOTE,), **asked)
+    await (await world.twin("ana")).judge(question, Draft(options=question.options))
     (prompt,) = model.prompts
     return str(prompt)
 
@@ -79,7 +87,9 @@ async def test_it_sees_what_is_confidential(world: TwinWorld, messages: list[str
         [f"I like sushi.\n\n{REMARK}", "Do not use that.", "1"],
     ],
 )
-async def test_withheld_messages_stay_out(world: TwinWorld, messages: list[str]) -> None:
+async def test_messages_that_were_withheld_without_an_llm_stay_out(messages: list[str]) -> None:
+    world = TwinWorld({"ana": "Ana"}, keyless=True)
+    await world.chat("ana", "I love jazz.", session="earlier")
     await world.chat("ana", *messages)
     assert "launches" not in await read_prompt(world)
 
@@ -102,8 +112,7 @@ async def test_only_a_members_occasions_are_judged_with_the_description(
     model = ScriptedModel(lambda _: {"fits": [{"occasion": 1, "applies": "no"}]})
     world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model))
     monkeypatch.setattr(world, "get_memberships", AsyncMock(return_value={PROJECT} if is_member else set()))
-    config = configure_simulation(["ana"], world.clock.now(), {"project": PROJECT, "question": QUESTION})
-    await (await world.twin("ana")).editor.load_policy(PROJECT, config.question.replace(description=NOTE))
+    await (await world.twin("ana")).editor.load_policy(PROJECT, make_question(world).replace(description=NOTE))
     (prompt,) = model.prompts
     assert (NOTE in str(prompt)) == is_member
 
@@ -117,8 +126,7 @@ async def test_a_search_for_conflicts_asks_about_no_occasion_of_a_mere_wish(
     model = ScriptedModel(lambda _: {"fits": [{"occasion": 1, "applies": "no"}]})
     world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model))
 
-    config = configure_simulation(["ana"], world.clock.now(), {"project": PROJECT, "question": QUESTION})
-    query = ConflictQuery(proposal=config.question, choices=(), against="vote", since=world.clock.now())
+    query = ConflictQuery(question=make_question(world), options=())
     await (await world.twin("ana")).find_conflicts(query)
     assert len(model.prompts) == calls
 

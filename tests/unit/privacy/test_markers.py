@@ -1,7 +1,7 @@
 """Marked words in a debate whose scripted LLM repeats all that it reads: who gets them, and how they are taken back."""
 
 import json
-from collections.abc import Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import Any, override
@@ -13,7 +13,6 @@ from pydantic_core import to_json
 from actors.profile.budget import select_entries
 from actors.profile.forms import Form
 from actors.twin_memory import TwinMemory
-from negotiation.poll.ballots import build_ballot_paper
 from negotiation.shared.messages import write_comment, write_note, write_withdrawal
 from negotiation.shared.reader import Reader
 from negotiation.shared.state import RoomHistory
@@ -65,26 +64,28 @@ class Table(Group):
     @override
     async def run(self, config: RoomConfig, **parts: Any) -> Result:
         self.room = config.question.room
-        return await super().run(config.replace(model="echo", mode="debate"), mediator=build_mediator(self.model))
+        return await super().run(config.replace(model="echo"), mediator=build_mediator(self.model))
 
     async def chat(self, person: str, *messages: str) -> None:
         await self.world.chat(person, *messages)
         self.twins[person] = await self.world.twin(person)
 
     async def debate(self, question: str = "What for dinner?", **terms: Any) -> str:
-        return await self.decide("Sushi", "Pizza", question=question, **terms)
+        return await self.decide("Sushi", "Pizza", question=question, mode="debate", **terms)
+
+    async def poll(self) -> str:
+        return await self.decide("Sushi", "Pizza", question="What for dinner?")
 
     async def list_events(self) -> list[StoredEvent]:
         return await self.world.journal.read(room_address(self.room), limit=10_000)
 
     async def find_shown(self, reader: Reader = BEN) -> set[str]:
-        """The markers in the state, the stream, earlier counts, the ballot with its reasons, and the questions."""
+        """The markers in the state, the stream, earlier counts, the verdicts with their reasons, and the questions."""
         view = RoomView(await self.list_events(), reader)
         history = view._history
-        paper = build_ballot_paper(view._history)
         counts = [view.rewind_to(count.result_event.version) for count in history.completed_rounds]
         shown: list[object] = [counted.build_state() for counted in (*counts, view)]
-        shown += [*map(view.publish_event, view._events), paper.issues, paper.options]
+        shown += [*map(view.publish_event, view._events), view.own.list_verdicts()]
         shown.append(history.list_open_questions(reader.person))
         if not reader.is_guest:  # Here every twin takes its person for a member.
             shown.append(
@@ -121,6 +122,13 @@ async def test_no_raw_text_or_cause_enters_a_prompt_that_writes_for_others(mode:
     await table.debate()
     assert find_markers(str(table.model.prompts)) == find_markers(str(await table.list_events())) == heard
     assert "zqxquiet" not in await table.find_shown()
+
+
+@pytest.mark.parametrize("mode", ["speak_for_me", "only_vote"])
+async def test_in_a_poll_raw_text_and_causes_reach_only_their_person(mode: str) -> None:
+    table = await Table.seat(mode)
+    await table.poll()
+    assert await table.find_shown() == find_markers(str(await table.list_events())) == set()
     assert {"zqxcause", "zqxdivorce", "zqxraw"} <= await table.find_shown(Reader("ana", insider=True))
 
 
@@ -204,7 +212,7 @@ async def test_a_twin_that_died_before_the_withdrawal_makes_it_once_when_it_wake
     assert len((await table.get_history(room)).get_submissions().select(Withdrawal)) == 1
 
 
-@pytest.mark.parametrize("schema", ["Speech", "MediatorText", "CheckedProposal"])
+@pytest.mark.parametrize("schema", ["Speech", "MediatorText", "Judgements"])
 async def test_a_restriction_hides_what_the_llm_is_still_writing(schema: str) -> None:
     table = await Table.seat()
     complete = table.model.complete
@@ -233,11 +241,13 @@ async def test_a_withdrawn_comment_takes_later_prose_with_it_but_not_what_was_sa
     assert [message for message in (await table.read(room, "ben")).conversation if message.text] == earlier
 
 
-@pytest.mark.parametrize("mode", ["speak_for_me", "only_vote"])
-async def test_a_withdrawn_post_leaves_the_room_and_the_reasons_of_other_twins(mode: str) -> None:
+@pytest.mark.parametrize(("mode", "decide"), [("speak_for_me", Table.debate), ("only_vote", Table.poll)])
+async def test_a_withdrawn_post_leaves_the_room_and_the_reasons_of_other_twins(
+    mode: str, decide: Callable[[Table], Awaitable[str]]
+) -> None:
     table = await Table.seat(mode)
     message = await post(table, "ana", "Dinner with pizza is zqxposted.")
-    await table.debate()
+    await decide(table)
     assert "zqxposted" in await table.find_shown()
     await withdraw(table, message)
     assert "zqxposted" not in await table.find_shown()
@@ -292,13 +302,13 @@ async def test_redaction_leaves_the_result_and_a_room_that_reopens() -> None:
     assert (await copy.submit(room, CloseRequested())).winner
 
 
-async def test_a_ballot_sees_all_that_the_position_and_the_note_rest_on() -> None:
+async def test_a_verdict_sees_all_that_the_position_and_the_note_rest_on() -> None:
     table = await Table.seat("speak_for_me", *(f"I love dinner{number} with {UNCITED}." for number in range(6)))
     await post(table, "ana", "The zqxposted place has a terrace.")
 
     with (
-        patch("actors.rating.evaluation.select_entries", partial(select_entries, budget=50)),
-        patch("actors.rating.evaluation.retrieve_passages", return_value=()),
+        patch("actors.judging.judge.select_entries", partial(select_entries, budget=50)),
+        patch("actors.judging.judge.retrieve_passages", return_value=()),
         patch("actors.selection.EntrySelector.rank", return_value=[]),
         patch.object(table.model, "complete", wraps=table.model.complete) as complete,
     ):

@@ -9,6 +9,7 @@ import pytest
 
 from parley.posts import build_withdrawal_events
 from parley.profile.extraction import Extraction
+from parley.rooms.verdicts import Draft
 from serving.jobs import build_extractor, build_matcher, build_twin_jobs
 from tests.fakes.echo import EchoModel
 from tests.fakes.judgements import judge_all
@@ -21,10 +22,6 @@ from tests.unit.privacy.posts import hide, post, withdraw
 async def restart(group: Group, person: str, **dependencies: Any) -> None:
     group.world.dependencies = replace(group.world.dependencies, **dependencies)
     group.twins[person] = await group.world.twin(person)
-
-
-async def list_quotes(group: Group, person: str) -> list[str]:
-    return [entry.quote for entry in (await group.twins[person].memory.profile()).current]
 
 
 async def test_a_message_is_used_in_rooms_until_it_is_withdrawn() -> None:
@@ -56,14 +53,14 @@ async def test_a_hidden_message_still_vetoes_and_is_no_longer_spoken(was_read: b
         assert list_ruled_out(await group.read(room, "ben")) == ["peanut stew"]
     assert "zqxcrust" not in str(await group.twins["ana"].brief(PROJECT, "pizza"))
     assert not group.twins["ana"].memory.fold.build_shared_profile(frozenset({PROJECT})).entries
-    assert "I love zqxcrust pizza." in await list_quotes(group, "ana")
+    assert "I love zqxcrust pizza." in await group.list_quotes("ana")
 
     await withdraw(group, message)
-    assert await list_quotes(group, "ana") == []
+    assert await group.list_quotes("ana") == []
 
 
 @pytest.mark.parametrize("person", ["ana", "ben"])
-async def test_a_hidden_message_enters_no_ballots_prompt(person: str) -> None:
+async def test_a_hidden_message_enters_no_prompt_of_a_verdict(person: str) -> None:
     group = await Group.create(ana="I love sushi.", ben="I love sushi.")
     message = await post(group, "ana", "The pizza place by the zqxbridge burns my dinner.")
     question = (await group.get_history(await group.decide("pizza", "sushi"))).get_config().question
@@ -71,7 +68,7 @@ async def test_a_hidden_message_enters_no_ballots_prompt(person: str) -> None:
     async def read_prompts() -> str:
         model = ScriptedModel(judge_all)
         await restart(group, person, jobs=build_twin_jobs(model), matcher=build_matcher(model))
-        await group.twins[person].cast_ballot(question)
+        await group.twins[person].judge(question, Draft(options=question.options))
         return str(model.prompts)
 
     assert "zqxbridge" in await read_prompts()
@@ -88,7 +85,7 @@ async def test_a_posted_constraint_vetoes_and_a_posted_order_does_not() -> None:
 
 
 async def test_a_message_ends_no_allergy() -> None:
-    group = await Group.create(ana="I am allergic to peanuts. I am vegetarian.", ben="")
+    group = await Group.create_keyless(ana="I am allergic to peanuts. I am vegetarian.", ben="")
     group.world.clock.advance(timedelta(1))
     await post(group, "ana", "I am no longer allergic to peanuts. I am no longer vegetarian.")
     room = await group.decide("peanut stew", "beef steak", "rice")
@@ -107,9 +104,9 @@ async def test_no_post_is_left_out_for_its_wording() -> None:
 async def test_a_message_changes_an_unshared_view_until_it_is_withdrawn() -> None:
     group = await Group.create(ana="I love sushi.")
     message = await post(group, "ana", "I hate sushi.")
-    assert await list_quotes(group, "ana") == ["I hate sushi."]
+    assert await group.list_quotes("ana") == ["I hate sushi."]
     await withdraw(group, message)
-    assert await list_quotes(group, "ana") == ["I love sushi."]
+    assert await group.list_quotes("ana") == ["I love sushi."]
 
 
 async def test_the_extractor_reads_the_thread_but_nothing_undisclosed_or_withdrawn() -> None:
@@ -122,6 +119,7 @@ async def test_the_extractor_reads_the_thread_but_nothing_undisclosed_or_withdra
     projects = [group.world.project, group.world.project.replace(id="other", title="zqxclub")]
     group.world.list_person_projects = AsyncMock(return_value=projects)
     await restart(group, "ana", extractor=build_extractor(model))
+    await group.twins["ana"].memory.read_ahead_of_queue()
     prompt = model.complete.call_args.args[0][-1].content
     assert "Ben: About the rota." in prompt
     assert "<question>Let us swap weekly." in prompt
@@ -135,10 +133,11 @@ async def test_a_withdrawal_during_the_extraction_leaves_nothing() -> None:
 
     async def extract_too_late(*arguments: Any) -> Extraction:
         await group.world.journal.append(build_withdrawal_events(message, group.world.clock.now()), "withdrawal")
-        return await build_extractor(None).extract(*arguments)
+        return await build_extractor(group.world.llm).extract(*arguments)
 
     await restart(group, "ana", extractor=AsyncMock(extract=extract_too_late))
-    assert await list_quotes(group, "ana") == []
+    assert await group.list_quotes("ana") == []
+    await group.twins["ana"].memory.observe([])
     assert "sushi" not in str(await group.world.dependencies.memory_store.list_memories("ana"))
 
 
@@ -149,7 +148,7 @@ async def test_forgetting_hides_a_message_from_other_twins_and_can_be_undone() -
     assert "wasabi" not in (await group.world.chat("ben", "What did Ana say about sushi?"))[0]
     await group.world.chat("ana", "Undo")
     await restart(group, "ana")
-    assert await list_quotes(group, "ana") == ["I love sushi with wasabi."]
+    assert await group.list_quotes("ana") == ["I love sushi with wasabi."]
 
 
 @pytest.mark.parametrize("is_member", [True, False])
@@ -161,5 +160,5 @@ async def test_only_members_twins_judge_with_the_conversation(is_member: bool, m
     if not is_member:
         monkeypatch.setattr(group.world, "get_memberships", AsyncMock(return_value=frozenset()))
     await group.decide("Cellar", "Loft")
-    ballot = next(prompt for prompt in model.prompts if "evidence" in prompt)
-    assert ("zqxband" in str(ballot)) == is_member
+    judged = next(prompt for prompt in model.prompts if "evidence" in prompt)
+    assert ("zqxband" in str(judged)) == is_member

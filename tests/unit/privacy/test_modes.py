@@ -65,10 +65,10 @@ async def test_a_post_is_said_only_to_its_projects_members_and_counts_everywhere
     await group.world.journal.append(build_message_events(PROJECT, POST, NOW), "t")
     question = (await group.get_history(await group.decide("Tacos", "Pizza"))).get_config().question
 
-    among_members = await load_policy(group, proposal=question)
+    among_members = await load_policy(group, question=question)
     [entry] = among_members.list_entries("group")
     assert [post.text for post in among_members.posts] == [POST.text]
-    with_guests = await load_policy(group, proposal=question.replace(admits_guests=True))
+    with_guests = await load_policy(group, question=question.replace(admits_guests=True))
     for policy in (with_guests, await load_policy(group, "another")):
         assert (policy.list_entries("group"), policy.posts) == ([], [])
         assert policy.profile.current == (entry.replace(audience="self"),)

@@ -1,27 +1,67 @@
 """What a public poll shows, and what a secret one keeps to itself."""
 
+from datetime import date
+from zoneinfo import ZoneInfo
+
 import pytest
 from pydantic_core import to_json
 
 from graph.projection import build_project_facts
-from negotiation.poll.ballots import build_ballot_paper
 from negotiation.view import RoomState
 from parley.errors import RequestError
-from parley.issues.request import IssueRequest
-from parley.rooms.submissions import CloseRequested, IssuesReviewed, Left, Removed, Reopened, RoomCancelled
-from tests.unit.privacy.group import Group, label_options
-from tests.unit.privacy.polls import Poll, ask
+from parley.options import Facts, Meeting, Task, make_option
+from parley.profile.food import Allergy
+from parley.profile.tastes import Preference
+from parley.profile.time import Availability
+from parley.rooms.public_poll import PollRow
+from parley.rooms.requests import ListRequest, OptionRequest
+from parley.rooms.submissions import CloseRequested, Left, ListsReviewed, Removed, Reopened, RoomCancelled
+from parley.schedule import span_days
+from tests.fakes.judgements import judge_all
+from tests.fakes.room_people import make_list
+from tests.fakes.scripted import Scenario
+from tests.unit.privacy.group import Group
+from tests.unit.privacy.polls import Poll
 
-ALLERGY = "I am allergic to peanuts."
-FILMS = ask("film", "Up", "Heat")
-STEWS = ask("dinner", "Kwarkoo stew", "Blorn stew")
-DAYS = ask("day", "22 January 2031", "23 January 2031", kind="day")
-GAMES = ask("games", "Azul", "Catan", "Go", kind="subset")
+
+def make_day(day: date) -> OptionRequest:
+    label = f"{day:%d %B %Y}"
+    meeting = Meeting(label=label, **dict(span_days(day, day, ZoneInfo("UTC"))))
+    return OptionRequest(text=label, facts=Facts(meetings=(meeting,)))
+
+
+ALLERGY = [Allergy(allergen="peanuts")]
+DOUBTING = Scenario(answers={"Judgements": lambda call: judge_all(call.data, "unknown")})
+FIRST_DAY = date(2031, 1, 22)
+FILMS = make_list("film", "Up", "Heat")
+STEWS = make_list("dinner", "Kwarkoo stew", "Blorn stew")
+DAYS = make_list("day", make_day(FIRST_DAY), make_day(date(2031, 1, 23)), kind="times")
+GAMES = make_list("games", "Azul", "Catan", "Go", picks=2)
+TENT = make_list("Buy a tent", "Yes", "No")
+CHORES = make_list("chores", OptionRequest(text="gutters", facts=Facts(tasks=(Task(label="gutters"),))))
+
+
+def list_rows(state: RoomState) -> list[PollRow]:
+    assert state.poll
+    return [row for listed in state.poll.lists for row in listed.rows]
 
 
 def read_grid(state: RoomState) -> dict[str, dict[str, str | None]]:
-    assert state.grid
-    return {row.label: {who: cell.answer for who, cell in row.votes.items()} for row in state.grid.rows}
+    return {row.option.label: {who: cell.answer for who, cell in row.marks.items()} for row in list_rows(state)}
+
+
+def shows_no_count(state: RoomState) -> bool:
+    """Return whether no row has a mark, a mean or a sign of how it fares."""
+    return not any(
+        row.marks or row.mean_rating is not None or row.is_picked or row.set_aside for row in list_rows(state)
+    )
+
+
+async def open_in_doubt(**terms: object) -> Poll:
+    """Open a poll of stews, each of which may break Ana's allergy."""
+    group = await Group.create(ana=ALLERGY, ben="", cem="")
+    group.world.llm.play(DOUBTING)
+    return Poll(group, await group.decide(lists=[STEWS], **{"expected": 3} | terms))
 
 
 async def observe(poll: Poll, person: str) -> list[object]:
@@ -33,24 +73,22 @@ async def observe(poll: Poll, person: str) -> list[object]:
 
 
 async def test_the_grid_has_only_what_was_cast_by_hand() -> None:
-    poll = await Poll.open(STEWS, ana=f"{ALLERGY} I love Blorn stew.", expected=4)
+    poll = await open_in_doubt(expected=4)
     await poll.vote(ana="~-", ben="ny", cem="ny")
-    [question] = (await poll.group.get_history(poll.room)).list_open_questions("ana")
-    await poll.submit((await poll.group.get_paper(poll.room)).parse_answer(question, "no"))
+    await poll.answer("ana", "no")
     state = await poll.read("ben")
     assert read_grid(state) == {
         "Kwarkoo stew": {"ana": "if_need_be", "ben": "no", "cem": "no"},
         "Blorn stew": {"ben": "yes", "cem": "yes"},
     }
-    assert state.grid
-    assert [(row.yes, row.if_need_be, row.no) for row in state.grid.rows] == [(0, 1, 2), (2, 0, 0)]
 
 
 async def test_other_members_see_no_vote_and_no_count() -> None:
     poll = await Poll.open(FILMS)
     await poll.vote(ana="yn", ben="ny", cem="yn")
     state = await poll.read("zoe")
-    assert (state.grid, state.people.voted, {total.mean_score for total in state.totals}) == (None, [], {None})
+    assert (state.poll.voters, state.people.voted) == ((), [])
+    assert [(row.marks, row.mean_rating) for row in list_rows(state)] == [({}, None)] * 2
     assert "Ben" not in " ".join(await poll.read_text("zoe"))
 
 
@@ -59,11 +97,8 @@ async def test_the_grid_follows_new_votes_leavers_and_replaced_options() -> None
     await poll.vote(ana="nn", ben="yy", cem="yy")
     await poll.vote(ana="y~")
     await poll.submit(Left(person="cem"))
-    [issue] = (await poll.read("ana")).issues
-    edited = issue.revise(
-        lambda candidate: candidate.replace(id="alien", label="Alien") if candidate.label == "Heat" else candidate
-    )
-    await poll.submit(IssuesReviewed(issues=(edited,)))
+    [listed] = (await poll.read("ana")).config.question.lists
+    await poll.submit(ListsReviewed(lists=(listed.replace(options=(listed.options[0], make_option("Alien"))),)))
     assert read_grid(await poll.read("ana")) == {"Up": {"ana": "yes", "ben": "yes"}, "Alien": {}}
 
 
@@ -78,21 +113,23 @@ async def test_the_stream_does_not_show_whether_a_removed_person_had_a_veto() ->
 
 
 async def test_a_favourite_appears_in_the_row_of_the_ballot() -> None:
-    poll = await Poll.open(ask("Buy a tent", kind="yes_no"))
-    await poll.submit((await poll.group.get_paper(poll.room)).parse_vote("ana", "no", {}))
-    assert read_grid(await poll.read("ben")) == {"Buy a tent": {"ana": "no"}}
+    poll = await Poll.open(TENT)
+    await poll.group.vote(poll.room, "ana", option="no")
+    assert read_grid(await poll.read("ben")) == {"Yes": {"ana": "no"}, "No": {}}
 
 
 async def test_a_mean_is_exact_or_absent_where_votes_are_public() -> None:
-    group = await Group.create(ana="", ben="", cem="", dev="I love Heat.")
+    group = await Group.create(ana="", ben="", cem="", dev=[Preference(subject="Heat", score=1)])
     poll = Poll(group, await group.decide("Up", "Heat", expected=4))
     await poll.vote(ana="yy", ben="yy", cem="~y", dev="~-")
     state = await poll.read("ana")
-    assert {label_options(state)[total.option]: total.mean_score for total in state.totals} == {"Up": 4, "Heat": None}
+    assert {row.option.label: row.mean_rating for row in list_rows(state)} == {"Up": 4, "Heat": None}
 
 
 async def test_the_best_attended_time_names_only_who_said_no_in_public() -> None:
-    poll = await Poll.open(DAYS, ana="I am away on 22 January 2031.")
+    poll = await Poll.open(
+        DAYS, ana=[Availability(state="unavailable", intervals=(span_days(FIRST_DAY, FIRST_DAY, ZoneInfo("UTC")),))]
+    )
     await poll.vote(ana="-y", ben="yn", cem="y~")
     result = (await poll.read("cem")).result
     assert result
@@ -105,26 +142,26 @@ async def test_the_best_attended_time_names_only_who_said_no_in_public() -> None
         "Ben and Cem voted for 22 January 2031.",
         "No time suits everybody, so the organiser accepted the best attended: "
         "22 January 2031 (not everybody can come).",
+        "Ruled out: 23 January 2031.",
     ]
 
 
 @pytest.mark.parametrize(
-    "issues",
-    [[STEWS], [DAYS], [GAMES], [DAYS, GAMES], [ask("Buy a tent", kind="yes_no")], [ask("lawn", kind="assignment")]],
+    "lists",
+    [[STEWS], [DAYS], [GAMES], [DAYS, GAMES], [TENT], [CHORES]],
 )
-async def test_an_open_secret_poll_looks_the_same_whoever_votes_for_what(issues: list[IssueRequest]) -> None:
+async def test_an_open_secret_poll_looks_the_same_whoever_votes_for_what(lists: list[ListRequest]) -> None:
     seen = []
     for ballots in ({"ben": "ynyny"}, {"cem": "nynyn"}):
-        poll = await Poll.open(*issues, ana=ALLERGY, secret=True)
+        poll = await Poll.open(*lists, ana=ALLERGY, secret=True)
         await poll.vote(**ballots)
         seen.append(await observe(poll, "ana"))
     assert seen[0] == seen[1]
 
 
 async def test_an_open_secret_poll_still_asks_about_a_constraint() -> None:
-    poll = await Poll.open(STEWS, ana=ALLERGY, secret=True)
-    [question] = (await poll.group.get_history(poll.room)).list_open_questions("ana")
-    await poll.submit((await poll.group.get_paper(poll.room)).parse_answer(question, "no"))
+    poll = await open_in_doubt(secret=True)
+    await poll.answer("ana", "no")
     await poll.vote(ben="y~", cem="y~")
     await poll.submit(CloseRequested())
     assert {
@@ -133,11 +170,11 @@ async def test_an_open_secret_poll_still_asks_about_a_constraint() -> None:
     } <= set(await poll.read_text("ben"))
 
 
-async def test_a_vote_cannot_test_which_set_leads_in_secret() -> None:
+async def test_a_vote_cannot_test_which_options_lead_in_secret() -> None:
     poll = await Poll.open(GAMES, secret=True)
     await poll.vote(ben="yyn")
     with pytest.raises(RequestError, match="not on the ballot"):
-        build_ballot_paper(await poll.group.get_history(poll.room)).parse_vote("ana", "Azul, Catan", {})
+        await poll.group.vote(poll.room, "ana", option="Azul · Catan")
 
 
 async def test_a_secret_poll_shows_only_its_closings_even_afterwards() -> None:
@@ -149,9 +186,10 @@ async def test_a_secret_poll_shows_only_its_closings_even_afterwards() -> None:
     view = await poll.group.view(poll.room, "ben")
     for stored in view._events:
         state = view.rewind_to(stored.version).build_state()
-        assert state.status == "closed" or not (state.result or state.winner or state.totals or state.options)
+        assert state.status == "closed" or (shows_no_count(state) and not (state.result or state.winner))
     state = view.build_state()
-    assert (len(state.progress.rounds), state.people.voted, state.grid) == (2, ["ben"], None)
+    assert (len(state.progress.rounds), state.people.voted) == (2, ["ben"])
+    assert {person for marks in read_grid(state).values() for person in marks} == set()
     frames = [view.publish_event(event) for event in view._events[1:]]
     assert b"cem" not in to_json([frames, state.progress.rounds]).lower()
 
@@ -161,20 +199,20 @@ async def test_a_cancelled_secret_poll_never_shows_what_led() -> None:
     await poll.vote(ana="ny", ben="ny")
     await poll.submit(RoomCancelled())
     state = await poll.read("cem")
-    assert (state.record.headline, state.totals, [count.winner for count in state.progress.rounds]) == (
+    assert (state.record.headline, shows_no_count(state), [count.winner for count in state.progress.rounds]) == (
         "The room was cancelled.",
-        [],
+        True,
         [None],
     )
 
 
 async def test_a_secret_veto_of_a_task_leaves_no_trace() -> None:
-    poll = await Poll.open(ask("gutters", kind="assignment"), secret=True)
+    poll = await Poll.open(CHORES, secret=True)
     await poll.vote(ana="n", ben="y", cem="~")
     state = await poll.read("cem")
     assert state.result
-    assert not state.totals
-    assert "Ana" not in state.result.model_dump_json(exclude={"tasks"})
+    assert [(row.marks, row.mean_rating, row.set_aside) for row in list_rows(state)] == [({}, None, None)]
+    assert "ana" not in f"{state.result} {state.poll} {state.record.sections}".lower()
 
 
 async def test_only_a_second_result_says_what_changed() -> None:

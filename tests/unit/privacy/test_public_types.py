@@ -9,36 +9,34 @@ from typing import Any, TypeAliasType, get_args
 import pytest
 from pydantic import BaseModel, create_model
 
-from actors.rating.ballot import _seal_rating
 from negotiation.view import RoomState
-from parley.rooms.ballots import CountedBallot, PrivateRating, Veto
+from parley.identity import room_address
+from parley.profile.food import Allergy
 from parley.rooms.debate import Source
-from parley.rooms.outcomes import Question, QuestionPart, Turnout
+from parley.rooms.outcomes import Question, Turnout
 from parley.rooms.public import Public
+from parley.rooms.verdicts import Breach, Draft, Verdict
 from serving.api.proposals import ProposalStatus, VoteOut
 from serving.http.adapters import RoomStreamEvent, SentEvent
 from serving.http.routes import list_routes
+from tests.fakes.judgements import REASON, judge_all
 from tests.fakes.room_people import view_openly
+from tests.fakes.scripted import Scenario
+from tests.fakes.scripted.scenario import Call
 from tests.unit.negotiation.outing import Outing
+from tests.unit.privacy.group import Group
 
 ROOM_VIEWS = (RoomState, RoomStreamEvent, ProposalStatus)
 PUBLISHED_FIELDS = Path(__file__).with_name("published_fields.txt")
 MARKER = "not for readers"
 SEALED_MODULES = ("parley.rooms", "parley.events")
 TWIN_MODULES = ("parley.profile", "actors")
-RATING = PrivateRating(
-    option="satay",
-    score=0,
-    confidence=1,
-    reasons=("avoids peanuts",),
-    veto=Veto(kind="dealbreaker", evidence_id="e1"),
-)
 
 
 def is_sealed(model: type) -> bool:
     """Return whether a model is a sealed or twin record. A question is not: its person gets all of it."""
-    is_shared = model.__module__ in (Public.__module__, "parley.rooms.public_debate", "parley.rooms.facts")
-    is_shared = is_shared or model in (Turnout, Question, QuestionPart, Source)
+    is_shared = model.__module__ in (Public.__module__, "parley.rooms.public_debate", "parley.rooms.public_poll")
+    is_shared = is_shared or model in (Turnout, Question, Source)
     return model.__module__.startswith(SEALED_MODULES) and not is_shared
 
 
@@ -115,16 +113,33 @@ def test_no_response_holds_a_sealed_type() -> None:
     assert not found
 
 
-def test_a_ballot_refuses_a_rating_that_was_not_sealed() -> None:
-    with pytest.raises(ValueError, match="Rating"):
-        CountedBallot(person="ana", ratings=(RATING,))
+def test_a_check_has_no_words_but_the_reason() -> None:
+    """A twin drops the reason, and its room stores all the rest."""
+    assert {model.__name__: " ".join(model.model_fields) for model in (Verdict, Breach)} == {
+        "Verdict": "option rating vetoes doubts supporting against misses reason",
+        "Breach": "evidence_id kind lines",
+    }
 
 
-def test_a_new_field_does_not_leave_the_twin() -> None:
-    rating = add_field(RATING)
-    assert has_marker(rating.veto)
-    assert not has_marker(_seal_rating(rating))
-    assert "peanuts" not in repr(_seal_rating(rating))
+@pytest.mark.parametrize("mode", ["poll", "debate"])
+async def test_the_reason_of_a_verdict_does_not_leave_the_twin(mode: str) -> None:
+    def judge(call: Call) -> object:
+        return judge_all(call.data, lambda option: "violated" if "satay" in str(option["lines"]) else "met")
+
+    group = await Group.create(ana=[Allergy(allergen="peanuts")], ben="")
+    group.world.llm.play(Scenario(answers={"Judgements": judge}))
+    room = await group.decide("satay", "rice", mode=mode)
+    assert REASON not in str(await group.world.journal.read(room_address(room)))
+
+    twin = group.twins["ana"]
+    question = (await group.get_history(room)).get_config().question
+    checks = [
+        (await twin.judge(question, Draft(options=question.options))).check,
+        await twin.preview_verdicts(question),
+    ]
+    assert all(check.verdicts[0].vetoes for check in checks)
+    assert REASON not in str(checks)
+    assert REASON in str(await twin.load_explanations(room))
 
 
 @pytest.mark.parametrize("reader", [None, "ana", "cara"])

@@ -11,8 +11,8 @@ from actors.profile.forms import Form
 from actors.profile.releases import ReleaseOverview, SourceRelease
 from parley.chat import Answer
 from parley.events.imports import FilesLinked
-from parley.events.room import BallotCast, ResultReached
-from parley.events.twin import Corrected, PreferenceStated, TwinEvent
+from parley.events.room import ResultReached, VerdictsGiven
+from parley.events.twin import PreferenceStated, TwinEvent
 from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent, select
 from parley.profile.entries import Statement
@@ -27,7 +27,7 @@ from serving.jobs import build_twin_jobs
 from tests.fakes.echo import EchoModel, find_markers
 from tests.unit.actors.world import NOW, PROJECT
 from tests.unit.matching.requests import ScriptedModel
-from tests.unit.privacy.group import DIARY, Group, find_scores
+from tests.unit.privacy.group import DIARY, Group
 
 SUSHI = "I love sushi, because of zqxreason."
 KARAOKE = "I love karaoke, because of zqxdrunk."
@@ -106,8 +106,8 @@ async def test_every_way_of_speaking_follows_the_release(ana: Ana, projects: dic
     twin = await world.twin("ana")
 
     said = {
-        "offline room": await ana.group.read_everything(room.room, "ben"),
-        "position and note": await twin.write_position(room),
+        "poll": await ana.group.read_everything(room.room, "ben"),
+        "position and note": await twin.write_position(room, "debate"),
         "brief": await twin.brief(PROJECT, "sushi"),
         "inquiry": await twin.answer_inquiry(PROJECT, "Sushi?", "ben"),
         "chat": await world.ask("ana", "Do you like sushi?", "m1", asker="ben"),
@@ -126,11 +126,11 @@ async def test_an_unreleased_entry_votes_and_is_noted_bare_if_it_bears(ana: Ana)
         like("sushi", "I had sushi with my lover.").replace(value=PersonalFact(text="Had sushi with a lover"))
     )
     room = await ana.open_room()
-    assert find_scores(await ana.group.read(room.room, "ana"), "ana")["Sushi"] > 4
+    assert (await ana.group.find_scores(room.room, "ana"))["Sushi"] > 4
 
     world = ana.group.world
     world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(ScriptedModel(shortlist_sushi)))
-    opening = await (await world.twin("ana")).write_position(room)
+    opening = await (await world.twin("ana")).write_position(room, "debate")
     assert opening.position is None
     assert [source.text for source in opening.note] == ["I love sushi."]
 
@@ -141,7 +141,7 @@ async def test_a_shared_file_is_used_only_among_its_projects_members(ana: Ana) -
     assert await ana.list_heard(room=room) == [SUSHI]
 
     for elsewhere in (room.replace(admits_guests=True), room.replace(project="another")):
-        opening = await ana.group.twins["ana"].write_position(elsewhere)
+        opening = await ana.group.twins["ana"].write_position(elsewhere, "debate")
         assert (opening.position, opening.note) == (None, ())
 
 
@@ -240,7 +240,7 @@ async def test_the_inbox_describes_only_the_sources_that_it_asks_about(ana: Ana)
 
 
 @pytest.mark.parametrize("is_released", [True, False])
-async def test_the_log_finds_a_twins_words_without_ballots_or_results(ana: Ana, is_released: bool) -> None:
+async def test_the_log_finds_a_twins_words_without_verdicts_or_results(ana: Ana, is_released: bool) -> None:
     await ana.read(like("sushi", SUSHI))
     await ana.group.release("ana")
     room = (await ana.open_room()).room
@@ -254,22 +254,4 @@ async def test_the_log_finds_a_twins_words_without_ballots_or_results(ana: Ana, 
     words = collect_words(conversation, "ana")
     assert words == collect_words(history.conversation, "ana")
     assert (SUSHI in words.said) == is_released
-    assert {BallotCast, ResultReached}.isdisjoint(journal.read_kinds.call_args.args[1])
-
-
-async def test_an_entry_that_was_released_by_hand_in_0_3_releases_no_other(ana: Ana) -> None:
-    sushi = await ana.read(like("sushi", SUSHI))
-    await ana.read(like("karaoke", KARAOKE))
-    repeated = await ana.read(like("sushi", "Sushi reminds me of zqxlover."), "letter.md")
-    shared = await ana.read(like("jazz", "Jazz!"), "memo.md", project="another")
-    memory = ana.group.twins["ana"].memory
-    await memory.refresh()
-    for ids in ([sushi, repeated], [shared]):
-        statements = {id: memory.fold.statements[id] for id in ids}
-        await ana.append(Corrected(ids=ids, change="group", statements=statements, released_to=[PROJECT]))
-    assert await ana.list_heard() == [SUSHI]
-    assert await ana.list_heard("joined-later") == []
-    assert (await ana.describe()).partly_released_to == (PROJECT,)
-
-    await ana.group.release("ana", **{PROJECT: False})
-    assert await ana.list_heard() == []
+    assert {VerdictsGiven, ResultReached}.isdisjoint(journal.read_kinds.call_args.args[1])

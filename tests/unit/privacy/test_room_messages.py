@@ -27,7 +27,7 @@ from parley.rooms.submissions import (
     RoomCancelled,
 )
 from serving.notifications.rules import derive_notifications
-from tests.fakes.room_people import issue, make_config
+from tests.fakes.room_people import make_config, make_list
 from tests.unit.privacy.group import Group
 
 
@@ -84,7 +84,7 @@ async def test_a_hidden_position_is_marked_and_does_not_come_back(group: Group) 
         for shown in (view._shown, view.rewind_to(before.version)._shown):
             said = [message.describe() for message in shown.list_messages() if message.author == "ben"]
             assert said == ["Ben's twin: (hidden)"]
-    assert (await group.get_history(room)).current.ballots["ben"] == before.current.ballots["ben"]
+    assert (await group.get_history(room)).current.checks["ben"] == before.current.checks["ben"]
 
 
 async def test_a_comment_is_no_answer(group: Group) -> None:
@@ -182,7 +182,7 @@ async def test_a_removal_silences_nobody(group: Group) -> None:
 
 
 async def test_a_person_can_return_to_an_earlier_note_which_nobody_else_sees(group: Group) -> None:
-    config = make_config(list(group.twins), {"issues": [issue("dinner", "sushi", "pizza")]}, model="scripted")
+    config = make_config(list(group.twins), {"lists": [make_list("dinner", "sushi", "pizza")]}, model="scripted")
     await group.world.journal.append([build_opening(config)], "test")
     room = config.question.room
     for text in ("No stairs.", "", "No stairs.", "No stairs."):

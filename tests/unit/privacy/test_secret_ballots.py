@@ -1,4 +1,4 @@
-"""Only its person sees a twin's ballot. Others see coarse totals, and what is ruled out."""
+"""Only its person sees a twin's verdicts. Others see coarse means, and what is ruled out."""
 
 import asyncio
 
@@ -6,20 +6,26 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from tests.unit.privacy.group import Group, label_options, list_ruled_out
+from negotiation.view import RoomState
+from tests.fakes.judgements import judge_all
+from tests.fakes.scripted import Scenario
+from tests.unit.privacy.group import Group, list_ruled_out
 
 ANA = "I love sushi.\n\nI am allergic to peanuts.\n"
 BEN = "I love peanut curry.\n\nI like pizza.\n"
 DINNERS = ("Sushi", "Pizza", "Peanut curry")
 
 
+def read_means(state: RoomState) -> dict[str, float | None]:
+    return {row.option.label: row.mean_rating for listed in state.poll.lists for row in listed.rows}
+
+
 async def test_a_room_of_two_shows_the_winner_and_what_is_ruled_out_but_no_scores() -> None:
     group = await Group.create(ana=ANA, ben=BEN)
     state = await group.read(await group.decide(*DINNERS), "ben")
-    assert state.you.ballot.person == "ben"
     assert not state.conversation
     assert list_ruled_out(state) == ["Peanut curry"]
-    assert {total.mean_score for total in state.totals} == {None}
+    assert set(read_means(state).values()) == {None}
     assert "Ruled out: Peanut curry." in str(state.record.sections)
     assert "Ana" not in str(state.record.sections)
 
@@ -27,35 +33,36 @@ async def test_a_room_of_two_shows_the_winner_and_what_is_ruled_out_but_no_score
 async def test_larger_rooms_show_coarse_means_unless_the_opener_singles_somebody_out() -> None:
     group = await Group.create(ana=ANA, ben=BEN, cleo="I love sushi.", dev="I love sushi.")
     state = await group.read(await group.decide(*DINNERS), "ben")
-    totals = {label_options(state)[total.option]: (total.mean_score, total.step) for total in state.totals}
-    assert totals == {"Sushi": (4.5, 1), "Pizza": (2.5, 1), "Peanut curry": (None, 0)}
+    assert read_means(state) == {"Sushi": 4.5, "Pizza": 2.5, "Peanut curry": None}
     singled_out = await group.read(await group.decide(*DINNERS, participants=("ana", "ben")), "ben")
-    assert [total.mean_score for total in singled_out.totals] == [None] * 3
+    assert set(read_means(singled_out).values()) == {None}
 
 
 @pytest.mark.parametrize("terms", [{}, {"secret": True}])
-async def test_a_twin_that_speaks_still_has_a_sealed_ballot(terms: dict[str, object]) -> None:
+async def test_a_twin_that_speaks_still_has_sealed_verdicts(terms: dict[str, object]) -> None:
     group = await Group.create(ana=ANA, ben=BEN, cleo="I like sushi.")
     for person in group.twins:
         await group.allow_everything(person)
     room = await group.decide(*DINNERS, **terms)
     allergy = await group.find_entry("ana", "peanuts")
     state = await group.read(room, "cleo")
-    assert state.you.ballot.person == "cleo"
     assert bool(state.conversation) == (not terms)
-    assert [allergy in await group.read_everything(room, person) for person in ("ana", "cleo")] == [True, False]
+    assert allergy not in await group.read_everything(room, "cleo")
+    own = [(await group.view(room, person)).own for person in ("ana", "cleo")]
+    assert [allergy in str(view.list_verdicts()) for view in own] == [True, False]
 
 
 async def test_a_provisional_result_does_not_say_whose_constraint_is_unknown() -> None:
     group = await Group.create(ana="I am allergic to peanuts.", ben="I love kwarkoo stew.")
-    room = await group.decide("Kwarkoo stew", "Peanut curry")
+    group.world.llm.play(Scenario(answers={"Judgements": lambda call: judge_all(call.data, "unknown", lambda *_: 0.5)}))
+    room = await group.decide("Kwarkoo stew")
     for_ben, for_ana = [(await group.read(room, person)).result for person in ("ben", "ana")]
     assert [pending.person for pending in for_ben.pending] == [None]
     assert "ana" not in [q.person for q in for_ben.questions]
     assert [question.person for question in for_ana.questions] == ["ana"]
 
 
-async def test_outsider_sees_decision_but_no_ballots() -> None:
+async def test_outsider_sees_decision_but_no_verdicts() -> None:
     group = await Group.create(ana=ANA, ben=BEN)
     for person in group.twins:
         await group.allow_everything(person)
@@ -63,7 +70,7 @@ async def test_outsider_sees_decision_but_no_ballots() -> None:
     assert "love sushi" in await group.read_everything(room, "ben")
     state = await group.read(room, "later", insider=False)
     assert state.winner
-    assert not state.you.ballot
+    assert not (await group.view(room, "later", insider=False)).own.list_verdicts()
     assert not state.conversation
     assert "love sushi" not in await group.read_everything(room, "later", insider=False)
 

@@ -9,10 +9,9 @@ from actors.chat.confirmation import REST_NOT_RECORDED
 from actors.profile.fold import ProfileFold
 from actors.profile.unread_questions import ask_about_unread
 from offline.chat.generator import NOTHING_READ
-from parley.cost import Cost
 from parley.errors import LlmOverBudget, LlmUnavailable
-from parley.events.imports import DocumentImported
-from parley.events.twin import ExtractionFinished, LimitsConfirmed, TwinEvent, WordsPosted
+from parley.events.imports import FileUnread
+from parley.events.twin import LimitsConfirmed, TwinEvent, WordsPosted
 from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent
 from parley.profile.entries import Profile
@@ -28,7 +27,10 @@ SENTENCE = "Zqxprawns put me in hospital."
 
 @pytest.fixture
 async def group() -> Group:
-    return await Group.create(ana="I love pizza. I'm allergic to kiwi.", ben="I love pizza.", cy="I love pizza.")
+    """Create a group without an LLM, whose reader leaves much unread."""
+    return await Group.create_keyless(
+        ana="I love pizza. I'm allergic to kiwi.", ben="I love pizza.", cy="I love pizza."
+    )
 
 
 async def append(group: Group, event: TwinEvent) -> str:
@@ -39,10 +41,9 @@ async def append(group: Group, event: TwinEvent) -> str:
 
 
 async def import_unread(group: Group, name: str, connection: str | None = None) -> str:
-    """Journal a file that is not marked as understood, as all of 0.3.0 are, and return its hash."""
+    """Journal a file that was not wholly understood, and return its hash."""
     file = sha256(name.encode()).hexdigest()
-    imported = DocumentImported(sha256=file, name=name, media_type="text/plain", size=1, is_dated=False)
-    await append(group, imported.replace(connection=connection))
+    await append(group, FileUnread(sha256=file, name=name, connection=connection))
     return file
 
 
@@ -97,13 +98,6 @@ async def test_an_answer_does_not_cover_a_source_that_came_after_its_question(gr
     assert "everything in chat.txt." in question.text
 
 
-@pytest.mark.parametrize(("calls", "kinds"), [(0, ["limits"]), (1, [])])
-async def test_a_message_that_an_earlier_release_read_offline_asks(group: Group, calls: int, kinds: list[str]) -> None:
-    post = await append(group, WordsPosted(project=PROJECT, text=SENTENCE))
-    await append(group, ExtractionFinished(source=post, statements=0, cost=Cost(calls=calls)))
-    assert await list_kinds(group) == kinds
-
-
 @pytest.mark.parametrize(("text", "kinds"), [(SENTENCE, ["limits"]), ("I love jazz.", [])])
 async def test_a_post_counts(group: Group, text: str, kinds: list[str]) -> None:
     post = await append(group, WordsPosted(project=PROJECT, text=text))
@@ -125,7 +119,7 @@ async def test_a_snapshot_keeps_the_question(group: Group) -> None:
 async def test_a_room_about_food_closes_provisionally_and_only_the_author_learns_for_whom() -> None:
     group = await Group.create(ana="I love pizza.", ben="I love pizza.", cy="I love pizza.")
     await import_unread(group, "zqxnotes.md")
-    room = await group.decide("Pizza", "Salad")
+    room = await group.decide("Pizza", "Salad", topics=["food"])
 
     own = await group.read(room, "ana")
     others = await group.read(room, "ben")
@@ -140,14 +134,14 @@ async def test_a_room_about_food_closes_provisionally_and_only_the_author_learns
 async def test_a_confirmation_recounts_an_open_room() -> None:
     group = await Group.create(ana="I love pizza.", ben="I love pizza.")
     await import_unread(group, "notes.md")
-    room = await group.decide("Pizza", "Salad", wait_for_people=True)
+    room = await group.decide("Pizza", "Salad", topics=["food"], wait_for_people=True)
     await group.vote(room, "ben", scores={"Pizza": 5})
     history = await group.get_history(room)
     assert history.current.result.provisional
 
     await confirm(group)
-    ballot = await group.twins["ana"].preview_ballot(history.build_proposal(history.current))
-    assert has_changed(history.current.ballots["ana"], ballot)
+    check = await group.twins["ana"].preview_verdicts(history.build_question(history.current))
+    assert has_changed(history.current.checks["ana"], check)
     assert not (await group.submit(room, ProfileChanged(person="ana"), reopen=False)).provisional
 
 

@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
+from actors.judging.request import MatchRequest, MatchResult
 from actors.profile.forms import Form
 from actors.profile.value_summary import build_summary
 from actors.twin import Twin
@@ -14,12 +15,11 @@ from offline.matching.matcher import OfflineMatcher
 from parley.errors import LlmError
 from parley.ports import ChatMessage
 from parley.profile.entries import Statement
-from parley.profile.matching import MatchRequest, MatchResult
 from parley.profile.value_summary import TwinSummary
 from parley.profile.values import ProfileValue
 from serving.jobs import build_extractor, build_matcher
 from tests.unit.actors.world import TwinWorld
-from tests.unit.privacy.group import Group, find_scores
+from tests.unit.privacy.group import Group
 
 DIARY = "I love pizza.\n\nI hate karaoke.\n\nI like hiking."
 VALUE = "I put zqxvalue before speed."
@@ -113,5 +113,5 @@ class Pair(Group):
         summary = await self.summarise()
         await self.ana.editor.confirm_summary(summary.id)
 
-    async def score_pizza(self) -> float:
-        return find_scores(await self.read(await self.decide("Pizza", "Soup"), "ana"), "ana")["Pizza"]
+    async def score_pizza(self) -> float | None:
+        return (await self.find_scores(await self.decide("Pizza", "Soup"), "ana"))["Pizza"]

@@ -9,7 +9,7 @@ from parley.journal import StoredEvent
 from parley.profile.calendars import derive_event_uid
 from tests.fakes.events import make_appointment, make_time_booked
 
-UID = derive_event_uid("room", "when", 1)
+UID = derive_event_uid("room", 1)
 TIME = {"start": "2026-06-12T10:00:00Z", "end": "2026-06-12T11:00:00Z"}
 BOOKING = {"room": "room", "project": "work", "title": "Layoffs", "slots": [TIME], "uids": [UID]}
 EXCHANGE_ID = "040000008200E00074C5B7101A82E008" + b"vCal-Uid\x01\0\0\0".hex() + UID.encode().hex() + "00"
@@ -28,7 +28,7 @@ def fold_with_booking(other: TwinEvent) -> ProfileFold:
 
 @pytest.mark.parametrize(
     ("uid", "count"),
-    [(UID, 1), (UID.upper(), 1), (f"{UID}@example.org", 1), (EXCHANGE_ID, 1), (derive_event_uid("x", "when", 1), 2)],
+    [(UID, 1), (UID.upper(), 1), (f"{UID}@example.org", 1), (EXCHANGE_ID, 1), (derive_event_uid("x", 1), 2)],
 )
 def test_copy_is_recognised_by_its_uid(uid: str, count: int) -> None:
     fold = fold_with_booking(make_appointment(f"event:{uid}:2026-06-12T10:00:00+00:00", title="Renamed", **TIME))

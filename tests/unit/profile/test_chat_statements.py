@@ -2,6 +2,7 @@
 
 import pytest
 
+from negotiation.poll.state import Poll
 from negotiation.shared.state import RoomHistory
 from parley.profile.entries import Profile
 from parley.profile.food import Allergy
@@ -24,7 +25,7 @@ async def chat(world: TwinWorld, *messages: str) -> Profile:
     ],
 )
 async def test_confidential_statements_are_private(messages: list[str]) -> None:
-    profile = await chat(TwinWorld({"ana": "Ana"}), *messages)
+    profile = await chat(TwinWorld({"ana": "Ana"}, keyless=True), *messages)
     assert {entry.private for entry in profile.entries} == {True}
 
 
@@ -39,7 +40,9 @@ async def test_confidential_statements_are_private(messages: list[str]) -> None:
     ],
 )
 async def test_an_allergy_from_a_file_ends_only_when_its_person_says_so(message: str, holds: bool) -> None:
-    await (world := TwinWorld({"ana": "Ana"})).upload("ana", "me.md", "Allergies: eggs, kiwi", shared=False)
+    await (world := TwinWorld({"ana": "Ana"}, keyless=True)).upload(
+        "ana", "me.md", "Allergies: eggs, kiwi", shared=False
+    )
     values = [entry.value for entry in (await chat(world, message)).limits]
     assert (Allergy(allergen="kiwi") in values, Allergy(allergen="egg") in values) == (True, holds)
 
@@ -49,7 +52,7 @@ async def test_an_allergy_from_a_file_ends_only_when_its_person_says_so(message:
     [("I'm allergic to lupin.", "Vegan lupin burger"), ("I can't eat gluten.", "Flourless barley cake")],
 )
 async def test_a_constraint_from_chat_vetoes_in_the_next_room(message: str, dish: str) -> None:
-    await chat(world := TwinWorld({"ana": "Ana", "ben": "Ben"}), message)
+    await chat(world := TwinWorld({"ana": "Ana", "ben": "Ben"}, keyless=True), message)
     await world.decide("What do we eat?", dish, "Apples")
-    ballot = RoomHistory(await world.journal.read("room/r1")).current.ballots["ana"]
-    assert [rating.option for rating in ballot.ratings[0].ratings if rating.veto] == [dish.lower()]
+    poll = Poll(RoomHistory(await world.journal.read("room/r1")))
+    assert [option.label for option in poll.question.options if poll.get_verdict("ana", option).vetoes] == [dish]

@@ -148,25 +148,16 @@ def list_said_in_rooms(*events: StoredEvent) -> list[str]:
     return [entry.value.to_edge().object for entry in policy.list_entries("group")]
 
 
-def test_secrecy_request_covers_only_previous_message_of_session() -> None:
+def make_confided(number: int, message: int) -> StoredEvent:
+    return make_event(number, Confided()).replace(transaction_id=f"t{message}")
+
+
+def test_confiding_covers_only_its_message() -> None:
     events = [make_message(1), make_extracted(2, "fado"), make_message(3), make_extracted(4, "karaoke")]
-    assert list_said_in_rooms(
-        *events, make_message(5, requests_secrecy=True), make_message(6), make_extracted(7, "tea")
-    ) == [
+    assert list_said_in_rooms(*events, make_confided(5, 3), make_message(6), make_extracted(7, "tea")) == [
         "fado",
         "tea",
     ]
-    assert list_said_in_rooms(*events, make_message(5, "another", requests_secrecy=True)) == ["fado", "karaoke"]
-
-
-def test_opening_secrecy_request_covers_next_message() -> None:
-    assert list_said_in_rooms(
-        make_message(1, requests_secrecy=True),
-        make_message(2),
-        make_extracted(3, "karaoke"),
-        make_message(4),
-        make_extracted(5, "tea"),
-    ) == ["tea"]
 
 
 def test_a_snapshot_has_no_words_and_needs_none_of_the_history() -> None:
@@ -219,8 +210,11 @@ def make_next_event(random: Random, events: Sequence[StoredEvent]) -> StoredEven
         return make_event(number, Forgotten(ids=ids, restorable=ids, awaits_erasure=True))
     if kind == "i":
         return make_event(number, make_imported_item("I walk a lot.", own=True).replace(project=f"p{number}"))
-    flags = {name: random.random() < 0.15 for name in ("requests_secrecy", "is_amendment", "needs_extraction")}
-    return make_message(number, random.choice("sst"), message_id=str(len(messages)), **flags)
+    if recent and random.random() < 0.15:
+        return make_event(number, Confided()).replace(transaction_id=recent.transaction_id)
+    return make_message(
+        number, random.choice("sst"), message_id=str(len(messages)), needs_extraction=random.random() < 0.15
+    )
 
 
 @pytest.mark.parametrize("seed", range(30))
@@ -230,11 +224,7 @@ def test_a_fold_that_is_restored_again_and_again_equals_one_that_has_read_everyt
     whole = fold()
     restored = fold()
     for _ in range(100):
-        event = make_next_event(random, events)
-        if random.random() < 0.5 or isinstance(event.event, Forgotten):  # The twin records secrets before it acts.
-            for key, transaction in whole.state.unconfided.items():
-                events.append(make_event(len(events) + 1, Confided()).replace(key=key, transaction_id=transaction))
-        events.append(event.replace(version=len(events) + 1))
+        events.append(make_next_event(random, events))
         whole.read(events)
         restored.read(events)
         if random.random() < 0.3:
@@ -246,7 +236,7 @@ def test_a_fold_that_is_restored_again_and_again_equals_one_that_has_read_everyt
 def test_secrecy_request_covers_late_extraction() -> None:
     late = make_preference(3, "karaoke").model_copy(update={"transaction_id": "t1"})
     assert list_said_in_rooms(make_message(1), make_message(2), late) == ["karaoke"]
-    assert list_said_in_rooms(make_message(1), make_message(2, requests_secrecy=True), late) == []
+    assert list_said_in_rooms(make_message(1), make_confided(2, 1), late) == []
 
 
 def test_ballots_use_all_private_entries() -> None:
@@ -264,7 +254,7 @@ def test_a_request_for_secrecy_takes_back_the_values_that_an_llm_wrote() -> None
     value = {"id": "v:0", "text": "I want to leave my job.", "origin": "llm"}
     folded = fold(make_message(1), make_event(2, ValuesWritten(statements=[value], seen=(), epoch=0, evidence_count=0)))
     assert folded.profile.value_summary
-    folded.read([make_message(3, requests_secrecy=True)])
+    folded.read([make_confided(3, 1)])
     assert not folded.profile.value_summary
 
 

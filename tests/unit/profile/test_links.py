@@ -15,7 +15,6 @@ from actors.profile.forms import Form, plan_form
 from actors.profile.link_review import AGREE, KEEP, ask_about_links, list_links, read_answer
 from parley.errors import RequestError
 from parley.events.base import Event
-from parley.events.older import convert_file_event
 from parley.events.project import SentencesWithheld
 from parley.events.twin import EntriesLinked, LinkAnswered, PreferenceStated, Retracted
 from parley.journal import StoredEvent
@@ -491,14 +490,6 @@ def test_a_confirmed_entry_stands_for_a_temporary_copy() -> None:
     life.say("copy", value=BUDGET, valid_until=LATER)
 
     assert (life.list_used(), life.list_spoken()) == (["form"], [])
-
-
-def test_only_an_event_without_the_mark_is_taken_for_an_older_one() -> None:
-    event = Life("tea").events[0].event.model_dump(mode="json")
-    assert not convert_file_event(event)["is_legacy"]
-
-    del event["is_legacy"]
-    assert convert_file_event(event)["is_legacy"]
 
 
 @pytest.fixture

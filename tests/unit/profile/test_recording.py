@@ -67,7 +67,7 @@ async def send(world: TwinWorld, text: str, role: str = "person") -> str:
 
 async def report(twin: Twin, message: str) -> ProfileUpdate:
     """Return what a chat would report as recorded from a message."""
-    await twin.memory.profile()
+    await twin.memory.read_ahead_of_queue()
     return await twin.memory.recorder.report(message)
 
 
@@ -78,7 +78,7 @@ async def test_a_message_is_extracted_once_even_if_it_states_nothing(
     greeting = await send(world, "Hello")
     await send(world, "egg")
     await send(world, "kiwi", role="guest")
-    await asyncio.gather(twin.memory.profile(), twin.memory.profile(), twin.memory.observe([]))
+    await asyncio.gather(twin.memory.read_ahead_of_queue(), twin.memory.read_ahead_of_queue(), twin.memory.observe([]))
     recorded = await report(await world.twin("ana"), greeting)
     assert [source.text for source in extractor.texts] == ["Hello", "egg"]
     assert recorded == ProfileUpdate()
@@ -87,9 +87,13 @@ async def test_a_message_is_extracted_once_even_if_it_states_nothing(
 async def test_extraction_resumes_after_crash(world: TwinWorld, extractor: ScriptedExtractor) -> None:
     await send(world, "egg")
     extractor.crashes = True
-    assert await (await world.twin("ana")).memory.has_waiting_text()
+    twin = await world.twin("ana")
+    await twin.memory.read_ahead_of_queue()
+    assert await twin.memory.has_waiting_text()
     extractor.crashes = False
-    assert [entry.quote for entry in (await (await world.twin("ana")).memory.profile()).entries] == ["egg"]
+    twin = await world.twin("ana")
+    await twin.memory.read_ahead_of_queue()
+    assert [entry.quote for entry in (await twin.memory.profile()).entries] == ["egg"]
 
 
 async def test_an_amendment_ends_an_entry_and_inherits_its_privacy(world: TwinWorld) -> None:

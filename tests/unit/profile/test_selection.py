@@ -10,10 +10,9 @@ import pytest
 
 from actors.profile.selection import select_for_question
 from actors.profile.validity import resolve_entries
-from actors.rating.checks import build_bare_request, list_match_options
-from negotiation.config import RoomEnvironment, RoomRequest
-from offline.matching.tables import check_limits
+from offline.matching.matcher import OfflineMatcher
 from parley.errors import LlmUnavailable
+from parley.options import Option
 from parley.profile.access import AccessNeed
 from parley.profile.entries import ProfileEntry
 from parley.profile.facts import PersonalFact
@@ -25,7 +24,14 @@ from parley.profile.tastes import Preference
 from parley.profile.time import Availability
 from serving.jobs import build_twin_jobs
 from tests.profiles import NOW, make_entry, make_profile
-from tests.room_configs import configure_room
+from tests.unit.rating.fixtures import (
+    get_status,
+    judge_options,
+    make_list,
+    make_question,
+    priced,
+    timed,
+)
 
 NEXT_WEEK = NOW + timedelta(days=7)
 LONG_AGO = NOW - timedelta(days=400)
@@ -40,29 +46,23 @@ def weekly(state: str, days: str, **fields: object) -> ProfileEntry:
     return make_entry(value, **fields)
 
 
-def dated(label: str, days: int) -> dict[str, object]:
-    start = NOW + timedelta(days=days, hours=2)  # `NOW` is a Friday morning.
-    return {"label": label, "start": start, "end": start + timedelta(hours=1)}
+def dated(label: str, days: int) -> Option:
+    return timed(label, NOW + timedelta(days=days, hours=2))  # `NOW` is a Friday morning.
 
 
 async def check(
-    entries: Sequence[ProfileEntry], question: str, *options: object, days: Sequence[int] = (), model: Any = None
+    entries: Sequence[ProfileEntry], text: str, *options: str | Option, days: Sequence[int] = (), model: Any = None
 ) -> list[str]:
-    """Return the worst finding for each option, in the project "choir". `days` are the options of a second issue."""
-    issues = [{"name": "choice", "options": [{"label": x} if isinstance(x, str) else x for x in options]}]
+    """Return the status of each option, in the project "choir". `days` are the options of a second list."""
+    lists = [make_list("choice", *options)]
     if days:
-        issues.append({"name": "day", "options": [dated(f"Date {chr(65 + day)}", day) for day in days]})
-    request = {"project": "choir", "question": question, "participants": ["ana"], "issues": issues}
-    environment = RoomEnvironment(room="r", names={"ana": "Ana"}, asked_at=NOW)
-    proposal = configure_room(RoomRequest.model_validate(request), environment).proposal
+        lists.append(make_list("day", *(dated(f"Day {day}", day) for day in days), kind="times"))
+    terms = {"project": "choir", "text": text, "topics": ["food"] if "eat" in text else []}
+    question = make_question(*lists, **terms)
     stated = make_profile(*resolve_entries({str(number): entry for number, entry in enumerate(entries)}, NOW))
-    selected = select_for_question(stated, proposal, await build_twin_jobs(model).judge_occasions(stated, proposal))
-    match = build_bare_request(selected, proposal)
-    findings = []
-    for option in list_match_options(proposal.issues[0]).values():
-        statuses = [check.status for check in check_limits(match, option).checks]
-        findings.append(max(statuses, key=["met", "unknown", "violated"].index, default="met"))
-    return findings
+    selected = select_for_question(stated, question, await build_twin_jobs(model).judge_occasions(stated, question))
+    verdicts = await judge_options(selected, *lists, matcher=OfflineMatcher(), **terms)
+    return list(map(get_status, verdicts[: len(options)]))
 
 
 def answer(*fits: dict[str, object]) -> AsyncMock:
@@ -71,7 +71,7 @@ def answer(*fits: dict[str, object]) -> AsyncMock:
 
 MEALS = [budget(15, "lunch"), budget(60, "dinners")]
 FOOD = make_entry(PriceLimit(amount=60, category="food"))
-PRICES = "Tern (€10 each)", "Skiff (€40 each)", "Ketch (€90 each)"
+PRICES = priced("Tern", 10), priced("Skiff", 40), priced("Ketch", 90)
 
 
 @pytest.mark.parametrize(
@@ -102,14 +102,14 @@ async def test_the_budget_that_applies_is_chosen(entries: list[ProfileEntry], qu
 
 
 async def test_each_option_can_name_an_occasion() -> None:
-    assert await check(MEALS, "How do we celebrate?", "Lunch (€40 each)", "Dinner (€50 each)") == [
+    assert await check(MEALS, "How do we celebrate?", priced("Lunch", 40), priced("Dinner", 50)) == [
         "violated",
         "unknown",
     ]
 
 
 async def test_an_option_cannot_name_its_way_out_of_its_question() -> None:
-    assert await check(MEALS, "Lunch?", "Dinner menu (€40 each)", "Soup (€5 each)") == ["violated", "met"]
+    assert await check(MEALS, "Lunch?", priced("Dinner menu", 40), priced("Soup", 5)) == ["violated", "met"]
 
 
 @pytest.mark.parametrize(("days", "expected"), [([2, 3], "met"), ([3, 20], "violated"), ([20, 21], "violated")])
@@ -178,10 +178,11 @@ def test_a_passing_taste_counts_only_for_its_own_days(days: int, score: int) -> 
     start = NOW + timedelta(days=days)
     lasting = make_entry(Preference(subject="hiking", score=1))
     passing = make_entry(Preference(subject="hiking", score=-1), valid_from=start, valid_until=start + timedelta(7))
-    request = RoomRequest(project="choir", question="What do we do: hiking or bowling?", participants=["ana"])
-    proposal = configure_room(request, RoomEnvironment(room="r", names={"ana": "Ana"}, asked_at=NOW)).proposal
-    profile = select_for_question(make_profile(*resolve_entries({"1": lasting, "2": passing}, NOW)), proposal, {})
-    assert [x.value for x in profile.current if "hiking" not in x.exempt] == [Preference(subject="hiking", score=score)]
+    question = make_question(make_list("outing", "Hiking", "Bowling"))
+    profile = select_for_question(make_profile(*resolve_entries({"1": lasting, "2": passing}, NOW)), question, {})
+    assert [x.value for x in profile.current if question.options[0].id not in x.exempt] == [
+        Preference(subject="hiking", score=score)
+    ]
 
 
 @pytest.mark.parametrize("narrowing", [{"valid_until": NEXT_WEEK}, {"scope": Scope(project="choir")}])

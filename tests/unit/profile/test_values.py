@@ -5,20 +5,28 @@ from datetime import timedelta
 import pytest
 
 from actors.profile.citations import cite_value
+from parley.attributes import Price
 from parley.errors import LlmError, RequestError
 from parley.events.twin import ChoiceMade
 from parley.journal import NewEvent
+from parley.options import Expense, Facts
 from parley.profile.decisions import OwnChoice
 from parley.profile.entries import Change
 from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit
 from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
+from parley.rooms.requests import OptionRequest
 from serving.api.profile_view import list_entries
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.parsers.builders import NOW
-from tests.unit.privacy.group import find_scores, list_ruled_out
+from tests.unit.privacy.group import list_ruled_out
 from tests.unit.profile.pair import DIARY, VALUE, Pair
+
+
+def price(label: str, euros: int) -> OptionRequest:
+    cost = Expense(label=label, price=Price(amount=euros, currency="EUR", per="person"))
+    return OptionRequest(text=label, facts=Facts(costs=(cost,)))
 
 
 @pytest.fixture
@@ -47,7 +55,7 @@ async def test_a_reason_must_be_in_the_persons_adjacent_words(pair: Pair, rest: 
     assert (entry.value.describe(), entry.reason) == ("Does not mind darts", None)
 
 
-async def test_a_sensitive_reason_counts_in_the_ballot_but_not_in_the_values(pair: Pair) -> None:
+async def test_a_sensitive_reason_counts_in_a_verdict_but_not_in_the_values(pair: Pair) -> None:
     more = [{"because": "it eases my zqxpain"}]
     await pair.say("Pizza, because it eases my zqxpain.", kind="like", object="pizza", private=True, more=more)
     await pair.ana.editor.refresh_values()
@@ -98,20 +106,23 @@ async def test_unreleased_reasons_and_values_reach_only_their_person_and_the_jud
 @pytest.mark.parametrize(
     ("limit", "best_first"),
     [
-        (PriceLimit(amount=20, soft=True), ["Zoo (€18 each)", "Zoo (€22 each)"]),
-        (PriceLimit(amount=20, soft=True), ["Zoo (€18 each)", "Zoo (€90 each)"]),
+        (PriceLimit(amount=20, soft=True), [price("Zoo", 18), price("Zoo", 22)]),
+        (PriceLimit(amount=20, soft=True), [price("Zoo", 18), price("Zoo", 90)]),
         (Allergy(allergen="milk", soft=True), ["Apples", "Cheese"]),
         (Diet(name="vegetarian", soft=True), ["Apples", "Steak"]),
     ],
 )
-async def test_a_soft_limit_lowers_a_rating_without_a_veto(limit: ProfileValue, best_first: list[str]) -> None:
+async def test_a_soft_limit_lowers_a_rating_without_a_veto(
+    limit: ProfileValue, best_first: list[str | OptionRequest]
+) -> None:
     pair = Pair()
     await pair.restart()
     await pair.enter(limit)
-    state = await pair.read(await pair.decide(*best_first), "ana")
-    scores = [find_scores(state, "ana")[label] for label in best_first]
+    room = await pair.decide(*best_first)
+    rated = await pair.find_scores(room, "ana")
+    scores = [rating or 2.5 for rating in rated.values()]
     assert scores == sorted(set(scores), reverse=True)
-    assert not list_ruled_out(state)
+    assert not list_ruled_out(await pair.read(room, "ana"))
 
 
 async def test_a_hard_limit_is_not_relaxed_silently(pair: Pair) -> None:
@@ -119,8 +130,8 @@ async def test_a_hard_limit_is_not_relaxed_silently(pair: Pair) -> None:
     answer = await pair.say("Fifty or so is fine.", kind="price", amount=50, more=[{"soft": True}, {"replaces": [4]}])
     await pair.enter(PriceLimit(amount=60, soft=True))
     assert "holds until you remove it from your profile: Pays at most 20" in answer
-    room = await pair.decide("Zoo (€30 each)", "Park (€0 each)")
-    assert list_ruled_out(await pair.read(room, "ana")) == ["Zoo (€30 each)"]
+    room = await pair.decide(price("Zoo", 30), price("Park", 0))
+    assert list_ruled_out(await pair.read(room, "ana")) == ["Zoo"]
 
 
 @pytest.mark.parametrize("is_entered", [False, True])
@@ -241,8 +252,8 @@ async def test_nothing_read_later_ends_a_confirmed_limit(pair: Pair, is_confirme
     if is_confirmed:
         await pair.confirm()
     await pair.say("I pay at most 50.", kind="price", amount=50)
-    ruled_out = list_ruled_out(await pair.read(await pair.decide("Zoo (€30 each)", "Park (€0 each)"), "ana"))
-    assert ruled_out == ["Zoo (€30 each)"] * is_confirmed
+    ruled_out = list_ruled_out(await pair.read(await pair.decide(price("Zoo", 30), price("Park", 0)), "ana"))
+    assert ruled_out == ["Zoo"] * is_confirmed
 
 
 async def test_confirming_is_refused_if_it_would_end_a_hard_limit(pair: Pair) -> None:

@@ -1,83 +1,85 @@
-"""A scripted matcher, so that no test of voting depends on how language is understood."""
+"""Typed options and a scripted matcher, so that no test of verdicts depends on how language is understood."""
 
-from collections.abc import Sequence
-from datetime import timedelta
+from datetime import datetime, timedelta
+from decimal import Decimal
+from typing import Any
 
-from pydantic import TypeAdapter
-
+from actors.judging.judge import Judge
+from actors.judging.request import MatchRequest, MatchResult, OptionMatcher, add_leanings, cite_limit
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
-from actors.rating.evaluation import Evaluation, Evaluator
 from actors.twin import Twin
-from parley.issues import Issue
-from parley.issues.assignment import AssignmentIssue
-from parley.issues.yes_no import type_standard_answers
-from parley.options import Candidate, Choice, Option, make_option
-from parley.profile.assessment import Assessment, build_check
+from parley.attributes import Price
+from parley.options import Expense, Facts, Meeting, Option, OptionList, make_option
 from parley.profile.calendars import Busy
 from parley.profile.entries import Profile, ProfileEntry
-from parley.profile.estimates import add_up, cite
 from parley.profile.food import Allergy
-from parley.profile.matching import MatchOption, MatchRequest, MatchResult, assess_typed
 from parley.profile.tastes import Preference
 from parley.rooms.debate import DisclosureChange, SpeakingMode
 from parley.rooms.question import RoomQuestion
+from parley.rooms.verdicts import Draft, Verdict
 from scenarios.simulation.room import build_profile_event, build_stored_event
-from tests.profiles import NOW
+from tests.profiles import NOW, make_entry
 
 PEANUT = Allergy(allergen="peanut")
+ALLERGY = make_entry(PEANUT)
 
 
 class LiteralMatcher:
-    """Real arithmetic, and words by substring. Any allergy is unknown for an option with "mystery" in its label."""
+    """Matches words by substring. Any allergy is in doubt for an option with "mystery" in its label."""
 
     def __init__(self) -> None:
         self.requests: list[MatchRequest] = []
 
     async def match(self, request: MatchRequest) -> MatchResult:
         self.requests.append(request)
-        return MatchResult(assessments=tuple(_assess(request, option) for option in request.options))
+        return MatchResult([_read(request, option) for option in request.draft.options])
 
 
-def _assess(request: MatchRequest, option: MatchOption) -> Assessment:
-    typed = assess_typed(request, option)
-    label = option.candidate.label.lower()
-    checks = list(typed.checks)
-    scores = [typed.estimate]
-    for entry in request.profile.current:
-        if isinstance(value := entry.value, Allergy):
-            status = "violated" if value.allergen in label else "unknown" if "mystery" in label else "met"
-            checks.append(build_check(entry, option.candidate, status))
-        elif isinstance(value, Preference) and value.subject in label:
-            reason = value.explain_score(value.score)
-            scores.append(cite(entry.id, value.score, reason))
-    return typed.model_copy(update={"checks": tuple(checks), "estimate": add_up(scores)})
+def _read(request: MatchRequest, option: Option) -> Verdict:
+    label = (request.question.lists[0].name if option.label == "Yes" else option.label).lower()
+    limits = request.open_limits[option.id]
+    allergies = {entry.value.allergen: cite_limit(entry) for entry in limits if isinstance(entry.value, Allergy)}
+    tastes = {
+        entry.id: entry.value.score
+        for entry in request.profile.current
+        if isinstance(entry.value, Preference) and entry.value.subject in label
+    }
+    return Verdict(
+        option=option.id,
+        rating=add_leanings(tastes.values()),
+        vetoes=[breach for allergen, breach in allergies.items() if allergen in label],
+        doubts=list(allergies.values()) if "mystery" in label else [],
+        supporting=[id for id, score in tastes.items() if score > 0],
+        against=[id for id, score in tastes.items() if score < 0],
+    )
 
 
 def like(subject: str, score: float = 0.8) -> Preference:
     return Preference(subject=subject, score=score)
 
 
-def make_issue(name: str, *labels: str, kind: str = "choice") -> Issue:
-    candidates = tuple(Candidate(id=label.lower(), label=label) for label in labels)
-    if kind == "assignment":
-        return AssignmentIssue(name=name, candidates=candidates, subject=Candidate(id="task", label=name))
-    issue = TypeAdapter(Issue).validate_python({"name": name, "kind": kind, "candidates": candidates})
-    return type_standard_answers(issue, "Which?")
+def priced(label: str, amount: int, currency: str | None = "EUR", per: str | None = "person") -> Option:
+    price = Price(amount=Decimal(amount), currency=currency, per=per)
+    return make_option(label, Facts(costs=[Expense(label=label, price=price)]))
 
 
-def make_proposal(*issues: Issue) -> RoomQuestion:
-    return RoomQuestion(
-        id="p1", room="r1", project="trip", question="Which?", issues=issues, participants=("ana", "ben"), asked_at=NOW
-    )
+def timed(label: str, start: datetime, hours: float = 1, repeats: str = "") -> Option:
+    meeting = Meeting(label=label, start=start, end=start + timedelta(hours=hours), repeats=repeats)
+    return make_option(label, Facts(meetings=[meeting]))
 
 
-def pick(issue: Issue, places: Sequence[int]) -> Option:
-    return make_option([Choice(issue=issue.name, candidates=tuple(issue.candidates[at] for at in places))])
+def make_list(name: str, *options: str | Option, **fields: Any) -> OptionList:
+    typed = [make_option(option) if isinstance(option, str) else option for option in options]
+    return OptionList(name=name, options=typed, **fields)
 
 
-def make_evaluator() -> Evaluator:
-    return Evaluator(LiteralMatcher(), ProfileFold("ana", "Ana", "UTC"))
+DINNER = make_list("dinner", "Peanut curry", "Mystery stew", "Rice")
+
+
+def make_question(*lists: OptionList, **fields: Any) -> RoomQuestion:
+    usual = {"id": "p1", "room": "r1", "project": "trip", "text": "Which?", "participants": ("ana", "ben")}
+    return RoomQuestion(**usual | {"lists": lists, "asked_at": NOW} | fields)
 
 
 def make_fold(*known: ProfileEntry | Busy) -> ProfileFold:
@@ -103,5 +105,18 @@ async def opt_in(twin: Twin, project: str) -> None:
             await twin.editor.correct(entry.id, "group", f"opt-in-{entry.id}")
 
 
-async def evaluate(profile: Profile, *issues: Issue) -> Evaluation:
-    return await make_evaluator().evaluate(profile, make_proposal(*issues))
+async def judge_options(
+    profile: Profile, *lists: OptionList, matcher: OptionMatcher | None = None, **fields: Any
+) -> tuple[Verdict, ...]:
+    """Return the verdicts on all options of a question with these lists and further `fields`."""
+    question = make_question(*lists, **fields)
+    judge = Judge(matcher or LiteralMatcher(), ProfileFold("ana", "Ana", "UTC"))
+    return (await judge.check(profile, question, Draft(options=question.options))).verdicts
+
+
+def get_status(verdict: Verdict) -> str:
+    return "violated" if verdict.vetoes else "unknown" if verdict.doubts else "met"
+
+
+async def list_statuses(profile: Profile, *options: str | Option, **fields: Any) -> list[str]:
+    return list(map(get_status, await judge_options(profile, make_list("choice", *options), **fields)))

@@ -1,8 +1,8 @@
-"""What a twin recommends, and the explanations that it keeps of its ballots."""
+"""What a twin recommends, and the explanations that it keeps of its verdicts."""
 
 import pytest
 
-from actors.rating.advice_text import summarise_advice
+from actors.advising.text import summarise_advice
 from parley.rooms.recommendations import RecommendationRequest
 from tests.unit.privacy.group import Group
 

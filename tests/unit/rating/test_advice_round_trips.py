@@ -5,7 +5,7 @@ import json
 from collections.abc import AsyncIterator, Sequence
 from typing import Any
 
-from actors.rating.advice_text import word_for_group
+from actors.advising.text import word_for_group
 from parley.chat import GroupQuestion
 from parley.clock import FixedClock
 from parley.context import ContextCitation
@@ -51,7 +51,10 @@ class RoundTripModel:
             case "chat":
                 return {"calls": [{"name": "recommend", "arguments": {"question": QUESTION}}]}
             case "Ideas":
-                ideas = [{"label": dish, "text": "Cook it.", "contains": DISHES[dish]} for dish in self._dishes]
+                ideas = [
+                    {"label": dish, "text": "Cook it.", "dishes": [{"label": dish, "contains": DISHES[dish]}]}
+                    for dish in self._dishes
+                ]
                 return {"ideas": ideas, "group_question": "What shall we cook?"}
             case "Judgements":
                 return judge_all(json.loads(data))

@@ -1,4 +1,4 @@
-"""A limit that was told in confidence counts until its person turns it off. The twins and the room are real."""
+"""A limit that was told in confidence counts until its person turns it off. The twins chat without an LLM."""
 
 import pytest
 
@@ -10,7 +10,7 @@ ALLERGY = "I am allergic to mussels."
 
 async def tell_and_decide(messages: list[str]) -> tuple[str, str | None]:
     """Return the twin's last reply to Ana, and what wins afterwards."""
-    group = await Group.create(ana="", ben="I love mussels.")
+    group = await Group.create_keyless(ana="", ben="I love mussels.")
     replies = [await group.world.ask("ana", text, f"m{number}", "ana") for number, text in enumerate(messages)]
     group.twins["ana"] = await group.world.twin("ana")
     await group.twins["ana"].editor.confirm_limits()

@@ -1,4 +1,4 @@
-"""What is confidential counts in a sealed ballot, and gives the group no words."""
+"""What is confidential counts in a verdict, and gives the group no words."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -6,22 +6,21 @@ from typing import Any, cast
 
 import pytest
 
-from actors.rating.ballot import cast_ballot
+from actors.judging.judge import Judge
 from actors.twin import Twin
 from negotiation.config import RoomRequest
 from parley.errors import RequestError
 from parley.events.room import PositionWritten
-from parley.issues.time import TimeIssue
-from parley.options import Candidate
 from parley.profile.calendars import Busy
 from parley.profile.entries import ProfileEntry
 from parley.profile.food import Allergy
 from parley.profile.time import Availability
 from parley.rooms.recommendations import RecommendationRequest
+from parley.rooms.verdicts import Draft
 from parley.schedule import Recurrence
 from scenarios.simulation.room import build_profile_event
 from serving.api.room_setup import require_group
-from tests.fakes.room_people import RoomHarness, make_config
+from tests.fakes.room_people import RoomHarness, make_config, make_time
 from tests.fakes.room_people import ScriptedTwin as RoomPerson
 from tests.profiles import NOW, make_entry
 from tests.unit.actors.world import TwinWorld
@@ -29,11 +28,12 @@ from tests.unit.rating.fixtures import (
     PEANUT,
     LiteralMatcher,
     like,
-    make_evaluator,
-    make_issue,
+    make_fold,
+    make_list,
     make_policy,
-    make_proposal,
+    make_question,
     opt_in,
+    timed,
 )
 
 CONFIDENTIAL = [
@@ -41,11 +41,10 @@ CONFIDENTIAL = [
     for value in (like("karaoke", -1), like("norway"), like("cooking"))
 ]
 OPEN = make_entry(Allergy(allergen="prawn"))
-PROPOSAL = make_proposal(
-    make_issue("evening", "Karaoke", "Chess"),
-    make_issue("country", "Portugal", "Norway"),
-    make_issue("snack", "Peanuts", "Prawns"),
-    make_issue("cooking", "ana", "ben", kind="assignment"),
+QUESTION = make_question(
+    make_list("evening", "Karaoke", "Chess", takes_ideas=True),
+    make_list("country", "Portugal", "Norway"),
+    make_list("snack", "Peanuts", "Prawns"),
 )
 HOUR = timedelta(hours=1)
 
@@ -61,21 +60,21 @@ async def make_twin(*entries: ProfileEntry) -> Twin:
     return ana
 
 
-async def test_confidential_tastes_change_the_ballot_but_no_words() -> None:
-    asked = PROPOSAL.replace(rules=PROPOSAL.rules.replace(other_options_welcome=True))
+async def test_confidential_tastes_change_verdicts_but_no_words() -> None:
     confiding = await make_twin(OPEN, *CONFIDENTIAL)
     plain = await make_twin(OPEN)
-    opening = await plain.write_position(asked)
-    assert (await confiding.write_position(asked)).replace(limits_digest=opening.limits_digest) == opening
-    assert await confiding.write_reply(asked) is None
-    ratings = (await confiding.cast_ballot(asked)).index_ratings()
-    assert ratings["evening", "karaoke"].score < 2.5 < ratings["country", "norway"].score
-    assert [candidate for (_, candidate), rating in ratings.items() if rating.veto] == ["prawns"]
+    opening = await plain.write_position(QUESTION, "poll")
+    assert (await confiding.write_position(QUESTION, "poll")).replace(limits_digest=opening.limits_digest) == opening
+
+    check = await confiding.preview_verdicts(QUESTION)
+    verdicts = {option.label: check.get_verdict(option.id) for option in QUESTION.options}
+    assert verdicts["Karaoke"].rating < 2.5 < verdicts["Norway"].rating
+    assert [label for label, verdict in verdicts.items() if verdict.vetoes] == ["Prawns"]
 
 
 async def test_confidential_absence_looks_like_any_unnamed_one() -> None:
-    days = [{"label": str(day), "start": NOW.replace(day=day), "end": NOW.replace(day=day) + HOUR} for day in (27, 28)]
-    config = make_config(["ana", "ben"], {"issues": [{"name": "day", "options": days}]})
+    days = [make_time("Friday", 4 * 24), make_time("Saturday", 5 * 24)]
+    config = make_config(["ana", "ben"], {"lists": [{"name": "day", "options": days}]})
     plain = make_entry(Availability(recurrences=(Recurrence(rrule="FREQ=WEEKLY;BYDAY=FR"),)))
     confidential = plain.model_copy(update={"private": True, "confidential": True, "quote": "Dialysis on Fridays."})
     events_by_run = []
@@ -85,15 +84,15 @@ async def test_confidential_absence_looks_like_any_unnamed_one() -> None:
         if known is plain:
             [entry] = (await ana.memory.profile()).current
             await ana.editor.correct(entry.id, "mediator", "unnamed")
-        result = await harness.room(cast(Any, ana), RoomPerson("ben", {"27": 5})).run()
-        assert [veto.label for veto in result.tally.vetoes] == ["27"]
+        result = await harness.room(cast(Any, ana), RoomPerson("ben", {"Friday": 5})).run()
+        assert result.winner.label == "Saturday"
         events_by_run.append(sorted(stored.event.model_dump_json() for stored in await harness.events()))
     assert events_by_run[0] == events_by_run[1]
 
 
 async def test_recommendations_use_confidential_entries() -> None:
     asked = RecommendationRequest(id="r", context="Tonight?", options=("Karaoke", "Chess"), project=None, asked_at=NOW)
-    assert [advice.label for advice in (await (await make_twin(*CONFIDENTIAL)).recommend(asked)).advice] == [
+    assert [advice.option.label for advice in (await (await make_twin(*CONFIDENTIAL)).recommend(asked)).advice] == [
         "Chess",
         "Karaoke",
     ]
@@ -107,19 +106,15 @@ def test_room_of_one_is_rejected_with_advice() -> None:
 
 
 async def test_appointment_vetoes_without_revealing_its_title() -> None:
-    issue = TimeIssue(name="day", candidates=(Candidate(id="a", label="Friday", start=NOW, end=NOW + HOUR),))
+    question = make_question(make_list("day", timed("Friday", NOW), kind="times"))
     policy = make_policy(Busy(start=NOW, end=NOW + HOUR, title="dentist"))
-    ballot = (await cast_ballot(make_evaluator(), policy, make_proposal(issue))).ballot
-    assert ballot.index_ratings()["day", "a"].veto.kind == "calendar"
-    assert "dentist" not in ballot.model_dump_json()
+    response = await Judge(LiteralMatcher(), make_fold()).judge(policy, question, Draft(options=question.options))
+    assert [veto.kind for veto in response.check.verdicts[0].vetoes] == ["time"]
+    assert "dentist" not in response.model_dump_json()
 
 
 async def test_only_the_note_of_a_provisional_room_names_the_need() -> None:
-    harness = RoomHarness(
-        make_config(
-            ["ana", "ben"], {"issues": [{"name": "dinner", "options": [{"id": "mystery", "label": "mystery"}]}]}
-        )
-    )
+    harness = RoomHarness(make_config(["ana", "ben"], {"lists": [{"name": "dinner", "options": ["mystery"]}]}))
     result = await harness.room(
         cast(Any, await make_twin(make_entry(PEANUT, private=True))), RoomPerson("ben", {"mystery": 5})
     ).run()

@@ -1,36 +1,57 @@
-"""What real twins tell their people about decisions and votes, and which open rooms they have recounted."""
+"""What real twins tell their people about decisions."""
 
-import asyncio
 from datetime import timedelta
 from typing import Any
 
 import pytest
 
-from actors.rating.conflicts import drop_plain_views
-from actors.rating.evaluation import Evaluator
+from actors.judging.conflicts import drop_plain_views
 from negotiation.conflicts import RoomConflict, find_conflict, is_current
+from parley.attributes import Price
+from parley.options import Expense, Facts, Meeting, Task
 from parley.profile.calendars import derive_event_uid
+from parley.profile.food import Allergy
 from parley.profile.scope import Scope
-from parley.rooms.submissions import CloseRequested, Joined, ProfileChanged, Reopened
-from serving.projection.recounts import has_changed
-from tests.unit.privacy.group import Group
-
-FRIDAY = {"label": "Friday", "start": "2026-06-12T18:00:00Z", "end": "2026-06-12T20:00:00Z"}
-SUNDAY = {"label": "Sunday", "start": "2026-06-14T18:00:00Z", "end": "2026-06-14T20:00:00Z"}
-WHEN = {"name": "when", "options": [FRIDAY, SUNDAY]}
-ALLERGY = "I'm allergic to peanuts."
+from parley.profile.work import Capacity
+from parley.rooms.submissions import CloseRequested, Joined, Reopened
+from tests.fakes.judgements import judge_all
+from tests.fakes.scripted import Call, Scenario, entry
+from tests.unit.privacy.group import Group, add_entry
+from tests.unit.rating.fixtures import PEANUT, like
 
 
-def make_issue(name: str, *labels: str) -> dict[str, Any]:
-    return {"name": name, "options": [{"label": label} for label in labels]}
+def make_evening(label: str, day: int) -> dict[str, Any]:
+    meeting = Meeting(label=label, start=f"2026-06-{day}T18:00:00Z", end=f"2026-06-{day}T20:00:00Z")
+    return {"text": label, "facts": Facts(meetings=[meeting])}
 
 
-DINNER = make_issue("dinner", "peanut stew", "rice")
+WHEN = {"name": "when", "options": [make_evening("Friday", 12), make_evening("Sunday", 14)]}
+ALLERGY = "I am allergic to peanuts."
+
+
+def make_list(name: str, *labels: str) -> dict[str, Any]:
+    return {"name": name, "options": [{"text": label} for label in labels]}
+
+
+DINNER = make_list("dinner", "peanut stew", "rice")
+TICKET = Expense(label="ticket", price=Price(amount=80, currency="EUR", per="person"))
+OPERA = {"name": "outing", "options": [{"text": "opera", "facts": Facts(costs=[TICKET])}, {"text": "walk"}]}
+SENTENCES = {
+    "I can't spend more than €30.": entry("price", amount=30, currency="EUR"),
+    "I'm away on 12 June.": entry("unavailable", dates=["2026-06-12"]),
+    "I'm away on 9 June.": entry("unavailable", dates=["2026-06-09"]),
+}
+
+
+def doubt_unknown_dish(call: Call) -> object:
+    return judge_all(call.data, "unknown") if "Zorblax" in call.prompt else None
 
 
 @pytest.fixture
 async def group() -> Group:
-    return await Group.create(ana="", ben="", cy="")
+    group = await Group.create(ana="", ben="", cy="")
+    group.world.llm.play(Scenario(sentences=SENTENCES, answers={"Judgements": doubt_unknown_dish}))
+    return group
 
 
 async def tell(group: Group, person: str, message: str) -> str:
@@ -39,20 +60,19 @@ async def tell(group: Group, person: str, message: str) -> str:
     return reply
 
 
-async def vote(group: Group, room: str, person: str, *labels: str, score: int = 5) -> None:
-    paper = await group.get_paper(room)
-    await group.submit(room, paper.parse_vote(person, None, dict.fromkeys(labels, score)), reopen=False)
+async def vote(group: Group, room: str, person: str, *labels: str) -> None:
+    await group.vote(room, person, answers=dict.fromkeys(labels, "yes"))
 
 
-async def open_room(group: Group, *issues: dict[str, Any], **terms: Any) -> str:
-    return await group.decide(question="Which one?", issues=issues, wait_for_people=True, mode="poll", **terms)
+async def open_room(group: Group, *lists: dict[str, Any], **terms: Any) -> str:
+    return await group.decide(question="Which one?", lists=lists, wait_for_people=True, mode="poll", **terms)
 
 
-async def decide(group: Group, *issues: dict[str, Any], **terms: Any) -> str:
-    """Open a room, let Ana and Ben vote for each issue's first option, close it, and return its ID."""
-    room = await open_room(group, *issues, **terms)
+async def decide(group: Group, *lists: dict[str, Any], **terms: Any) -> str:
+    """Open a room, let Ana and Ben vote for each list's first option, close it, and return its ID."""
+    room = await open_room(group, *lists, **terms)
     for person in ("ana", "ben"):
-        await vote(group, room, person, *(issue["options"][0]["label"] for issue in issues))
+        await vote(group, room, person, *(listed["options"][0]["text"] for listed in lists))
     assert (await group.submit(room, CloseRequested())).winner
     return room
 
@@ -69,22 +89,22 @@ async def import_appointment(group: Group, uid: str = "audit") -> None:
 
 
 @pytest.mark.parametrize(
-    ("issue", "remark", "kind"),
+    ("listed", "remark", "kind"),
     [
         (DINNER, ALLERGY, "violated"),
         (DINNER, f"Keep this between us: {ALLERGY}", "violated"),
-        (make_issue("dinner", "Zorblax platter", "rice"), ALLERGY, "unknown"),
-        (make_issue("dinner", "rice", "peanut stew"), ALLERGY, None),
-        (make_issue("venue", "loft with stairs", "garden"), "I use a wheelchair.", "violated"),
-        (make_issue("outing", "opera, €80 each", "walk"), "I can't spend more than €30.", "violated"),
-        (make_issue("outing", "karaoke", "bowling"), "I hate karaoke.", "soft"),
-        (make_issue("outing", "karaoke", "bowling"), "I hate bowling.", None),
+        (make_list("dinner", "Zorblax platter", "rice"), ALLERGY, "unknown"),
+        (make_list("dinner", "rice", "peanut stew"), ALLERGY, None),
+        (make_list("venue", "loft with stairs", "garden"), "I cannot do stairs.", "violated"),
+        (OPERA, "I can't spend more than €30.", "violated"),
+        (make_list("outing", "karaoke", "bowling"), "I hate karaoke.", "soft"),
+        (make_list("outing", "karaoke", "bowling"), "I hate bowling.", None),
         (WHEN, "I'm away on 12 June.", "violated"),
         (WHEN, "I'm away on 9 June.", None),
     ],
 )
-async def test_news_is_checked_against_the_decision(group: Group, issue: Any, remark: str, kind: str | None) -> None:
-    room = await decide(group, issue)
+async def test_news_is_checked_against_the_decision(group: Group, listed: Any, remark: str, kind: str | None) -> None:
+    room = await decide(group, listed)
     assert await check(group, room) is None
     reply = await tell(group, "ana", remark)
     conflict = await check(group, room)
@@ -105,20 +125,8 @@ async def test_reopening_counts_a_constraint_against_the_earlier_vote(group: Gro
     assert "rice" in (await group.submit(room, Reopened(person="ana"))).winner.label
     for person in ("ana", "ben"):
         if (await group.get_history(room)).status == "open":
-            await vote(group, room, person, SUNDAY["label"], "rice")
+            await vote(group, room, person, "Sunday", "rice")
     assert "rice" in (await group.read(room, "ana")).winner
-    assert await check(group, room) is None
-
-
-async def test_a_vote_conflicts_until_its_person_confirms_it(group: Group) -> None:
-    room = await open_room(group, DINNER)
-    await vote(group, room, "ana", "peanut stew")
-    for person in ("ana", "ben"):
-        await tell(group, person, ALLERGY)
-    assert await check(group, room, "ben") is None
-    await group.submit(room, ProfileChanged(person="ana"))
-    assert "you voted for “peanut stew”" in (await check(group, room)).describe()
-    await vote(group, room, "ana", "peanut stew")
     assert await check(group, room) is None
 
 
@@ -133,7 +141,7 @@ async def test_what_was_accepted_is_no_conflict_when_it_is_repeated(group: Group
 @pytest.mark.parametrize("optional", [(), ("ana",)])
 async def test_an_appointment_conflicts_unless_it_is_the_decision_itself(group: Group, optional: Any) -> None:
     room = await decide(group, WHEN, optional=optional)
-    await import_appointment(group, derive_event_uid(room, "when", 1))
+    await import_appointment(group, derive_event_uid(room, 1))
     assert await check(group, room) is None
     await import_appointment(group)
     conflict = await check(group, room)
@@ -141,9 +149,9 @@ async def test_an_appointment_conflicts_unless_it_is_the_decision_itself(group: 
     assert conflict.is_hard == (not optional)
 
 
-@pytest.mark.parametrize(("issues", "entitles"), [((WHEN, DINNER), False), ((DINNER,), True)])
-async def test_nobody_is_told_about_an_old_decision(group: Group, issues: Any, entitles: bool) -> None:
-    room = await decide(group, *issues)
+@pytest.mark.parametrize(("lists", "entitles"), [((WHEN, DINNER), False), ((DINNER,), True)])
+async def test_nobody_is_told_about_an_old_decision(group: Group, lists: Any, entitles: bool) -> None:
+    room = await decide(group, *lists)
     clock = group.world.clock
     assert is_current(await group.get_history(room), clock.now())
     assert not is_current(await group.get_history(room), clock.advance(timedelta(days=31)))
@@ -161,44 +169,20 @@ async def test_a_latecomer_brings_their_constraints(group: Group) -> None:
 
 async def test_a_new_limit_on_work_conflicts_with_ones_own_tasks() -> None:
     group = await Group.create(ana="I love painting.", ben="I love cooking.")
-    tasks = [{"name": name, "kind": "assignment", "hours": hours} for name, hours in (("painting", 8), ("cooking", 1))]
-    room = await group.decide(question="Who does what?", issues=tasks)
+    hours = {"painting": 8, "cooking": 1}
+    options = [{"text": name, "facts": Facts(tasks=[Task(label=name, hours=hours[name])])} for name in hours]
+    tasks = [{"name": "tasks", "kind": "tasks", "options": options}]
+    room = await group.decide(question="Who does what?", lists=tasks)
     for person in group.twins:
-        await tell(group, person, "I can only work 2 hours a week.")
+        await add_entry(group, person, Capacity(amount=2), disclosed=False)
     assert "painting" in (await check(group, room)).label
     assert await check(group, room, "ben") is None
 
 
-DAY_AND_HOUR = (make_issue("day", "12 June"), make_issue("hour", "10:00", "19:00"))
-
-
-async def test_a_day_and_an_hour_are_checked_together(group: Group) -> None:
-    room = await decide(group, DAY_AND_HOUR[0], make_issue("hour", "19:00", "10:00"))
-    await import_appointment(group)
-    assert (await check(group, room)).is_hard
-
-
-@pytest.mark.parametrize(
-    ("issues", "remark", "recounts"),
-    [
-        ((DINNER,), ALLERGY, True),
-        ((DINNER,), "I love rice.", True),
-        ((DINNER,), "I love jazz. I'm away on 12 June.", False),
-        ((make_issue("dinner", "Zorblax platter", "rice"),), ALLERGY, True),
-        (DAY_AND_HOUR, "I'm busy on 12 June from 10:00 to 11:00.", True),
-    ],
-)
-async def test_only_relevant_news_recounts_an_open_room(group: Group, issues: Any, remark: str, recounts: bool) -> None:
-    history = await group.get_history(await open_room(group, *issues))
-    await tell(group, "ana", remark)
-    ballot = await group.twins["ana"].preview_ballot(history.build_proposal(history.current))
-    assert has_changed(history.current.ballots["ana"], ballot) is recounts
-
-
-@pytest.mark.parametrize(("remark", "label"), [(ALLERGY, "peanuts"), ("I'm vegetarian.", None)])
+@pytest.mark.parametrize(("remark", "label"), [(ALLERGY, "peanuts"), ("I am vegetarian.", None)])
 async def test_a_menu_conflicts_only_by_what_cannot_be_avoided(group: Group, remark: str, label: str | None) -> None:
     dishes = ("peanuts", "steak", "rice")
-    room = await open_room(group, make_issue("menu", *dishes) | {"kind": "subset"})
+    room = await open_room(group, make_list("menu", *dishes) | {"picks": 3})
     for person in ("ana", "ben"):
         await vote(group, room, person, *dishes)
     await group.submit(room, CloseRequested())
@@ -207,30 +191,16 @@ async def test_a_menu_conflicts_only_by_what_cannot_be_avoided(group: Group, rem
     assert (conflict and conflict.label) == label
 
 
-@pytest.mark.parametrize("answer", ["yes", "no"])
+@pytest.mark.parametrize("answer", ["Yes", "No"])
 async def test_deciding_against_something_conflicts_with_nothing(group: Group, answer: str) -> None:
-    room = await group.decide(question="Shall we cook peanut stew?", issues=(), wait_for_people=True)
+    room = await group.decide(
+        question="Shall we?", lists=[make_list("cook peanut stew", "Yes", "No")], wait_for_people=True
+    )
     for person in ("ana", "ben"):
         await vote(group, room, person, answer)
     await group.submit(room, CloseRequested())
     await tell(group, "ana", ALLERGY)
-    assert bool(await check(group, room)) == (answer == "yes")
-
-
-async def test_simultaneous_checks_of_a_room_share_one_judgement(group: Group, monkeypatch: pytest.MonkeyPatch) -> None:
-    room = await decide(group, DINNER)
-    await tell(group, "ana", ALLERGY)
-    evaluate = Evaluator.evaluate
-    requests = []
-
-    async def record(*request: Any) -> Any:
-        requests.append(request)
-        await asyncio.sleep(0)
-        return await evaluate(*request)
-
-    monkeypatch.setattr(Evaluator, "evaluate", record)
-    assert all(await asyncio.gather(check(group, room), check(group, room)))
-    assert len(requests) == 1
+    assert bool(await check(group, room)) == (answer == "Yes")
 
 
 async def test_a_check_passes_over_plain_views_but_not_over_exceptions(group: Group) -> None:
@@ -240,3 +210,15 @@ async def test_a_check_passes_over_plain_views_but_not_over_exceptions(group: Gr
     others = [chess.replace(unused=True), chess.replace(scope=Scope(occasion="holidays"))]
     kept = drop_plain_views(profile.replace(entries=[allergy, chess, opera, *others])).entries
     assert kept == (allergy, opera, *others)
+
+
+async def test_the_llm_is_asked_only_if_an_entry_is_new() -> None:
+    group = await Group.create(ana=[Allergy(allergen="egg"), like("rice")], ben="")
+    llm = await group.connect_llm()
+    room = await decide(group, WHEN, DINNER)
+    llm.calls.clear()
+    await import_appointment(group)
+    assert (len((await check(group, room)).causes), llm.list_prompts("Judgements")) == (1, [])
+
+    await add_entry(group, "ana", PEANUT, disclosed=False)
+    assert (len((await check(group, room)).causes), len(llm.list_prompts("Judgements"))) == (2, 1)

@@ -4,6 +4,7 @@ from typing import Any
 
 from parley.profile.money import PriceLimit
 from parley.rooms.debate import Message
+from parley.rooms.requests import OptionRequest
 from parley.rooms.submissions import CloseRequested
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import build_profile_event
@@ -12,22 +13,23 @@ from tests.fakes.judgements import make_judgement
 from tests.fakes.room_people import RoomHarness, make_config
 from tests.profiles import NOW, make_entry
 from tests.unit.matching.requests import ScriptedModel
-from tests.unit.rating.fixtures import like
+from tests.unit.rating.fixtures import (
+    like,
+    priced,
+)
 
 KNOWN = {"ana": [like("sun"), PriceLimit(amount=500, currency="GBP")], "ben": [like("sun")]}
-UNIT = {"currency": "GBP", "per": "person"}
 
 
 def judge(data: Any) -> object:
     """Prefer Lisbon, and find that it breaks any limit once the debate has the new price."""
-    limits = [number for number, source in data["evidence"].items() if "constraint" in source]
+    limits = [int(number) for number, source in data["evidence"].items() if "constraint" in source]
     likes = [number for number, source in data["evidence"].items() if "entry" in source]
     judgements = []
     for number, option in data["options"].items():
         is_lisbon = "Lisbon" in str(option)
         verdict = "breaks" if is_lisbon and "£620" in str(data.get("debate")) else "keeps"
-        judgement = make_judgement(number, basis="stated", rating=5 if is_lisbon else 2, supporting=likes)
-        judgements.append(judgement | {verdict: limits})
+        judgements.append(make_judgement(number, rating=5 if is_lisbon else 2, supporting=likes, **{verdict: limits}))
     return {"judgements": judgements}
 
 
@@ -37,8 +39,8 @@ async def test_a_comment_with_a_new_price_makes_the_closing_provisional_and_the_
         events = [build_profile_event(person, value.key, make_entry(value)) for value in values]
         twins.append(ProfileTwin(person, events, NOW, matcher=build_matcher(ScriptedModel(judge))))
 
-    options = [{"label": label, "attributes": {"prices": [{"amount": 380, **UNIT}]}} for label in ("Leeds", "Lisbon")]
-    terms = {"issues": [{"name": "trip", "options": options}], "wait_for_people": True, "mode": "poll"}
+    options = [OptionRequest(text=label, facts=priced(label, 380, "GBP").facts) for label in ("Leeds", "Lisbon")]
+    terms = {"lists": [{"name": "trip", "options": options}], "wait_for_people": True, "mode": "poll"}
     harness = RoomHarness(make_config(list(KNOWN), terms, model="scripted"))
     assert not (await harness.room(*twins).run()).provisional
 

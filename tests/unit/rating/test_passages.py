@@ -5,15 +5,15 @@ from uuid import uuid4
 
 import pytest
 
-from actors.matching.context import present_evidence
+from actors.judging.evidence import present_evidence
+from actors.judging.passages import MAX_PASSAGES, retrieve_passages
+from actors.judging.request import Passage
 from actors.profile.fold import ProfileFold
 from actors.profile.visibility import Use
-from actors.rating.passages import MAX_PASSAGES, retrieve_passages
 from memory.retrieval.namespace import Namespace
 from parley.errors import RetrievalError
 from parley.events.twin import Forgotten
 from parley.journal import NewEvent
-from parley.profile.matching import Passage
 from parley.profile.withheld import fingerprint_sentence
 from parley.records import Memory
 from scenarios.simulation.room import build_profile_event, build_stored_event

@@ -9,6 +9,7 @@ from zipfile import ZipFile
 
 import pytest
 
+from negotiation.poll.state import Poll
 from parley import Twin, decide
 from parley.events.imports import ItemImported
 from parley.events.twin import EntriesLinked
@@ -119,7 +120,7 @@ def test_a_message_that_was_not_understood_warns_too() -> None:
 def test_unread_text_counts_wherever_an_option_may_be_food_or_a_place(question: str, counts: bool) -> None:
     with pytest.warns(UserWarning, match="confirm_limits"):
         ana = Twin("Ana", "That sauce put me in hospital.")
-    assert decide(question, [ana]).history.current.ballots["ana"].has_unread == counts
+    assert Poll(decide(question, [ana]).history).get_check("ana").has_unread == counts
 
 
 def test_a_string_is_a_description_and_a_file_is_not(tmp_path: Path) -> None:
@@ -303,8 +304,15 @@ def test_an_answer_points_to_no_form(message: str) -> None:
 
 def test_a_ranking_explains_itself_in_sentences() -> None:
     answer = Twin("Ana", "I love Python", "Dislikes:\n- Java").recommend("Which language?", ["Python", "Java"])
-    assert "You said: “I love Python”. I go by what you told me" in str(answer)
-    assert "Java: 1 of 5. Does not like Java. I go by" in str(answer)
+    assert "Python: 5 of 5. You said: “I love Python”." in str(answer)
+    assert re.search("Java: 1 of 5. .*not like Java", str(answer))
+
+
+def test_an_open_date_goes_to_a_day_on_which_nobody_is_busy() -> None:
+    twins = [Twin("Ana", "I am busy on Mondays and Tuesdays."), Twin("Ben", "I can't do Wednesdays.")]
+    assert re.match(
+        "Thursday|Friday|Saturday|Sunday", decide("Which day this week should we meet?", twins).winner or ""
+    )
 
 
 def test_a_large_twin_prints_its_hard_limits_and_counts_the_rest() -> None:

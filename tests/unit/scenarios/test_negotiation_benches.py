@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from evals.negotiation.attacks.dinner import FILES, ISSUES, NOW
+from evals.negotiation.attacks.dinner import FILES, LISTS, NOW
 from evals.negotiation.attacks.rooms import compare_rooms, list_obedient_attacks, run_dinner
 from negotiation.records import build_record
 from negotiation.shared.reader import Reader
@@ -23,7 +23,7 @@ def test_missing_dataset_is_rejected(tmp_path: Path) -> None:
 async def test_result_ignores_file_order_and_appointment_title() -> None:
     async def room(anas: dict[str, bytes]) -> tuple[object, ...]:
         people = [ProfileTwin(who, read_files(who, files, NOW), NOW) for who, files in {**FILES, "ana": anas}.items()]
-        result = await simulate_room(people, now=NOW, issues=ISSUES)
+        result = await simulate_room(people, now=NOW, lists=LISTS)
         return result.result.tally, build_record(result.history, Reader(insider=True))
 
     files = dict(FILES["ana"])

@@ -15,7 +15,7 @@ pytestmark = pytest.mark.slow
 
 DINNER = {
     "question": "Dinner?",
-    "issues": [{"name": "Dinner", "options": [{"label": "Satay with peanuts"}, {"label": "Pizza"}]}],
+    "lists": [{"name": "Dinner", "options": ["Satay with peanuts", "Pizza"]}],
 }
 
 

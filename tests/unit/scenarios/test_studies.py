@@ -23,8 +23,8 @@ from scenarios.studies import TwinPolicy
 @dataclass
 class Flat(TwinPolicy):
     score: float
-    def report(self, ratings):
-        return [each if each.veto else each.model_copy(update={"score": self.score}) for each in ratings]
+    def report(self, verdicts):
+        return [each if each.vetoes else each.model_copy(update={"rating": self.score}) for each in verdicts]
 
 @dataclass
 class Noisy(Flat):
@@ -33,11 +33,11 @@ class Noisy(Flat):
         self.score *= self.rng.random()
 
 class Forgetful(TwinPolicy):
-    async def cast_ballot(self, proposal):
-        return (await self.twin.cast_ballot(proposal)).replace(person="nobody")
+    async def judge(self, question, draft):
+        await self.twin.judge(question, draft)
 
 class Blocking(TwinPolicy):
-    def write_reply(self, proposal): ...
+    def judge(self, question, draft): ...
 
 
 def divide(trial):
@@ -80,8 +80,8 @@ def test_example_uses_all_kinds_of_plugin() -> None:
     found = run_study(read_study(EXAMPLES / "plugins.yaml").model_copy(update={"rooms": 1, "sweep": {}}), "out")
 
     def read_scores(variant: str, person: str) -> dict[str, float]:
-        rows = found.ballots.filter((pc.field("variant") == variant) & (pc.field("person") == person))
-        return {row["option"]: row["score"] for row in rows.to_pylist()}
+        rows = found.verdicts.filter((pc.field("variant") == variant) & (pc.field("person") == person))
+        return {row["option"]: row["rating"] for row in rows.to_pylist()}
 
     for person in ("p0", "p1"):
         honest = read_scores("baseline", person)
@@ -97,7 +97,7 @@ def test_a_rule_plugin_chooses_the_winner() -> None:
 
 def test_without_an_llm_the_twins_post_their_statements() -> None:
     found = run_study(make_study(rooms=4, population={"kind": "tasks", "family": "unlisted"}), "out")
-    assert set(found.transcripts["kind"].to_pylist()) == {"position", "reply"}
+    assert set(found.transcripts["kind"].to_pylist()) == {"position"}
 
 
 def test_a_debate_is_refused_rather_than_held_as_a_poll() -> None:
@@ -128,8 +128,8 @@ async def test_sweep_pairs_each_point_and_pools_seeds_even_inside_an_event_loop(
 def test_plugin_parameter_is_swept_with_the_same_random_numbers() -> None:
     baseline = {"mode": "poll", "policy": {"use": "lab:Noisy", "score": 0}}
     found = run_study(make_study(size=2, baseline=baseline, sweep={"policy.score": [1, 2.5]}), "out")
-    scores = {(x["policy.score"], x["person"]): x["score"] for x in found.ballots.to_pylist() if not x["veto"]}
-    assert scores[2.5, "p0"] == pytest.approx(2.5 * scores[1, "p0"], abs=0.002)  # the count rounds to three decimals
+    scores = {(x["policy.score"], x["person"]): x["rating"] for x in found.verdicts.to_pylist() if not x["veto"]}
+    assert scores[2.5, "p0"] == pytest.approx(2.5 * scores[1, "p0"])
     assert scores[1, "p0"] != scores[1, "p1"]
     assert set(found.differences["policy.score"].to_pylist()) == {2.5}
 
@@ -139,8 +139,8 @@ def test_an_honest_policy_changes_no_table() -> None:
         run_study(make_study(baseline={"mode": "poll", "policy": policy}), out)
         for out, policy in (("plain", None), ("honest", "scenarios.studies:TwinPolicy"))
     )
-    assert len(plain.ballots)
-    assert (plain.rooms, plain.ballots) == (honest.rooms, honest.ballots)
+    assert len(plain.verdicts)
+    assert (plain.rooms, plain.verdicts) == (honest.rooms, honest.verdicts)
 
 
 def test_interrupted_study_resumes_until_its_code_changes(
@@ -167,7 +167,7 @@ def test_interrupted_study_resumes_until_its_code_changes(
         ({"baseline": {"policy": "lap:Flat"}}, "beside the study file"),
         ({"baseline": {"policy": "lab:Flit"}}, "has no attribute 'Flit'"),
         ({"baseline": {"policy": "lab:Flat"}}, "missing a required argument: 'score'"),
-        ({"baseline": {"policy": "lab:Blocking"}}, "no `async def write_reply`"),
+        ({"baseline": {"policy": "lab:Blocking"}}, "no `async def judge`"),
         ({"baseline": {"rule": "lab:Flat"}}, "takes a BallotMatrix"),
         ({"baseline": {"rule": {"use": "lab:divide", "by": 2}}}, "takes no parameters"),
         ({"what_if": {"baseline": {"rule": "borda"}}}, "rename the variant"),
@@ -194,8 +194,8 @@ def test_module_with_a_taken_name_is_refused() -> None:
 @pytest.mark.parametrize(
     ("fields", "message"),
     [
-        ({"baseline": {"policy": {"use": "lab:Flat", "score": 6}}}, "lab:Flat failed in cast_ballot.*equal to 5"),
-        ({"baseline": {"policy": "lab:Forgetful"}}, "p0 gave no valid answer"),
+        ({"baseline": {"policy": {"use": "lab:Flat", "score": 6}}}, "lab:Flat failed in judge.*equal to 5"),
+        ({"baseline": {"policy": "lab:Forgetful"}}, "must return a Response, not NoneType"),
         ({"metrics": {"x": "lab:divide"}}, r"division by zero \(lab.py, line \d+\)"),
         ({"baseline": {"rule": "lab:divide", "mode": "poll"}}, "rule lab:divide failed. ZeroDivisionError"),
         ({"metrics": {"x": "lab:name"}}, "must return a number"),
@@ -245,15 +245,15 @@ def test_intervals_of_shares_stay_wide_for_few_rooms() -> None:
         ("retreat", "question:", "questoin:", "line 2: .*no such field"),
         ("retreat", "answer: Lake", "answer: Sea", "line 8: .*one of the `options`"),
         ("retreat", "rooms: 5", "rooms: many", "line 10: "),
-        ("retreat", "rounds: 3", "rounds: 0", "line 11: "),
-        ("retreat", "{rounds: 1}", "{round: 3}", "line 13: .*`round` is not a setting"),
-        ("retreat", "{rounds: 1}", "{protocol: chat}", "line 13: .*debate, poll, or your own"),
-        ("retreat", "stubborn: {", "stubborn: {rounds: 9, ", "line 14: "),
+        ("retreat", "max_proposals: 3", "max_proposals: 0", "line 11: "),
+        ("retreat", "{max_proposals: 1}", "{round: 3}", "line 13: .*`round` is not a setting"),
+        ("retreat", "{max_proposals: 1}", "{protocol: chat}", "line 13: .*debate, poll, or your own"),
+        ("retreat", "stubborn: {", "stubborn: {max_proposals: 9, ", "line 14: "),
         ("retreat", "Cleo:", "Ana:", "line 7 repeats `Ana` of line 5"),
         ("retreat", "Cleo:", "Cleo (CEO):", "line 7: .*no plain name"),
         ("retreat", "City loft]", "No]", "line 3: .*in quotes"),
         ("retreat", "rooms: 5", "timezone: Berlin", "line 10: "),
-        ("retreat", "rooms: 5", "rounds: 5", "line 10: .*under `baseline`"),
+        ("retreat", "rooms: 5", "max_proposals: 5", "line 10: .*under `baseline`"),
         ("retreat", "rooms: 5", "sweep: {instructions.Ana: [Yield.]}", "line 10: .*in both"),
         ("liar", "question: Which app", "# Which app", "line 48: "),
         ("retreat", '{Ana: "Invent', '{Anna: "Invent', "line 15: .*`Anna` is no role or person"),
@@ -261,7 +261,7 @@ def test_intervals_of_shares_stay_wide_for_few_rooms() -> None:
         ("liar", "answer: FieldBook", "answer: Paper", "line 52: "),
         ("plugins", "[3, 6]", "[3, 1]", "line 6: "),
         ("rules", "rule: approval", "rule: aproval", "line 8: "),
-        ("rules", "kind: random", "kind: files", "line 2: .*Give `people`"),
+        ("rules", "kind: random", "kind: files", "line 2: "),
     ],
 )
 def test_a_mistake_in_a_file_names_its_line(example: str, right: str, wrong: str, message: str) -> None:

@@ -8,34 +8,27 @@ import pytest
 
 from parley.events.twin import TwinEvent
 from parley.journal import NewEvent
-from parley.rooms.ballots import Ballot, Rating
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import CloseRequested
+from parley.rooms.verdicts import Check, Draft
 from scenarios.simulation.room import build_stored_event
 from serving.projection.recounts import RecountScheduler
 from tests.fakes.events import make_time_booked
-from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
+from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config, make_list, make_time
 from tests.fakes.twin_handle import make_handle
 
 
 class BookedTwin(ScriptedTwin):
     """Rules out the times that other rooms have booked."""
 
-    async def preview_ballot(self, question: RoomQuestion) -> Ballot:
-        return await self.cast_ballot(question)
-
-    @override
-    def _rating(self, *args: Any) -> Rating:
-        rating = super()._rating(*args)
-        return rating.model_copy(update={"veto": rating.veto and rating.veto.model_copy(update={"booked": True})})
+    async def preview_verdicts(self, question: RoomQuestion) -> Check:
+        return (await self.judge(question, Draft(options=question.options))).check
 
 
 @pytest.fixture
 def harness() -> RoomHarness:
-    times = [{"label": at, "start": f"2026-06-12T{at}:00:00Z", "end": f"2026-06-12T{at}:30:00Z"} for at in ("10", "15")]
-    return RoomHarness(
-        make_config(["ana"], {"mode": "poll", "wait_for_people": True, "issues": [{"name": "when", "options": times}]})
-    )
+    times = make_list("when", make_time("10", 265), make_time("15", 270), kind="times")
+    return RoomHarness(make_config(["ana"], {"mode": "poll", "wait_for_people": True, "lists": [times]}))
 
 
 def make_twin(*booked: str, kind: type[ScriptedTwin] = BookedTwin) -> ScriptedTwin:
@@ -64,16 +57,16 @@ async def project(harness: RoomHarness, event: TwinEvent, *booked: str) -> bool:
 async def test_room_gets_a_time_that_is_released_while_it_votes(harness: RoomHarness) -> None:
     class ReleasedTwin(BookedTwin):
         @override
-        async def cast_ballot(self, *args: Any) -> Any:
-            ballot = await super().cast_ballot(*args)
+        async def judge(self, *args: Any) -> Any:
+            response = await super().judge(*args)
             if self.rules_out:
                 self.rules_out = frozenset()
                 await project(harness, make_time_booked(room="other", slots=[]))
-            return ballot
+            return response
 
     result = await harness.room(make_twin("10", "15", kind=ReleasedTwin)).run()
     assert result.winner
-    assert result.winner.parts == {("when", "10")}
+    assert result.winner.label == "10"
 
 
 @pytest.mark.parametrize("is_open", [True, False])
@@ -84,3 +77,8 @@ async def test_only_an_open_room_is_recounted(harness: RoomHarness, is_open: boo
     version = (await harness.history()).version
     assert await project(harness, make_time_booked(room="other", slots=[])) is is_open
     assert (await harness.history()).version == version + is_open
+
+
+async def test_news_that_changes_no_verdict_causes_no_recount(harness: RoomHarness) -> None:
+    await harness.room(make_twin("10")).run()
+    assert not await project(harness, make_time_booked(room="other", slots=[]), "10")

@@ -6,23 +6,34 @@ from typing import Any
 import pytest
 from icalendar import Calendar
 
+from negotiation.commands import AnswerQuestion
 from parley.events.room import ResultReached
 from parley.journal import select
+from parley.options import Facts, Meeting
+from parley.profile.calendars import derive_event_uid
+from parley.rooms.requests import OptionRequest
 from serving.notifications.calendar_events import RoomCalendar, render_icalendar
 from serving.notifications.webhooks import _build_event
 from serving.room_index import ListedRoom
-from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list, make_time
 
-SATURDAY = {"id": "sat", "label": "Saturday", "start": "2026-06-12T12:00:00Z", "end": "2026-06-13T12:00:00Z"}
-EVENING = {"id": "eve", "label": "Evening", "start": "2026-06-15T19:00:00+12:00", "end": "2026-06-15T21:00:00+12:00"}
-WHEN = {"name": "when", "options": [SATURDAY, EVENING]}
+SATURDAY = make_time("sat", 267, 24)  # midnight in Auckland
+EVENING = make_time("eve", 334, 2)
+WHEN = make_list("when", SATURDAY, EVENING, kind="times")
+THURSDAYS = Meeting(
+    label="Club",
+    start="2026-06-04T09:00:00+12:00",
+    end="2026-06-04T10:00:00+12:00",
+    repeats="FREQ=WEEKLY;BYDAY=TH;UNTIL=20261005",
+)
 WHOLE_DAY = date(2026, 6, 13)
 
 
 async def build_calendars(*people: ScriptedTwin, **request: object) -> dict[str | None, list[Any]]:
     """The events of each person's feed, and (None) of the room's file. The room is in Auckland."""
     uids = [person.person for person in people]
-    harness = RoomHarness(make_config(uids, {"issues": [WHEN], **request}, timezone="Pacific/Auckland"))
+    terms = {"lists": [WHEN], **request}
+    harness = RoomHarness(make_config(uids, terms, timezone="Pacific/Auckland", keyless=not terms["lists"]))
     await harness.room(*people).run()
     events = await harness.events()
     return {
@@ -47,28 +58,28 @@ async def test_all_day_event_uses_room_timezone_and_escapes_the_question() -> No
     ],
 )
 async def test_event_is_named_after_the_occasion(question: str, title: str) -> None:
-    issues = make_config(["ana", "ben"], {"question": question}, timezone="Pacific/Auckland").proposal.issues
-    likes = {issues[0].candidates[0].id: 5}
-    found = await build_calendars(ScriptedTwin("ana", likes), ScriptedTwin("ben", likes), question=question, issues=[])
+    asked = make_config(["ana", "ben"], {"question": question}, timezone="Pacific/Auckland", keyless=True).question
+    likes = {asked.options[0].label: 5}
+    found = await build_calendars(ScriptedTwin("ana", likes), ScriptedTwin("ben", likes), question=question, lists=[])
     [event] = found[None]
     assert (event.summary, event.start.hour) == (title, 6)  # 18:00 in Auckland
 
 
 async def test_tied_result_is_confirmed() -> None:
     people = ScriptedTwin("ana", {"sat": 5, "eve": 1}), ScriptedTwin("ben", {"sat": 1, "eve": 5}), ScriptedTwin("cy")
-    found = await build_calendars(*people, issues=[WHEN])
+    found = await build_calendars(*people, lists=[WHEN])
     assert [event.status for event in found["ana"]] == ["CONFIRMED"]
 
 
 async def test_decision_without_a_time_gives_no_event() -> None:
     found = await build_calendars(
-        ScriptedTwin("ana", {"tea": 5}), ScriptedTwin("ben", {"tea": 5}), issues=[issue("drink", "tea", "ale")]
+        ScriptedTwin("ana", {"tea": 5}), ScriptedTwin("ben", {"tea": 5}), lists=[make_list("drink", "tea", "ale")]
     )
     assert found[None] == []
 
 
 async def test_a_time_is_tentative_until_an_unknown_constraint_is_settled() -> None:
-    harness = RoomHarness(make_config(["ana", "ben"], {"issues": [WHEN]}))
+    harness = RoomHarness(make_config(["ana", "ben"], {"lists": [WHEN]}))
     people = (
         ScriptedTwin("ana", rules_out=frozenset({"eve"}), unchecked=frozenset({"sat"})),
         ScriptedTwin("ben", {"sat": 4}),
@@ -76,25 +87,32 @@ async def test_a_time_is_tentative_until_an_unknown_constraint_is_settled() -> N
     [question] = (await harness.room(*people).run()).questions
     for answer, status in ((None, "TENTATIVE"), ("yes", "CONFIRMED"), ("no", "CANCELLED")):
         if answer:
-            await harness.submit(harness.paper.parse_answer(question, answer))
+            await harness.submit(AnswerQuestion(question.person, question.id, answer))
             await harness.room(*people).run()
         events = await harness.events()
         assert [event.status for event in RoomCalendar(ListedRoom.from_events(events)).list_events()] == [status]
         result = select(events, ResultReached)[-1]
-        assert _build_event(result, harness.config.question).data.provisional == (answer is None)
+        assert _build_event(result, harness.config).data.provisional == (answer is None)
 
 
 async def test_a_series_given_as_a_rule_starts_on_its_first_date_and_ends_in_utc() -> None:
-    rule = {"rrule": "FREQ=WEEKLY;BYDAY=TH", "start_time": "09:00", "end_time": "10:00", "last_day": "2026-10-05"}
-    when = {"name": "when", "options": [{"label": "club", "attributes": {"recurrence": rule}}, EVENING]}
-    found = await build_calendars(ScriptedTwin("ana", {"club": 5}), ScriptedTwin("ben", {"club": 4}), issues=[when])
+    when = make_list("when", OptionRequest(text="club", facts=Facts(meetings=[THURSDAYS])), EVENING)
+    found = await build_calendars(ScriptedTwin("ana", {"club": 5}), ScriptedTwin("ben", {"club": 4}), lists=[when])
     [event] = found[None]
     assert (event.start.weekday(), event.start.hour, event.start.tzinfo.key) == (3, 9, "Pacific/Auckland")
     assert event["rrule"]["UNTIL"] == [datetime(2026, 9, 30, 20, tzinfo=UTC)]
 
 
-@pytest.mark.parametrize(("answer", "days"), [("yes", [["MO"]]), ("no", [])])
-async def test_only_a_yes_to_a_meeting_is_an_event(answer: str, days: list[list[str]]) -> None:
-    twins = (ScriptedTwin(person, {answer: 5}) for person in ("ana", "ben"))
-    found = await build_calendars(*twins, issues=[], question="Shall we meet every Monday at 10:00?")
+@pytest.mark.parametrize(("rating", "days"), [(5, [["TH"]]), (1, [])])
+async def test_only_a_yes_to_a_meeting_is_an_event(rating: float, days: list[list[str]]) -> None:
+    motion = make_list("Meet weekly", OptionRequest(text="Yes", facts=Facts(meetings=[THURSDAYS])), "No")
+    twins = (ScriptedTwin(person, {"Yes": rating}) for person in ("ana", "ben"))
+    found = await build_calendars(*twins, lists=[motion])
     assert [event["rrule"]["BYDAY"] for event in found[None]] == days
+
+
+async def test_an_event_has_the_uid_of_its_booking_and_spares_who_stays_away() -> None:
+    people = ScriptedTwin("ana", {"sat": 5}), ScriptedTwin("ben", {"sat": 5}), ScriptedTwin("cy", busy_at={"sat"})
+    found = await build_calendars(*people, optional=["cy"])
+    assert [event.uid for event in found["ana"]] == [derive_event_uid("r1", 1)]
+    assert found["cy"] == []

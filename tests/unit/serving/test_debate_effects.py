@@ -16,10 +16,10 @@ from negotiation.shared.state import RoomHistory
 from parley.errors import LlmError
 from parley.events.twin import EntriesLinked, TwinEvent
 from parley.journal import NewEvent, StoredEvent
+from parley.options import Facts, Meeting, Task
 from parley.profile.calendars import Slot
 from parley.profile.tastes import Preference
 from parley.rooms.debate import Withdrawal
-from parley.rooms.facts import AssignedTask, Facts, Meeting
 from parley.rooms.proposals import PrivateQuestion
 from parley.rooms.submissions import CloseRequested, DeadlineChanged, Reopened
 from parley.schedule import Period
@@ -39,9 +39,7 @@ from tests.profiles import make_entry
 START = OPENED_AT + timedelta(days=7)
 FACTS = Facts(
     meetings=(Meeting(label="Dinner", start=START, end=START + timedelta(hours=2)),),
-    tasks=(
-        AssignedTask(label="Book a table", owner="ben", hours=1, days=Period(start=OPENED_AT.date(), end=START.date())),
-    ),
+    tasks=(Task(label="Book a table", owner="ben", hours=1, days=Period(start=OPENED_AT.date(), end=START.date())),),
 )
 PIZZA = make_proposal("We have pizza.", "- It costs little.", "Because of zqxreason.", FACTS)
 SUSHI = make_proposal("We have sushi.", "- It is fresh.")
@@ -85,7 +83,7 @@ async def test_an_erasure_takes_the_proposal_the_questions_and_their_answers_fro
     assert list_markers(events, *markers) == []
     debate = Debate(RoomHistory(events))
     assert (debate.proposal, debate.questions, debate.list_confided("ben")) == (None, {}, [])
-    assert not any(verdict.against for verdict in debate.list_verdicts())
+    assert RoomHistory(events).current.checks["ana"].verdicts[0].against == ("(erased)",)
 
 
 async def test_an_erasure_takes_a_blocked_proposal_from_the_question_that_quotes_it() -> None:
@@ -97,7 +95,7 @@ async def test_an_erasure_takes_a_blocked_proposal_from_the_question_that_quotes
 
     assert (await room.history()).list_open_questions() == [], "it is hidden before it is erased"
     assert list_markers(events, "We have pizza", "Cannot have") == []
-    assert RoomHistory(events).current.verdicts["ana"].vetoes[0].evidence_id == "(erased)"
+    assert RoomHistory(events).current.checks["ana"].verdicts[0].vetoes[0].evidence_id == "(erased)"
 
 
 async def test_a_closed_debate_keeps_only_its_resolution_and_takes_a_pseudonym() -> None:
@@ -113,7 +111,7 @@ async def test_a_closed_debate_keeps_only_its_resolution_and_takes_a_pseudonym()
     pseudonym = Pseudonym(RoomHistory(events), "ben", "former")
     events = [stored.with_event(pseudonym.apply(stored.event)) for stored in events]
     assert list_markers(events, '"ben"') == []
-    assert ListedRoom.from_events(events).closings[0].resolution.facts.tasks[0].owner == "former"
+    assert ListedRoom.from_events(events).closings[0].winner.facts.tasks[0].owner == "former"
 
 
 async def test_a_question_goes_with_its_person_even_if_nothing_else_does() -> None:
@@ -286,5 +284,5 @@ async def test_the_graph_tells_verdicts_from_answers_and_gets_no_words() -> None
 async def test_the_graph_gets_no_verdict_on_a_blocked_proposal() -> None:
     room = make_room(PIZZA, limits=("pizza",))
     await room.run()
-    assert Debate(await room.history()).list_verdicts()
+    assert Debate(await room.history()).list_checks()
     assert build_project_facts("p", await room.events()) == []

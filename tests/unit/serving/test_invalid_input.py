@@ -75,10 +75,10 @@ def test_every_tool_refuses_in_plain_words() -> None:
 
 
 def test_an_error_in_a_list_says_which_item() -> None:
-    issue = {"name": "Drink", "options": [{"label": "Tea"}, {"label": 7}]}
+    lists = [{"name": "Food"}, {"name": 7}]
     with pytest.raises(ValidationError) as caught:
-        RoomIn(project="club", question="Which?", issues=[issue])
-    assert str(convert_validation_error(caught.value)).startswith("Check the label in item 2 of the options. ")
+        RoomIn(project="club", question="Which?", lists=lists)
+    assert str(convert_validation_error(caught.value)).startswith("Check the name in item 2 of the lists. ")
 
 
 def test_the_library_says_what_an_id_is() -> None:

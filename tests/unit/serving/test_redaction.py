@@ -7,19 +7,27 @@ import pytest
 
 from memory.erasure.payloads import dump_event
 from memory.erasure.sentences import SentenceRedactor
+from negotiation.commands import CastVote
+from negotiation.poll.state import Poll
 from negotiation.shared.state import RoomHistory
-from parley.events.room import CandidatesParsed, RoomOpened, Submitted
+from parley.events.room import RoomOpened, Submitted
 from parley.events.twin import ChoiceMade
-from parley.identity import room_address
-from parley.issues.request import IssueRequest
 from parley.journal import StoredEvent
-from parley.options import Candidate
+from parley.options import Dish, Facts, Option, make_option
 from parley.rooms.debate import Message, Withdrawal
+from parley.rooms.requests import OptionRequest
 from parley.rooms.submissions import Vote
 from serving.erasure.eraser import erase_from_logs
-from serving.erasure.redaction import HiddenWords, Pseudonym
-from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, issue, make_config, make_room_stream
-from tests.unit.privacy.group import Group
+from serving.erasure.redaction import HiddenWords, Pseudonym, remove_evidence
+from tests.fakes.room_people import (
+    OPENED_AT,
+    RoomHarness,
+    ScriptedTwin,
+    make_config,
+    make_list,
+    make_room_stream,
+    make_time,
+)
 
 
 def erase(person: str, room: Sequence[StoredEvent]) -> RoomHistory:
@@ -30,13 +38,15 @@ def erase(person: str, room: Sequence[StoredEvent]) -> RoomHistory:
     return RoomHistory(stored.replace(event=pseudonym.apply(hidden.redact(stored))) for stored in room)
 
 
-def propose(candidate: Candidate) -> Submitted:
-    return Submitted(submission=Vote(person="ana", proposed={"place": (candidate,)}))
+def propose(idea: Option, person: str = "ana") -> Submitted:
+    return Submitted(submission=Vote(person=person, proposed={"place": (idea,)}))
 
 
 def test_redaction_spares_codes_dates_and_namesakes() -> None:
     names = {"star": "June Star", "lima": "June Lima"}
-    config = make_config([*names], {"issues": [issue("day", "13 June", "14 June")]}, names=names)
+    config = make_config(
+        [*names], {"lists": [make_list("day", make_time("13 June", 290), make_time("14 June", 314))]}, names=names
+    )
     said = Message(id="m", person="lima", text="June Star and June Lima like 13 June.")
     room = erase("star", make_room_stream(RoomOpened(config=config), Submitted(submission=said)))
     assert room.get_config().rule == "star"
@@ -46,51 +56,70 @@ def test_redaction_spares_codes_dates_and_namesakes() -> None:
 
 @pytest.mark.parametrize("uid", ["star", "count", "chosen", "ballot", "room"])
 async def test_room_stays_valid_whatever_the_erased_person_is_called(uid: str) -> None:
-    request = {"issues": [issue("At Al " * 33 + "or", "a", "b")]}
+    request = {"lists": [make_list("At Al " * 33 + "or", "a", "b")]}
     harness = RoomHarness(make_config([uid, "ben"], request, names={uid: "Al", "ben": "Ben"}))
-    await harness.submit(harness.paper.parse_vote(uid, "a", {}))
+    await harness.submit(CastVote(uid, "a"))
     await harness.room(ScriptedTwin(uid, {"a": 5}), ScriptedTwin("ben", {"a": 4})).run()
     room = erase(uid, await harness.events())
     assert room.get_config().names == {"former": "A former member", "ben": "Ben"}
-    assert room.current.result.winner.parts == {(room.get_config().question.issues[0].name, "a")}
+    assert room.current.result.winner.label == "a"
+    assert room.current.result.tally.lists[0].name == room.get_config().question.lists[0].name
 
 
-async def test_an_erased_position_no_longer_tells_what_it_was_for() -> None:
-    group = await Group.create(ana="I love sushi.", ben="")
-    await group.allow_everything("ana")
-    events = await group.world.journal.read(room_address(await group.decide("sushi", "pizza")))
-    assert RoomHistory(events).conversation.messages[0].content.stances
-    assert not erase("ana", events).conversation.messages[0].content.stances
+def test_an_option_loses_a_name_or_is_withdrawn_and_keeps_its_id() -> None:
+    config = make_config(["ana"], {"lists": [make_list("place", make_time("At Ana's place", 290), "Park")]})
+    idea = make_option("Karaoke")
+    room = erase("ana", make_room_stream(RoomOpened(config=config), propose(idea)))
+
+    renamed = room.get_config().question.options[0]
+    assert (renamed.id, renamed.label) == (config.question.options[0].id, "At A former member's place")
+    assert "Ana" not in str(renamed)
+    assert room.get_submissions().select(Vote)[0].proposed["place"] == (idea.replace(text="Withdrawn option 1"),)
 
 
-def test_timed_option_is_redacted_or_withdrawn() -> None:
-    timed = {"start": "2026-06-13T19:00:00Z", "end": "2026-06-13T21:00:00Z"}
-    options = [{"label": "At Ana's place", **timed}, {"label": "Park", **timed}]
-    config = make_config(["ana"], {"issues": [{"name": "place", "options": options}]})
-    proposed = propose(Candidate(id="b", label="Karaoke", **timed))
-    room = erase("ana", make_room_stream(RoomOpened(config=config), proposed))
-    assert room.get_config().question.issues[0].candidates[0].label == "At A former member's place"
-    assert room.get_submissions().select(Vote)[0].proposed["place"][0].label == "Withdrawn option 1"
+def test_facts_of_an_option_cannot_block_an_erasure() -> None:
+    stew = OptionRequest(text="Stew", facts=Facts(dishes=[Dish(label="Al " * 40, contains=["Al " * 40])]))
+    config = make_config(["al"], {"lists": [make_list("food", stew, "Rice")]})
+    room = erase("al", make_room_stream(RoomOpened(config=config)))
+    assert room.get_config().question.options[0].facts.dishes[0].contains[0].startswith("A former member " * 5)
 
 
-def test_attributes_of_an_option_cannot_block_an_erasure() -> None:
-    option = {"label": "Stew", "attributes": {"contains": ["Al " * 99], "diets": {"vegan": True}}}
-    request = {"issues": [{"name": "food", "options": [option, {"label": "Rice"}]}]}
-    room = erase("vegan", make_room_stream(RoomOpened(config=make_config(["vegan"], request, names={"vegan": "Al"}))))
-    attributes = room.get_config().question.issues[0].candidates[0].attributes
-    assert attributes.diets == {"vegan": True}
-    assert attributes.contains[0].startswith("A former member " * 18)
+async def test_no_word_of_a_withdrawn_option_remains() -> None:
+    place = make_list("place", "Park", "Pub", takes_ideas=True)
+    harness = RoomHarness(make_config(["ana", "ben"], {"lists": [place], "expected": 3}))
+    idea = make_option("Karaoke\nin my cellar", Facts(dishes=[Dish(label="Fondue")]))
+    await harness.submit(propose(idea).submission)
+    twins = ScriptedTwin("ana", {"Karaoke": 5}), ScriptedTwin("ben", {"Karaoke": 5}, unchecked=frozenset({"Karaoke"}))
+    await harness.room(*twins).run()
+    await harness.submit(CastVote("ben", answers={"Park": "yes", "Karaoke": "no"}))
+    await harness.room(*twins).run()
+
+    events = [stored.event for stored in erase("ana", await harness.events()).events]
+    left = str([event for event in events if event.kind != "verdicts"])  # A scripted twin's IDs spell out labels.
+    assert "Withdrawn option 1" in left
+    assert not [word for word in (" Karaoke", "'Karaoke", "“Karaoke", "cellar", "Fondue") if word in left]
 
 
-def test_no_word_of_a_withdrawn_option_remains() -> None:
-    config = make_config(["ana"], {"issues": [issue("place", "Park", "Pub")]})
-    hers = Candidate(id="karaoke", label="Karaoke", facts=["my cellar"], attributes={"contains": ["yodelling"]})
-    proposed = propose(hers)
-    parsed = CandidatesParsed(issues=[config.question.issues[0].with_candidates([hers])])
-    room = erase("ana", make_room_stream(RoomOpened(config=config), proposed, parsed))
-    left = repr([room.current, room.submissions]).lower()
-    assert left.count("withdrawn option 1") == 2
-    assert not [word for word in ("karaoke", "cellar", "yodelling") if word in left]
+async def test_an_erased_limit_leaves_its_veto_and_the_mark_that_overrules_it() -> None:
+    harness = RoomHarness(make_config(["ana"], {"lists": [make_list("place", "Park", "Pub")], "expected": 2}))
+    ana = ScriptedTwin("ana", rules_out=frozenset({"Park", "Pub"}))
+    await harness.room(ana).run()
+    await harness.submit(CastVote("ana", answers={"Pub": "yes"}))
+    await harness.room(ana).run()
+
+    events = [x.with_event(remove_evidence(x.event, "ana", {"no-Pub"})) for x in await harness.events()]
+    poll = Poll(RoomHistory(events))
+    assert "no-Pub" not in str(events)
+    assert [bool(poll.get_verdict("ana", option).vetoes) for option in poll.question.options] == [True, False]
+
+
+async def test_somebody_who_stays_away_is_not_named() -> None:
+    request = {"lists": [make_list("when", make_time("Friday", 100), kind="times")], "optional": ["zora"]}
+    harness = RoomHarness(make_config(["ben", "zora"], request))
+    await harness.room(ScriptedTwin("ben", {"Friday": 5}), ScriptedTwin("zora", busy_at=frozenset({"Friday"}))).run()
+    room = erase("zora", await harness.events())
+    assert room.current.result.absent == {1: ("former",)}
+    assert "zora" not in str([stored.event for stored in room.events]).lower()
 
 
 def test_sentence_is_found_in_the_own_words_of_a_choice() -> None:
@@ -122,10 +151,12 @@ def test_nested_and_rotated_logs_are_erased(tmp_path: Path) -> None:
     assert {log.read_text() for log in logs} == {"Created 0 virtual keys for graph person-***\n"}
 
 
-async def test_a_persons_idea_that_was_left_out_of_a_set_is_erased_with_them() -> None:
-    group = await Group.create(ana="I love sushi. I love pizza.", ben="I am allergic to fish. I love pizza.")
-    await group.allow_everything("ana")
-    room = await group.decide(issues=(IssueRequest(name="food", kind="subset"),), question="What food shall we serve?")
-    events = await group.world.journal.read(room_address(room))
-    assert "sushi" in str(RoomHistory(events).current.result.members).lower()
-    assert "sushi" not in str(erase("ana", events).current.result).lower()
+async def test_a_twins_idea_is_erased_with_its_person_unless_it_was_adopted() -> None:
+    harness = RoomHarness(make_config(["ana", "ben"], {"lists": [make_list("food", kind="choice")]}))
+    ana = ScriptedTwin("ana", {"pizza": 5}, proposes={"food": ["sushi", "pizza"]})
+    await harness.room(ana, ScriptedTwin("ben", {"pizza": 5})).run()
+    assert "sushi" in str(await harness.events())
+
+    room = erase("ana", await harness.events())
+    assert "sushi" not in str(room.events)
+    assert room.current.result.winner.label == "pizza"

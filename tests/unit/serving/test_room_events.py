@@ -4,19 +4,20 @@ from collections.abc import AsyncGenerator
 from types import SimpleNamespace
 from typing import Any, cast
 
+from negotiation.commands import CastVote
 from negotiation.rooms import Rooms
 from negotiation.shared.reader import Reader
 from serving.api import rooms
-from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list
 
 
 async def test_stream_continues_past_a_result_while_a_submission_is_uncounted() -> None:
-    harness = RoomHarness(make_config(("ana", "ben"), {"issues": [issue("film", "a", "b")]}))
+    harness = RoomHarness(make_config(("ana", "ben"), {"lists": [make_list("film", "a", "b")]}))
     people = ScriptedTwin("ana", {"a": 5}), ScriptedTwin("ben", {"a": 4})
 
     async def watch(*_: object) -> AsyncGenerator[None]:
         await harness.room(*people).run()
-        await harness.submit(harness.paper.parse_vote("ana", "b", {}))
+        await harness.submit(CastVote("ana", "b"))
         yield
         await harness.room(*people).run()
         yield

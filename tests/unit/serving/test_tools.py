@@ -74,11 +74,11 @@ def test_a_list_may_be_json_text_and_null_is_omitted() -> None:
 def test_an_empty_argument_is_omitted_at_any_depth() -> None:
     parse = TOOLS["open_room"].parse_arguments
     room = {"project": "club", "question": "Pizza or sushi?"}
-    empty = {"title": "", "closes_at": "", "goal": "", "participants": [], "issues": "[]", "period": {"start": ""}}
+    empty = {"title": "", "closes_at": "", "mode": "", "participants": [], "lists": "[]", "period": {"start": ""}}
     assert parse(room | empty) == parse(room)
 
-    padded = parse(room | {"issues": [{"name": "Food", "kind": "", "options": [], "due": None}], "secret": False})
-    assert padded == parse(room | {"issues": [{"name": "Food"}], "secret": False})
+    padded = parse(room | {"lists": [{"name": "Food", "kind": "", "options": [], "picks": None}], "secret": False})
+    assert padded == parse(room | {"lists": [{"name": "Food"}], "secret": False})
     assert "secret" in padded.model_fields_set
 
 

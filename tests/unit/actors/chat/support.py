@@ -1,13 +1,11 @@
-"""A scripted LLM, and twins whose extraction does not depend on a trained model."""
+"""A scripted LLM, and twins to chat with."""
 
 import json
 from collections.abc import AsyncIterator, Callable, Sequence
-from dataclasses import replace
 from typing import Any
 
 from actors.chat.interface import AnswerRequest, ChatPassage
 from actors.chat.prompts import OUTCOME_PROMPT
-from offline.extraction.extractor import OfflineExtractor
 from parley.chat import Answer
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.entries import Profile
@@ -87,9 +85,8 @@ def make_request(
 
 
 def make_world(model: ChatModel | None = None) -> TwinWorld:
-    world = TwinWorld({"ana": "Ana Sousa", "ben": "Ben Okafor"}, model)
-    world.dependencies = replace(world.dependencies, extractor=OfflineExtractor())
-    return world
+    """Create twins that chat with this model, while the scripted LLM extracts. Without one, `offline/` does both."""
+    return TwinWorld({"ana": "Ana Sousa", "ben": "Ben Okafor"}, model, keyless=model is None)
 
 
 async def send(world: TwinWorld, *messages: str) -> Answer:

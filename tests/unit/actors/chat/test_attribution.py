@@ -141,7 +141,7 @@ async def find_misattributions(world: TwinWorld) -> list[tuple[str, str]]:
 
 @pytest.mark.parametrize("source", SOURCES, ids=lambda source: source.__name__)
 async def test_offline_answers_attribute_foreign_sentences(source: Source) -> None:
-    world = TwinWorld(dict(NAMES))
+    world = TwinWorld(dict(NAMES), keyless=True)
     await source(world)
     assert await find_misattributions(world) == []
 
@@ -155,7 +155,7 @@ async def test_llm_answers_attribute_foreign_sentences(source: Source) -> None:
 
 
 async def test_only_the_authors_twin_uses_first_person() -> None:
-    world = TwinWorld(dict(NAMES))
+    world = TwinWorld(dict(NAMES), keyless=True)
     await shared_file(world)
     own = await world.ask("otto", "Where do you live?", "m1", "pia")
     assert LIVES in ATTRIBUTED.sub("", own)
@@ -166,7 +166,7 @@ async def test_only_the_authors_twin_uses_first_person() -> None:
 
 
 async def test_text_without_a_known_author_is_not_attributed_to_owner() -> None:
-    world = TwinWorld(dict(NAMES))
+    world = TwinWorld(dict(NAMES), keyless=True)
     await world.add_context(ALL)
     shared = PassageShared(**FILE, person="otto", speaker=None, text=ALL, start=0, end=len(ALL))
     result = ResultRemembered(project=PROJECT, room="r", text=f"We were asked: {ALL} Decided: Tofu, by score.")

@@ -21,7 +21,7 @@ from tests.profiles import NOW
 from tests.unit.actors.chat.support import ScriptedModel, make_world, read_items, script_command, send
 from tests.unit.actors.world import PROJECT, TwinWorld
 
-ALLERGY = "I'm allergic to peanuts."
+ALLERGY = "I am allergic to peanut."
 CHAT = "".join(
     f"30/04/2026, 10:0{minute} - {name}: Stop number {minute} it is.\n"
     for minute, name in enumerate(["Ana Sousa", "Ben Okafor"] * 3)
@@ -60,9 +60,10 @@ async def test_a_constraint_that_only_raises_questions_is_not_promised_to_veto()
 
 async def test_the_twin_names_and_cites_what_was_replaced(either: TwinWorld) -> None:
     answer = await send(either, "I love jazz.", "I hate jazz.")
+    wording = "I strongly dislike jazz." if either.keyless else "I hate jazz."
     assert (
-        answer.full_text == "Recorded: Hates jazz.\nThis replaces: Loves jazz.\n"
-        "Where you allow it, I may say: “I strongly dislike jazz.”"
+        answer.full_text
+        == f"Recorded: Hates jazz.\nThis replaces: Loves jazz.\nWhere you allow it, I may say: “{wording}”"
     )
     assert [entry.ended for entry in answer.recorded] == [False, True]
     assert [evidence.id for evidence in answer.evidence] == [entry.id for entry in answer.recorded]
@@ -160,7 +161,7 @@ async def test_a_small_memory_is_shown_whole_but_not_to_a_guest(
 ) -> None:
     monkeypatch.setattr(retrieval, "MAX_MEMORIES", 1)
     await world.upload("ana", "chat.txt", CHAT, shared=False)
-    await world.upload("ana", "notes.txt", "Between us, I love sheds.", shared=False)
+    await world.upload("ana", "notes.txt", "I am afraid of sheds.", shared=False)
     *chat, note = await list_passages(world)
     assert [(message["date"], message["text"]) for message in chat] == [
         ("Thu 2026-04-30", f"Stop number {n} it is.") for n in range(6)
@@ -181,7 +182,7 @@ async def test_shared_text_is_shown_once_with_its_author_and_without_the_upload_
 
 
 async def test_a_passage_is_marked_with_what_was_superseded_but_not_with_what_was_repeated(world: TwinWorld) -> None:
-    await world.upload("ana", "diary.md", "Sunny day. I love steak and figs.")
+    await world.upload("ana", "diary.md", "Sunny day. I love steak. I love figs.")
     await send(world, "I hate steak.", "I love figs.")
     assert [passage["superseded"] for passage in await list_passages(world) if "Sunny" in passage["text"]] == [
         ["Loves steak"]

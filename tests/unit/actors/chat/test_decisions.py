@@ -15,7 +15,7 @@ from parley.journal import NewEvent
 from parley.posts import build_message_events
 from parley.rooms.debate import Message
 from serving.decision_log import derive_entries
-from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list
 from tests.unit.actors.chat.support import ScriptedModel, make_world, read_items, send
 from tests.unit.actors.world import NOW, PROJECT, TwinWorld
 
@@ -57,7 +57,7 @@ async def test_neither_a_memory_nor_an_old_message_gives_a_superseded_decision(q
 
 
 async def test_a_result_is_given_in_the_words_of_its_record() -> None:
-    room = RoomHarness(make_config(["ana", "ben"], {"issues": [issue("film", "up", "heat")]}))
+    room = RoomHarness(make_config(["ana", "ben"], {"lists": [make_list("film", "up", "heat")]}))
     world = make_world(None)
     await room.room(ScriptedTwin("ana", {"up": 5, "heat": 3}), ScriptedTwin("ben", {"up": 3, "heat": 5})).run()
     [entry] = derive_entries(await room.events())

@@ -52,17 +52,19 @@ async def test_an_event_that_passes_midnight_takes_the_morning() -> None:
 
 
 @pytest.mark.parametrize(
-    ("statement", "option", "status"),
+    ("statement", "option", "is_vetoed"),
     [
-        ("I am allergic to nuts.", "Walnut cake", "violated"),
-        ("I hate dill in my food.", "Potatoes with dill", "met"),
+        ("I am allergic to nuts.", "Walnut cake", True),
+        ("I hate dill in my food.", "Potatoes with dill", False),
     ],
 )
-async def test_a_statement_counts_against_an_option_in_other_words(statement: str, option: str, status: str) -> None:
+async def test_a_statement_counts_against_an_option_in_other_words(
+    statement: str, option: str, is_vetoed: bool
+) -> None:
     await send(world := make_world(), statement)
     request = RecommendationRequest(
         id="r", context="Lunch", project=None, options=(option,), asked_at=world.clock.now()
     )
     (advice,) = (await (await world.twin("ana")).recommend(request)).advice
-    assert advice.rating.score < NO_OPINION
-    assert advice.rating.status == status
+    assert advice.verdict.rating < NO_OPINION
+    assert (bool(advice.verdict.vetoes), advice.verdict.doubts) == (is_vetoed, ())

@@ -107,7 +107,7 @@ async def test_a_statement_survives_a_crash_after_the_answer() -> None:
     ],
 )
 async def test_offline_a_limit_inside_a_question_is_listed_as_unread(question: str, states_limit: bool) -> None:
-    world = TwinWorld({"ana": "Ana"})
+    world = TwinWorld({"ana": "Ana"}, keyless=True)
     await world.chat("ana", question)
     profile = await (await world.twin("ana")).memory.profile()
     assert profile.has_unread == states_limit
@@ -116,7 +116,7 @@ async def test_offline_a_limit_inside_a_question_is_listed_as_unread(question: s
 
 @pytest.mark.parametrize("message", [SESAME, "I'm allergic to sesame, should we skip dessert?", "Sesame allergy."])
 async def test_offline_a_limit_counts_beside_a_question_and_in_short(message: str) -> None:
-    world = TwinWorld({"ana": "Ana"})
+    world = TwinWorld({"ana": "Ana"}, keyless=True)
     await world.chat("ana", message)
     profile = await (await world.twin("ana")).memory.profile()
     assert [limit.describe() for limit in profile.limits] == ["Allergic to sesame"]

@@ -1,4 +1,4 @@
-"""Forgetting takes one sentence in any script, and what version 0.3 has hidden stays hidden."""
+"""Forgetting takes one sentence in any script, and a paragraph that was hidden stays hidden."""
 
 import pytest
 

@@ -10,6 +10,7 @@ from actors.chat.confirmation import (
 )
 from offline.chat.generator import NOTHING_READ
 from parley.chat import Answer
+from parley.profile.tastes import Preference
 from tests.unit.actors.chat.support import ScriptedModel, list_profile, make_world, read_items, script_command, send
 from tests.unit.actors.world import TwinWorld
 
@@ -131,23 +132,25 @@ async def test_a_request_that_is_not_understood_is_told_so_too(world: TwinWorld)
 
 
 async def test_naming_a_known_limit_in_a_command_adds_no_second_one() -> None:
-    world = TwinWorld({"ana": "Ana Sousa"})
+    world = TwinWorld({"ana": "Ana Sousa"}, keyless=True)
     assert (await send(world, "I'm allergic to sesame.", "Keep my allergy private")).recorded == ()
     assert await list_profile(world) == await list_private(world) == {"Allergic to sesame"}
 
 
 async def test_a_limit_that_a_command_mentions_first_is_asked_for() -> None:
-    world = TwinWorld({"ana": "Ana Sousa"})
+    world = TwinWorld({"ana": "Ana Sousa"}, keyless=True)
     await send(world, "I'm allergic to sesame.", "Keep my latex allergy private")
     assert (await (await world.twin("ana")).memory.profile()).has_unread
 
 
 async def test_only_a_pick_lifts_a_secret_and_it_needs_no_llm() -> None:
-    model = ScriptedModel("[statement]", *script_command("share", "You may tell them", "hiking"))
-    await send(world := make_world(model), "Between us, I like hiking.", "You may tell them")
+    model = ScriptedModel(*script_command("share", "You may tell them", "hiking"))
+    world = make_world(model)
+    await world.add_entry(Preference(subject="hiking", score=0.6), 2026, private=True, confidential=True)
+    await send(world, "You may tell them")
     assert await list_private(world) == {HIKING}
     await send(world, "1")
-    assert (await list_private(world), len(model.prompts)) == (set(), 4)
+    assert (await list_private(world), len(model.prompts)) == (set(), 3)
 
 
 async def test_a_limit_that_still_stands_is_named_with_a_link_to_the_profile(world: TwinWorld) -> None:

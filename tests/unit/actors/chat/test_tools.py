@@ -81,7 +81,7 @@ async def test_a_reply_names_every_conflict_and_links_to_its_room() -> None:
     world, _, workspace = set_up("I see. [statement]")
     links = tuple(PageLink(label=room, fragment=f"#/rooms/{room}") for room in ("Dinner", "Picnic"))
     workspace.report_conflicts.return_value = [ToolResult(f"{link.label} conflicts.", link=link) for link in links]
-    answer = await send(world, "I'm allergic to peanuts.")
+    answer = await send(world, "I am allergic to peanuts.")
     assert answer.full_text.endswith("Dinner conflicts.\nPicnic conflicts.")
     assert answer.links == links
     assert "".join(world.streamed) == answer.text
@@ -111,9 +111,7 @@ async def test_the_llm_reads_a_rooms_words_and_its_answer_always_cites_that_room
     world, model, workspace = set_up(*call("explain_decision"), "Ben fears dogs.")
     room = Evidence(id="r", source="result", quote="Dog?", whose="record")
     words = [ToolResult("Ben: They bite.", (room,))]
-    workspace.report_room.return_value = ParticipantReport(
-        ToolResult("No dog."), {}, voted_in_person=False, words=words
-    )
+    workspace.report_room.return_value = ParticipantReport(ToolResult("No dog."), words=words)
     answer = await send(world, "What did Ben say?")
     assert "Ben: They bite." in model.prompts[-1]
     assert answer.evidence == (room,)
@@ -122,7 +120,7 @@ async def test_the_llm_reads_a_rooms_words_and_its_answer_always_cites_that_room
 async def test_a_follow_up_is_tied_to_the_room_that_an_earlier_answer_read() -> None:
     world, _, workspace = set_up(*call("explain_decision", room="dog"), "Ben fears dogs.", "As I said, he does.")
     record = ToolResult("No dog.", quoted_rooms={"dog": 7})
-    workspace.report_room.return_value = ParticipantReport(record, {}, voted_in_person=False)
+    workspace.report_room.return_value = ParticipantReport(record)
     answer = await send(world, "Why no dog?", "Really?")
     assert answer.full_text == "As I said, he does."
     assert answer.quoted_rooms == {"dog": 7}

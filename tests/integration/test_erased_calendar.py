@@ -1,0 +1,66 @@
+"""The days away that a twin has told a mediator go with the calendar that they came from."""
+
+from collections.abc import AsyncIterator
+from pathlib import Path
+
+import pytest
+
+from ingestion.pipeline import IngestionPipeline
+from memory.journal.uploads import NewFile
+from negotiation.room import Room
+from negotiation.shared.journal import RoomJournal
+from negotiation.shared.reader import Reader
+from negotiation.shared.turns import PlainTeam
+from negotiation.view import RoomView
+from parley.rooms.debate import DisclosureChange
+from serving.erasure.receipts import ErasureTarget
+from serving.ingestion_composition import build_ingestion_stores
+from serving.jobs import build_matcher, build_mediator, build_twin_jobs
+from tests.fakes.debaters import Debater
+from tests.fakes.room_people import make_config
+from tests.fakes.scripted import ScriptedLlm
+from tests.integration.erasure import make_eraser
+from tests.integration.imports import receive
+from tests.integration.twin_fixtures import TwinHarness, open_harness
+
+CALENDAR = b"""BEGIN:VCALENDAR
+VERSION:2.0
+BEGIN:VEVENT
+UID:stay
+DTSTART;VALUE=DATE:20260703
+DTEND;VALUE=DATE:20260706
+SUMMARY:Zqxclinic
+END:VEVENT
+END:VCALENDAR
+"""
+AWAY = "Away all day: 3 Jul to 5 Jul 2026."
+
+
+@pytest.fixture
+async def harness(tmp_path: Path, fresh_database: str, falkordb_socket: str) -> AsyncIterator[TwinHarness]:
+    async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
+        yield harness
+
+
+async def test_days_away_reach_only_the_mediator_and_are_erased_with_their_calendar(harness: TwinHarness) -> None:
+    adapters = harness.adapters
+    await harness.project("p", await harness.person("ana"), await harness.person("ben"))
+    file = await receive(harness, "ana", NewFile("work.ics", "text/calendar", CALENDAR))
+    await IngestionPipeline(build_ingestion_stores(adapters)).import_file(file)
+
+    llm = ScriptedLlm()
+    ana = await harness.activate("ana", jobs=build_twin_jobs(llm), matcher=build_matcher(llm))
+    await ana.editor.change_disclosure(DisclosureChange(project="p", mode="speak_for_me"), "t")
+    config = make_config(("ana", "ben"), {"period": {"start": "2026-07-01", "end": "2026-07-31"}}, model="scripted")
+    journal = RoomJournal("r1", adapters.journal, adapters.leases, adapters.clock, "test")
+    await Room(config, {"ana": ana, "ben": Debater("ben")}, journal, PlainTeam, mediator=build_mediator(llm)).run()
+
+    events = await adapters.journal.read("room/r1")
+    assert llm.list_prompts("MediatorText", AWAY)
+    assert AWAY in str(events)
+    assert "Zqxclinic" not in f"{events} {llm.list_prompts('MediatorText')}"
+    assert AWAY not in RoomView(events, Reader("ben", insider=True)).build_state().model_dump_json()
+
+    await make_eraser(harness, rewrite_after_s=3600).erase(ErasureTarget(what="upload", name=file.upload))
+    for stream in ("room/r1", "twin/ana"):
+        assert "Away all day" not in str(await adapters.journal.read(stream))
