@@ -28,7 +28,8 @@ def list_days_away(profile: Profile, question: RoomQuestion) -> list[Source]:
     away: dict[str, set[date]] = defaultdict(set)
     for block in FreeTime(Diary.from_profile(profile), (whole.start, whole.end)).list_appointments():
         for start, end in block.spans if block.certain else ():
-            away[block.evidence_id] |= {day for day, hours in waking.items() if start <= hours[0] and hours[1] <= end}
+            covered = [day for day, (morning, evening) in waking.items() if start <= morning and evening <= end]
+            away[block.evidence_id].update(covered)
 
     lines = []
     for id in sorted(filter(away.get, away), key=lambda id: min(away[id])):

@@ -7,6 +7,7 @@ from negotiation.shared.parsing.ability import check_ability
 from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
 from negotiation.shared.parsing.lists import take_as_given
 from negotiation.shared.parsing.llm import read_question
+from parley.attributes import TOPICS
 from parley.errors import LlmError, LlmRefusal, RequestError
 from parley.llm.job import Job
 from parley.ports import ChatModel
@@ -31,7 +32,8 @@ class LlmParser(QuestionParser):
                 raise
 
         # People can vote on listed options, also during an outage.
-        return take_as_given(request).replace(unused=("any time, price or rule, since the LLM could not read them",))
+        unused = ("any time, price or rule, since the LLM could not read them",)
+        return take_as_given(request).replace(unused=unused, topics=TOPICS)  # In doubt, every limit may matter.
 
 
 class PlanParser(QuestionParser):

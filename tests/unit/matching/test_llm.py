@@ -140,6 +140,11 @@ async def test_suggestions_use_private_entries() -> None:
     assert {word in str(model.prompts) for word in ("peanut", "rehab", "diary")} == {True}
 
 
+async def test_a_title_that_names_an_allergen_is_for_the_llm_unless_the_question_is_about_food() -> None:
+    [verdict] = await judge(always("met"), make_profile(PEANUT), "The Peanuts Movie", topics=())
+    assert get_status(verdict) == "met"
+
+
 @pytest.mark.parametrize(
     ("value", "option", "status"),
     [

@@ -130,7 +130,7 @@ async def test_a_poll_closes_early_only_once_every_option_is_marked_or_left_to_t
     assert (await poll.read("ben")).you.is_asked_again
     await poll.count(AcceptBallot("ben"), LeaveToTwin("cem"))
     states = [await poll.read(person) for person in poll.twins]
-    assert [state.you.response for state in states] == ["voted", "accepted", "delegated"]
+    assert [state.you.response for state in states] == ["voted", "voted", "delegated"]  # Ben has a mark of his own.
     assert states[0].progress.closed_by == "answered"
 
 

@@ -132,11 +132,6 @@ class Group:
     async def get_history(self, room: str) -> RoomHistory:
         return RoomHistory(await self.world.journal.read(room_address(room), limit=10_000))
 
-    async def find_option(self, room: str, label: str) -> str:
-        """Return the ID of a poll's option."""
-        options = Poll(await self.get_history(room)).question.options
-        return next(option.id for option in options if option.label.casefold() == label.casefold())
-
     async def submit(self, room: str, *submissions: Submission, reopen: bool = True) -> Result:
         """Store the submissions and count again. Without `reopen`, a closed room may refuse or ignore them."""
         world = self.world
@@ -170,10 +165,6 @@ class Group:
         view = await self.view(room, person, insider=insider)
         events = [view.publish_event(event) for event in view._events]
         return f"{view.build_state().model_dump_json()} {to_json(events).decode()}".lower()
-
-
-def label_options(state: RoomState) -> dict[str, str]:
-    return {row.option.id: row.option.label for listed in state.poll.lists for row in listed.rows}
 
 
 def list_ruled_out(state: RoomState) -> list[str]:

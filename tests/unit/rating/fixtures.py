@@ -79,7 +79,7 @@ DINNER = make_list("dinner", "Peanut curry", "Mystery stew", "Rice")
 
 def make_question(*lists: OptionList, **fields: Any) -> RoomQuestion:
     usual = {"id": "p1", "room": "r1", "project": "trip", "text": "Which?", "participants": ("ana", "ben")}
-    return RoomQuestion(**usual | {"lists": lists, "asked_at": NOW} | fields)
+    return RoomQuestion(**usual | {"lists": lists, "asked_at": NOW, "topics": ("food",)} | fields)
 
 
 def make_fold(*known: ProfileEntry | Busy) -> ProfileFold:
