@@ -26,7 +26,7 @@ class GroupQuestion(Value):
     project: str | None = Field(default=None, description="Null if the person has yet to choose the group.")
     room: str | None = Field(default=None, description="If set, `question` is a comment for POST /rooms/{id}/messages.")
     question: str
-    options: tuple[str, ...] = Field(default=(), description="The labels of its one issue, the recommended first.")
+    options: tuple[str, ...] = Field(default=(), description="The labels of its one list, the recommended first.")
 
 
 AnswerKind = Literal["generated", "profile", "search", "unknown", "recorded", "command", "unanswered"]

@@ -189,7 +189,7 @@ class VolatileJournal:
     async def read_about[E: Explained | ChoiceMade](
         self, stream: str, kind: type[E], subject: str
     ) -> list[StoredEvent[E]]:
-        """Return a twin's explanations for a room ID, or its choices on a subject without "#issue", oldest first."""
+        """Return a twin's explanations for a room ID, or its choices on a subject without "#list", oldest first."""
         found = select(await self.read_all(stream), kind)
         return [stored for stored in found if _get_subject(stored.event) == subject]
 

@@ -167,7 +167,8 @@ def _skip_items(verdicts: Mapping[str, Verdict], picks: int, profile: Profile) -
     for id, verdict in verdicts.items():
         limits = [veto.evidence_id for veto in verdict.vetoes]
         if limits and all(_can_skip(profile.by_id.get(limit)) for limit in limits):
-            skipped[id] = verdict.replace(vetoes=(), against=list(dict.fromkeys([*limits, *verdict.against])))
+            against = list(dict.fromkeys([*limits, *verdict.against]))
+            skipped[id] = verdict.replace(vetoes=(), against=against, is_skipped=True)
     return skipped if len(skipped) < picks else {}
 
 

@@ -89,7 +89,7 @@ class Ballot:
         Raises:
             RequestError: Something is not on the ballot, or a list takes no idea (409).
         """
-        ratings = dict(self._rate(name, RATINGS[answer], 409) for name, answer in answers.items())
+        ratings = self._rate({name: RATINGS[answer] for name, answer in answers.items()}, 409)
         room = {listed.name: MAX_OPTIONS - len(listed.options) for listed in self.question.lists}
         known = {option.label.casefold(): option for option in self.question.options}
 
@@ -108,10 +108,10 @@ class Ballot:
         Raises:
             RequestError: Something is not on the ballot, or nothing is marked (422).
         """
-        ratings = dict(self._rate(name, score, 422) for name, score in scores.items())
+        ratings = self._rate(scores, 422)
         neutral = {}
         if favourite is not None:
-            id, rating = self._rate(favourite, MAX_RATING, 422)
+            [(id, rating)] = self._rate({favourite: MAX_RATING}, 422).items()
             ratings.setdefault(id, rating)
             listed = self._poll.rows[id]
             if listed.kind != "tasks" and listed.picks == 1:
@@ -137,14 +137,29 @@ class Ballot:
             marks[id] = Mark(option=id, rating=rating, despite=despite)
         return Vote(person=self._person, marks=tuple(marks.values()))
 
-    def _rate(self, name: str, rating: float, status: int) -> tuple[str, float]:
-        """Return the ID of the row for an option's ID or label, and its rating. That of "No" is turned around."""
+    def _rate(self, given: Mapping[str, float], status: int) -> dict[str, float]:
+        """Return ratings by the ID of their row, given by an option's ID or label.
+
+        That of a "No" is turned around, unless its "Yes" has one. It is no yes in so many words, so it lifts no limit.
+        """
+        ratings: dict[str, float] = {}
+        for name, rating in given.items():
+            listed, option = self._find_option(name, status)
+            yes = listed.options[0].id
+            if option in list_rows(listed):
+                ratings[option.id] = rating
+            else:
+                highest = NO_OPINION if self._get_twins_verdict(yes).limits else MAX_RATING
+                ratings.setdefault(yes, min(MAX_RATING - rating, highest))
+        return ratings
+
+    def _find_option(self, name: str, status: int) -> tuple[OptionList, Option]:
+        """Return the option with this ID or label, and its list. Raises RequestError with this `status`."""
         wanted = name.strip().casefold()
         for listed in self.question.lists:
             for option in listed.options:
                 if wanted in (option.id, option.label.casefold(), f"{listed.name}: {option.label}".casefold()):
-                    is_row = option in list_rows(listed)
-                    return (option.id, rating) if is_row else (listed.options[0].id, MAX_RATING - rating)
+                    return listed, option
 
         labels = "; ".join(option.label for option in self.question.options[:_MAX_NAMED])
         advice = f"Give an option's ID, or one of: {labels}." if labels else "Wait until the poll has options."

@@ -100,6 +100,11 @@ class ListCount:
             return self._fail("no_opinion", unrated)
 
         picked, tied = self._pick(left, self._ratings, self._listed.picks)
+        for person in self._poll.config.veto_holders:  # Somebody who can skip a dish still needs one to eat.
+            verdicts = [self._poll.get_verdict(person, self._options[id]) for id in picked]
+            if verdicts and all(verdict.is_skipped and verdict.is_against for verdict in verdicts):
+                return self._fail("all_vetoed")
+
         worst_picked, worst_tied = self._pick(left, self._turn_against(picked, left), self._listed.picks)
         is_safe = {*picked} <= {*worst_picked, *worst_tied}
         outcome = "tied" if tied else "decided"

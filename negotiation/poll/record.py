@@ -183,6 +183,8 @@ class _Writer:
             return describe_win(self._config.rule)
         if not self._twins_count:  # The named votes say it all.
             return ""
+        if is_single and listed.name in self._history.current.days and not self._state.voters:
+            return "It is one of the days on which most are free."
         if is_single:
             return "It is the best liked of the options left." if is_narrowed else "It is the best-liked option."
         return f"Best liked{' of the options left' if is_narrowed else ''}: {labels}."
@@ -354,9 +356,8 @@ class _Writer:
         if config.removed:  # The words are the same whether or not they had a veto.
             yield "Somebody was removed. What they had ruled out stays out, but new options are not checked for them."
 
-        for listed in filter(_is_motion, self._decided if config.is_read_offline and self._twins_count else ()):
-            if not any(self._find_side(listed, listed.rows[0], is_for=side) for side in (True, False)):
-                yield "Assumed: whoever likes what the question names is for it."  # It may ask to cancel that.
+        if config.is_read_offline and self._twins_count and any(map(_is_motion, self._decided)):
+            yield "Assumed: whoever likes what the question names is for it."  # It may ask to cancel that.
 
 
 def _compare_with_last_closing(history: RoomHistory) -> str:

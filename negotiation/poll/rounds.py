@@ -77,8 +77,8 @@ class PollRound:
 
     # Options
 
-    async def _list_days(self) -> None:
-        """List the days for each open date. They follow people's calendars until somebody has answered."""
+    async def _list_days(self, *, is_deadlocked: bool = False) -> None:
+        """List the days for each open date. After the first answer, they change only if none of them will do."""
         question = self._config.question
         names = [listed.name for listed in question.lists if listed.kind == "times" and not listed.options]
         if not (names and question.period and may_add_options(self._history)):
@@ -86,7 +86,8 @@ class PollRound:
 
         submissions = self._history.get_submissions()
         has_answers = submissions.select(Vote) or any(left.options for left in submissions.select(LeftToTwin))
-        if self._round.days.keys() >= {*names} and (has_answers or not self._list_stale()):
+        is_current = self._round.days.keys() >= {*names} and (has_answers or not self._list_stale())
+        if is_current and not is_deadlocked:
             return
 
         today = self._journal.clock.now().astimezone(question.zone).date()
@@ -104,19 +105,25 @@ class PollRound:
             await self._speak([person for person in self._people if self._needs_position(person)], opened)
 
     async def _break_deadlocks(self) -> None:
-        """Let twins add what their people like to the lists on which nothing will do, unless they have tried that."""
+        """Where nothing on a list will do, list other days, or let twins add what their people like, once."""
         config = self._config
         if config.is_secret or config.question.rules.options_closed or not may_add_options(self._history):
             return
 
+        now = self._journal.clock.now()
         poll = self._read_poll()
+        dates = [listed for listed in poll.question.lists if listed.name in self._round.days]
+        if any(ListCount(poll, listed, now).is_deadlocked for listed in dates):
+            await self._list_days(is_deadlocked=True)
+            await self._judge(self._list_stale())
+            poll = self._read_poll()
+
         before = Poll(self._history, self._history.rounds[-2]) if self._round.number > 1 else None
         closed = list(filter(_may_extend, config.question.lists))
         extended = [
             listed for listed in closed if before and listed not in (*before.question.lists, *poll.question.lists)
         ]
 
-        now = self._journal.clock.now()
         deadlocked = [
             listed for listed in closed if listed not in extended and ListCount(poll, listed, now).is_deadlocked
         ]

@@ -65,7 +65,7 @@ class Tables:
         sections: The section in which each term first appears.
         kinds: The kind of each term that has one, such as "sweet".
         answers: The kinds of things that answer a question, by the words that ask for them.
-        vague_subjects: The names of issues that do not say what is asked for.
+        vague_subjects: The names of lists that do not say what is asked for.
         other_subjects: The normalised words by which a question asks for neither food nor a place.
         title_subjects: The words by which it asks for a title or a genre.
         occasions: The words after which an unknown name may well be a dish or a venue.

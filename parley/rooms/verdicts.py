@@ -40,6 +40,7 @@ class Verdict(Value):
         supporting: The journal IDs of the entries, choices and passages that speak for it.
         against: The same for those that speak against it.
         misses: The meetings, numbered from 1, that an optional participant cannot attend. They bring no veto.
+        is_skipped: On a list with several picks, others may have it if the person can have another pick.
         reason: One sentence to the person. It stays with their twin, and no room gets it.
     """
 
@@ -50,6 +51,7 @@ class Verdict(Value):
     supporting: tuple[str, ...] = ()
     against: tuple[str, ...] = ()
     misses: tuple[int, ...] = ()
+    is_skipped: bool = Field(default=False, exclude_if=lambda is_skipped: not is_skipped)
     reason: str = Field(default="", exclude_if=lambda reason: not reason)
 
     @property

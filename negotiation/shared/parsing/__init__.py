@@ -1,1 +1,1 @@
-"""Turn a question into typed issues, options and rules."""
+"""Turn a question into its title, its period and its lists of options."""

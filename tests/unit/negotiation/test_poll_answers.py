@@ -219,3 +219,11 @@ async def test_what_is_not_on_the_ballot_is_refused(vote: CastVote, status: int)
     with pytest.raises(RequestError) as refusal:
         await ScriptedPoll().count(vote)
     assert refusal.value.status == status
+
+
+@pytest.mark.parametrize("scores", [{"Yes": 0, "No": 2}, {"No": 0}])
+async def test_a_low_score_for_no_lifts_no_veto_of_yes(scores: dict[str, float]) -> None:
+    poll = ScriptedPoll(MOTION)
+    poll["cem"].rules_out = frozenset({"Yes"})
+    await poll.vote("y y")
+    assert name_result(await poll.count(CastVote("cem", scores=scores))) == "No"

@@ -113,3 +113,10 @@ async def test_an_allergen_vetoes_the_yes_of_a_motion() -> None:
     )
     await vote(group, room, "omar", {"Yes": 5})
     assert summarise(await vote(group, room, "ida", {"Yes": 5})) == ("No", False)
+
+
+async def test_a_menu_of_which_only_a_skipped_dish_is_left_is_not_adopted() -> None:
+    group = await Group.create(vera=[Diet(name="vegetarian")], omar=[PEANUT, like("steak")], ida=[like("steak")])
+    menu = ListRequest(name="menu", options=["Steak", "Peanut noodles", "Peanut soup"], picks=2)
+    room = await group.decide(lists=[menu])
+    assert (await group.submit(room, Reopened())).outcome == "all_vetoed"
