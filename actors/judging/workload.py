@@ -8,13 +8,13 @@ from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.hours import compute_working_hours
 from parley.profile.work import Capacity
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Workload
+from parley.rooms.verdicts import WorkLimits
 from parley.schedule import Interval, Period, load_zone, span_days
 
 _DAYS = {"day": 1, "week": 7, "month": 30}
 
 
-def measure_workload(profile: Profile, question: RoomQuestion, tasks: Sequence[Task]) -> Workload:
+def measure_workload(profile: Profile, question: RoomQuestion, tasks: Sequence[Task]) -> WorkLimits:
     """Return how many hours and tasks the person can take on in the days of these tasks.
 
     If they have none, a weekly or monthly limit bounds all the work.
@@ -25,10 +25,10 @@ def measure_workload(profile: Profile, question: RoomQuestion, tasks: Sequence[T
     hours = min((limit.amount for limit in limits if limit.unit == "hours"), default=None)
     most_tasks = min((int(_scale(limit, period)) for limit in limits if limit.unit == "tasks"), default=None)
     if period is None:
-        return Workload(hours=hours, max_tasks=0 if hours == 0 else most_tasks)
+        return WorkLimits(hours=hours, max_tasks=0 if hours == 0 else most_tasks)
 
     working = compute_working_hours(profile, period)
-    return Workload(
+    return WorkLimits(
         hours=None if hours is None and working.assumed else working.total,
         max_tasks=most_tasks,
         working_hours=working,

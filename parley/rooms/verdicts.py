@@ -75,7 +75,7 @@ class Verdict(Value):
         return self.rating is not None and self.rating < AGAINST_BELOW
 
 
-class Workload(Value):
+class WorkLimits(Value):
     """How much of a list of tasks a person can take on, for the solver. None stands for no known limit.
 
     Attributes:
@@ -105,7 +105,7 @@ class Check(Value):
 
     person: PersonId
     verdicts: tuple[Verdict, ...] = ()
-    workload: Workload | None = None
+    workload: WorkLimits | None = None
     limits_version: str = ""
     limits_digest: str = ""
     known_limits: tuple[str, ...] = ()

@@ -28,7 +28,7 @@ from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.requests import ListRequest, OptionRequest
 from parley.rooms.results import Result
-from parley.rooms.verdicts import Breach, Check, Draft, Response, Verdict, Workload
+from parley.rooms.verdicts import Breach, Check, Draft, Response, Verdict, WorkLimits
 from parley.schedule import Interval, Period
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from tests.room_configs import configure_room
@@ -51,7 +51,7 @@ class ScriptedTwin:
     busy: Sequence[Interval] = ()  # its calendar, for an open date
     importing: bool = False
     has_unread: bool = False
-    workload: Workload | None = None
+    workload: WorkLimits | None = None
     proposes: Mapping[str, Sequence[str]] = field(default_factory=dict[str, Sequence[str]])  # labels, by list
     mode: SpeakingMode = "speak_for_me"
     says: str = ""  # its position, which rests on its likes whose labels it names

@@ -12,7 +12,7 @@ from negotiation.poll.tasks.search import Found, Problem, Work, Worker, search
 from parley.options import NO_OPINION, Option, OptionList, make_option
 from parley.rooms.outcomes import Outcome
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Check, Workload
+from parley.rooms.verdicts import Check, WorkLimits
 from parley.schedule import MAX_SITTING, Period
 
 
@@ -77,7 +77,7 @@ def _build_work(option: Option, checks: Mapping[str, Check]) -> Work:
 
 def _build_worker(question: RoomQuestion, check: Check) -> Worker:
     """Return what a person can take on, by the stricter of their own limits and the organiser's."""
-    workload = check.workload or Workload()
+    workload = check.workload or WorkLimits()
     daily = None
     if working := workload.working_hours:
         daily = {day.toordinal(): hours for day, hours in working.select(working.period).items()}

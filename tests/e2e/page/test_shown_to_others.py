@@ -35,7 +35,7 @@ def test_a_limit_and_a_twins_reasons_are_folded_and_never_printed(server: Runnin
     expect(rating).to_have_count(0)
 
     tab.unfold("Please check in private")
-    tab.unfold("Your twin\u2019s ballot")
+    tab.unfold("Your twin\u2019s view")
     expect(limit.first).to_be_visible()
     expect(rating).to_be_visible()
 

@@ -12,7 +12,7 @@ from parley.options import Facts, Meeting, Task
 from parley.profile.hours import WorkingHours
 from parley.rooms.question import RoomQuestion
 from parley.rooms.requests import ListRequest, OptionRequest
-from parley.rooms.verdicts import Breach, Check, Verdict, Workload
+from parley.rooms.verdicts import Breach, Check, Verdict, WorkLimits
 from parley.schedule import Period
 
 NOW = datetime(2026, 6, 1, 9, tzinfo=UTC)
@@ -31,16 +31,16 @@ def ask(*tasks: OptionRequest, people: Sequence[str] = ("ana", "ben"), **terms: 
     return build_room_config(request, environment, take_as_given(make_parse_request(request, environment))).question
 
 
-def work_daily(*hours: float) -> Workload:
+def work_daily(*hours: float) -> WorkLimits:
     """Return these hours on each of `TEN_DAYS`, or one number on all of them."""
-    return Workload(working_hours=WorkingHours(period=TEN_DAYS, daily=hours * (10 // len(hours))))
+    return WorkLimits(working_hours=WorkingHours(period=TEN_DAYS, daily=hours * (10 // len(hours))))
 
 
 def split(
     question: RoomQuestion,
     ratings: Mapping[str, Mapping[str, float | None]] | None = None,
     seed: int = 0,
-    **workloads: Workload,
+    **workloads: WorkLimits,
 ) -> Split:
     """Split by each person's rating of each label, where None is a veto."""
     ids = {option.label: option.id for option in question.options}

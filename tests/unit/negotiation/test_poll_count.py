@@ -8,7 +8,7 @@ from negotiation.commands import CastVote
 from parley.options import Facts, Task
 from parley.rooms.requests import OptionRequest
 from parley.rooms.submissions import CloseRequested, Joined, Left, ListsReviewed, ProfileChanged, Removed
-from parley.rooms.verdicts import Workload
+from parley.rooms.verdicts import WorkLimits
 from parley.schedule import Interval, Period
 from tests.fakes.room_people import OPENED_AT, ScriptedTwin, make_list, make_time
 from tests.unit.negotiation.polls import FILMS, MOTION, TIMES, ScriptedPoll, name_result
@@ -239,7 +239,7 @@ async def test_the_solver_follows_verdicts_marks_and_hours() -> None:
     assert (await list_owners(CastVote("ana", answers={"site": "no"})))[0] == "ben"
     assert not (await poll.read("ben")).result.ruled_out
 
-    poll["ben"].workload = Workload(hours=1)
+    poll["ben"].workload = WorkLimits(hours=1)
     assert await list_owners(ProfileChanged(person="ben")) == []
     poll.twins["cem"] = ScriptedTwin("cem", {"site": 5, "logo": 1})
     assert await list_owners(Joined(person="cem", name="Cem")) == ["cem", "ana"]

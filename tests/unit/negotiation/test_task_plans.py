@@ -9,7 +9,7 @@ from negotiation.poll.tasks.program import Program, Solution
 from parley.errors import RequestError
 from parley.options import Meeting
 from parley.rooms.requests import OptionRequest
-from parley.rooms.verdicts import Workload
+from parley.rooms.verdicts import WorkLimits
 from parley.schedule import Period
 from tests.unit.negotiation.brute_force import generate_small, matches_brute_force
 from tests.unit.negotiation.task_plans import TEN_DAYS, ask, list_owners, split, task, work_daily
@@ -47,7 +47,7 @@ def test_loads_are_even_and_chance_decides_between_equal_splits() -> None:
 
 
 def test_no_hours_or_days_are_invented() -> None:
-    found = split(ask(task("mow"), task("paint", 3)), ANA_LOVES_BOTH, ana=Workload(hours=3))
+    found = split(ask(task("mow"), task("paint", 3)), ANA_LOVES_BOTH, ana=WorkLimits(hours=3))
     assert list_owners(found) == ["ana", "ana"]
     assert [(option.facts.tasks[0].hours, option.facts.tasks[0].days) for option in found.options] == [
         (None, None),
@@ -58,15 +58,15 @@ def test_no_hours_or_days_are_invented() -> None:
 @pytest.mark.parametrize(
     ("terms", "workload"),
     [
-        ({}, Workload(hours=3)),
-        ({}, Workload(max_tasks=1)),
-        ({"hours": {"ana": 3}}, Workload(hours=9)),
-        ({"rules": {"max_tasks_each": 1}}, Workload()),
-        ({"rules": {"min_tasks_each": 1}}, Workload()),
+        ({}, WorkLimits(hours=3)),
+        ({}, WorkLimits(max_tasks=1)),
+        ({"hours": {"ana": 3}}, WorkLimits(hours=9)),
+        ({"rules": {"max_tasks_each": 1}}, WorkLimits()),
+        ({"rules": {"min_tasks_each": 1}}, WorkLimits()),
         ({"period": TEN_DAYS}, work_daily(0.3)),
     ],
 )
-def test_a_cap_outweighs_a_liking(terms: dict[str, object], workload: Workload) -> None:
+def test_a_cap_outweighs_a_liking(terms: dict[str, object], workload: WorkLimits) -> None:
     tasks = task("mow", 2), task("paint", 2)
     assert list_owners(split(ask(*tasks), ANA_LOVES_BOTH)) == ["ana", "ana"]
     assert list_owners(split(ask(*tasks, **terms), ANA_LOVES_BOTH, ana=workload)) == ["ana", "ben"]
@@ -86,14 +86,14 @@ def test_some_tasks_need_different_people(tasks: list[OptionRequest]) -> None:
 
 def test_only_its_owner_attends_a_shift_whose_hours_count() -> None:
     question = ask(task("mow", shift=shift(9, 12)), task("paint", shift=shift(12, 14)))
-    found = split(question, ANA_LOVES_BOTH, ana=Workload(hours=4))
+    found = split(question, ANA_LOVES_BOTH, ana=WorkLimits(hours=4))
     assert [option.facts.meetings[0].people for option in found.options] == [("ana",), ("ben",)]
 
 
 def test_dates_keep_the_order_and_hide_hours_unless_the_work_needs_them() -> None:
     question = ask(task("mow", 8), task("paint", 2, after=["mow"]), people=["ana"], period=TEN_DAYS)
 
-    def list_days(workload: Workload) -> list[Period | None]:
+    def list_days(workload: WorkLimits) -> list[Period | None]:
         return [option.facts.tasks[0].days for option in split(question, ana=workload).options]
 
     assert list_days(work_daily(1)) == list_days(work_daily(8)) == [june(11, 18), june(19, 20)]
@@ -108,14 +108,14 @@ def test_tasks_follow_each_other_on_one_day_if_they_must() -> None:
 @pytest.mark.parametrize(
     ("tasks", "workload", "note"),
     [
-        ([task("mow"), task("paint", not_same_person=["mow"])], Workload(), "need different people"),
-        ([task("mow"), task("paint")], Workload(max_tasks=1), "tasks per person"),
-        ([task("mow", 6), task("paint", 6)], Workload(hours=7), "The tasks (12 h) do not fit"),
+        ([task("mow"), task("paint", not_same_person=["mow"])], WorkLimits(), "need different people"),
+        ([task("mow"), task("paint")], WorkLimits(max_tasks=1), "tasks per person"),
+        ([task("mow", 6), task("paint", 6)], WorkLimits(hours=7), "The tasks (12 h) do not fit"),
         ([task("mow", 5), task("paint", 5, after=["mow"])], work_daily(10, *[0] * 9), "in their order"),
-        ([task("mow", days=june(15, 20)), task("paint", days=june(11, 12), after=["mow"])], Workload(), "No day"),
+        ([task("mow", days=june(15, 20)), task("paint", days=june(11, 12), after=["mow"])], WorkLimits(), "No day"),
     ],
 )
-def test_the_note_says_why_and_reveals_no_limit(tasks: list[OptionRequest], workload: Workload, note: str) -> None:
+def test_the_note_says_why_and_reveals_no_limit(tasks: list[OptionRequest], workload: WorkLimits, note: str) -> None:
     found = split(ask(*tasks, people=["ana"], period=TEN_DAYS), ana=workload)
     assert (found.options, found.outcome) == ((), "all_vetoed")
     assert note in found.note
