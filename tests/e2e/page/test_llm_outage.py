@@ -17,7 +17,7 @@ def test_a_room_opens_and_takes_votes_during_an_outage(tmp_path: Path, tab: Tab)
         running_server(tmp_path, OPENAI_BASE_URL=endpoint.base_url, **SETTINGS) as server,
         (client := ApiClient.at(server.url)).http,
     ):
-        ana, ben = client.create_group("dinner", {"ana": {}, "ben": {}})
+        ana, ben, cara = client.create_group("dinner", {"ana": {}, "ben": {}, "cara": {}})
         allergy = {"value": {"type": "allergy", "allergen": "peanut"}}
         client.http.post(f"/twin/{ana}/profile/entries", json={"entries": [allergy]}).raise_for_status()
 
@@ -39,7 +39,8 @@ def test_a_room_opens_and_takes_votes_during_an_outage(tmp_path: Path, tab: Tab)
         tab.press("Open the poll")
         tab.expect_text(WAITING)
         tab.check_layout("outage-room")
-        client.http.put(f"/rooms/{tab.last_segment}/votes/{ben}", json={"option": "Sushi"}).raise_for_status()
+        for person in (ben, cara):  # Twins that cannot judge do not count towards the quorum.
+            client.http.put(f"/rooms/{tab.last_segment}/votes/{person}", json={"option": "Sushi"}).raise_for_status()
         tab.expect_text(f"Sushi leads. {WAITING}")
         tab.check_layout("outage-voted")
         tab.page.goto(f"{server.url}/healthz")  # The room would report that its server has stopped.
