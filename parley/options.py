@@ -66,7 +66,7 @@ class Meeting(Value):
             return first
         if viewer == zone or is_whole_days:
             return describe_recurrence(series)
-        rule = describe_recurrence(series.model_copy(update={"timezone": zone.key, "first_day": None}))
+        rule = describe_recurrence(series.replace(timezone=zone.key, first_day=None))
         return f"{rule}, first on {first} your time"
 
 
