@@ -1,45 +1,44 @@
-"""Compare a twin with its person's decisions: its accuracy and calibration, a replay of votes, and their habits."""
+"""Compare a twin with its person's decisions: its hits and misses, a replay of votes, and their habits."""
 
 import math
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
-from itertools import combinations
 from statistics import fmean
 
-import numpy as np
-from numpy.typing import NDArray
 from pydantic import Field
 
 from actors.judging.judge import Judge
+from parley.events.chat import AnswerRated
+from parley.events.twin import ChoiceMade, Forgotten, PredictionChecked
+from parley.journal import StoredEvent, select, select_events
 from parley.options import NO_OPINION
-from parley.profile.decisions import AnswerRating, OwnChoice, score_to_polarity
+from parley.profile.decisions import GivenAnswer, OwnChoice, RatedOption, score_to_polarity
 from parley.profile.entries import Profile
 from parley.records import Value
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Draft
+from parley.rooms.verdicts import Draft, predict_side
 from parley.text.words import list_content_words
 
-RECENT_WINDOW = 10  # decisions
-MAX_LIKENESS = 0.65
+RECENT_WINDOW = 10  # predictions
 DRIFT_SIGNIFICANCE = 0.02
-"""Below the usual .05, because the test is repeated after every decision."""
-_LOGITS_PER_POINT = 2.0  # set on PrefEval
-_MIN_OBSERVATIONS = 3  # decisions or rooms needed to report a trend
-_DRIFT_ALERT = "drift: the twin is right less often than it was; look through the profile for what has changed"
-_LIKENESS_ALERT = "likeness: the twin votes much as the others do; your own votes tell it apart"
+"""Below the usual .05, because the test is repeated after every prediction."""
+_MAX_MISSES = 20
+_MIN_OBSERVATIONS = 3  # decisions needed to report a habit
+_MISSES: dict[GivenAnswer, str] = {
+    "agreed": "I expected you to object, and you agreed.",
+    "objected": "I expected you to agree, and you objected.",
+    "corrected": "I guessed your answer, and you corrected me.",
+}
 
-type Floats = NDArray[np.floating]
-type Scores = Mapping[str, Mapping[str, float]]
-"""The twins' ratings in one room, by person and option."""
 
-
-class Agreement(Value):
-    """A twin's rolling agreement with its person at one time."""
+class Miss(Value):
+    """A time when a twin was wrong about its person. To say why, they send it a chat message."""
 
     at: datetime
-    top1: float = Field(description="Top-1 agreement over the ten decisions up to this time.")
+    question: str
+    text: str = Field(description="What the twin expected, and what the person did.")
 
 
 class Ratings(Value):
@@ -51,60 +50,42 @@ class Ratings(Value):
 
 
 class Faithfulness(Value):
-    """How well a twin's verdicts and recommendations match its person's latest 200 decisions. Null means no data."""
+    """How often a twin was right about its person, in debates, polls, guesses and recommendations."""
 
-    decisions: int
-    top1: float | None = Field(description="How often the twin's top option was the person's. Ties count in part.")
-    kendall_tau: float | None = Field(description="Mean tau-b between the twin's and the person's scores, -1 to 1.")
-    calibration_error: float | None = Field(
-        description="Expected calibration error of the probability that the top option is chosen."
-    )
-    likeness: float | None = Field(description="Correlation with other twins' scores, as of the nightly self-test.")
-    drift: float | None = Field(description="Earlier minus recent top-1 agreement.")
-    alerts: tuple[str, ...]
-    history: tuple[Agreement, ...]
+    predictions: int = Field(description="The person's own answers about which the twin had an expectation.")
+    hits: int = Field(description="How many of them it had expected.")
+    misses: tuple[Miss, ...] = Field(description=f"The latest {_MAX_MISSES} of the others, newest first.")
+    is_drifting: bool = Field(description="It has lately been right less often, by more than chance.")
     ratings: Ratings
 
-    def has_alert(self, kind: str) -> bool:
-        """Return whether there is an alert of this kind: "drift" or "likeness"."""
-        return any(alert.startswith(kind) for alert in self.alerts)
+    @property
+    def alignment(self) -> float | None:
+        """The share of hits from 0 to 1, or None before the first prediction."""
+        return self.hits / self.predictions if self.predictions else None
 
 
-def measure_faithfulness(
-    decisions: Iterable[OwnChoice], ratings: Sequence[AnswerRating], likeness: float | None
-) -> Faithfulness:
-    """Compute a twin's accuracy metrics and alerts.
+def measure_faithfulness(events: Sequence[StoredEvent]) -> Faithfulness:
+    """Count a twin's hits and misses, and its person's ratings, in events of its stream, oldest first."""
+    hits: list[bool] = []
+    misses: list[Miss] = []
+    for stored in _list_answers(events):
+        if isinstance(event := stored.event, PredictionChecked):
+            question = event.question
+            miss = "" if event.is_right else _MISSES[event.answer]
+        else:
+            question = event.decision.question
+            miss = _describe_miss(event.decision)
+        if miss is not None:
+            hits.append(not miss)
+        if miss:
+            misses.append(Miss(at=stored.occurred_at, question=question, text=miss))
 
-    Args:
-        decisions: Oldest first. Only those in which the twin scored at least two options count.
-        ratings: The person's ratings of chat answers.
-        likeness: The mean of `list_likenesses` in the twin's last self-test.
-    """
-    judged = [decision for decision in decisions if len(_list_expected(decision)) > 1]
-    hits = [measure_top1(decision) for decision in judged]
-    confidences = [estimate_top_probability(_list_expected(decision)) for decision in judged]
-    calibration_error = None
-    if hits:
-        calibration_error = round(measure_calibration_error(np.array(confidences), np.array(hits), 5), 3)
-
-    split = len(hits) - min(RECENT_WINDOW, len(hits) // 2)
-    earlier = hits[:split]
-    recent = hits[split:]
-    alerts = {_DRIFT_ALERT: _has_fallen(earlier, recent), _LIKENESS_ALERT: (likeness or 0) > MAX_LIKENESS}
-    history = [
-        Agreement(at=decision.at, top1=fmean(hits[max(0, count - RECENT_WINDOW) : count]))
-        for count, decision in enumerate(judged, 1)
-    ]
-
+    ratings = {rated.rating.evidence: rated.rating for rated in select_events(events, AnswerRated)}.values()
     return Faithfulness(
-        decisions=len(judged),
-        top1=_mean(hits),
-        kendall_tau=_mean(map(measure_kendall_tau, judged)),
-        calibration_error=calibration_error,
-        likeness=likeness and round(likeness, 3),
-        drift=round(fmean(earlier) - fmean(recent), 3) if len(recent) >= _MIN_OBSERVATIONS else None,
-        alerts=tuple(text for text, raised in alerts.items() if raised),
-        history=tuple(history[-100:]),
+        predictions=len(hits),
+        hits=sum(hits),
+        misses=tuple(misses[::-1][:_MAX_MISSES]),
+        is_drifting=_has_fallen(hits),
         ratings=Ratings(
             count=len(ratings),
             content=_mean(rating.content for rating in ratings),
@@ -113,68 +94,54 @@ def measure_faithfulness(
     )
 
 
-def _list_expected(decision: OwnChoice) -> list[float]:
-    """List the scores that the twin had given a decision's options, where it gave any."""
-    return [option.expected for option in decision.options if option.expected is not None]
+def _list_answers(events: Sequence[StoredEvent]) -> list[StoredEvent[ChoiceMade | PredictionChecked]]:
+    """List the person's answers, oldest first, without the choices that they have replaced or forgotten."""
+    forgotten: set[str] = set()
+    for request in select_events(events, Forgotten):
+        forgotten = forgotten.union(request.ids).difference(request.restores)
+
+    latest = {stored.event.decision.subject: str(stored.id) for stored in select(events, ChoiceMade)}
+    standing = set(latest.values()) - forgotten
+    answers = select(events, ChoiceMade, PredictionChecked)
+    return [stored for stored in answers if isinstance(stored.event, PredictionChecked) or str(stored.id) in standing]
 
 
-def measure_top1(decision: OwnChoice) -> float:
-    """Return the share of the twin's top-scored options that the person also ranked first."""
-    top_score = max(_list_expected(decision), default=-1)
-    favourites = [option for option in decision.options if option.expected == top_score]
-    return _mean(option.score == decision.best.score for option in favourites) or 0.0
+def _describe_miss(choice: OwnChoice) -> str | None:
+    """Say how a choice differs from what the twin expected. That is "" for a hit, and None if it expected nothing.
 
-
-def estimate_top_probability(scores: Sequence[float]) -> float:
-    """Return the probability that the best of these 0-to-5 scores is chosen, by Luce's choice rule."""
-    return 1 / sum(math.exp(_LOGITS_PER_POINT * (score - max(scores))) for score in scores)
-
-
-def measure_kendall_tau(decision: OwnChoice) -> float | None:
-    """Return tau-b between the twin's and the person's scores, or None if either is all ties."""
-    both = np.array([(option.score, option.expected) for option in decision.options if option.expected is not None])
-    own, expected = np.sign([a - b for a, b in combinations(both, 2)]).T
-    return _cosine(own, expected)
-
-
-def measure_calibration_error(probabilities: Floats, outcomes: Floats, bins: int = 10) -> float:
-    """Return the expected calibration error over equal-width bins (Naeini et al. 2015).
-
-    Both arrays have shape (n,) and values from 0 to 1.
+    If the person preferred an option, the twin must have rated it highest. If they marked all alike, or only one,
+    it must have been on their side.
     """
-    bin = np.minimum((probabilities * bins).astype(np.intp), bins - 1)
-    return float(np.abs(np.bincount(bin, probabilities - outcomes)).sum() / len(probabilities))
+    if len({option.score for option in choice.options}) > 1:
+        favourites = _list_favourites(choice)
+        if len(favourites) == len(choice.options):
+            return None
+        if any(option.score == choice.best.score for option in favourites):
+            return ""
+        return f"I expected you to prefer “{favourites[0].label}”, and you preferred “{choice.best.label}”."
+
+    predicted = [option for option in choice.options if predict_side(option.expected)]
+    if not (predicted and choice.polarity):
+        return None
+    for option in predicted:
+        if predict_side(option.expected) != choice.polarity:
+            expected, actual = ("against", "for") if choice.polarity > 0 else ("for", "against")
+            return f"I expected you to be {expected} “{option.label}”, and you were {actual} it."
+    return ""
 
 
-def measure_correlation(a: Floats, b: Floats) -> float | None:
-    """Return Pearson's correlation of two vectors, or None if either is empty or constant."""
-    return _cosine(a - a.mean(), b - b.mean()) if len(a) else None
+def _list_favourites(choice: OwnChoice) -> list[RatedOption]:
+    """List the options that the twin had rated highest. One that it did not know counts as neutral."""
+    ratings = [NO_OPINION if option.expected is None else option.expected for option in choice.options]
+    return [option for option, rating in zip(choice.options, ratings, strict=True) if rating == max(ratings)]
 
 
-def list_likenesses(person: str, rooms: Iterable[Scores]) -> list[float]:
-    """Return the mean correlation of a twin's scores with the others' in each room, or nothing for too few rooms."""
-    found = []
-    for room in rooms:
-        own = room.get(person, {})
-        others = ([scores.get(option, NO_OPINION) for option in own] for who, scores in room.items() if who != person)
-        mean = _mean(measure_correlation(np.array(list(own.values())), np.array(other)) for other in others)
-        if mean is not None:
-            found.append(mean)
-    return found if len(found) >= _MIN_OBSERVATIONS else []
-
-
-def _has_fallen(earlier: Sequence[float], recent: Sequence[float]) -> bool:
-    """Whether the `recent` hit rate is significantly below the `earlier` one, by Fisher's one-sided exact test."""
-    recent_hits = round(sum(recent))
-    hits = round(sum(earlier)) + round(sum(recent))
-    tail = sum(math.comb(len(recent), k) * math.comb(len(earlier), hits - k) for k in range(recent_hits + 1))
-    return tail / math.comb(len(earlier) + len(recent), hits) < DRIFT_SIGNIFICANCE
-
-
-def _cosine(a: Floats, b: Floats) -> float | None:
-    """Return the cosine similarity of two vectors, or None if either is zero."""
-    lengths = math.sqrt(float(a @ a) * float(b @ b))
-    return float(a @ b) / lengths if lengths > 1e-9 else None
+def _has_fallen(hits: Sequence[bool]) -> bool:
+    """Whether the recent hit rate is significantly below the earlier one, by Fisher's one-sided exact test."""
+    recent = min(RECENT_WINDOW, len(hits) // 2)
+    earlier = len(hits) - recent
+    tail = sum(math.comb(recent, k) * math.comb(earlier, sum(hits) - k) for k in range(sum(hits[earlier:]) + 1))
+    return tail / math.comb(len(hits), sum(hits)) < DRIFT_SIGNIFICANCE
 
 
 def _mean(values: Iterable[float | None]) -> float | None:
@@ -187,7 +154,8 @@ async def replay_votes(judge: Judge, profile: Profile, question: RoomQuestion) -
     """Predict the person's votes in a room from what the twin knew before them, and measure its agreement.
 
     Returns:
-        `measure_top1` for each list on which the person preferred one listed option to another.
+        For each list on which the person preferred one option to another, the share of the twin's favourites that
+        they also ranked first.
 
     Raises:
         LlmError: Nothing was measured.
@@ -209,10 +177,10 @@ async def replay_votes(judge: Judge, profile: Profile, question: RoomQuestion) -
 
     hits = []
     for listed, vote in votes.items():
-        expected = {option.label: check.get_verdict(option.id).counted_rating for option in listed.options}
+        expected = {option.label: check.get_verdict(option.id).expected_score for option in listed.options}
         rated = [option for option in vote.options if option.label in expected]
-        options = [option.replace(expected=expected[option.label]) for option in rated]
-        hits.append(measure_top1(vote.replace(options=options)))
+        replayed = vote.replace(options=[option.replace(expected=expected[option.label]) for option in rated])
+        hits.append(fmean(option.score == replayed.best.score for option in _list_favourites(replayed)))
     return hits
 
 
@@ -227,14 +195,9 @@ def _rewind(profile: Profile, at: datetime) -> Profile:
 def describe_tendencies(decisions: Sequence[OwnChoice]) -> Iterator[str]:
     """Yield sentences such as "Stayed with an earlier choice in 3 of 4 decisions." from decisions, oldest first."""
     choices = [decision for decision in decisions if len(decision.options) > 1]
-    predicted = [choice for choice in choices if any(option.expected for option in choice.options)]
-    habits = {
-        "Took what the twin put first": [measure_top1(choice) == 1 for choice in predicted],
-        "Stayed with an earlier choice": list(_check_repeat_choices(choices)),
-    }
-    for habit, times in habits.items():
-        if len(times) >= _MIN_OBSERVATIONS:
-            yield f"{habit} in {sum(times)} of {len(times)} decisions."
+    repeats = list(_check_repeat_choices(choices))
+    if len(repeats) >= _MIN_OBSERVATIONS:
+        yield f"Stayed with an earlier choice in {sum(repeats)} of {len(repeats)} decisions."
 
     chosen = Counter(word for choice in choices for word in _list_label_words(choice, 1))
     rejected = Counter(word for choice in choices for word in _list_label_words(choice, -1))

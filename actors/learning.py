@@ -5,13 +5,13 @@ from datetime import datetime
 
 from actors.dependencies import ChatJournal
 from actors.judging.answers import record_answer
-from parley.events.twin import ChoiceMade, Corrected, Retracted
+from parley.events.twin import ChoiceMade, Corrected, PredictionChecked, Retracted
 from parley.identity import derive_id, room_address, twin_address
 from parley.journal import NewEvent, StoredEvent, select_events
 from parley.options import OptionList
 from parley.ports import Clock
 from parley.profile.decisions import CHOSEN_SCORE, WHOLE_PROPOSAL, OwnChoice, RatedOption
-from parley.rooms.lessons import AgreementLesson, Lesson, LimitLesson, VoteLesson
+from parley.rooms.lessons import AgreementLesson, Lesson, LimitLesson, PredictionLesson, VoteLesson
 from parley.rooms.submissions import Vote
 from parley.text.credentials import has_credentials
 
@@ -42,6 +42,8 @@ class ChoiceLearner:
                 return await self._build_answer_events(lesson)
             case VoteLesson():
                 return await self._build_vote_events(lesson)
+            case PredictionLesson():
+                return [self._build_prediction(lesson)]
 
     async def build_choice_events(self, uid: str, decision: OwnChoice, own_words: str = "") -> list[NewEvent]:
         """Build the event that stores a person's choice, and the retraction of their earlier ones on the same matter.
@@ -69,6 +71,15 @@ class ChoiceLearner:
             retraction = Retracted(ids=tuple(str(choice.id) for choice in earlier))
             events.append(NewEvent(stream=stream, key=f"retracted:{key}", occurred_at=decision.at, event=retraction))
         return events
+
+    def _build_prediction(self, lesson: PredictionLesson) -> NewEvent:
+        """Build the event of a hit or a miss. A later answer on the same subject has the same key, and adds nothing."""
+        room = lesson.question.room
+        event = PredictionChecked(
+            room=room, question=lesson.question.text, answer=lesson.answer, is_right=lesson.is_right
+        )
+        key = f"prediction:{derive_id('prediction', room, lesson.subject).hex}"
+        return NewEvent(stream=twin_address(lesson.person), key=key, occurred_at=self._clock.now(), event=event)
 
     async def _build_agreement_events(self, lesson: AgreementLesson) -> list[NewEvent]:
         """Build the events by which a twin remembers that its person accepted a room's adopted wording."""
@@ -149,7 +160,7 @@ def _list_marked(vote: Vote, listed: OptionList, lesson: VoteLesson) -> tuple[Ra
     marks = {mark.option: mark.rating for mark in vote.marks}
     options = {option.id: option for option in (*listed.options, *vote.proposed.get(listed.name, ()))}
     return tuple(
-        RatedOption(label=option.label, score=marks[id], expected=lesson.expected.get_verdict(id).rating)
+        RatedOption(label=option.label, score=marks[id], expected=lesson.expected.get_verdict(id).expected_score)
         for id, option in options.items()
         if id in marks
     )

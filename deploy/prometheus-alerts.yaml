@@ -7,11 +7,6 @@ groups:
         for: 15m
         annotations:
           summary: "The twin of {{ $labels.twin }} agrees with its person less than it did. Ask them to look at their profile."
-      - alert: ParleyTwinResemblesOthers
-        expr: parley_twin_likeness_alert == 1
-        for: 15m
-        annotations:
-          summary: "The twin of {{ $labels.twin }} scores options much as other twins do. It may know too little about its person."
       - alert: ParleyVotesOrWritesFail
         expr: increase(parley_errors_total{code=~"VOTE_ERROR|SYNC_ERROR"}[15m]) >= 3
         annotations:

@@ -241,8 +241,9 @@ WHERE e.stream = ANY(ARRAY(SELECT stream FROM room WHERE met_import AND status =
 -- The sum keeps the planner from walking the whole stream in order.
 -- name: feedback_events
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload
-FROM unnest(ARRAY['choice_made', 'answer_rated']) AS wanted, LATERAL (
-    SELECT * FROM event WHERE kind IN ('choice_made', 'answer_rated') AND kind = wanted AND stream = %(stream)s
+FROM unnest(ARRAY['choice_made', 'prediction_checked', 'answer_rated', 'forgotten']) AS wanted, LATERAL (
+    SELECT * FROM event
+    WHERE kind IN ('choice_made', 'prediction_checked', 'answer_rated', 'forgotten') AND kind = wanted AND stream = %(stream)s
     ORDER BY version DESC LIMIT %(most)s) latest
 ORDER BY version;
 
@@ -276,18 +277,6 @@ ORDER BY e.version DESC;
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload
 FROM event
 WHERE kind = 'recommended' AND key = %(key)s;
-
--- name: twin_scores
--- Only polls have several verdicts to compare. An unknown rating counts as 2.5, as it does there.
-SELECT e.stream, e.payload #>> '{check,person}',
-       (SELECT jsonb_object_agg(verdict ->> 'option', coalesce(verdict ->> 'rating', '2.5')::float8)
-        FROM jsonb_array_elements(e.payload #> '{check,verdicts}') verdict)
-FROM (SELECT stream, version FROM room_participant seat,
-           LATERAL (SELECT version FROM event WHERE kind = 'result' AND stream = seat.stream ORDER BY version LIMIT 1) result
-      WHERE person = %(person)s ORDER BY opened_at DESC, stream LIMIT %(most)s) first_count
-JOIN event e ON e.stream = first_count.stream AND e.kind = 'verdicts' AND e.version < first_count.version
-WHERE jsonb_array_length(e.payload #> '{check,verdicts}') > 1
-ORDER BY e.stream, e.version;
 
 -- ──────────────────────────────────────────────────────────────── listings ──
 
@@ -1118,7 +1107,7 @@ SELECT subject, value FROM evaluation WHERE measure = %(measure)s AND value IS N
 SELECT measure, value FROM evaluation WHERE measure = ANY(%(names)s) AND subject = %(person)s;
 
 -- name: faithfulness
-SELECT person, revision, report, (SELECT value FROM evaluation WHERE measure = 'likeness' AND subject = f.person)
+SELECT person, revision, report
 FROM (SELECT * FROM faithfulness WHERE person = %(person)s
       UNION ALL SELECT * FROM faithfulness WHERE %(person)s::text IS NULL) f
 ORDER BY person;

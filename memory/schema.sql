@@ -95,8 +95,6 @@ CREATE INDEX event_disclosed_source ON event USING gin (COALESCE(payload #> '{re
 CREATE INDEX event_subject ON event (subject_of(stream, kind, payload)) WHERE subject_of(stream, kind, payload) IS NOT
     NULL;
 CREATE INDEX event_input_time ON event (stream, occurred_at) WHERE kind IN ('choice_made', 'words_posted');
-CREATE INDEX event_feedback ON event (kind, stream, version) WHERE kind IN ('recommended', 'explained', 'choice_made',
-    'corrected', 'answer_rated', 'values_written');
 CREATE INDEX event_recommendation ON event (key) WHERE kind = 'recommended';
 CREATE INDEX event_room_milestone ON event (kind, stream, version) WHERE kind IN ('opened', 'result');
 CREATE INDEX event_disclosure ON event (stream, version) WHERE kind = 'disclosed';
@@ -119,6 +117,8 @@ CREATE INDEX event_marks ON event USING gin (list_marks(stream, kind, payload)) 
 CREATE INDEX event_file_name ON event (stream, (payload ->> 'name'), version) WHERE kind = 'document_imported';
 CREATE INDEX event_item_text ON event (((stream || '/') || (payload #>> '{revision,digest}')), occurred_at) WHERE
     ((stream || '/') || (payload #>> '{revision,digest}')) IS NOT NULL;
+CREATE INDEX event_feedback ON event (kind, stream, version) WHERE kind IN ('recommended', 'explained', 'choice_made',
+    'corrected', 'answer_rated', 'values_written', 'prediction_checked', 'forgotten');
 CREATE TRIGGER count_erased AFTER UPDATE OF kind ON event FOR EACH ROW WHEN (old.kind IN ('document_imported',
     'message_sent', 'message_answered')) EXECUTE FUNCTION count_sources();
 CREATE TRIGGER count_new AFTER INSERT ON event FOR EACH ROW WHEN (new.kind IN ('document_imported', 'message_sent',
@@ -159,11 +159,11 @@ CREATE TRIGGER track_added_notes AFTER INSERT ON event FOR EACH ROW WHEN (new.ki
 CREATE TRIGGER track_calendars AFTER INSERT ON event FOR EACH ROW WHEN (new.kind IN ('calendar_covered', 'retracted',
     'forgotten')) EXECUTE FUNCTION track_calendars();
 CREATE TRIGGER track_erased_feedback AFTER DELETE OR UPDATE ON event FOR EACH ROW WHEN (old.kind IN ('choice_made',
-    'answer_rated')) EXECUTE FUNCTION clear_faithfulness();
+    'prediction_checked', 'answer_rated')) EXECUTE FUNCTION clear_faithfulness();
 CREATE TRIGGER track_erased_notes AFTER DELETE OR UPDATE OF kind ON event FOR EACH ROW WHEN (old.kind = 'note_added')
     EXECUTE FUNCTION track_notes();
-CREATE TRIGGER track_new_feedback AFTER INSERT ON event FOR EACH ROW WHEN (new.kind IN ('choice_made', 'answer_rated'))
-    EXECUTE FUNCTION clear_faithfulness();
+CREATE TRIGGER track_new_feedback AFTER INSERT ON event FOR EACH ROW WHEN (new.kind IN ('choice_made',
+    'prediction_checked', 'answer_rated', 'forgotten')) EXECUTE FUNCTION clear_faithfulness();
 CREATE TRIGGER track_seats AFTER INSERT ON event FOR EACH ROW WHEN (new.kind = 'submission' AND ((new.payload #>>
     '{submission,kind}') IN ('join', 'leave', 'remove'))) EXECUTE FUNCTION track_seats();
 
@@ -622,8 +622,6 @@ CREATE TABLE evaluation (
     FOREIGN KEY (person) REFERENCES person(uid) ON DELETE CASCADE
 );
 CREATE INDEX evaluation_person_idx ON evaluation (person);
-CREATE TRIGGER track_likeness AFTER INSERT OR UPDATE ON evaluation FOR EACH ROW WHEN (new.measure = 'likeness') EXECUTE
-    FUNCTION clear_faithfulness();
 
 -- A twin's accuracy (serving/api/profiles.py). Whatever changes it clears the `report` in its own transaction.
 CREATE TABLE faithfulness (
@@ -1231,7 +1229,7 @@ BEGIN
     ELSIF kind = 'disclosed' THEN
         refs := refs || ('room/' || (payload #>> '{record,room}'))
                      || ARRAY(SELECT 'person/' || jsonb_array_elements_text(payload #> '{record,audience}'));
-    ELSIF kind IN ('result_remembered', 'time_booked') THEN
+    ELSIF kind IN ('result_remembered', 'time_booked', 'prediction_checked') THEN
         refs := refs || ('room/' || coalesce(payload ->> 'room', payload #>> '{booking,room}'));
     ELSIF kind = 'files_linked' THEN
         refs := refs || (stream || '/document:' || (payload ->> 'earlier'));
@@ -1499,11 +1497,10 @@ END $$;
 
 CREATE FUNCTION clear_faithfulness() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
-    changed jsonb := to_jsonb(coalesce(NEW, OLD));
+    changed event := coalesce(NEW, OLD);
 BEGIN
     INSERT INTO faithfulness (person, transaction_id)
-    SELECT uid, changed ->> 'transaction_id' FROM person
-    WHERE uid = coalesce(changed ->> 'person', split_part(changed ->> 'stream', '/', 2))
+    SELECT uid, changed.transaction_id FROM person WHERE changed.stream ^@ 'twin/' AND uid = split_part(changed.stream, '/', 2)
     ON CONFLICT (person) DO UPDATE SET revision = excluded.revision, report = NULL, transaction_id = excluded.transaction_id;
     RETURN NULL;
 END $$;

@@ -13,6 +13,7 @@ from functools import partial
 
 from negotiation.admission import build_follow_up, build_input_events, build_withdrawal, find_original
 from negotiation.commands import AnswerQuestion, Command, TakeSeat, VoteInput, read_command
+from negotiation.debate.lessons import check_prediction
 from negotiation.poll.lessons import find_lesson
 from negotiation.reopening import FindConflicts, Role, require_may_reopen
 from negotiation.shared.inputs import RoomInput
@@ -30,7 +31,7 @@ from parley.posts import build_question_events
 from parley.records import Fence
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Withdrawal
-from parley.rooms.submissions import Agreed, PlanSubmitted, Submission
+from parley.rooms.submissions import Agreed, GuessAnswered, Objected, PlanSubmitted, Submission
 
 log = logging.getLogger(__name__)
 
@@ -248,10 +249,11 @@ class Rooms:
 
     async def _learn(self, history: RoomHistory, given: RoomInput) -> list[NewEvent]:
         """Build the events from which twins learn of this input. No twin and no LLM is called."""
-        why = given.why if isinstance(given, VoteInput) else ""
-        if self._learner and (lesson := find_lesson(history, given.submission, why)):
-            return await self._learner.build_events(lesson)
-        return []
+        if isinstance(given.submission, Agreed | Objected | GuessAnswered):
+            lesson = check_prediction(history, given.submission)
+        else:
+            lesson = find_lesson(history, given.submission, given.why if isinstance(given, VoteInput) else "")
+        return await self._learner.build_events(lesson) if self._learner and lesson else []
 
     async def _append(self, events: Sequence[NewEvent]) -> list[StoredEvent]:
         return await self._journal.append(events, new_transaction())

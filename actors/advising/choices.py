@@ -40,4 +40,4 @@ def record_scores(record: RecommendationRecord, scores: Mapping[str, float], why
 
 def rate_option(label: str, score: float, verdict: Verdict | None) -> RatedOption:
     """Pair the person's own score for an option with what their twin had predicted, if it gave a `verdict`."""
-    return RatedOption(label=label, score=score, expected=verdict.counted_rating if verdict else None)
+    return RatedOption(label=label, score=score, expected=verdict.expected_score if verdict else None)

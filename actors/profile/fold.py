@@ -7,7 +7,7 @@ from pydantic import BaseModel, Field
 
 from actors.profile.bookings import find_event_uid
 from actors.profile.consolidation import ConsolidationState
-from actors.profile.links import LinkState, hide_statement
+from actors.profile.links import LinkState
 from actors.profile.sources import SourceState
 from actors.profile.told import ToldState
 from actors.profile.unread import UnreadState
@@ -36,6 +36,7 @@ from parley.events.twin import (
     ExtractionFinished,
     Forgotten,
     PostHidden,
+    PredictionChecked,
     PreferenceStated,
     Recommended,
     ResultRemembered,
@@ -48,11 +49,10 @@ from parley.identity import make_chat_key
 from parley.journal import StoredEvent
 from parley.profile.caching import cache_per_profile
 from parley.profile.calendars import Booking, CalendarSpan, KnownBusy
-from parley.profile.claims import identify_claim
 from parley.profile.decisions import AnswerRating, OwnChoice
 from parley.profile.entries import Change, Correction, Profile, ProfileEntry, Statement
 from parley.profile.sources import COMMENT
-from parley.profile.wording import word_statement
+from parley.profile.wording import fill_wording
 from parley.records import Span
 from parley.rooms.debate import DisclosureChange, SpeakingMode
 from parley.text.credentials import has_credentials
@@ -61,7 +61,7 @@ _MAX_RATINGS = 50
 
 _Texts = MessageSent | MessageAnswered | SessionSummarised | WordsPosted | ItemImported | ChunkImported | Erased
 _Reports = DocumentImported | EntitiesFound | TextWithheld | ExtractionFinished
-_RoomReports = Disclosed | Explained | Recommended | ResultRemembered
+_RoomReports = Disclosed | Explained | PredictionChecked | Recommended | ResultRemembered
 """These three make up most of a journal, and leave the profile as it is."""
 
 
@@ -183,7 +183,7 @@ class ProfileFold:
         self._entries: dict[str, ProfileEntry] = {}  # the last result of `_resolve`
         self._resolved: dict[str, Statement] = {}  # the statements that it came from
         self._relinked: set[str] = set()  # the entries whose links have changed since
-        self._inheriting: set[str] = set()  # those that a link has made secret, without `SecrecyInherited` yet
+        self._inheriting: set[str] = set()  # those that repeat or end a secret, without `SecrecyInherited` yet
         self._booked: dict[str, list[KnownBusy]] = {}  # the appointments of each booking
 
     def rename(self, name: str, timezone: str) -> None:
@@ -285,8 +285,8 @@ class ProfileFold:
         return self._profile
 
     def list_inherited_secrets(self) -> list[ProfileEntry]:
-        """List the entries that a link has made secret, and of which the journal does not say so yet."""
-        entries = self.profile.entries if self.state.links.found else ()
+        """List the entries that repeat or end a secret, and of which the journal does not say so yet."""
+        entries = self.profile.entries if self.state.links.found or self._inheriting else ()
         return [entry for entry in entries if entry.id in self._inheriting and entry.private]
 
     def build_profile_without(self, entry_ids: Collection[str]) -> Profile:
@@ -332,7 +332,7 @@ class ProfileFold:
             person=self.person,
             name=self.name,
             timezone=self.timezone,
-            entries=self._resolve(select(self._hide_repeated_secrets())),
+            entries=self._resolve(select(state.statements)),
             busy=self._list_appointments(is_visible),
             calendars=self._list_calendars(is_visible),
             decisions=dict(sorted(select(state.decisions).items(), key=lambda item: (item[1].at, item[0]))),
@@ -360,7 +360,7 @@ class ProfileFold:
                 affected = select_affected(statements, changed, links.list_linked_keys(known))
             affected = links.keep_secrets(affected)
             self._inheriting.update(id for id, statement in affected.items() if statement is not statements[id])
-            worded = {id: self._fill_wording(statement) for id, statement in affected.items()}
+            worded = {id: fill_wording(statement, self.timezone) for id, statement in affected.items()}
             resolved = resolve_entries(worded, self.state.read_at, links)
             entries = {entry.id: entry for entry in resolved}
             if len(entries) < len(statements):
@@ -369,34 +369,6 @@ class ProfileFold:
             self._entries = entries
             self._resolved = statements
         return tuple(self._entries.values())
-
-    def _fill_wording(self, statement: Statement) -> Statement:
-        """Return a statement with a wording, which code writes if it has none.
-
-        Code's wording is never stored, so it follows the value and the person's time zone.
-        """
-        return statement if statement.wording else statement.replace(wording=word_statement(statement, self.timezone))
-
-    def _hide_repeated_secrets(self) -> dict[str, Statement]:
-        """Return the statements, with each repetition of a confidential one made confidential, whatever its date.
-
-        What a project already knows stays as it is, and so does what the person has entered in the form since.
-        """
-        statements = dict(self.statements)
-        confided = [statement for statement in statements.values() if statement.private and statement.confidential]
-        confided.sort(key=lambda statement: statement.stated_at)
-        secrets = {identify_claim(statement): statement for statement in confided}
-        if not secrets:
-            return statements
-
-        keys = {statement.key for statement in confided}  # A key is cheaper to compare than a claim.
-        for entry_id, statement in list(statements.items()):
-            secret = secrets.get(identify_claim(statement)) if statement.key in keys else None
-            if secret is None or statement.confidential or entry_id in self.state.projects:
-                continue
-            if statement.origin != "form" or statement.stated_at < secret.stated_at:
-                statements[entry_id] = statement.inherit_privacy([secret]).restrict(secret.audience)
-        return statements
 
     def _list_calendars(self, is_visible: Callable[[str], bool]) -> tuple[CalendarSpan, ...]:
         """List the periods that the visible calendars cover, or none if any calendar is stale.
@@ -476,7 +448,7 @@ class ProfileFold:
             case Confided():
                 self._confide(stored.transaction_id)
             case SecrecyInherited(entry=id, audience=audience, confidential=confidential) if id in state.statements:
-                state.statements[id] = hide_statement(state.statements[id], audience, confidential=confidential)
+                state.statements[id] = state.statements[id].make_private(confidential=confidential).restrict(audience)
                 self._inheriting.discard(id)
             case ConsentChanged(change=change):
                 self._change_consent(change)
@@ -546,8 +518,9 @@ class ProfileFold:
         if statement.correction:
             state.corrected[entry_id] = statement.correction.change
 
-        is_unmarked_secret = not statement.confidential and has_credentials(statement.quote)
-        if is_unmarked_secret or stored.transaction_id in state.confidential_transactions:
+        if not statement.confidential and has_credentials(statement.quote):
+            state.statements[entry_id] = statement.make_private(confidential=True).keep_back()
+        if stored.transaction_id in state.confidential_transactions:
             self._make_confidential(entry_id)
         state.stated_in.setdefault(stored.transaction_id, []).append(entry_id)
 

@@ -8,7 +8,6 @@ from parley.events.twin import Disclosed, Recommended, TwinEvent
 from parley.identity import twin_address
 from parley.journal import StoredEvent, select
 
-_MAX_ROOMS = 200
 _MAX_FEEDBACK = 200
 
 
@@ -16,7 +15,7 @@ class FeedbackStore(PostgresStore):
     """Reads feedback without activating a twin. All methods raise `SyncError` if Postgres fails."""
 
     async def list_feedback(self, person: str) -> list[StoredEvent]:
-        """List a person's latest 200 choices and 200 ratings of answers, oldest first."""
+        """List the events that `measure_faithfulness` reads, oldest first: the latest 200 of each kind."""
         rows = await self._postgres.fetch_all("feedback_events", stream=twin_address(person), most=_MAX_FEEDBACK)
         return list(parse_valid_events(rows))
 
@@ -39,13 +38,6 @@ class FeedbackStore(PostgresStore):
         """Return the event that recorded a recommendation, or None if the ID is unknown."""
         found = await self._fetch(Recommended, "recommendation", key=f"recommendation:{id}")
         return found[0] if found else None
-
-    async def list_twin_scores(self, person: str) -> list[dict[str, dict[str, float]]]:
-        """Return the twins' first scores, by person and option, for each of a person's latest rooms."""
-        rooms: dict[str, dict[str, dict[str, float]]] = {}
-        for room, voter, scores in await self._postgres.fetch_all("twin_scores", person=person, most=_MAX_ROOMS):
-            rooms.setdefault(room, {})[voter] = scores or {}
-        return list(rooms.values())
 
     async def _fetch[E: TwinEvent](self, kind: type[E], query: str, /, **parameters: object) -> list[StoredEvent[E]]:
         """Run a named statement that selects events, and return the valid ones of this kind."""

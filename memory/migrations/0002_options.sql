@@ -29,7 +29,7 @@ BEGIN
     ELSIF kind = 'disclosed' THEN
         refs := refs || ('room/' || (payload #>> '{record,room}'))
                      || ARRAY(SELECT 'person/' || jsonb_array_elements_text(payload #> '{record,audience}'));
-    ELSIF kind IN ('result_remembered', 'time_booked') THEN
+    ELSIF kind IN ('result_remembered', 'time_booked', 'prediction_checked') THEN
         refs := refs || ('room/' || coalesce(payload ->> 'room', payload #>> '{booking,room}'));
     ELSIF kind = 'files_linked' THEN
         refs := refs || (stream || '/document:' || (payload ->> 'earlier'));
@@ -139,6 +139,30 @@ CREATE OR REPLACE TRIGGER mark_importing_room AFTER INSERT ON event FOR EACH ROW
 WHEN (NEW.kind = 'position' AND NEW.payload #> '{opening,importing}' = 'true'
       OR NEW.kind = 'verdicts' AND NEW.payload #> '{check,is_reading}' = 'true')
 EXECUTE FUNCTION mark_importing_room();
+
+-- A twin's accuracy is a count of hits and misses. Its likeness to other twins is no longer measured.
+DROP TRIGGER track_likeness ON evaluation;
+DELETE FROM evaluation WHERE measure = 'likeness';
+UPDATE faithfulness SET report = NULL;
+
+DROP INDEX event_feedback;
+CREATE INDEX event_feedback ON event (kind, stream, version) WHERE kind IN ('recommended', 'explained', 'choice_made',
+    'corrected', 'answer_rated', 'values_written', 'prediction_checked', 'forgotten');
+
+CREATE OR REPLACE FUNCTION clear_faithfulness() RETURNS trigger LANGUAGE plpgsql AS $$
+DECLARE
+    changed event := coalesce(NEW, OLD);
+BEGIN
+    INSERT INTO faithfulness (person, transaction_id)
+    SELECT uid, changed.transaction_id FROM person WHERE changed.stream ^@ 'twin/' AND uid = split_part(changed.stream, '/', 2)
+    ON CONFLICT (person) DO UPDATE SET revision = excluded.revision, report = NULL, transaction_id = excluded.transaction_id;
+    RETURN NULL;
+END $$;
+
+CREATE OR REPLACE TRIGGER track_new_feedback AFTER INSERT ON event FOR EACH ROW
+    WHEN (new.kind IN ('choice_made', 'prediction_checked', 'answer_rated', 'forgotten')) EXECUTE FUNCTION clear_faithfulness();
+CREATE OR REPLACE TRIGGER track_erased_feedback AFTER DELETE OR UPDATE ON event FOR EACH ROW
+    WHEN (old.kind IN ('choice_made', 'prediction_checked', 'answer_rated')) EXECUTE FUNCTION clear_faithfulness();
 
 -- STORED DATA
 

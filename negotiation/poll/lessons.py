@@ -2,13 +2,14 @@
 
 from negotiation.poll.state import Poll
 from negotiation.shared.state import RoomHistory
-from parley.rooms.lessons import Lesson, LimitLesson, VoteLesson
-from parley.rooms.submissions import LimitAnswered, Submission, Vote
+from parley.rooms.lessons import Lesson, LimitLesson, PredictionLesson, VoteLesson
+from parley.rooms.submissions import LeftToTwin, LimitAnswered, Submission, Vote
+from parley.rooms.verdicts import predict_side
 
 
 def find_lesson(history: RoomHistory, submission: Submission, why: str) -> Lesson | None:
     """Return what a twin should learn from input that a room is about to store, if anything. `why` is the reason."""
-    if history.get_config().has_debate or not isinstance(submission, Vote | LimitAnswered):
+    if history.get_config().has_debate or not isinstance(submission, Vote | LimitAnswered | LeftToTwin):
         return None
 
     poll = Poll(history)
@@ -17,11 +18,15 @@ def find_lesson(history: RoomHistory, submission: Submission, why: str) -> Lesso
         asked = [option for option in question.options if option.id == submission.option]
         return LimitLesson(submission, question, asked[0]) if asked else None
 
+    check = poll.get_check(submission.person)
+    if isinstance(submission, LeftToTwin):  # "Looks right" is a hit. Otherwise only corrections would be counted.
+        has_predicted = any(predict_side(check.get_verdict(id).expected_score) for id in submission.options or ())
+        return PredictionLesson(submission.person, question, "", "confirmed", is_right=True) if has_predicted else None
+
     lists = []
     for listed in question.lists:
         ideas = [idea for idea in submission.proposed.get(listed.name, ()) if idea not in question.options]
         lists.append(listed.replace(options=(*listed.options, *ideas)))
 
     earlier = [vote for vote in history.get_submissions().select(Vote) if vote.person == submission.person]
-    check = poll.get_check(submission.person)
     return VoteLesson(submission, question.replace(lists=lists), check, why, earlier[-1] if earlier else None)

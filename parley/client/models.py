@@ -81,14 +81,6 @@ class ActionOut(Model):
     at: datetime
 
 
-class Agreement(Model):
-    """A twin's rolling agreement with its person at one time."""
-
-    at: datetime
-    top1: float
-    """Top-1 agreement over the ten decisions up to this time."""
-
-
 class Allergy(Model):
     """An allergy or medical intolerance to one substance, such as "peanut", "gluten" or "cat"."""
 
@@ -660,21 +652,16 @@ class Excerpt(Model):
 
 
 class Faithfulness(Model):
-    """How well a twin's verdicts and recommendations match its person's latest 200 decisions. Null means no data."""
+    """How often a twin was right about its person, in debates, polls, guesses and recommendations."""
 
-    decisions: int
-    top1: float | None
-    """How often the twin's top option was the person's. Ties count in part."""
-    kendall_tau: float | None
-    """Mean tau-b between the twin's and the person's scores, -1 to 1."""
-    calibration_error: float | None
-    """Expected calibration error of the probability that the top option is chosen."""
-    likeness: float | None
-    """Correlation with other twins' scores, as of the nightly self-test."""
-    drift: float | None
-    """Earlier minus recent top-1 agreement."""
-    alerts: list[str]
-    history: list[Agreement]
+    predictions: int
+    """The person's own answers about which the twin had an expectation."""
+    hits: int
+    """How many of them it had expected."""
+    misses: list[Miss]
+    """The latest 20 of the others, newest first."""
+    is_drifting: bool
+    """It has lately been right less often, by more than chance."""
     ratings: Ratings
 
 
@@ -1118,6 +1105,15 @@ class MessagePage(Model):
     """Pass it as `Last-Event-ID` to follow the conversation from now on."""
 
 
+class Miss(Model):
+    """A time when a twin was wrong about its person. To say why, they send it a chat message."""
+
+    at: datetime
+    question: str
+    text: str
+    """What the twin expected, and what the person did."""
+
+
 class ModelUsage(Model):
     """The LLM usage that a person caused. The part for rooms and other people's twins is rounded up."""
 
@@ -1278,7 +1274,7 @@ class OwnReport(Model):
     is_asked_again: bool
     """You have answered an earlier version, but not this one."""
     for_you: list[str]
-    """Your tasks, times and costs."""
+    """What you get and give, and your tasks, times and costs."""
     twin: Literal["for", "neutral", "against", "impossible", "unknown"] | None
     """What your twin makes of the proposal."""
     reasons: list[str]
@@ -1621,7 +1617,7 @@ class ProjectMessage(Model):
     author: str
     voice: Literal["person", "twin", "mediator", "planner"]
     label: str
-    kind: Literal["comment", "position", "reply", "question", "proposal", "objection"]
+    kind: Literal["comment", "position", "reply", "question", "proposal", "objection", "guess"]
     text: str
     replies_to: str | None
     is_yours: bool
@@ -1779,19 +1775,20 @@ class PublicDebate(Model):
 
 
 class PublicMessage(Model):
-    """A position, reply or comment.
+    """A position, reply, guess or comment.
 
     Attributes:     author: The ID of who speaks or is spoken for.     voice: Who chose the words.     label:
-    The speaker in words, such as "Ana" or "Ana's twin".     is_yours: The reader or their twin said it, so they
-    may withdraw it.     is_withdrawn: It has no text any more. Unless it `is_hidden`, its author took it back.
-    is_hidden: The project's owner or the room's organiser took it out.
+    The speaker in words, such as "Ana", "Ana's twin" or "Ana's twin (a guess)".     text: That of a guess ends
+    with what it rests on.     is_yours: The reader or their twin said it, so they may withdraw it.
+    is_withdrawn: It has no text any more. Unless it `is_hidden`, its author took it back.     is_hidden: The
+    project's owner or the room's organiser took it out.
     """
 
     id: str
     author: str
     voice: Literal["person", "twin", "mediator", "planner"]
     label: str
-    kind: Literal["comment", "position", "reply", "question", "proposal", "objection"]
+    kind: Literal["comment", "position", "reply", "question", "proposal", "objection", "guess"]
     text: str
     replies_to: str | None
     is_yours: bool
@@ -2009,7 +2006,7 @@ class ReportedMessage(Model):
     speaker: str
     """Such as “Ana”, “Ana's twin” or “The mediator”."""
     kind: str
-    """`position`, `question`, `reply`, `proposal`, `objection` or `comment`."""
+    """`position`, `question`, `reply`, `proposal`, `objection`, `guess` or `comment`."""
     text: str
 
 
@@ -2028,7 +2025,7 @@ class ReportedQuestion(Model):
     id: str
     text: str
     sentence: str
-    """What the others would be told, if it asks for your permission."""
+    """What the others would be told, if you confirm a guess or give permission."""
     answers: list[str]
 
 
@@ -2384,7 +2381,7 @@ class SourceRelease(Model):
     entries: int
     """How many things could be said from it. Its text itself is never passed on."""
     examples: list[str]
-    """A few of them."""
+    """The first few, or all. What bears on the project comes first."""
     released_to: list[str]
     """The projects in which all of them may be said."""
     partly_released_to: list[str]
@@ -2452,8 +2449,8 @@ class ToolIn(Model):
     """A direct call of one of the twin's tools."""
 
     name: str
-    """One of: search_memory, search_decisions, check_calendar, recommend, offer_group_question, offer_comment,
-    explain_decision, list_waiting, list_entries, list_changes, look_up_name.
+    """One of: search_memory, search_decisions, check_calendar, recommend, ask_team, offer_group_question,
+    offer_comment, explain_decision, list_waiting, list_entries, list_changes, look_up_name.
     """
     arguments: dict[str, str | list[str] | bool | None] = Field(default_factory=dict)
 
@@ -2478,10 +2475,12 @@ class TurnOut(Model):
 
 
 class TwinAnswer(Model):
-    """One twin's answer. Without `citations`, it does not know or may not say."""
+    """One twin's answer. If it is `unknown`, the twin does not know or may not say."""
 
     person: str
     name: str
+    basis: Literal["said", "guessed", "unknown"] = "unknown"
+    """Show `guessed` as the twin's guess, never as their view."""
     text: str = ""
     """What an LLM concludes from the citations. It is no vote or promise."""
     citations: list[parley.rooms.debate.Source] = Field(default_factory=list)
@@ -2714,7 +2713,7 @@ class YourPart(Model):
     is_asked_again: bool
     """You have answered before, but the proposal or the options have changed."""
     for_you: list[str]
-    """What the result or what leads means for you: your tasks, time and price."""
+    """What the result or what leads means for you: your share, tasks, time and price."""
     debate: OwnPart | None
     """Null unless you take part, and the room has a debate."""
     is_guest: bool

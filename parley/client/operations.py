@@ -293,13 +293,22 @@ class Operations:
     ) -> list[parley.rooms.outcomes.Question]:
         """List what waits for you in a page of rooms, your latest 10 uploads and your profile, or in one `room`."""
 
-    @operation("GET", "/people/{uid}/releases", query=["room", "limit", "offset"])
+    @operation("GET", "/people/{uid}/releases", query=["room", "project", "source", "limit", "offset"])
     def list_releases(
-        self, uid: str, *, room: str | None = NOT_GIVEN, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
+        self,
+        uid: str,
+        *,
+        room: str | None = NOT_GIVEN,
+        project: str | None = NOT_GIVEN,
+        source: str | None = NOT_GIVEN,
+        limit: int = NOT_GIVEN,
+        offset: int = NOT_GIVEN,
     ) -> list[models.SourceRelease]:
         """List your private sources, with examples of what your twin could say from each, and where it may.
 
-        With a `room`, only that room is considered, and the unreleased sources that it could use come first.
+        The examples are what bears most on your projects, or on one `project`. With a `source`, you get only
+        that one, with all that could be said from it. Otherwise, with a `room`, only that room is considered,
+        and the unreleased sources that it could use come first.
         """
 
     @operation("PATCH", "/people/{uid}/releases/{source}")
@@ -462,7 +471,8 @@ class Operations:
     def ask_twins(self, id: str, *, question: str, people: Sequence[str] = NOT_GIVEN) -> models.InquiryOut:
         """Put a question to the members' twins. Each answers with citations, from what its person lets it repeat.
 
-        It decides nothing. Each member's disclosure log shows the question, their twin's answer, and who asked.
+        If its person has not answered that question, it may guess, and says so. It decides nothing. Each
+        member's disclosure log shows the question, their twin's answer, and who asked.
         """
 
     @operation("GET", "/projects/{id}/links")
@@ -610,6 +620,7 @@ class Operations:
         idempotency_key: str | None = NOT_GIVEN,
         mode: Literal["debate", "poll"] | None = NOT_GIVEN,
         max_proposals: int = NOT_GIVEN,
+        guessing: bool = NOT_GIVEN,
         optional: Sequence[str] = NOT_GIVEN,
         wait_for_people: bool = NOT_GIVEN,
         closes_at: datetime | None = NOT_GIVEN,
@@ -645,6 +656,7 @@ class Operations:
         question: str,
         mode: Literal["debate", "poll"] | None = NOT_GIVEN,
         max_proposals: int = NOT_GIVEN,
+        guessing: bool = NOT_GIVEN,
         optional: Sequence[str] = NOT_GIVEN,
         wait_for_people: bool = NOT_GIVEN,
         closes_at: datetime | None = NOT_GIVEN,
@@ -854,6 +866,14 @@ class Operations:
         Repeating a request with the same `Idempotency-Key` returns the same room.
         """
 
+    @operation("PUT", "/rooms/{id}/positions/{uid}")
+    def state_position(self, id: str, uid: str, *, text: str, private: bool = NOT_GIVEN) -> None:
+        """Answer an open debate's question yourself, also before any proposal. Your twin learns from it.
+
+        It replaces your twin's guess and, unless it is `private`, your position. A pass follows after a short
+        pause.
+        """
+
     @operation("GET", "/rooms/{id}/record.md")
     def get_record_markdown(self, id: str) -> str:
         """Get a room's decision record as Markdown."""
@@ -981,7 +1001,7 @@ class Operations:
         ]
         | None = NOT_GIVEN,
     ) -> models.ProfileOut:
-        """Get a twin's summary of its person, its entries with their evidence, its writing style and its accuracy."""
+        """Get a twin's summary of its person, its entries with their evidence, its style, and its hits and misses."""
 
     @operation("POST", "/twin/{uid}/profile/entries")
     def add_entries(

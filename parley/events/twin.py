@@ -11,10 +11,11 @@ from parley.events.imports import ImportEvent, Revision
 from parley.profile.base import Audience
 from parley.profile.calendars import Booking
 from parley.profile.categories import EntryCategory
-from parley.profile.decisions import OwnChoice
+from parley.profile.decisions import GivenAnswer, OwnChoice
 from parley.profile.entries import Change, Statement
 from parley.profile.extraction import Caution
 from parley.profile.restrictions import Restrictions
+from parley.profile.sources import COMMENT, CONVERSATION
 from parley.profile.value_summary import ValueStatement
 from parley.records import Value
 from parley.rooms.debate import DisclosureChange, DisclosureRecord, Reach
@@ -54,7 +55,8 @@ class WordsPosted(ProjectScoped):
         room: The ID of a comment's room. An import leaves it out.
         comment: The ID of its message there.
         context: The IDs of the messages that lead up to it. The last is the one that it answers.
-        about: Set if only the mediator got it, and then to the question or headline that it answers.
+        about: Set if only the mediator got it, and then to the question or headline that it answers, if any.
+        is_for_project: It is a comment that the whole project may read, so it counts as a post.
         pasted: The parts of `text` that other people wrote.
         needs_extraction: False if it comes from the export of a server that has already read it.
     """
@@ -65,8 +67,14 @@ class WordsPosted(ProjectScoped):
     comment: str | None = None
     context: tuple[str, ...] = ()
     about: str | None = Field(default=None, exclude_if=lambda about: about is None)
+    is_for_project: bool = Field(default=False, exclude_if=lambda is_for_project: not is_for_project)
     pasted: tuple[ByteRange, ...] = ()
     needs_extraction: bool = True
+
+    @property
+    def source_file(self) -> str:
+        """What its citations, and those of its entries, show instead of a file's name."""
+        return COMMENT if self.comment and not self.is_for_project else CONVERSATION
 
 
 class PostHidden(Event):
@@ -101,6 +109,20 @@ class ChoiceMade(Event):
     kind: Literal["choice_made"] = "choice_made"
     decision: OwnChoice
     own_words: str = ""
+
+
+class PredictionChecked(Event):
+    """The person's own `answer` to a room's `question` showed whether their twin was right about them.
+
+    It only counts as a hit or a miss, and teaches nothing. It has no word of the proposal or the guess, so it need not
+    follow their withdrawal. A vote or a choice needs none: its `ChoiceMade` has what the twin expected.
+    """
+
+    kind: Literal["prediction_checked"] = "prediction_checked"
+    room: str
+    question: str
+    answer: GivenAnswer
+    is_right: bool
 
 
 class Corrected(Event):
@@ -371,6 +393,7 @@ TwinEvent = (
     | PreferenceStated
     | ExtractionFinished
     | ChoiceMade
+    | PredictionChecked
     | WordsPosted
     | PostHidden
     | Corrected

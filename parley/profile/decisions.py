@@ -18,6 +18,9 @@ USUAL_STRENGTH = 0.8
 
 VoiceRequest = Literal["shorter", "longer", "more_formal", "more_casual"]
 
+GivenAnswer = Literal["agreed", "objected", "confirmed", "corrected"]
+"""A person agrees or objects to a proposal, confirms their twin's guess or marks, or corrects its guess."""
+
 _MAX_TIED_LABELS = 3
 
 

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 
 from parley.options import Option
+from parley.profile.decisions import GivenAnswer
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import LimitAnswered, Vote
 from parley.rooms.verdicts import Check
@@ -46,4 +47,19 @@ class AgreementLesson:
     wording: str
 
 
-type Lesson = VoteLesson | LimitLesson | AgreementLesson
+@dataclass(frozen=True)
+class PredictionLesson:
+    """A person's own `answer` shows whether their twin was right. Only their first on each `subject` counts.
+
+    Attributes:
+        subject: The ID of the proposal or the guess, or "" for the twin's marks in a poll.
+    """
+
+    person: str
+    question: RoomQuestion
+    subject: str
+    answer: GivenAnswer
+    is_right: bool
+
+
+type Lesson = VoteLesson | LimitLesson | AgreementLesson | PredictionLesson

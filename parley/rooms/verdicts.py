@@ -65,6 +65,11 @@ class Verdict(Value):
         return NO_OPINION if self.rating is None else self.rating
 
     @property
+    def expected_score(self) -> float | None:
+        """The score that the twin expects its person to give: 0 for a veto, and otherwise its rating."""
+        return 0.0 if self.vetoes else self.rating
+
+    @property
     def is_for(self) -> bool:
         """Whether the twin rates the option 3 or more."""
         return self.rating is not None and self.rating >= FOR_FROM
@@ -73,6 +78,11 @@ class Verdict(Value):
     def is_against(self) -> bool:
         """Whether the twin rates the option below 2."""
         return self.rating is not None and self.rating < AGAINST_BELOW
+
+
+def predict_side(expected: float | None) -> int:
+    """Return 1 if an `expected_score` is for an option, -1 if it is against, and 0 if it is unknown or neutral."""
+    return 0 if expected is None else (expected >= FOR_FROM) - (expected < AGAINST_BELOW)
 
 
 class WorkLimits(Value):

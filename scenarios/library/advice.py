@@ -5,7 +5,6 @@ from typing import override
 from actors.advising.choices import record_choice
 from actors.advising.text import describe_advice, summarise_advice
 from parley.rooms.recommendations import RecommendationRecord
-from parley.rooms.verdicts import Verdict
 from scenarios.library.problems import explain_bad_input
 from scenarios.library.runtime import run_blocking
 from scenarios.volatile_twin import VolatileTwin
@@ -24,7 +23,7 @@ class Recommendation:
         self._twin = twin
         self.record = record
         self.best = record.recommended.option.label if record.recommended else None
-        self.scores = {advice.option.label: get_rating(advice.verdict) for advice in record.advice}
+        self.scores = {advice.option.label: advice.verdict.expected_score for advice in record.advice}
 
     def choose(self, option: str, *, why: str = "") -> None:
         """Tell the twin which option its person took, and why, so that it learns. Choosing again replaces that.
@@ -44,8 +43,3 @@ class Recommendation:
     @override
     def __repr__(self) -> str:
         return "\n".join([summarise_advice(self.record), *map(describe_advice, self.record.advice)])
-
-
-def get_rating(verdict: Verdict) -> float | None:
-    """Return a verdict's rating: 0 for a veto, and None if the twin does not know."""
-    return 0.0 if verdict.vetoes else verdict.rating

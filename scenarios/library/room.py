@@ -9,7 +9,7 @@ from typing import override
 from negotiation.commands import AnswerQuestion, CastVote, Command, LeaveToTwin, PostComment
 from negotiation.config import RoomRequest
 from negotiation.debate import count
-from negotiation.debate.commands import Agree, Object, RequestPass
+from negotiation.debate.commands import Agree, Object, RequestPass, StatePosition
 from negotiation.debate.state import Debate
 from negotiation.poll.rules.registry import load_rule
 from negotiation.poll.state import Poll
@@ -25,7 +25,6 @@ from parley.rooms.requests import ListRequest
 from parley.rooms.submissions import CloseRequested, DeadlineChanged, PlanSubmitted, Reopened
 from parley.rooms.verdicts import Verdict
 from parley.settings.model_choice import NO_LLM
-from scenarios.library.advice import get_rating
 from scenarios.library.host import AskPerson, VolatileRoomHost
 from scenarios.library.problems import explain_bad_input, list_options
 from scenarios.library.runtime import run_blocking
@@ -84,6 +83,7 @@ def decide(
     context: str = "",
     mode: Mode | None = None,
     max_proposals: int = 2,
+    guessing: bool = True,
     ask: Ask | None = None,
     rule: str = "star",
     seed: int = 0,
@@ -97,7 +97,8 @@ def decide(
         context: What the whole group knows about the situation. Only an LLM reads it.
         mode: "debate" or "poll". By default a debate, except for a choice only among times, or without an LLM.
         max_proposals: The most proposals in one pass of a debate.
-        ask: Takes a twin and a private question to its person, and returns what `Room.answer` takes, or None.
+        guessing: Twins guess at what their people have not said. Without `ask`, the guesses are posted, labelled.
+        ask: Takes a twin and its guess or a private question, and returns what `Room.answer` takes, or None.
             As in a `Room`, the twins then learn from the answers, and book a decided time.
         rule: The name of a poll's voting rule, or the import path of your own.
         seed: Breaks a poll's ties. It does not make an LLM repeat its answers.
@@ -110,7 +111,7 @@ def decide(
     with explain_bad_input():
         request = build_request(question, twins, options, mode=mode, max_proposals=max_proposals, rule=rule, seed=seed)
         host = _build_host(twins)
-        view = run_blocking(host.open(request.replace(wait_for_people=ask is not None), context))
+        view = run_blocking(host.open(request.replace(guessing=guessing, wait_for_people=ask is not None), context))
         if ask:
             view = run_blocking(host.consult_and_close(_adapt_callback(ask, twins)))
         return build_decision(host, view)
@@ -141,6 +142,7 @@ class Room:
         plan: str | None = None,
         mode: Mode | None = None,
         max_proposals: int = 2,
+        guessing: bool = True,
         rule: str = "star",
         seed: int = 0,
     ) -> None:
@@ -149,6 +151,7 @@ class Room:
             request = build_request(
                 question, twins, options, mode=mode, max_proposals=max_proposals, rule=rule, seed=seed
             )
+            request = request.replace(guessing=guessing)
             if len(twins) < 2:
                 raise ValueError("A room needs at least two twins. For one person, use `twin.recommend`.")
 
@@ -187,10 +190,20 @@ class Room:
         return [twin for twin in self._twins if poll.find_response(twin.core.person.uid) == "none"]
 
     def describe_for(self, twin: Twin) -> list[str]:
-        """Return sentences on what the decision, or what leads, means for the person: their tasks, time and price."""
+        """Return sentences on what the decision, or what leads, means for the person: their share, tasks and price."""
         uid = self._get_uid(twin)
         self._refresh()
         return run_blocking(self._host.view(uid)).build_state(twin.core.person.timezone).you.for_you
+
+    def state_position(self, twin: Twin, text: str, *, private: bool = False) -> None:
+        """Answer a debate's question in the person's own words, in place of their twin. Another pass follows.
+
+        Args:
+            private: Only the mediator reads the words.
+        """
+        if not isinstance(text, str):
+            raise TypeError('Give the position in words: room.state_position(ana, "Keep it free.").')
+        self._submit(StatePosition(self._get_uid(twin), text, is_private=private))
 
     def agree(self, twin: Twin) -> None:
         """Say the person's own yes to the proposal of a debate. In a poll, use `vote` or `leave_to_twin`."""
@@ -242,8 +255,8 @@ class Room:
         """Give a person's answer to one of `list_questions`. One about a limit reopens a closed poll.
 
         Args:
-            answer: One of its `answers`. The mediator's questions also take any words, and "Tell them" posts their
-                `sentence`.
+            answer: One of its `answers`. The mediator's questions also take any words, and those correct a guess.
+                "Tell them" and "Say this" post the question's `sentence`.
             tell_group: Post the words as the person's message. Otherwise only the mediator reads them.
         """
         if not (isinstance(question, Question) and isinstance(answer, str)):
@@ -393,5 +406,7 @@ def _collect_ratings(history: RoomHistory) -> dict[str, dict[str, float | None]]
     ratings: dict[str, dict[str, float | None]] = {}
     for person in poll.voters:
         name = poll.question.get_name(person)
-        ratings[name] = {option.label: get_rating(poll.get_verdict(person, option)) for option in poll.question.options}
+        ratings[name] = {
+            option.label: poll.get_verdict(person, option).expected_score for option in poll.question.options
+        }
     return ratings

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Self, override
 
 from actors.chat.confirmation import USE_THE_FORM, USE_THE_PAGE
+from actors.faithfulness import Faithfulness, measure_faithfulness
 from actors.profile.link_review import EntryLink, list_links
 from ingestion.folders import list_files, name_file
 from negotiation.shared.names import quote_unsafe_name
@@ -288,6 +289,11 @@ class Twin:
     def profile(self) -> Profile:
         """What the twin knows: entries in `current`, each with `quote` and `category`, and appointments in `busy`."""
         return run_blocking(self.core.twin.memory.profile())
+
+    @property
+    def faithfulness(self) -> Faithfulness:
+        """How often it was right: `hits` of `predictions`, and its `misses`. Tell it why it missed with `ask`."""
+        return measure_faithfulness(run_blocking(self.core.read_events()))
 
     @override
     def __repr__(self) -> str:

@@ -23,9 +23,8 @@ from memory.postgres import Postgres
 from parley.attributes import Phrase
 from parley.errors import RequestError
 from parley.events.chat import AnswerRated, MessageAnswered
-from parley.events.twin import ChoiceMade
 from parley.identity import PersonId, ProjectId, SessionId, make_chat_key, new_transaction, twin_address
-from parley.journal import NewEvent, select_events
+from parley.journal import NewEvent
 from parley.profile.base import Audience
 from parley.profile.categories import CATEGORY_TITLES, EntryCategory
 from parley.profile.decisions import AnswerRating, Manner, VoiceRequest
@@ -81,14 +80,9 @@ SummaryId = Annotated[str, Field(min_length=1, max_length=64)]
 Stars = Annotated[int, Field(ge=1, le=5)]
 
 TWIN_GAUGES: dict[str, tuple[str, Callable[[Faithfulness], float | None]]] = {
-    "decisions": ("Decisions on which the twin is evaluated", lambda twin: twin.decisions),
-    "top1_agreement": ("Share of decisions whose top option the twin predicted", lambda twin: twin.top1),
-    "kendall_tau": ("Mean tau-b of the twin's scores and its person's", lambda twin: twin.kendall_tau),
-    "calibration_error": ("Expected calibration error of its first option", lambda twin: twin.calibration_error),
-    "likeness": ("Mean correlation of its scores with other twins'", lambda twin: twin.likeness),
-    "drift": ("Earlier agreement minus recent agreement", lambda twin: twin.drift),
-    "drift_alert": ("1 when agreement fell by more than chance", lambda twin: twin.has_alert("drift")),
-    "likeness_alert": ("1 when likeness is above .65", lambda twin: twin.has_alert("likeness")),
+    "predictions": ("Its person's own answers that the twin had predicted", lambda twin: twin.predictions),
+    "vote_alignment": ("Share of those predictions that were right", lambda twin: twin.alignment),
+    "drift_alert": ("1 when that share fell by more than chance", lambda twin: twin.is_drifting),
     "content_rating": ("Mean rating of its answers' content, 1 to 5", lambda twin: twin.ratings.content),
     "voice_rating": ("Mean rating of its answers' voice, 1 to 5", lambda twin: twin.ratings.voice),
 }
@@ -289,21 +283,19 @@ class EntriesOut(Schema):
 
 
 async def load_faithfulness(postgres: Postgres, person: str | None = None) -> dict[str, Faithfulness]:
-    """Return how well each twin predicts its person's choices, and how its answers were rated, by UID.
+    """Return how often each twin was right about its person, and how its answers were rated, by UID.
 
-    Without `person`, this covers everybody with a choice, rating or self-test. A twin is measured once after each
-    change to those, and the result is stored.
+    Without `person`, this covers everybody who has answered or rated anything. A twin is measured once after each
+    change to that, and the result is stored.
     """
-    twins = {person: measure_faithfulness((), (), None)} if person else {}
-    for uid, revision, stored, likeness in await postgres.fetch_all("faithfulness", person=person):
+    twins = {person: measure_faithfulness(())} if person else {}
+    for uid, revision, stored in await postgres.fetch_all("faithfulness", person=person):
         if stored:
             twins[uid] = Faithfulness.model_validate_json(stored)
             continue
 
         feedback = await FeedbackStore(postgres).list_feedback(uid)
-        decisions = {event.decision.subject: event.decision for event in select_events(feedback, ChoiceMade)}
-        ratings = {event.rating.evidence: event.rating for event in select_events(feedback, AnswerRated)}
-        twins[uid] = await asyncio.to_thread(measure_faithfulness, decisions.values(), [*ratings.values()], likeness)
+        twins[uid] = await asyncio.to_thread(measure_faithfulness, feedback)
         await FeedbackStore(postgres).save_faithfulness(uid, revision, twins[uid].model_dump_json())
     return twins
 
@@ -317,7 +309,7 @@ async def get_profile(
     as_of: Annotated[Timestamp | None, Field(description="Return only the entries valid at this time.")] = None,
     category: Annotated[EntryCategory | None, Field(description="Return only the entries of this category.")] = None,
 ) -> ProfileOut:
-    """Get a twin's summary of its person, its entries with their evidence, its writing style and its accuracy."""
+    """Get a twin's summary of its person, its entries with their evidence, its style, and its hits and misses."""
     person = await services.adapters.registry.get_person(uid)
     stored = await services.twin(uid).call(TwinMemory.profile)
     entries = [*list_entries(stored), *find_routines(stored, services.adapters.clock.now())]

@@ -30,6 +30,7 @@ from parley.events.twin import (
     ChoiceMade,
     Corrected,
     Forgotten,
+    PredictionChecked,
     PreferenceStated,
     RestrictionsKept,
     ResultRemembered,
@@ -245,7 +246,7 @@ class JournalErasure:
         await rewrite.run("add_tombstones", names=[stream])
 
         twin_events = await rewrite.fetch_events("twin_events_of_room", stream=stream)
-        written = [stored for stored in twin_events if _repeats_result(stored.event)]
+        written = [stored for stored in twin_events if _goes_with_room(stored.event)]
         await rewrite.blank([str(stored.id) for stored in written])
         await erase_quoted_questions(rewrite, stream)
         await erase_answers(rewrite, ids)
@@ -482,11 +483,11 @@ def _may_state_vital_limit(sentences: frozenset[str], events: list[StoredEvent])
     return not sentences.isdisjoint(fingerprint_statements(vital))
 
 
-def _repeats_result(event: Event) -> bool:
-    """Return whether a twin's event holds what a room has decided: a memory, a booking or an agreement."""
+def _goes_with_room(event: Event) -> bool:
+    """Return whether a twin's event goes with its room: a memory, a booking, an agreement, or a hit or a miss."""
     if isinstance(event, ChoiceMade):
         return event.decision.is_agreement
-    return isinstance(event, ResultRemembered | TimeBooked)
+    return isinstance(event, ResultRemembered | TimeBooked | PredictionChecked)
 
 
 def _get_title(event: Event) -> str:

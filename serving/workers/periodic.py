@@ -7,7 +7,6 @@ from functools import partial
 from statistics import fmean
 from typing import Any
 
-from actors.faithfulness import list_likenesses
 from actors.hosting.directory import Directory, TwinHandle
 from actors.profile.golden import build_golden_set
 from actors.profile.summaries import summarise_session
@@ -21,7 +20,6 @@ from ingestion.pipeline import DONE, JobOutcome
 from memory.jobs import NewJob
 from memory.journal.connections import POLL_TASK
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
-from memory.journal.feedback import FeedbackStore
 from memory.metrics import MetricsStore, ProjectionCounts, ReconciliationReport
 from memory.postgres import Postgres
 from negotiation.shared.journal import find_opening
@@ -124,7 +122,6 @@ async def run_selftests(postgres: Postgres, journal: Journal, twins: Directory) 
         try:
             with bind_cause(Cause(person, max_share=_BUDGET_SHARE)):
                 results = await _test_twin(twins.twin(person), journal)
-            results["likeness"] = list_likenesses(person, await FeedbackStore(postgres).list_twin_scores(person))
             for measure, scores in results.items():
                 await store.record_evaluation(measure, person, fmean(scores) if scores else None)
             await store.record_evaluation("tested_version", person, version)

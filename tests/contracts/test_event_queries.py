@@ -15,7 +15,7 @@ from parley.options import make_option
 from parley.rooms.outcomes import Question
 from parley.rooms.submissions import Left
 from tests.contracts.journal_events import event_of, new_stream
-from tests.contracts.sample_events import list_room_events, run_sample_room
+from tests.contracts.sample_events import list_room_events
 
 
 async def test_an_export_has_own_room_events_but_no_questions_to_others(
@@ -44,10 +44,3 @@ async def test_accuracy_rests_on_the_latest_choices(journal: PostgresJournal, po
     feedback = await FeedbackStore(postgres).list_feedback(parse_owner(stream))
 
     assert [stored.version for stored in feedback] == list(range(6, 206))
-
-
-async def test_twins_are_compared_by_their_first_ratings(journal: PostgresJournal, postgres: Postgres) -> None:
-    stream = new_stream("room")
-    await journal.append([event_of(stream, stored.key, stored.event) for stored in await run_sample_room()], "t")
-    a, b = make_option("a").id, make_option("b").id
-    assert {"ana": {a: 5, b: 1}, "ben": {a: 2, b: 5}} in await FeedbackStore(postgres).list_twin_scores("ana")

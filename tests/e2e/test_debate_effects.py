@@ -90,8 +90,11 @@ def test_a_proposal_reaches_inboxes_and_its_adoption_calendars_the_log_and_the_g
     graph = str(stores.facts(cooks.server, f"project-{cooks.id}"))
     assert ("quokka kitchen" in graph, "zqxexplained" in graph) == (True, False)
 
+    assert ben.api.get_profile(cooks.uid("ben")).faithfulness.hits == 1
+
     ben.wait_for_projections()
     cooks["ana"].api.delete_room(room)
+    assert ben.api.get_profile(cooks.uid("ben")).faithfulness.predictions == 0
     assert "quokka" not in str([stores.events(cooks.server, f"twin/{cooks.uid(name)}") for name in ("ana", "ben")])
 
 

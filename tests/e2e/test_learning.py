@@ -38,16 +38,18 @@ def test_choice_outweighs_statements_and_is_measured(client: ApiClient) -> None:
     first = recommend(client, ana)["recommendations"][0]
     assert (first["option"], first["evidence"][0]["id"]) == ("Pizza", choice["id"])
     assert client.list_preferences(ana) == ["choice Pizza", "dislike queues", "like sushi"]
-    assert client.profile(ana)["faithfulness"]["decisions"] == 1
+    assert client.profile(ana)["faithfulness"]["predictions"] == 1
     choose(client, recommend(client, ana), words="pizza")
     profile = client.profile(ana)
-    assert [point["top1"] for point in profile["faithfulness"]["history"]] == [0, 0.5]
+    [miss] = profile["faithfulness"]["misses"]
+    assert miss["question"] == "Dinner on Friday"
+    assert miss["text"] == "I expected you to prefer “Sushi”, and you preferred “Pizza”."
     assert "Stayed with an earlier choice" not in " ".join(profile["tendencies"])  # once is no habit
-    assert f'parley_twin_top1_agreement{{twin="{ana}"}} 0.5' in client.http.get("/metrics").text
+    assert f'parley_twin_vote_alignment{{twin="{ana}"}} 0.5' in client.http.get("/metrics").text
     client.wait_for_projections()
     assert "Pizza" in client.ask(ana, "What did I choose for dinner on Friday?")["answer"]
     client.api.erase_memory(ana, choice["id"])
-    assert 0 not in [point["top1"] for point in client.profile(ana)["faithfulness"]["history"]]
+    assert client.profile(ana)["faithfulness"]["misses"] == []
 
 
 def test_a_choice_in_ones_own_words_is_read_in_any_language(client: ApiClient, llm: ScriptedLlm) -> None:

@@ -3,20 +3,10 @@
 from serving.workers.periodic import SAMPLE_SIZE
 from tests.e2e.monitoring import read_metric
 from tests.e2e.selftests import TOKENS_PER_DAY, enter_likings, run_night, vote
-from tests.e2e.server import ApiClient, make_options
+from tests.e2e.server import ApiClient
 from tests.fakes.scripted import Scenario, ScriptedLlm
 
 UNMEASURED = {"golden_recall": None, "golden_answers": None, "golden_votes": None}
-
-
-def test_likeness_is_measured_at_night(selftest_owner: ApiClient) -> None:
-    people = selftest_owner.create_group("alike", {name: {"me.md": "I love sushi."} for name in ("ana", "ben")})
-    for meal in ("Breakfast", "Lunch", "Supper"):
-        selftest_owner.decide(
-            "alike", f"{meal}?", people, lists=[{"name": meal, "options": make_options("Sushi", "Pizza")}], mode="poll"
-        )
-    run_night(selftest_owner, people[0])
-    assert selftest_owner.profile(people[0])["faithfulness"]["likeness"] == 1
 
 
 def test_confirmed_entries_are_tested_and_metrics_have_no_words(selftest_owner: ApiClient) -> None:

@@ -1,22 +1,16 @@
-"""Vote prediction on synthetic groups, accuracy metrics against hand-computed values, and style."""
+"""A twin's hits and misses in choices, its person's habits, and its style."""
 
 from datetime import UTC, datetime
-from statistics import fmean
 
-import numpy as np
 import pytest
 
 from actors.chat.project_context import SharedContext
-from actors.faithfulness import (
-    describe_tendencies,
-    list_likenesses,
-    measure_calibration_error,
-    measure_faithfulness,
-    measure_kendall_tau,
-    measure_top1,
-)
+from actors.faithfulness import Faithfulness, describe_tendencies, measure_faithfulness
 from actors.profile.voice import build_style_prompt, derive_tuning, extract_own_writing, measure_manner
 from evals.faithfulness.bench_twin import BenchEmbedder, BenchTwin
+from parley.events.twin import ChoiceMade, Forgotten, TwinEvent
+from parley.identity import derive_event_id
+from parley.journal import StoredEvent
 from parley.profile.decisions import AnswerRating, OwnChoice, RatedOption
 from parley.text.style import WritingStyle
 from tests.fakes.events import make_chat_turn
@@ -27,39 +21,68 @@ AT = datetime(2026, 1, 1, tzinfo=UTC)
 PROFILE = make_profile()
 
 
-def make_decision(own: list[float], expected: list[float]) -> OwnChoice:
-    both = enumerate(zip(own, expected, strict=True), 1)
-    rated = tuple(RatedOption(label=f"€{n}0", score=score, expected=guess) for n, (score, guess) in both)
-    return OwnChoice(subject="s", question="Which?", options=rated, at=AT)
+def make_choice(own: list[float], expected: list[float | None], subject: str = "s") -> ChoiceMade:
+    rated = [
+        RatedOption(label=label, score=score, expected=guess)
+        for label, score, guess in zip("ABC", own, expected, strict=False)
+    ]
+    return ChoiceMade(decision=OwnChoice(subject=subject, question="Which?", options=tuple(rated), at=AT))
 
 
-def test_agreement_is_measured_with_ties() -> None:
-    tied = make_decision([5, 3, 1], [4, 4, 0])
-    assert (measure_top1(tied), measure_kendall_tau(tied)) == (0.5, pytest.approx(2 / 6**0.5))
-    assert measure_kendall_tau(make_decision([5, 1], [2.5, 2.5])) is None
-    assert measure_calibration_error(np.array([0.9, 0.9, 0.2]), np.array([1, 0, 0])) == pytest.approx(1 / 3)
-    assert measure_faithfulness([make_decision([5, 1, 1, 1], [2.5] * 4)], [], None).calibration_error == 0
-    two = [tied, make_decision([1, 5], [1, 1])]
-    assert "Took what the twin put first in 0 of 4 decisions." in describe_tendencies(two * 2)
-    assert "decisions" not in " ".join(describe_tendencies(two))
-
-
-def test_alerts_for_drift_and_likeness_but_not_noise() -> None:
-    hit = make_decision([5, 1], [4, 2])
-    miss = make_decision([1, 5], [4, 2])
-    alike, apart = ({"ana": {"a": 5, "b": 1}, "bo": {"a": score, "b": 2}} for score in (4, 0))
-    fallen = measure_faithfulness([hit] * 14 + [miss] * 6, [], fmean(list_likenesses("ana", [alike] * 3)))
-    assert (fallen.drift, fallen.likeness, fallen.has_alert("drift"), fallen.has_alert("likeness")) == (
-        0.6,
-        1,
-        True,
-        True,
+def measure(*events: TwinEvent) -> Faithfulness:
+    """Measure a stream in which each event has its number, from 1, as its key."""
+    fields = {"stream": "twin/ana", "occurred_at": AT, "recorded_at": AT, "transaction_id": "t"}
+    return measure_faithfulness(
+        [StoredEvent(key=str(number), version=number, event=event, **fields) for number, event in enumerate(events, 1)]
     )
-    assert (
-        measure_faithfulness([hit] * 18 + [miss] * 2, [], fmean(list_likenesses("ana", [alike, alike, apart]))).alerts
-        == ()
-    )
-    assert list_likenesses("ana", [alike, alike, {}]) == []
+
+
+@pytest.mark.parametrize(
+    ("own", "expected", "hits", "misses"),
+    [
+        ([5, 1.5], [4.5, 4], 1, []),
+        ([1.5, 5, 1.5], [4, 4, 0], 1, []),
+        ([5, 1.5], [None, 0], 1, []),
+        ([1.5, 5], [4, None], 0, ["I expected you to prefer “A”, and you preferred “B”."]),
+        ([5, 5], [4, None], 1, []),
+        ([5, 5], [4, 1], 0, ["I expected you to be against “B”, and you were for it."]),
+        ([0], [3], 0, ["I expected you to be for “A”, and you were against it."]),
+        ([5, 1.5], [None, 2.5], 0, []),
+        ([5], [None], 0, []),
+        ([5], [2], 0, []),
+        ([2.5], [5], 0, []),
+    ],
+)
+def test_a_choice_is_a_hit_a_miss_or_no_prediction(
+    own: list[float], expected: list[float | None], hits: int, misses: list[str]
+) -> None:
+    measured = measure(make_choice(own, expected))
+    assert (measured.hits, measured.predictions) == (hits, hits + len(misses))
+    assert [miss.text for miss in measured.misses] == misses
+
+
+def test_a_replaced_or_forgotten_choice_does_not_count() -> None:
+    choices = [make_choice([5, 1], [4, 2]), make_choice([1, 5], [4, 2])]
+    last = (str(derive_event_id("twin/ana", "2")),)
+    assert (measure(*choices).hits, measure(*choices).predictions) == (0, 1)
+    assert measure(*choices, Forgotten(ids=last)).predictions == 0
+    assert measure(*choices, Forgotten(ids=last), Forgotten(restores=last)).predictions == 1
+
+
+def test_alerts_for_drift_but_not_noise() -> None:
+    def is_drifting(hits: int, misses: int) -> bool:
+        marks = [[5, 1]] * hits + [[1, 5]] * misses
+        return measure(*(make_choice(own, [4, 2], str(number)) for number, own in enumerate(marks))).is_drifting
+
+    assert is_drifting(14, 6)
+    assert not is_drifting(18, 2)
+    assert not is_drifting(0, 0)
+
+
+def test_a_habit_needs_three_decisions() -> None:
+    choice = make_choice([5, 1], [4, 2]).decision
+    assert "Stayed with an earlier choice in 3 of 3 decisions." in describe_tendencies([choice] * 4)
+    assert "Stayed" not in " ".join(describe_tendencies([choice] * 3))
 
 
 def test_low_ratings_of_long_answers_request_brevity() -> None:

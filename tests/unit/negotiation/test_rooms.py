@@ -6,8 +6,9 @@ from unittest.mock import patch
 
 import pytest
 
+from actors.faithfulness import measure_faithfulness
 from actors.learning import ChoiceLearner
-from negotiation.commands import CastVote, TakeSeat
+from negotiation.commands import AcceptBallot, CastVote, LeaveToTwin, TakeSeat
 from negotiation.rooms import Rooms
 from negotiation.shared.seats import ApprovalNeeded, NotSeated
 from parley.errors import RequestError
@@ -51,6 +52,14 @@ async def test_a_twin_learns_a_vote_in_its_transaction(group: Group, rooms: Room
     assert choice.transaction_id == vote.transaction_id
     assert choice.event.decision.best.label == "Sushi"
     assert choice.event.decision.best.expected < 2
+
+
+async def test_looks_right_is_a_hit_and_leaving_it_to_the_twin_is_none(group: Group, rooms: Rooms, room: str) -> None:
+    await rooms.submit(room, AcceptBallot("ana"))
+    await rooms.submit(room, LeaveToTwin("ben"))
+
+    streams = [await group.world.journal.read_all(twin_address(person)) for person in ("ana", "ben")]
+    assert [measure_faithfulness(events).alignment for events in streams] == [1, None]
 
 
 async def test_a_newcomers_vote_is_learned_without_a_prediction(group: Group, rooms: Rooms, room: str) -> None:

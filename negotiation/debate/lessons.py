@@ -1,0 +1,23 @@
+"""Compares a person's answer with their twin's verdict or guess. `actors/learning.py` records the result."""
+
+from negotiation.debate.state import Debate
+from negotiation.shared.state import RoomHistory
+from parley.rooms.lessons import Lesson, PredictionLesson
+from parley.rooms.submissions import Agreed, GuessAnswered, Objected
+from parley.rooms.verdicts import predict_side
+
+
+def check_prediction(history: RoomHistory, answer: Agreed | Objected | GuessAnswered) -> Lesson | None:
+    """Return whether a twin had expected an answer to the proposal or its guess, or None if it had taken no side."""
+    question = history.get_config().question
+    if isinstance(answer, GuessAnswered):
+        reply = "confirmed" if answer.is_right else "corrected"
+        return PredictionLesson(answer.person, question, answer.question, reply, answer.is_right)
+
+    side = predict_side(Debate(history).get_verdict(answer.person).expected_score)
+    if not side:
+        return None
+
+    has_agreed = isinstance(answer, Agreed)
+    given = "agreed" if has_agreed else "objected"
+    return PredictionLesson(answer.person, question, answer.proposal, given, is_right=has_agreed == (side > 0))
