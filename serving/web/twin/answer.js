@@ -10,7 +10,18 @@ import { renderQuotes } from "./evidence.js";
 
 /** @typedef {Partial<Api.TurnOut & Api.ChatOut>} Answer */
 
+const RESULTS = ["result", "guess"];
 const MAX_UNFOLDED = 240; // characters of a receipt. More would bury the reply.
+
+/** @type {Record<string, Partial<Api.RatingIn>>} */
+const FAULTS = {
+  "Not how I talk": { voice: 2 },
+  "Too long": { voice: 2, style_change: "shorter" },
+  "Too short": { voice: 2, style_change: "longer" },
+  "Too formal": { voice: 2, style_change: "more_casual" },
+  "Too casual": { voice: 2, style_change: "more_formal" },
+  Wrong: { content: 1 },
+};
 
 /** @param {string} text */
 export const renderAnswerText = (text) => text && h(".answer-text", renderMarkdown(text));
@@ -21,8 +32,8 @@ export const renderAnswerText = (text) => text && h(".answer-text", renderMarkdo
  */
 export function renderAnswer(conversation, sent, answer) {
   const { content, cards, links, group_question, missing_sources = [] } = answer;
-  const receipts = answer.receipts.filter(({ kind }) => kind !== "result");
-  const results = answer.receipts.filter(({ kind }) => kind === "result");
+  const receipts = answer.receipts.filter(({ kind }) => !RESULTS.includes(kind));
+  const results = answer.receipts.filter(({ kind }) => RESULTS.includes(kind));
   const words = [content, ...results.map(({ text }) => text)].join("\n\n");
   const hasFailed = answer.kind === "unanswered";
   /** @param {number} index */
@@ -101,25 +112,11 @@ function renderFooter({ me, session }, message_id, words) {
 
 /** @param {(rating: Partial<Api.RatingIn>) => unknown} rate */
 function openRatingDialog(rate) {
-  /** @param {string} name @param {string[]} labels */
-  const scale = (name, labels) =>
-    select(name, [["", "No opinion"], ...labels.map((label, index) => [5 - index, label])]);
-  const styles = [
-    ["", "No change"],
-    ["shorter", "Shorter"],
-    ["longer", "Longer"],
-    ["more_formal", "More formal"],
-    ["more_casual", "More casual"],
-  ];
+  const faults = Object.keys(FAULTS).map((label) => [label, label]);
   openFormDialog(
     "How was this answer?",
-    (data) => rate(Object.fromEntries([...data].filter(([, value]) => value))),
-    field("What it says", scale("content", ["Right", "Mostly right", "Half right", "Mostly wrong", "Wrong"])),
-    field(
-      "How it sounds",
-      scale("voice", ["Just like me", "Much like me", "A little like me", "Hardly like me", "Not like me"]),
-    ),
-    field("Next time", select("style_change", styles)),
+    (data) => rate({ ...FAULTS[String(data.get("fault"))], rewrite: String(data.get("rewrite")).trim() || null }),
+    field("It was", select("fault", faults)),
     field("I would have said", h("textarea", { name: "rewrite", rows: 2 })),
     submitButton("Rate"),
   );

@@ -2,18 +2,17 @@
 
 import { get, path, poll } from "../lib/api.js";
 import { h, navigate, redraw } from "../lib/dom.js";
-import { formatNumber, formatPercent } from "../lib/format.js";
-import { actions, button } from "../lib/widgets.js";
+import { actions, button, tag } from "../lib/widgets.js";
 import { renderNotices } from "../privacy/notices.js";
 import { createSharing } from "../privacy/privacy.js";
 import { editProject } from "../projects/projects.js";
 import { renderLlmStep } from "../settings/mode.js";
+import { describeHits, renderAccuracy } from "./accuracy.js";
 import { createEntries } from "./entries.js";
 import { createSources } from "./sources.js";
 import { renderSummary } from "./summary.js";
 
 const POLL_SECONDS = 15;
-const MIN_DECISIONS = 5; // With fewer, a percentage is mostly chance.
 
 /**
  * With the `id` "sources", it opens at the sources.
@@ -22,6 +21,7 @@ const MIN_DECISIONS = 5; // With fewer, a percentage is mostly chance.
 export async function profileView({ me, id, signal }) {
   const start = h(".stack");
   const summary = h(".card.stack");
+  const hits = tag("");
   const accuracy = h(".stack");
   let awaitsLlm = false; // Code has worded the account, and the LLM will write it again.
   let showsSources = Boolean(id);
@@ -41,7 +41,9 @@ export async function profileView({ me, id, signal }) {
     redraw(summary, [profile.summary, profile.entries, profile.questions], () =>
       renderSummary(me, profile, awaitsLlm, reload),
     );
-    redraw(accuracy, profile, () => renderAccuracy(profile));
+    hits.textContent = describeHits(profile.faithfulness);
+    hits.hidden = !profile.faithfulness.predictions;
+    redraw(accuracy, profile, () => renderAccuracy(me, profile));
     sharing.show(profile);
     entries.show(profile);
   };
@@ -55,7 +57,8 @@ export async function profileView({ me, id, signal }) {
   ]);
   const entries = createEntries(me, reload);
   const known = h(".stack", summary, sharing.element, entries.element);
-  const reports = h(".stack", h("details.card", h("summary", h("h2", "How well it knows you")), accuracy), sharing.log);
+  const record = h("details.card", h("summary", h("h2", "How well it knows you"), " ", hits), accuracy);
+  const reports = h(".stack", record, sharing.log);
   await load();
   const startsEmpty = known.hidden;
   if (startsEmpty || !projects.length) known.prepend(renderWayOn(me, projects) || "");
@@ -129,28 +132,5 @@ function renderStart(me, server, giveFile) {
       way("Five-minute interview", server.model ? () => navigate("#/chat/interview") : null, interview),
     ),
     h("small", "Do you have a twin on another Parley? ", h("a", { href: "#/account" }, "Import its export"), "."),
-  ];
-}
-
-/** @param {Api.ProfileOut} profile */
-function renderAccuracy({ faithfulness: { decisions, top1, alerts, ratings }, selftest, tendencies, voice }) {
-  /** @param {string} label @param {number} value @param {(value: number) => string} format */
-  const row = (label, value, format) => value != null && h("li.spread", h("small", label), format(value));
-  /** @param {number} value */
-  const outOfFive = (value) => `${formatNumber(value)} of 5`;
-  return [
-    top1 != null && decisions >= MIN_DECISIONS
-      ? h("p", `Its first choice was yours in ${formatPercent(top1)} of ${decisions} votes and choices.`)
-      : h("p", `Not known until you have voted or chosen ${MIN_DECISIONS} times yourself.`),
-    h(
-      "ul",
-      row("Self-test: right answers about entries you confirmed", selftest.golden_answers, formatPercent),
-      row("Self-test: your latest votes predicted", selftest.golden_votes, formatPercent),
-      row("Your rating of its answers", ratings.content, outOfFive),
-      row("Your rating of its style", ratings.voice, outOfFive),
-    ),
-    alerts.map((alert) => h("p.error", alert)),
-    tendencies.length > 0 && [h("h3", "How you decide"), tendencies.map((line) => h("p", line))],
-    voice && [h("h3", "How you write"), h("p", voice)],
   ];
 }

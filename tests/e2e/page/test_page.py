@@ -265,13 +265,12 @@ def test_an_answer_is_rated(deployment: Deployment, tab: Tab) -> None:
     gus = deployment.register("gus", "I love pizza.")
     deployment.sign_in(tab, "gus", "chat")
     tab.press("Not quite", tab.send_message("Do you like pizza?"))
-    tab.page.get_by_label("What it says").select_option(label="Mostly right")
-    tab.page.get_by_label("How it sounds").select_option(label="Hardly like me")
+    tab.page.get_by_label("It was").select_option(label="Too long")
     tab.press("Rate")
     tab.follow("Profile")
     tab.unfold("How well it knows you")
-    tab.expect_text("Not known until you have voted or chosen 5 times")
-    assert gus.profile("gus")["faithfulness"]["ratings"] == {"count": 1, "content": 4, "voice": 2}
+    expect(tab.page.get_by_role("listitem").filter(has_text="Your rating of its style")).to_contain_text("2 of 5")
+    assert gus.profile("gus")["manner"]["length"] == -1
 
 
 def test_calendar_form_connects_and_shows_a_refusal(deployment: Deployment, tab: Tab) -> None:

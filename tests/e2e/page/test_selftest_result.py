@@ -1,4 +1,4 @@
-"""A person sees the result of their twin's self-test."""
+"""A person sees the result of their twin's self-test, and its misses."""
 
 from playwright.sync_api import expect
 
@@ -17,3 +17,18 @@ def test_the_profile_shows_the_last_selftest(selftest_owner: ApiClient, tab: Tab
         "confirmed100"
     )
     expect(tab.page.get_by_role("listitem").filter(has_text="votes predicted")).to_contain_text("predicted0")
+
+
+def test_a_miss_is_listed_and_its_reason_gets_a_receipt(selftest_owner: ApiClient, tab: Tab) -> None:
+    ana = vote(selftest_owner, "page-miss", "Pizza", "I love oregano.")
+    tab.open_as(ana, str(selftest_owner.http.base_url.join("/#/profile")))
+    tab.expect_text("Right 0 of 1 time")
+    tab.unfold("How well it knows you")
+    tab.expect_text("I expected you to prefer “Sushi”, and you preferred “Pizza”.")
+    tab.check_layout("twin-misses")
+
+    tab.press("Say why")
+    tab.type("What should it know about you?", "I hate chopsticks.")
+    tab.check_layout("twin-miss-reason")
+    tab.press("Tell my twin")
+    expect(tab.page.locator(".receipt")).to_contain_text("chopsticks")
