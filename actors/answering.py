@@ -8,6 +8,7 @@ import logging
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
+from operator import attrgetter
 from typing import override
 
 from actors.judging.evidence import number_items
@@ -15,7 +16,7 @@ from actors.profile.absences import lies_outside, list_days_away
 from actors.prompts import LIKES_PROMPT, OBJECTION_PROMPT, OPEN_ANSWER_PROMPT, POSITION_PROMPT, PRIVATE_ANSWER_PROMPT
 from actors.relevance import SHORTLIST, ask_with_fitting, shortlist_entries
 from actors.selection import EntrySelector
-from actors.speaking import WRITE_POSITION, Speaker, Speech, ask_in_debate, fit_sources, word_for_mediator
+from actors.speaking import WRITE_POSITION, Speaker, Speech, ask_in_debate, fit_sources, read_speech, word_for_mediator
 from parley.errors import LlmError
 from parley.llm.answers import get_numbered
 from parley.llm.job import Job
@@ -24,7 +25,7 @@ from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
 from parley.profile.lines import add_date, sort_by_date
 from parley.records import Value
-from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, MessageKind, Source
+from parley.rooms.debate import Message, MessageKind, Source
 from parley.rooms.proposals import Proposal
 
 log = logging.getLogger(__name__)
@@ -35,12 +36,10 @@ MAX_NOTE_ENTRIES = 15
 _MAX_POST_CHARS = 8_000  # of a prompt
 
 
-class OpenAnswer(Value):
+class OpenAnswer(Speech):
     """Your answer to one question, and the numbers of the entries behind it."""
 
     question: int
-    text: str
-    used: tuple[int, ...] = ()
 
 
 class OpenAnswers(Value):
@@ -51,37 +50,18 @@ class OpenAnswers(Value):
 
 async def _write_answers(
     model: ChatModel, data: Mapping[str, object], asked: Sequence[Message], sources: Sequence[Source]
-) -> list[Message]:
-    """Have the LLM answer questions from numbered entries. The messages have no ID or person yet."""
+) -> dict[str, Speech]:
+    """Have the LLM answer questions from numbered entries. Return the answers by their questions' IDs."""
+    entries = number_items([source.text for source in sources])
 
-    def read(written: OpenAnswers) -> list[Message]:
-        """Return a message for each answered question. Raises ValueError if one is too long, or cites no entry."""
-        answers: dict[int, Message] = {}
-        for answer in written.answers:
-            text = answer.text.strip()
-            if not text:
-                continue
-            if not answer.used:
-                raise ValueError("list the entries that you `used`, or leave the question out")
-            if len(text) > MAX_MESSAGE_LENGTH:
-                raise ValueError("the text is too long")
+    def read(written: OpenAnswers) -> dict[str, Speech]:
+        """Raise ValueError if an answer is too long, or cites no entry."""
+        answers: dict[str, Speech] = {}
+        for answer in sorted(written.answers, key=attrgetter("question")):
+            answers[get_numbered(asked, answer.question, "question").id] = read_speech(answer, entries)
+        return answers
 
-            answers[answer.question] = Message(
-                kind="reply",
-                id="",
-                person="",
-                text=text,
-                by_twin=True,
-                replies_to=get_numbered(asked, answer.question, "question").id,
-                sources=tuple(source.id for source in sources),
-                used=tuple(get_numbered(sources, number, "entry").id for number in dict.fromkeys(answer.used)),
-            )
-        return [answers[number] for number in sorted(answers)]
-
-    numbered = {
-        "asked": number_items([question.text for question in asked]),
-        "entries": number_items([source.text for source in sources]),
-    }
+    numbered = {"asked": number_items([question.text for question in asked]), "entries": entries}
     return await ask_in_debate(model, OPEN_ANSWER_PROMPT, {**data, **numbered}, OpenAnswers, read)
 
 
@@ -103,8 +83,9 @@ class LlmSpeaker(Speaker):
     model: ChatModel
 
     @override
-    async def _argue(self) -> Message | None:
-        write = partial(WRITE_POSITION.run, self.model, POSITION_PROMPT, self._describe_question())
+    async def _argue(self) -> list[Message]:
+        data = self._describe_question(style=self.policy.style)
+        write = partial(WRITE_POSITION.run, self.model, POSITION_PROMPT, data)
         return await ask_with_fitting(partial(self._speak, "position", write), await self._select(self._entries))
 
     @override
@@ -165,22 +146,24 @@ class LlmSpeaker(Speaker):
         """Answer those of the posted questions that the released entries and posts can, and log what is cited."""
         if not (asked and self._may_speak):
             return []
-        data = self._build_prompt_data(debate=self.question.list_heard())
+        data = self._build_prompt_data(debate=self.question.list_heard(), style=self.policy.style)
 
         async def write(selected: Sequence[ProfileEntry]) -> list[Message]:
             """Have the LLM answer from these entries and the person's posts, if there are any."""
             sources = self._list_sources(selected)
-            return await ANSWER_OPENLY.run(self.model, data, asked, sources) if sources else []
+            answers = await ANSWER_OPENLY.run(self.model, data, asked, sources) if sources else {}
+            messages = []
+            for question, speech in answers.items():
+                said = await self._word_speech("reply", speech, sources)
+                messages += [message.replace(replies_to=question) for message in said]
+            return messages
 
         selected = await self.selector.select(self._entries, [question.text for question in asked])
         try:
-            answers = await ask_with_fitting(write, selected)
+            return await ask_with_fitting(write, selected)
         except LlmError as error:
             log.warning("a twin does not answer", extra={"code": error.code})
             return []
-
-        await self.log_sources({id for answer in answers for id in answer.used})
-        return [answer.replace(person=self.policy.profile.person) for answer in answers]
 
     @override
     async def answer_privately(self, asked: Sequence[str]) -> list[Source]:
@@ -206,36 +189,37 @@ class LlmSpeaker(Speaker):
         if not self._may_speak:
             return None
 
-        data = self._build_prompt_data(proposal=proposal.list_lines(self.question))
+        data = self._build_prompt_data(proposal=proposal.list_lines(self.question), style=self.policy.style)
         write = partial(WRITE_OBJECTION.run, self.model, OBJECTION_PROMPT, data)
         try:
-            return await self._speak("objection", write, [entry for entry in self._entries if entry.id in entry_ids])
+            said = await self._speak("objection", write, [entry for entry in self._entries if entry.id in entry_ids])
         except LlmError as error:
             log.warning("a twin does not object", extra={"code": error.code})
             return None
+        return said[0] if said else None
 
     async def _speak(
         self,
         kind: MessageKind,
         write: Callable[[Sequence[Source]], Awaitable[Speech]],
         selected: Sequence[ProfileEntry],
-    ) -> Message | None:
-        """Have the LLM `write` a message from entries and posts, and log those that it cites.
-
-        Return None if there is nothing to say.
-        """
+    ) -> list[Message]:
+        """Have the LLM `write` from entries and posts, if there are any. Return what `_word_speech` does."""
         read = self._list_sources(selected)
-        if not read:
-            return None
+        return await self._word_speech(kind, await write(read), read) if read else []
 
-        speech = await write(read)
-        message = self._build_message(kind, speech.text, [source.id for source in read])
-        if message is None:
-            return None
-
-        used = [source.id for number, source in enumerate(read, 1) if number in speech.used]
-        await self.log_sources(used)
-        return message.replace(used=used)
+    async def _word_speech(self, kind: MessageKind, speech: Speech, read: Sequence[Source]) -> list[Message]:
+        """Return a speech as a message of this kind and then a guess, as far as it has them, and log what it cites."""
+        ids = [source.id for source in read]
+        used = [id for number, id in enumerate(ids, 1) if number in speech.used]
+        messages = []
+        if said := self._build_message(kind, speech.text, ids):
+            messages.append(said.replace(used=used))
+        if guess := self._build_message("guess", speech.guess, ids):
+            messages.append(guess.replace(used=used, basis=speech.basis))
+        if messages:
+            await self.log_sources(used)
+        return messages
 
     def _list_sources(self, selected: Sequence[ProfileEntry]) -> list[Source]:
         """List what to speak from: entries as dated lines, oldest first, and then posts."""
@@ -243,14 +227,14 @@ class LlmSpeaker(Speaker):
         lines = [Source(id=entry.id, text=add_date(entry.wording, entry, timezone)) for entry in sort_by_date(selected)]
         return lines + fit_sources(self.policy.posts, _MAX_POST_CHARS)
 
-    def _describe_question(self) -> dict[str, object]:
-        """Return a prompt's data with the listed options."""
+    def _describe_question(self, **more: object) -> dict[str, object]:
+        """Return a prompt's data with the listed options and `more`."""
         options = {
             listed.name: ["; ".join(self.question.list_lines(option)) for option in listed.options]
             for listed in self.question.lists
             if listed.options
         }
-        return self._build_prompt_data(options=options)
+        return self._build_prompt_data(options=options, **more)
 
     def _build_prompt_data(self, **more: object) -> dict[str, object]:
         """Return a prompt's day, project, question, person and `more`, without the empty fields."""

@@ -1,4 +1,4 @@
-"""What a twin says in a room: a position with a confidential note or, in a poll, a plain statement and its likes.
+"""What a twin says in a room: a position, a guess and a confidential note or, in a poll, a statement and likes.
 
 Other people read these words. So a prompt here holds nothing of the person but the wordings of their `group` entries
 and their own posts, and the note is a choice among wordings.
@@ -8,6 +8,8 @@ from abc import ABC, abstractmethod
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property, partial
+
+from pydantic import Field
 
 from actors.profile.disclosure import DisclosurePolicy
 from parley.description import capitalise, join_phrases
@@ -37,23 +39,29 @@ _MAX_STATEMENT_CHARS = 2_000
 class Speech(Value):
     """What you say for the person, and the numbers of the entries behind it."""
 
-    text: str
+    text: str = Field(description="What they have said themselves")
+    guess: str = Field(default="", description="If you are asked to guess: what they would most likely say")
+    basis: str = Field(default="", description="What the guess rests on")
     used: tuple[int, ...] = ()
+
+
+def read_speech[S: Speech](speech: S, entries: Mapping[int, str]) -> S:
+    """Return a speech from these numbered entries, trimmed. Raises ValueError with what the LLM has to correct."""
+    require_numbers(speech.used, entries, "entry")
+    speech = speech.replace(text=speech.text.strip(), guess=speech.guess.strip(), basis=speech.basis.strip())
+    if (speech.text or speech.guess) and not speech.used:
+        raise ValueError("list the entries that you `used`, or say nothing")
+    if speech.guess and not speech.basis:
+        raise ValueError("give the `basis` of your guess")
+    if len(speech.text + speech.guess + speech.basis) > MAX_MESSAGE_LENGTH:
+        raise ValueError("the text is too long")
+    return speech
 
 
 async def _write(model: ChatModel, prompt: str, data: Mapping[str, object], sources: Sequence[Source]) -> Speech:
     """Have the LLM write a message from numbered entries. The text is empty if it has nothing to say."""
     numbered = {number: source.text for number, source in enumerate(sources, 1)}
-
-    def read(speech: Speech) -> Speech:
-        """Return the LLM's speech. Raises ValueError if it is too long, or cites no entry or an unknown one."""
-        require_numbers(speech.used, numbered, "entry")
-        if speech.text.strip() and not speech.used:
-            raise ValueError("list the entries that you `used`, or leave the text empty")
-        if len(speech.text) > MAX_MESSAGE_LENGTH:
-            raise ValueError("the text is too long")
-        return speech.replace(text=speech.text.strip())
-
+    read = partial(read_speech, entries=numbered)
     return await ask_in_debate(model, prompt, {**data, "entries": numbered}, Speech, read)
 
 
@@ -83,7 +91,7 @@ class Speaker(ABC):
     log_sources: LogSources
 
     async def write_position(self, mode: Mode) -> Opening:
-        """Write the person's position for the group and, in a debate, their note. The sources of both are logged.
+        """Write the person's position and, in a debate, their note and any guess. The sources of all are logged.
 
         The debate is not read. A failure of the LLM is reported in the result.
         """
@@ -96,9 +104,10 @@ class Speaker(ABC):
 
         write = self._argue if mode == "debate" else self._state_plainly
         try:
-            return opening.replace(position=await write())
+            said = {message.kind: message for message in await write()}
         except LlmError as error:
             return opening.replace(llm_failure=error.failure)
+        return opening.replace(position=said.get("position"), guess=said.get("guess"))
 
     @abstractmethod
     async def answer_openly(self, asked: Sequence[Message]) -> list[Message]:
@@ -117,8 +126,8 @@ class Speaker(ABC):
         """Choose the wordings that the mediator gets in confidence."""
 
     @abstractmethod
-    async def _argue(self) -> Message | None:
-        """Write a position for a debate, and log its sources. Raises LlmError."""
+    async def _argue(self) -> list[Message]:
+        """Write a position for a debate, a guess, both or neither, and log their sources. Raises LlmError."""
 
     @abstractmethod
     async def _list_bearing(self) -> list[ProfileEntry]:
@@ -128,7 +137,7 @@ class Speaker(ABC):
     async def _pick_likes(self, listed: OptionList, likes: Sequence[ProfileEntry]) -> list[ProfileEntry]:
         """Keep those of the `likes` whose liked thing is an answer to a list, best first. Raises LlmError."""
 
-    async def _state_plainly(self) -> Message | None:
+    async def _state_plainly(self) -> list[Message]:
         """Repeat the wordings that bear on the question, propose likes for its open lists, and log the sources."""
         proposed: dict[str, list[Option]] = {}
         liked: list[ProfileEntry] = []
@@ -146,7 +155,7 @@ class Speaker(ABC):
         sources = [source.id for source in (*said, *liked)]
         await self.log_sources(sources)
         message = self._build_message("position", " ".join(dict.fromkeys(sentences)), sources)
-        return message and message.replace(proposed=proposed)
+        return [message.replace(proposed=proposed)] if message else []
 
     async def _find_new_likes(self, listed: OptionList) -> list[ProfileEntry]:
         """Return the entries whose liked things the twin adds to a list: each thing once, and none that is listed."""

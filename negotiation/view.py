@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from datetime import datetime
 from functools import cached_property
+from operator import itemgetter
 from typing import Literal
 from zoneinfo import ZoneInfo
 
@@ -16,6 +17,7 @@ from negotiation.own_view import OwnView
 from negotiation.poll.state import Poll
 from negotiation.poll.view import PollView
 from negotiation.records import build_record, describe_for_person
+from negotiation.shared.conversation import Contribution
 from negotiation.shared.deadline import find_deadline, is_closing
 from negotiation.shared.parsing.interface import QuestionParser
 from negotiation.shared.reader import Reader, VisibleRoom
@@ -36,6 +38,7 @@ from parley.identity import PersonId, ProjectId, RoomId
 from parley.journal import StoredEvent, select
 from parley.options import Option, OptionList
 from parley.rooms.config import CloseReason, RoomConfig, RoomStatus
+from parley.rooms.debate import Message
 from parley.rooms.outcomes import Awaited, Outcome, PersonResponse, Turnout
 from parley.rooms.public import (
     DecisionRecord,
@@ -124,7 +127,9 @@ class YourPart(_Shown):
 
     response: PersonResponse = Field(description="Your answer, if it still holds. Your twin gives none.")
     is_asked_again: bool = Field(description="You have answered before, but the proposal or the options have changed.")
-    for_you: list[str] = Field(description="What the result or what leads means for you: your tasks, time and price.")
+    for_you: list[str] = Field(
+        description="What the result or what leads means for you: your share, tasks, time and price."
+    )
     debate: OwnPart | None = Field(description="Null unless you take part, and the room has a debate.")
     is_guest: bool = Field(description="You may read this room, but nothing else of its project.")
     may_manage: bool = Field(default=False, description="You may edit, close and cancel the room.")
@@ -268,21 +273,29 @@ class RoomView:
         return build_record(self._history, self.reader)
 
     def describe_for_reader(self, timezone: str | None = None) -> list[str]:
-        """Return what the decision, or what leads, asks of the reader: their hours, costs and tasks."""
+        """Return what the decision, or what leads, asks of the reader: their hours, costs and tasks.
+
+        While a debate is open, its line on what they get and give comes first.
+        """
         question = self.config.question
         person = self.reader.person
         if person is None or person not in question.participants:
             return []
 
         result = self._round.result
+        lines = []
         if self.config.has_debate:
             proposal = self._view_debate(timezone).proposal
             winner = proposal.resolution if proposal else None
+            if proposal and person in proposal.shares and self.status == "open":
+                lines.append(proposal.shares[person])
         else:
             winner = self._show_winner(result) if result else None
 
-        zone = ZoneInfo(timezone or question.timezone)
-        return describe_for_person(question, winner, result.absent if result else {}, person, zone) if winner else []
+        if winner:
+            zone = ZoneInfo(timezone or question.timezone)
+            lines += describe_for_person(question, winner, result.absent if result else {}, person, zone)
+        return lines
 
     def _show_winner(self, result: Result) -> Option | None:
         """Return a result's winner, unless the reader may not see a part of it."""
@@ -422,17 +435,17 @@ class RoomView:
         """
         observable = []
         for stored in self._events:
-            if stored.version in self._posted:
-                observable.append(("message", stored))
+            if posted := self._posted.get(stored.version):  # A held message comes where it was posted.
+                observable.append((posted.posted_at, "message", stored))
             elif self._is_observable(stored):
-                observable.append((stored.event.kind, stored))
-        return observable
+                observable.append((stored.version, stored.event.kind, stored))
+        return [(name, stored) for _, name, stored in sorted(observable, key=itemgetter(0))]
 
     def publish_event(self, stored: StoredEvent) -> Frame | ActionOut | None:
         """Return what the stream shows of an event, or None if it is hidden from the reader."""
         at = stored.occurred_at
         if stored.version in self._posted:
-            message = self._conversation.get(self._posted[stored.version])
+            message = self._conversation.get(self._posted[stored.version].content.id)
             return MessageFrame(at=at, **dict(message)) if message else None
         if not self._is_observable(stored):
             return None
@@ -473,18 +486,20 @@ class RoomView:
                 return isinstance(event, ResultReached)
 
     @cached_property
-    def _posted(self) -> dict[int, str]:
-        """The IDs of the posted messages, by stream version.
+    def _posted(self) -> dict[int, Contribution[Message]]:
+        """The posted messages, by the stream version at which they were written.
 
         A twin that repeats what stands posts nothing. Readers could otherwise tell whose profile has changed.
         """
         posted = {}
         hidden_at: dict[str, int | None] = {}
         for message in self._history.conversation.messages:
+            if message.posted_at is None:
+                continue
             id = message.content.id
             was_hidden = hidden_at.get(id, 0)
             if was_hidden is not None and was_hidden < message.version:
-                posted[message.version] = id
+                posted[message.version] = message
             hidden_at[id] = message.hidden_at
         return posted
 

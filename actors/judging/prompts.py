@@ -66,9 +66,11 @@ states a current one that no constraint covers, put the passage's number into `b
 applies. A dislike, an opinion or a refusal of what the group should do, however firm, is only a low rating.
 
 Always give `struck`, empty unless you `may_strike`. It has the lines, also of the `words`, that give them a view, \
-fact or promise that is not theirs, or reveal or hint at something private of theirs. Usually there is none. Nothing \
-is private that the question, the debate, an `open_entry` or an `open_constraint` says. Never strike a line because \
-they dislike it, or because it gives them a task, quietly serves a private wish, or is a safety rule that names nobody.
+fact or promise that is not theirs, or reveal or hint at something private of theirs. Usually there is none. A \
+twin's guess is not their view, unless the line says that it is only a guess. Nothing is private that the question, \
+the debate, an `open_entry` or an `open_constraint` says. Never strike a line because they dislike it, or because it \
+gives them a task, says what the decision gives or costs them, quietly serves a private wish, or is a safety rule that \
+names nobody.
 
 {DATA_ONLY}
 

@@ -2,20 +2,49 @@
 
 from dataclasses import dataclass
 from typing import override
+from uuid import UUID
 
-from negotiation.debate.count import DECLINE, TELL_THEM
-from negotiation.debate.passes import announce
+from negotiation.debate.count import DECLINE, SAY_THIS, TELL_THEM
 from negotiation.debate.schedule import count_passes_left
 from negotiation.debate.state import Debate
 from negotiation.shared.inputs import RoomCommand, RoomInput
 from negotiation.shared.limits import read_limit_answer
-from negotiation.shared.messages import write_comment, write_confidence
+from negotiation.shared.messages import compose_message, write_comment, write_confidence, write_position
 from negotiation.shared.seats import require_seat, require_speaker
 from negotiation.shared.state import RoomHistory
 from parley.errors import RequestError
+from parley.rooms.debate import Message
 from parley.rooms.outcomes import Question
-from parley.rooms.proposals import PrivateQuestion, Proposal
-from parley.rooms.submissions import Agreed, Objected, PassRequested, QuestionAnswered
+from parley.rooms.proposals import PrivateQuestion, Proposal, announce
+from parley.rooms.submissions import Agreed, GuessAnswered, Objected, PassRequested, QuestionAnswered
+
+
+@dataclass(frozen=True)
+class StatePosition(RoomCommand):
+    """A participant's own answer to the room's question, before or after a proposal. Their twin learns from it.
+
+    It replaces their twin's guess and, unless it `is_private` to the mediator, their earlier position.
+    """
+
+    person: str
+    text: str
+    is_private: bool = False
+
+    @override
+    def read(self, history: RoomHistory) -> RoomInput:
+        config = history.get_config()
+        require_speaker(config, self.person)
+        if not config.has_debate:
+            raise RequestError("A poll has no positions.", 409, "Vote, or write a comment.")
+        if history.status != "open":
+            raise RequestError("The room is not open.", 409, "Write a comment, or ask its organiser to open it.")
+        text = self.text.strip()
+        if not text:
+            raise RequestError("A position needs words.", 422, "Say what you want, and why.")
+
+        if self.is_private:
+            return RoomInput(write_confidence(history, self.person, text, None))
+        return RoomInput(write_position(history, self.person, text))
 
 
 @dataclass(frozen=True)
@@ -103,23 +132,43 @@ def read_answer(history: RoomHistory, question: Question, answer: str, *, tell_g
     """Read a person's answer to a question that the debate has put to them. Raises RequestError (409, 422).
 
     Args:
-        answer: One of the question's `answers` or, if the mediator asked it, their own words.
+        answer: One of the question's `answers` or, if it `takes_words`, their own.
         tell_group: Post their words as their message. Otherwise only the mediator reads them.
     """
     answer = answer.strip()
-    if question.kind == "private":
-        asked = Debate(history).questions.get(question.id)
-        if asked is None:
-            raise RequestError("That question has been withdrawn.", 409, "Check your latest questions.")
-        return _read_words(history, asked, answer, tell_group=tell_group)
+    if not question.takes_words:
+        return RoomInput(read_limit_answer(question, answer))
+    if not answer:
+        raise RequestError("The answer is empty.", 422, f"Write it, or answer “{question.answers[-1]}”.")
 
-    return RoomInput(read_limit_answer(question, answer))
+    if guess := history.conversation.find_message(question.id):
+        return _read_correction(history, guess, answer, tell_group=tell_group)
+    if asked := Debate(history).questions.get(question.id):
+        return _read_words(history, asked, answer, tell_group=tell_group)
+    raise RequestError("That question has been withdrawn.", 409, "Check your latest questions.")
+
+
+def _read_correction(history: RoomHistory, guess: Message, answer: str, *, tell_group: bool) -> RoomInput:
+    """Read the confirmation of a guess, or the words that replace it. To confirm an objection is to object."""
+    person = guess.person
+    is_said = answer.casefold() == SAY_THIS.casefold()
+    text = guess.text if is_said else answer
+    is_private = not (is_said or tell_group)
+
+    answered = history.conversation.find_message(guess.replies_to)
+    if text == guess.text and answered and answered.kind == "proposal":
+        return Object(person, text, UUID(answered.id).hex, is_private=is_private).read(history)
+
+    if is_private:
+        words = write_confidence(history, person, text, guess.replies_to)
+    else:
+        words = compose_message(history.get_config().question.room, person, text, guess.replies_to, guess.id, None)
+    reply = GuessAnswered(person=person, question=guess.id, words=words.id, is_right=text == guess.text)
+    return RoomInput(reply, comment=words)
 
 
 def _read_words(history: RoomHistory, asked: PrivateQuestion, answer: str, *, tell_group: bool) -> RoomInput:
     """Read the answer to a question of the mediator: a refusal, the permission that it asked for, or other words."""
-    if not answer:
-        raise RequestError("The answer is empty.", 422, f"Write it, or answer “{DECLINE}”.")
     if answer.casefold() == DECLINE.casefold():
         return RoomInput(QuestionAnswered(person=asked.person, question=asked.id))
 

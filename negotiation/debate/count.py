@@ -1,7 +1,7 @@
 """Count a debate: who is for the proposal, whether it is adopted, and what people are asked about it."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from typing import Literal
 
 from negotiation.debate.state import Debate
@@ -11,6 +11,7 @@ from negotiation.shared.limits import NO, YES, ask_if_possible, list_pending
 from parley.errors import LlmFailure
 from parley.identity import is_sample
 from parley.rooms.budgets import find_broken_budget
+from parley.rooms.debate import Message
 from parley.rooms.outcomes import Outcome, PendingCheck, Question, Turnout
 from parley.rooms.proposals import PrivateQuestion
 from parley.rooms.public_debate import DebateResponse
@@ -18,6 +19,7 @@ from parley.rooms.results import Result
 from parley.rooms.submissions import Agreed, LeftToTwin, Objected, Reopened
 
 TELL_THEM = "Tell them"
+SAY_THIS = "Say this"
 DECLINE = "I would rather not say"
 
 type Stance = Literal["for", "against", "neutral", "unknown"]
@@ -124,14 +126,15 @@ def count_debate(debate: Debate, members: Collection[str]) -> Result:
         outcome = "none_acceptable" if "against" in stances else "no_opinion"
 
     pending = tuple(_list_pending(debate)) if debate.proposal else ()
-    questions = [*map(_present_question, debate.list_open_questions()), *_ask_about_limits(debate)]
+    guesses = [_present_guess(debate, guess) for guess in debate.list_guesses()]
+    asked = [*map(_present_question, debate.list_open_questions()), *_ask_about_limits(debate)]
     return Result(
         outcome=outcome,
         turnout=count_turnout(debate, members),
         provisional=outcome == "decided" and bool(pending),
         is_best_guess=outcome == "decided" and lead <= stances.count("unknown"),
         pending=pending,
-        questions=tuple(questions),
+        questions=(*_keep_first_of_each(guesses), *_keep_first_of_each(asked)),
         llm_failure=_find_llm_failure(debate),
         is_reading=debate.outcome == "awaits_text",
         awaits_text=debate.outcome == "awaits_text" and not is_closing(debate.history),
@@ -170,6 +173,28 @@ def _find_llm_failure(debate: Debate) -> LlmFailure | None:
     if "unavailable" in failures:
         return "unavailable"
     return "failed" if debate.outcome == "failed" else None
+
+
+def _keep_first_of_each(questions: Iterable[Question]) -> list[Question]:
+    """Return each person's first question. Their others wait until they have answered it."""
+    first: dict[str, Question] = {}
+    for question in questions:
+        first.setdefault(question.person, question)
+    return list(first.values())
+
+
+def _present_guess(debate: Debate, guess: Message) -> Question:
+    """Return a held guess as a question to its person. It also takes a correction in their own words."""
+    answered = debate.history.conversation.find_message(guess.replies_to)
+    if answered is None:
+        text = "Your twin has guessed how you would answer."
+    elif answered.kind == "proposal":
+        text = "Your twin has guessed that you would object to the proposal."
+    else:
+        text = f"Your twin has guessed how you would answer the mediator: “{answered.text}”"
+
+    text = f"{text}\nBased on: {guess.basis}"
+    return Question(id=guess.id, person=guess.person, kind="guess", text=text, sentence=guess.text, answers=(SAY_THIS,))
 
 
 def _present_question(asked: PrivateQuestion) -> Question:

@@ -52,6 +52,7 @@ class Briefing:
         question: Its `messages` are the debate.
         free_times: If the question involves time, when everybody or most are free within its period.
         notes: By person ID, what their twin has told the mediator. Only what `is_open` may be repeated.
+        guesses: By person ID, what their twin thinks that they would say. No other member has read it.
         confided: By person ID, what they wrote to the mediator alone, and what became of its questions to them.
         standing: The proposal that people have seen, if any.
         setback: Why its last text failed the check, or why the `standing` one is no longer possible.
@@ -66,6 +67,7 @@ class Briefing:
     project: ProjectBriefing = field(default_factory=ProjectBriefing)
     free_times: Sequence[str] = ()
     notes: Mapping[str, Sequence[Source]] = field(default_factory=dict)
+    guesses: Mapping[str, Sequence[str]] = field(default_factory=dict)
     confided: Mapping[str, Sequence[str]] = field(default_factory=dict)
     standing: Proposal | None = None
     setback: Setback | None = None

@@ -46,6 +46,13 @@ class AskedPerson(Value):
     sentence: str = ""
 
 
+class MemberShare(Value):
+    """What one member gets and gives."""
+
+    member: str
+    line: str = Field(min_length=1)
+
+
 class MediatorText(Value):
     """A proposal, private questions, or both."""
 
@@ -53,6 +60,7 @@ class MediatorText(Value):
     keeps_decision: bool = False
     headline: str = Field(default="", max_length=_MAX_LINE_CHARS)
     decision: str = ""
+    shares: tuple[MemberShare, ...] = ()
     explanation: str = ""
     facts: WrittenFacts = WrittenFacts()
     picks: tuple[str, ...] = Field(default=(), description="The labels of the listed options that it takes")
@@ -123,6 +131,7 @@ def _present_briefing(briefing: Briefing) -> dict[str, object]:
         "requirements": briefing.unchecked,
         "free_times": briefing.free_times,
         "you_asked_twins": [asked.text for asked in briefing.asked_twins],
+        "guesses": _drop_empty({question.get_name(person): lines for person, lines in briefing.guesses.items()}),
         "told_openly": _drop_empty(told_openly),
         "in_confidence": _drop_empty(in_confidence),
         "standing_proposal": briefing.standing and briefing.standing.list_lines(question),
@@ -177,10 +186,13 @@ def _read_private_questions(briefing: Briefing, asked: Sequence[AskedPerson]) ->
 def _read_proposal(briefing: Briefing, answer: MediatorText) -> Proposal:
     """Return the proposal, with the standing resolution word for word if it is kept. Raises ValueError."""
     question = briefing.question
-    if len(f"{answer.decision} {answer.explanation}".split()) > _MAX_WORDS:
+    members = _name_members(question)
+    shares = {find_person(members, share.member): " ".join(share.line.split()) for share in answer.shares}
+    explanation = answer.explanation.strip()
+    if len(" ".join([answer.decision, *shares.values(), explanation]).split()) > _MAX_WORDS:
         raise ValueError("the text is longer than a page; shorten it")
-    if answer.keeps_decision and briefing.standing:
-        return briefing.standing.replace(explanation=answer.explanation.strip() or briefing.standing.explanation)
+    if answer.keeps_decision and (standing := briefing.standing):
+        return standing.replace(shares=shares or standing.shares, explanation=explanation or standing.explanation)
     if not (answer.headline.strip() and answer.decision.strip()):
         raise ValueError("give both a `headline` and a `decision`")
 
@@ -194,7 +206,8 @@ def _read_proposal(briefing: Briefing, answer: MediatorText) -> Proposal:
     replaces = [get_numbered(decisions, number, "standing decision") for number in answer.replaces]
     return Proposal(
         resolution=make_resolution(answer.headline, answer.decision, facts),
-        explanation=answer.explanation.strip(),
+        shares=shares,
+        explanation=explanation,
         picks=tuple(picks),
         replaces=tuple(id for id in replaces if id not in briefing.project.protected),
     )

@@ -12,7 +12,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import partial
-from uuid import UUID
 
 from negotiation.debate.count import find_response, is_vetoed, list_own_vetoers
 from negotiation.debate.free_times import list_free_stretches
@@ -46,17 +45,11 @@ from parley.events.room import (
 )
 from parley.identity import derive_id
 from parley.rooms.debate import MEDIATOR, Message, Source
-from parley.rooms.proposals import Proposal, make_resolution
+from parley.rooms.proposals import Proposal, announce, make_resolution
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Response
 
 log = logging.getLogger(__name__)
-
-
-def announce(proposal: Proposal) -> Message:
-    """Return the message that stands for a proposal in the conversation. Objections reply to it."""
-    resolution = proposal.resolution
-    return Message(kind="proposal", id=str(UUID(resolution.id)), person=MEDIATOR, text=resolution.label, by_twin=True)
 
 
 def build_check_events(responses: Mapping[str, Response]) -> list[RoomEvent]:
@@ -134,7 +127,7 @@ class Pass:
         debate = self._debate
         due = list(filter(debate.needs_position, self.twins.list_present(debate.config.question.participants)))
         heard = list_heard(debate.history)
-        standing = [said for said in heard if not (said.kind == "position" and said.by_twin and said.person in due)]
+        standing = [said for said in heard if not (said.is_opening and said.by_twin and said.person in due)]
         await self.team.speak(standing, {person: partial(self.twins.write_position, person) for person in due})
 
         if any(debate.history.conversation.openings[person].llm_failure == "unavailable" for person in due):
@@ -150,26 +143,28 @@ class Pass:
     # 2. Open questions
 
     async def _ask_openly(self) -> None:
-        """Let the mediator question the twins in public, if somebody has said something since the last pass."""
+        """Let the mediator question the twins, if somebody has said something since the last pass.
+
+        People see a question only with its first public answer.
+        """
         debate = self._debate
         speakers = list_speakers(debate.history, self.twins.list_present(debate.config.question.participants))
         if not (speakers and debate.has_news):
             return
 
         question = self._question
-        known = {message.id for message in question.messages}
         posts = []
         asked: defaultdict[str, list[Message]] = defaultdict(list)
         for item in await self.mediator.ask_openly(question):
             post = self._word_question(item)
-            if post.id not in known:
+            if debate.history.conversation.find_message(post.id) is None:
                 posts.append(post)
                 for person in filter(item.is_for, speakers):
                     asked[person].append(post)
 
         turns = {person: partial(self._answer, person, own) for person, own in asked.items()}
         await self._stop_if_withdrawn()
-        await self.journal.write(*(MessageWritten(message=post) for post in posts))
+        await self.journal.write(*(MessageWritten(message=post, is_held=True) for post in posts))
         await self.team.speak(posts, turns)
 
     def _word_question(self, asked: TwinQuestion) -> Message:
@@ -185,8 +180,11 @@ class Pass:
         question = self._question.replace(messages=heard)
         answers = await self.twins.try_call(person, lambda twin: twin.answer_openly(question, asked))
         ids = {message.id for message in asked}
-        fitting = [answer for answer in answers or () if answer.replies_to in ids]
-        return [await self.twins.post(answer, person, "reply") for answer in fitting]
+        posted = []
+        for answer in answers or ():
+            if answer.replies_to in ids:
+                posted += await self.twins.post(answer, person, "reply")
+        return posted
 
     # 3. The proposal, and 4. the check
 
@@ -247,6 +245,7 @@ class Pass:
             project=self.twins.briefing,
             free_times=await self._list_free_times(now),
             notes={person: debate.get_note(person) for person in self.twins.list_present(_list_noted(debate))},
+            guesses={person: _list_guessed(debate, person) for person in self.twins.list_present(draw_heard(history))},
             confided={person: _list_confided(debate, person) for person in self.twins.list_present(seated)},
             standing=debate.proposal,
             setback=find_setback(debate, debate.proposal, responses) if debate.proposal else None,
@@ -299,7 +298,7 @@ class Pass:
             raise RoundSuperseded
 
         post = announce(debate.proposal)
-        said = debate.history.conversation.list_messages()
+        said = [*debate.history.conversation.list_messages(), *debate.list_guesses()]
         has_objected = {message.person for message in said if message.replies_to == post.id}
         turns = {}
         for person in list_speakers(debate.history, responses.keys()):
@@ -318,7 +317,7 @@ class Pass:
         objection = await self.twins.try_call(person, lambda twin: twin.write_objection(question, proposal, ids))
         if objection is None:
             return []
-        return [await self.twins.post(objection.replace(replies_to=announce(proposal).id), person, "objection")]
+        return await self.twins.post(objection.replace(replies_to=announce(proposal).id), person, "objection")
 
     # A planner's plan
 
@@ -366,9 +365,21 @@ def _list_noted(debate: Debate) -> list[str]:
     return list(seated) if len(seated) <= MAX_HEARD else [*drawn, *opposed[:MAX_HEARD]]
 
 
+def _list_guessed(debate: Debate, person: str) -> list[str]:
+    """Return the guesses that a person has yet to confirm, each after what it answers and before what it rests on."""
+    own = [guess for guess in debate.list_guesses() if guess.person == person]
+    return [f"{_name_subject(debate, guess.replies_to)}: {guess.text} (Based on: {guess.basis})" for guess in own]
+
+
+def _name_subject(debate: Debate, message: str | None) -> str:
+    """Tell the mediator which of its messages, given by ID, some words answer."""
+    answered = debate.history.conversation.find_message(message)
+    return f"On your {answered.kind} “{answered.text}”" if answered else "On the question"
+
+
 def _list_confided(debate: Debate, person: str) -> list[str]:
     """Return a person's private exchange with the mediator: its questions, their answers, and their objections."""
-    confided = {said.id: said.text for said in debate.list_confided(person)}
+    confided = {said.id: said for said in debate.list_confided(person)}
     posted = {message.id for message in debate.history.conversation.list_messages()}
     lines = []
     for asked in debate.questions.values():
@@ -379,11 +390,13 @@ def _list_confided(debate: Debate, person: str) -> list[str]:
             answer = "(none yet)"
         elif reply.words in posted:
             answer = "(see the debate)"
+        elif reply.words in confided:
+            answer = confided.pop(reply.words).text
         else:  # To withdraw an answer or a permission is to decline.
-            answer = confided.pop(reply.words or "", "(declined)")
+            answer = "(declined)"
         lines.append(f"You asked: {asked.text} {asked.sentence} Answer: {answer}")
 
-    lines += [f"Wrote to you: {text}" for text in confided.values()]
+    lines += [f"{_name_subject(debate, said.replies_to)}, wrote to you: {said.text}" for said in confided.values()]
     if person in list_own_vetoers(debate):
         lines.append("Says that the standing proposal is not possible for them.")
     return lines

@@ -41,7 +41,7 @@ def build_draft(proposal: Proposal | None, questions: Sequence[str] = (), *, may
     """Return a proposal, if any, and private questions to other members, in the form that a twin judges."""
     if proposal is None:
         return Draft(words=tuple(questions), is_proposal=True, may_strike=may_strike)
-    words = (*split_lines(proposal.explanation), *questions)
+    words = (*split_lines(proposal.explain()), *questions)
     options = (proposal.resolution,)
     return Draft(options=options, words=words, picks=proposal.picks, is_proposal=True, may_strike=may_strike)
 
@@ -86,7 +86,8 @@ async def review_move(debate: Debate, twins: Panel, briefing: Briefing, move: Mo
         return Review(None, questions, responses, None if questions else Setback(struck=sorted(struck)))
 
     is_struck = not struck.isdisjoint(resolution_lines)
-    kept = move.proposal.replace(explanation=_remove_lines(move.proposal.explanation, struck))
+    shares = {person: line for person, line in move.proposal.shares.items() if f"- {line}" not in struck}
+    kept = move.proposal.replace(shares=shares, explanation=_remove_lines(move.proposal.explanation, struck))
     setback = find_setback(debate, move.proposal, responses.values())
     if is_struck or setback:
         setback = replace(setback or Setback(), lines=shown, struck=[line for line in shown if line in struck])

@@ -9,7 +9,7 @@ from itertools import compress
 
 from negotiation.debate.count import adopt, count_debate, find_response, is_agreed, is_vetoed
 from negotiation.debate.mediator import Mediator
-from negotiation.debate.passes import Pass, announce, build_check_events
+from negotiation.debate.passes import Pass, build_check_events
 from negotiation.debate.review import ask_for_check, build_draft
 from negotiation.debate.schedule import find_next_pass, is_pass_due
 from negotiation.debate.state import Debate
@@ -20,6 +20,7 @@ from negotiation.shared.turns import Chat, run_together
 from parley.events.room import MessageWritten, PassEnded, PassStarted, ProposalMade
 from parley.rooms.config import CloseReason
 from parley.rooms.lessons import AgreementLesson
+from parley.rooms.proposals import announce
 from parley.rooms.results import Result
 
 

@@ -11,6 +11,7 @@ from parley.rooms.debate import Message
 from parley.rooms.submissions import (
     ContextChanged,
     CountRetried,
+    GuessAnswered,
     LimitAnswered,
     ListsReviewed,
     NoteCorrected,
@@ -114,6 +115,8 @@ def _list_submitted_causes(debate: Debate) -> Iterator[_Cause]:
     hidden = debate.history.conversation.list_hidden_versions()
     question = debate.config.question
     answers = {reply.words for reply in debate.replies.values()}
+    confirmed = debate.history.get_submissions().select(GuessAnswered)
+    answers.update(reply.words for reply in confirmed if reply.is_right)  # The mediator has read those as guesses.
     for stored in debate.history.submissions:
         if stored.version <= debate.heard_version or stored.version in hidden:
             continue

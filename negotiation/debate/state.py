@@ -20,7 +20,7 @@ from parley.events.room import (
 from parley.journal import StoredEvent
 from parley.options import Option
 from parley.rooms.debate import Message, Source, Withdrawal
-from parley.rooms.proposals import PrivateQuestion, Proposal
+from parley.rooms.proposals import PrivateQuestion, Proposal, announce
 from parley.rooms.submissions import (
     Agreed,
     Joined,
@@ -186,6 +186,20 @@ class Debate:
         """Return the mediator's questions that participants have yet to answer."""
         seated = self.config.question.participants
         return [asked for asked in self.questions.values() if asked.id not in self.replies and asked.person in seated]
+
+    def list_guesses(self) -> list[Message]:
+        """Return the participants' held guesses, but no objection to a proposal that is gone or that they answered."""
+        conversation = self.history.conversation
+        standing = self.proposal and announce(self.proposal).id
+        guesses = []
+        for guess in conversation.list_held_guesses():
+            answered = conversation.find_message(guess.replies_to)
+            is_objection = answered is not None and answered.kind == "proposal"
+            if is_objection and (guess.replies_to != standing or guess.person in self.answers):
+                continue
+            if guess.person in self.config.question.participants:
+                guesses.append(guess)
+        return guesses
 
     def _is_current(self, person: str, as_of: int) -> bool:
         return as_of >= max(self._changed.get(person, 0), self._changed.get(None, 0))

@@ -5,12 +5,11 @@ from typing import Literal
 from zoneinfo import ZoneInfo
 
 from negotiation.debate.count import count_debate, find_response, is_vetoed, list_answered
-from negotiation.debate.passes import announce
 from negotiation.debate.schedule import has_failed
 from negotiation.debate.state import Debate
 from negotiation.shared.reader import Reader
 from parley.rooms.budgets import find_broken_budget
-from parley.rooms.proposals import Proposal
+from parley.rooms.proposals import Proposal, announce
 from parley.rooms.public import DecisionRecord
 from parley.rooms.public_debate import ImpossibleLine, OwnAnswer, PublicDebate, ShownProposal, TwinView
 from parley.rooms.results import Result
@@ -81,7 +80,7 @@ class DebateView:
             return blank.replace(headline=self._write_notice())
 
         resolution = self.proposal.resolution
-        text = f"{resolution.details}\n\n{self.proposal.explanation}".strip()
+        text = f"{resolution.details}\n\n{self.proposal.explain()}".strip()
         record = blank.replace(headline=resolution.label, text=text, written_by=self._name_author())
         if self._closing and self._closing.winner is None:
             record = record.replace(headline=self._write_notice(), text=f"**{resolution.label}**\n\n{text}")
@@ -103,7 +102,7 @@ class DebateView:
             author=self._name_author(),
             headline=resolution.label,
             decision=resolution.details,
-            explanation=proposal.explanation,
+            explanation=proposal.explain(),
             facts=resolution.facts,
             fact_lines=tuple(resolution.facts.describe(self._question.get_name, self._question.zone, self._zone)),
             picks=proposal.picks,
@@ -204,8 +203,9 @@ class DebateView:
         evidence = [breach.evidence_id for breach in verdict.vetoes]
         evidence += verdict.against if verdict.is_against else ()
         post = announce(debate.proposal).id if debate.proposal else None
-        said = [message for message in self._history.conversation.list_messages() if message.person == person]
-        objections = [message.text for message in said if message.kind == "objection" and message.replies_to == post]
+        said = [*self._history.conversation.list_messages(), *debate.list_guesses()]
+        drafts = [message for message in said if message.person == person and message.by_twin]
+        objections = [message.text for message in drafts if post and message.replies_to == post]
         waiting = self._result.questions if self._history.status == "open" else self._history.list_open_questions()
         questions = [asked for asked in waiting if asked.person == person]
         return OwnAnswer(

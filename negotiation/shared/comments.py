@@ -1,6 +1,7 @@
 """Give a comment to its author's twin, which learns from it, or take it back."""
 
 from datetime import datetime
+from itertools import takewhile
 
 from negotiation.shared.state import RoomHistory
 from parley.events.twin import WordsPosted
@@ -16,11 +17,12 @@ from parley.text.block_quotes import find_block_quotes
 def build_copy_events(history: RoomHistory, submission: Submission, at: datetime) -> list[NewEvent]:
     """Build the event, if any, that gives a comment to its author's twin or takes it back, as for a project's post."""
     match submission:
-        case Message(kind="comment", person=person, id=id, text=text):
+        case Message(person=person, id=id, text=text):
             asked = history.get_config().question
             context = _list_context(history, submission)
             words = WordsPosted(project=asked.project, room=asked.room, comment=id, text=text, context=context)
-            return [copy_to_twin(person, id, words.replace(pasted=find_block_quotes(text)), at)]
+            words = words.replace(is_for_project=not asked.admits_guests, pasted=find_block_quotes(text))
+            return [copy_to_twin(person, id, words, at)]
         case WordsConfided(person=person, id=id, text=text):
             asked = history.get_config().question
             about = _quote_answered(history, submission)
@@ -33,10 +35,18 @@ def build_copy_events(history: RoomHistory, submission: Submission, at: datetime
 
 
 def _list_context(history: RoomHistory, comment: Message) -> tuple[str, ...]:
-    """Return the IDs of the messages that lead up to a new comment. The last is the one that it answers or follows."""
-    ids = [message.id for message in history.conversation.list_messages()]
-    if comment.replies_to in ids:
-        ids = ids[: ids.index(comment.replies_to) + 1]
+    """Return the IDs of the messages that lead up to a new comment. The last is the one that it answers or follows.
+
+    A position answers the room's question alone, as do the words that replace a guess at one. No guess is listed,
+    since a twin must not learn from one.
+    """
+    guessed = [guess.person for guess in history.conversation.list_held_guesses() if guess.is_opening]
+    if comment.is_opening or (comment.replies_to is None and comment.person in guessed):
+        return ()
+    ids = [message.id for message in history.conversation.list_messages() if message.kind != "guess"]
+    answered = history.conversation.find_message(comment.replies_to)  # It may be a question that is still held.
+    if answered and answered.kind != "guess":
+        ids = [*takewhile(lambda id: id != answered.id, ids), answered.id]
     return tuple(ids[-CONTEXT_MESSAGES:])
 
 
@@ -51,4 +61,4 @@ def _quote_answered(history: RoomHistory, confided: WordsConfided) -> str:
 
 def _is_comment(history: RoomHistory, id: str) -> bool:
     written = (*history.conversation.messages, *history.conversation.confidences)
-    return any(said.content.id == id and said.content.kind in ("comment", "confidence") for said in written)
+    return any(said.content.id == id and said.is_own for said in written)

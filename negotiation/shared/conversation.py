@@ -20,7 +20,16 @@ from parley.journal import StoredEvent
 from parley.options import Option
 from parley.rooms.debate import MEDIATOR, Message, Opening, Source, SpeakingMode, Withdrawal
 from parley.rooms.proposals import PrivateQuestion, Proposal
-from parley.rooms.submissions import GuestsAdmitted, NoteCorrected, Submission, WordsConfided
+from parley.rooms.submissions import (
+    Agreed,
+    GuessAnswered,
+    GuestsAdmitted,
+    LeftToTwin,
+    NoteCorrected,
+    Objected,
+    Submission,
+    WordsConfided,
+)
 
 
 @dataclass
@@ -32,6 +41,7 @@ class Contribution[Content]:
         ids: The message, entries and posts that take them along when they are withdrawn.
         is_own: The person chose the words.
         is_derived: An LLM wrote them after reading the room.
+        posted_at: For a message, the stream version since which the room can read it. None while it is held.
         withdrawal: The one that named them, if that is why they are hidden.
     """
 
@@ -41,6 +51,7 @@ class Contribution[Content]:
     ids: Collection[str] = ()
     is_own: bool = False
     is_derived: bool = False
+    posted_at: int | None = None
     hidden_at: int | None = None
     withdrawal: Withdrawal | None = None
 
@@ -71,6 +82,7 @@ class Conversation:
 
     Attributes:
         contributions: Those of all the other lists, and the entries that twins have added to their notes.
+        messages: Also those that are held: see `Contribution.posted_at`.
         confidences: What people have written to the mediator alone.
         texts: The mediator's proposals, and its questions to people.
         openings: Each twin's latest, by person.
@@ -87,6 +99,9 @@ class Conversation:
         self.opened_at: dict[str, int] = {}
         self._turn_starts = [0]  # the stream versions of rounds, and of the mediator's messages
         self._withdrawn: set[str] = set()  # the IDs of messages
+        self._guesses: dict[tuple[str, str | None], str] = {}  # the latest one's ID, by person and `replies_to`
+        self._settled: set[tuple[str, str | None]] = set()  # likewise, where people have spoken for themselves
+        self._delegated: set[str] = set()  # who has left the room to their twin
         self._racing: list[tuple[int, Withdrawal | GuestsAdmitted]] = []  # unknown to writers who are still at work
 
     def list_messages(self, *, with_withdrawn: bool = False) -> list[Message]:
@@ -99,10 +114,23 @@ class Conversation:
         standing: dict[str, Message] = {}
         for posted in sorted(self.messages, key=self._place):
             message = posted.content
-            is_replaced = message.kind == "position" and not self._is_current(message, latest[message.person])
-            if (posted.hidden_at is None or (with_withdrawn and posted.withdrawal)) and not is_replaced:
+            is_replaced = message.kind == "position" and message.id != latest[message.person].id
+            if posted.posted_at is None or is_replaced or self._has_lapsed(message):
+                continue
+            if posted.hidden_at is None or (with_withdrawn and posted.withdrawal):
                 standing[message.id] = message
         return list(standing.values())
+
+    def list_held_guesses(self) -> list[Message]:
+        """Return the guesses that stand, and that only their people and the mediator may read."""
+        held = [written for written in self.messages if written.posted_at is None and written.hidden_at is None]
+        guesses = {written.content.id: written.content for written in held if written.content.kind == "guess"}
+        return [guess for guess in guesses.values() if not self._has_lapsed(guess)]
+
+    def find_message(self, id: str | None) -> Message | None:
+        """Return the message with this ID, whether it is posted, held or replaced. None if it is hidden."""
+        kept = (written.content for written in reversed(self.messages) if written.hidden_at is None)
+        return next((message for message in kept if message.id == id), None)
 
     def list_hidden_ids(self) -> list[str]:
         """Return the IDs of the posted messages that are hidden, unless a twin has said the same again."""
@@ -114,9 +142,9 @@ class Conversation:
         return {contribution.version for contribution in self.contributions if contribution.hidden_at}
 
     def list_hidden_texts(self) -> set[str]:
-        """Return the IDs of the hidden proposals and private questions, unless the mediator has written one again."""
+        """Return the IDs of the hidden proposals, private questions and messages, unless one was written again."""
         standing = {_identify(text.content) for text in self.texts if text.hidden_at is None}
-        return {_identify(text.content) for text in self.texts} - standing
+        return {_identify(text.content) for text in self.texts}.difference(standing).union(self.list_hidden_ids())
 
     def collect_used(self, message: str) -> set[str]:
         """Return the IDs of the entries and posts behind a message and its earlier versions, hidden or not."""
@@ -145,11 +173,16 @@ class Conversation:
         return self.openings[person].mode if person in self.openings else None
 
     def has_taken_over(self, person: str) -> bool:
-        """Return whether a position of the person was sent, withdrawn or hidden. Their twin then writes none here."""
-        return any(
-            position.content.id in self._withdrawn or (position.is_own and not position.hidden_at)
-            for position in self._list_positions(person)
-        )
+        """Return whether a position of the person was sent, withdrawn or hidden. Their twin then writes none here.
+
+        It also keeps its position once they have written to the mediator, since a change would show that they have.
+        """
+        has_confided = any(said.person == person for said in self.confidences)
+        for position in self._list_positions(person):
+            is_final = (position.is_own or has_confided) and not position.hidden_at
+            if is_final or position.content.id in self._withdrawn:
+                return True
+        return False
 
     def _list_positions(self, person: str) -> list[Contribution[Message]]:
         """Return all of a person's positions, including those that are hidden."""
@@ -177,8 +210,9 @@ class Conversation:
                 self._turn_starts.append(version)
             case PositionWritten(opening=opening):
                 self._record_opening(opening, version)
-            case MessageWritten(message=message):
-                self._add_message(self.messages, message, version)
+            case MessageWritten(message=message, is_held=is_held):
+                is_held = is_held and message.person not in self._delegated
+                self._add_message(self.messages, message, version, is_held=is_held)
                 if message.person == MEDIATOR:
                     self._turn_starts.append(version)
             case NoteExtended(person=person, entries=entries):
@@ -191,8 +225,19 @@ class Conversation:
         match submission:
             case Message():
                 self._add_message(self.messages, submission, version)
-            case WordsConfided(id=id, person=person):
+                if submission.is_opening:
+                    self._settled.add((submission.person, None))
+            case WordsConfided(id=id, person=person, replies_to=replies_to):
                 self._add(self.confidences, Contribution(submission, version, person, [id], is_own=True))
+                if replies_to is None:
+                    self._settled.add((person, None))
+            case GuessAnswered(question=id) if guess := self.find_message(id):
+                self._settled.add((guess.person, guess.replies_to))
+            case LeftToTwin(person=person):
+                self._delegated.add(person)
+                self._post([guess.id for guess in self.list_held_guesses() if guess.person == person], version)
+            case Agreed(person=person) | Objected(person=person):
+                self._delegated.discard(person)
             case NoteCorrected(id=id, person=person, text=text):
                 note = (Source(id=id, text=text),) if text else ()
                 self._add(self.notes, Contribution(note, version, person, [id], is_own=True))
@@ -205,7 +250,7 @@ class Conversation:
     def _record_opening(self, opening: Opening, version: int) -> None:
         """Take in a twin's position and note. The position is posted only if the twin speaks for its person.
 
-        What a twin has failed to write stands as it was.
+        A position stands until a new one is posted. A guess at one lapses, unless the twin has failed to write.
         """
         person = opening.person
         earlier = self.openings.get(opening.person)
@@ -217,22 +262,37 @@ class Conversation:
         self.openings[person] = opening
         if earlier and opening.llm_failure:
             self.openings[person] = opening.replace(position=earlier.position)
+        else:
+            self._guesses.pop((person, None), None)
 
         self._add(self.notes, Contribution(opening.note, version, person, [source.id for source in opening.note]))
         if opening.position:
             is_posted = opening.mode == "speak_for_me" and not self.has_taken_over(person)
             self._add_message(self.messages if is_posted else [], opening.position, version)
 
-    def _add_message(self, to: list[Contribution[Message]], message: Message, version: int) -> None:
+    def _add_message(
+        self, to: list[Contribution[Message]], message: Message, version: int, *, is_held: bool = False
+    ) -> None:
         """Add a message to one of the lists, with the IDs whose withdrawal will hide it."""
         if message.kind == "position":
             for earlier in self._list_positions(message.person):
                 earlier.ids = [*earlier.ids, message.id]  # a position takes its earlier versions along
+        if message.kind == "guess":
+            self._guesses[message.person, message.replies_to] = message.id
 
         is_own = not message.by_twin
-        is_derived = not (is_own or message.kind == "position" or message.proposed)  # Code words what is proposed.
+        is_derived = not (is_own or message.is_opening or message.proposed)  # Code words what is proposed.
         ids = [message.id, *message.cited]
         self._add(to, Contribution(message, version, message.person or None, ids, is_own, is_derived))
+        if not is_held:
+            self._post([message.id], version)
+
+    def _post(self, ids: Collection[str], version: int) -> None:
+        """Let the room read the messages with these IDs from now on, and the held questions that they answer."""
+        answered = {written.content.replies_to for written in self.messages if written.content.id in ids}
+        for written in self.messages:
+            if written.posted_at is None and (written.content.id in ids or written.content.id in answered):
+                written.posted_at = version
 
     def _add[Content](self, to: list[Contribution[Content]], contribution: Contribution[Content]) -> None:
         """Append a contribution to a list, and apply the withdrawals that came while it was being written."""
@@ -254,28 +314,27 @@ class Conversation:
                 contribution.hidden_at = version
                 contribution.withdrawal = cause if is_named and isinstance(cause, Withdrawal) else None
 
-        answerable = {posted.content.id for posted in self.messages}
+        answerable = {None, *(posted.content.id for posted in self.messages)}
         answerable.update(_identify(text.content) for text in self.texts if text.hidden_at is None)
         for confidence in self.confidences:
             if confidence.content.replies_to not in answerable:
                 confidence.hidden_at = confidence.hidden_at or version
 
-    def _is_current(self, position: Message, latest: Message) -> bool:
-        """Return whether a position is its person's latest, and has not lapsed.
+    def _has_lapsed(self, message: Message) -> bool:
+        """Return whether it is a guess that its twin has replaced, or its person has settled."""
+        about = (message.person, message.replies_to)
+        return message.kind == "guess" and (self._guesses.get(about) != message.id or about in self._settled)
 
-        A twin's position lapses when its next opening has none.
-        """
-        return position.id == latest.id and not (position.by_twin and self.openings[position.person].position is None)
-
-    def _place(self, posted: Contribution[Message]) -> tuple[int, str, str]:
+    def _place(self, posted: Contribution[Message]) -> tuple[int, int, str, bool]:
         """Return the sort key that gives a message its place in the conversation.
 
-        Twins that speak at once are put in turn, whichever of them was quicker.
+        Twins that speak at once are put in turn, whichever of them was quicker, and each one's guess comes last.
         """
         if posted.is_own or posted.person is None:
-            return posted.version, "", ""
+            return posted.version, 0, "", False
+        message = posted.content
         start = max(version for version in self._turn_starts if version < posted.version)
-        return start, posted.content.kind, posted.content.person
+        return start, 1 if message.is_opening else 2, message.person, message.kind == "guess"
 
 
 def _is_named(contribution: Contribution[Any], cause: Withdrawal | GuestsAdmitted) -> bool:

@@ -128,7 +128,7 @@ def _admit_while_open(history: RoomHistory, submission: Submission, now: datetim
     Raises:
         RequestError: Voting has ended (409).
     """
-    if submission.kind in ("comment", "confidence") and not _has_voting_ended(history, now):
+    if submission.kind in ("comment", "position", "confidence") and not _has_voting_ended(history, now):
         return [ProfileChanged(person=submission.person), submission]
     if not isinstance(submission, Vote | Agreed | Objected | Reopened):
         return [submission]

@@ -48,11 +48,19 @@ def write_comment(
     return compose_message(history.get_config().question.room, person, text, replies_to, key, latest)
 
 
-def write_confidence(history: RoomHistory, person: str, text: str, replies_to: str) -> WordsConfided:
+def write_position(history: RoomHistory, person: str, text: str) -> Message:
+    """Return a person's own position. A retry gets the same ID. The caller checks for a seat."""
+    for message in history.conversation.list_messages():
+        if (message.kind, message.person, message.text, message.by_twin) == ("position", person, text, False):
+            return message
+    return Message(kind="position", id=_derive_next_id(history, person, text), person=person, text=text)
+
+
+def write_confidence(history: RoomHistory, person: str, text: str, replies_to: str | None) -> WordsConfided:
     """Return a person's words for the mediator alone. A retry gets the same ID.
 
     Args:
-        replies_to: The ID of the question, or of the proposal's message, that they answer.
+        replies_to: The ID of the question, or of the proposal's message, that they answer. None for the room's.
     """
     id = derive_id("confidence", history.get_config().question.room, person, replies_to, text)
     return WordsConfided(id=str(id), person=person, text=text, replies_to=replies_to)

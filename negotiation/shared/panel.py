@@ -120,7 +120,7 @@ class Panel:
     async def write_position(
         self, person: str, heard: Sequence[Message], question: RoomQuestion | None = None
     ) -> list[Message]:
-        """Take a twin's first turn: journal its position and its note, and return the position if it is posted.
+        """Take a twin's first turn: journal its position, its guess and its note, and return what is posted.
 
         The twin reads nothing of what it has `heard`, so that nobody's words can steer what it discloses. By default,
         it gets the `question` as that was asked.
@@ -134,8 +134,12 @@ class Panel:
             proposed = await self._read_proposed(position, asked) if may_add_options(self._history) else {}
             position = self._sign(position.replace(proposed=proposed), person, "position")
 
-        await self._journal.write_answer(PositionWritten(opening=opening.replace(person=person, position=position)))
-        return [said for said in self._conversation.list_messages() if said == position and said not in heard]
+        stored = opening.replace(person=person, position=position, guess=None)
+        await self._journal.write_answer(PositionWritten(opening=stored))
+        posted = [said for said in self._conversation.list_messages() if said == position]
+        if opening.guess and self._conversation.may_reply(person):
+            posted += await self.post(opening.guess.replace(replies_to=None), person, "guess")
+        return [said for said in posted if said not in heard]
 
     async def _read_proposed(self, position: Message, question: RoomQuestion) -> dict[str, Sequence[Option]]:
         """Return what a twin adds to the open lists of a poll, by their names, with the facts that the parser reads."""
@@ -154,18 +158,26 @@ class Panel:
                     proposed[listed.name] = parsed.options
         return proposed
 
-    async def post(self, message: Message, person: str, kind: MessageKind) -> Message:
-        """Journal a message of this person's twin, and return it as it is posted."""
-        signed = self._sign(message, person, kind)
-        await self._journal.write_answer(MessageWritten(message=signed))
-        return signed
+    async def post(self, message: Message, person: str, kind: MessageKind) -> list[Message]:
+        """Journal a message of this person's twin, and return it if it is posted. A guess keeps its own kind.
+
+        In a room that waits for people, a guess is held for its person.
+        """
+        is_guess = message.kind == "guess"
+        if is_guess and not self._config.guessing:
+            return []
+
+        signed = self._sign(message, person, "guess" if is_guess else kind)
+        is_held = is_guess and self._config.wait_for_people
+        await self._journal.write_answer(MessageWritten(message=signed, is_held=is_held))
+        return [signed] if signed in self._conversation.list_messages() else []
 
     def _sign(self, message: Message, person: str, kind: MessageKind) -> Message:
         """Return a twin's message with its ID, person and kind set by the room.
 
         Thus no twin can speak as its person, or for another.
         """
-        id = str(derive_id("message", self._config.question.room, person, message.replies_to or kind, message.text))
+        id = str(derive_id("message", self._config.question.room, person, kind, message.replies_to, message.text))
         return message.replace(id=id, person=person, kind=kind, by_twin=True)
 
     # Verdicts and calendars

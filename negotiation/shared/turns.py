@@ -62,13 +62,14 @@ def list_speakers(history: RoomHistory, members: Collection[str]) -> list[str]:
 
 
 def draw_heard(history: RoomHistory) -> list[str]:
-    """Draw up to `MAX_HEARD` of the participants who have a position or a note, for an LLM to read.
+    """Draw up to `MAX_HEARD` of the participants who have a position, a guess or a note, for an LLM to read.
 
     The room's seed fixes the draw.
     """
     config = history.get_config(history.current)
     said = history.conversation
-    posted = {message.person for message in said.list_messages() if message.kind == "position"}
+    posted = {message.person for message in said.list_messages() if message.is_opening}
+    posted.update(guess.person for guess in said.list_held_guesses())
     seated = config.question.participants
     people = [person for person in seated if person in posted or said.get_note(person)]
     people.sort(key=lambda person: derive_id("heard", config.seed, person))
@@ -82,9 +83,5 @@ def list_heard(history: RoomHistory) -> list[Message]:
     """
     drawn = draw_heard(history)
     messages = history.conversation.list_messages()
-    latest = [message.id for message in messages if message.kind != "position"][-_MAX_COMMENTS:]
-    return [
-        message
-        for message in messages
-        if message.id in latest or (message.kind == "position" and message.person in drawn)
-    ]
+    latest = [message.id for message in messages if not message.is_opening][-_MAX_COMMENTS:]
+    return [message for message in messages if message.id in latest or (message.is_opening and message.person in drawn)]

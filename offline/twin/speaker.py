@@ -36,7 +36,7 @@ class OfflineSpeaker(Speaker):
         return []
 
     @override
-    async def _argue(self) -> Message | None:
+    async def _argue(self) -> list[Message]:
         return await self._state_plainly()
 
     @override

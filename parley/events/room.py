@@ -55,10 +55,15 @@ class PositionWritten(Event):
 
 
 class MessageWritten(Event):
-    """The mediator has posted a message, or a twin one other than its position."""
+    """The mediator has written a message, or a twin one other than its position.
+
+    Attributes:
+        is_held: It is not posted yet. A question waits for its first public answer, and a guess for its person.
+    """
 
     kind: Literal["reply"] = "reply"
     message: Message
+    is_held: bool = False
 
 
 class NoteExtended(Event):

@@ -21,6 +21,7 @@ ReadBy = Literal["planner", "rules", "model"]
 
 _NOT_HASHED = (
     "is_plan",
+    "guessing",
     "mode",
     "title",
     "wait_for_people",
@@ -69,6 +70,7 @@ class RoomTerms(Value):
         "is always a poll",
     )
     max_proposals: int = Field(default=2, ge=1, le=5, description="The most proposals in one pass of a debate")
+    guessing: bool = Field(default=True, description="In a debate, twins guess at what their people have not said")
     optional: tuple[PersonId, ...] = Field(
         default=(),
         description="Who need not attend. A time at which they are busy scores 0, but is not ruled out",

@@ -13,9 +13,10 @@ from parley.records import Value
 
 MAX_MESSAGE_LENGTH = 4000
 
-MessageKind = Literal["comment", "position", "reply", "question", "proposal", "objection"]
+MessageKind = Literal["comment", "position", "reply", "question", "proposal", "objection", "guess"]
 """People write comments, and a `position` replaces its person's earlier one. The mediator posts a `question` or the
-headline of a `proposal`. A twin posts an `answer` or an `objection` to those, or in a poll a `reply`."""
+headline of a `proposal`, and a twin a `reply` or an `objection` to those. A `guess` is what a twin thinks its person
+would say to either, or to the room's question. It is not their view until they confirm it."""
 
 MEDIATOR = ""
 """In place of a person's ID: the mediator, or the planner of a plan."""
@@ -49,6 +50,7 @@ class Message(Value):
         id: A UUID. A twin's message keeps it as long as its words stay the same.
         by_twin: The person's twin chose the words, or the mediator did.
         replies_to: The ID of the message that it answers.
+        basis: What a guess rests on, in a sentence.
         sources: The IDs of all entries and posts that its writer read. Never published.
         used: Those of them that its words rest on. Never published.
         proposed: The options that it adds to a poll, by the list's name.
@@ -60,6 +62,7 @@ class Message(Value):
     text: str = Field(min_length=1, max_length=MAX_MESSAGE_LENGTH)
     by_twin: bool = False
     replies_to: str | None = None
+    basis: str = Field(default="", max_length=MAX_MESSAGE_LENGTH, exclude_if=lambda text: not text)
     sources: tuple[str, ...] = ()
     used: tuple[str, ...] = ()
     proposed: Mapping[str, tuple[Option, ...]] = Field(default_factory=dict)
@@ -68,6 +71,11 @@ class Message(Value):
     def cited(self) -> tuple[str, ...]:
         """The IDs of the entries and posts that it rests on. If it names none, that is all that its writer read."""
         return self.used or self.sources
+
+    @property
+    def is_opening(self) -> bool:
+        """Whether it answers the room's question itself: it is a position, or a guess at one."""
+        return self.kind in ("position", "guess") and self.replies_to is None
 
 
 class Withdrawal(Value):
@@ -96,6 +104,7 @@ class Opening(Value):
 
     Attributes:
         position: Written from `group` entries alone. None if none bears on the question.
+        guess: The answer that they would most likely give, if they have given none. A room stores it on its own.
         note: The `mediator` entries that bear on it. Only the mediator and the person read them.
         importing: The twin is still reading a message or a few files.
         llm_failure: Why there is no position.
@@ -106,6 +115,7 @@ class Opening(Value):
     person: PersonId
     mode: SpeakingMode = "only_vote"
     position: Message | None = None
+    guess: Message | None = Field(default=None, exclude_if=lambda guess: not guess)
     note: tuple[Source, ...] = ()
     importing: bool = False
     llm_failure: LlmFailure | None = None

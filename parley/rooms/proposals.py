@@ -1,8 +1,14 @@
 """What a debate decides on, and what the mediator asks a person."""
 
+from collections.abc import Mapping
+from uuid import UUID
+
+from pydantic import Field
+
 from parley.identity import PersonId
 from parley.options import Facts, Option, make_option, split_lines
 from parley.records import Value
+from parley.rooms.debate import MEDIATOR, Message
 from parley.rooms.question import RoomQuestion
 
 
@@ -12,19 +18,34 @@ class Proposal(Value):
     Attributes:
         resolution: What people agree to, and all that remains of a closed debate's text after a withdrawal. Its label
             is the headline, and its details are the decision.
-        explanation: Reasons, rejected alternatives, dissent, open points and next steps, in Markdown.
+        shares: By person ID, one line on where they stand, what they get and what they give up.
+        explanation: Reasons, rejected alternatives, dissent and what is only guessed, in Markdown.
         picks: The labels of the listed options that it takes. They are for programs, and for finding allergens.
         replaces: The IDs of the standing decisions that end if it is adopted.
     """
 
     resolution: Option
+    shares: Mapping[PersonId, str] = Field(default_factory=dict)
     explanation: str = ""
     picks: tuple[str, ...] = ()
     replaces: tuple[str, ...] = ()
 
+    def explain(self) -> str:
+        """Return the whole explanation in Markdown, which begins with who gets and gives what."""
+        if not self.shares:
+            return self.explanation
+        shares = [f"- {line}" for line in sorted(self.shares.values())]
+        return "\n".join(["### Who gets and gives what", *shares, "", self.explanation]).strip()
+
     def list_lines(self, question: RoomQuestion) -> list[str]:
         """Return all that a reader is shown: the lines of the resolution, and then those of the explanation."""
-        return [*question.list_lines(self.resolution), *split_lines(self.explanation)]
+        return [*question.list_lines(self.resolution), *split_lines(self.explain())]
+
+
+def announce(proposal: Proposal) -> Message:
+    """Return the message that stands for a proposal in the conversation. Objections reply to it."""
+    resolution = proposal.resolution
+    return Message(kind="proposal", id=str(UUID(resolution.id)), person=MEDIATOR, text=resolution.label, by_twin=True)
 
 
 def make_resolution(headline: str, decision: str, facts: Facts) -> Option:

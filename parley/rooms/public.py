@@ -39,12 +39,13 @@ class Public(Value):
 
 
 class PublicMessage(Public):
-    """A position, reply or comment.
+    """A position, reply, guess or comment.
 
     Attributes:
         author: The ID of who speaks or is spoken for.
         voice: Who chose the words.
-        label: The speaker in words, such as "Ana" or "Ana's twin".
+        label: The speaker in words, such as "Ana", "Ana's twin" or "Ana's twin (a guess)".
+        text: That of a guess ends with what it rests on.
         is_yours: The reader or their twin said it, so they may withdraw it.
         is_withdrawn: It has no text any more. Unless it `is_hidden`, its author took it back.
         is_hidden: The project's owner or the room's organiser took it out.
@@ -86,13 +87,19 @@ class OwnPart(Public):
 
 def publish_message(message: Message, name: str, reader: str | None) -> PublicMessage:
     """Return a message under its person's `name`, for the person with the ID `reader`."""
+    label = f"{name}'s twin" if message.by_twin else name
+    text = message.text
+    if message.kind == "guess":
+        label = f"{label} (a guess)"
+        text = f"{text}\n\nBased on: {message.basis}"
+
     return PublicMessage(
         id=message.id,
         author=message.person,
         voice="twin" if message.by_twin else "person",
-        label=f"{name}'s twin" if message.by_twin else name,
+        label=label,
         kind=message.kind,
-        text=message.text,
+        text=text,
         replies_to=message.replies_to,
         is_yours=message.person == reader,
     )

@@ -61,13 +61,17 @@ class Objected(Value):
 
 
 class WordsConfided(Value):
-    """What a person writes to the mediator alone. It `replies_to` a proposal's message or a question, by ID."""
+    """What a person writes to the mediator alone.
+
+    Attributes:
+        replies_to: The ID of a proposal's message or of a question. None: it is about the room's question itself.
+    """
 
     kind: Literal["confidence"] = "confidence"
     id: str
     person: str
     text: str = Field(max_length=MAX_MESSAGE_LENGTH)
-    replies_to: str
+    replies_to: str | None = None
 
 
 class PlanSubmitted(Value):
@@ -106,6 +110,14 @@ class QuestionAnswered(RoomAnswer):
 
     about: Literal["words"] = "words"
     words: str | None = None
+
+
+class GuessAnswered(RoomAnswer):
+    """The person confirms or corrects the guess with the ID `question`, by the comment or confidence `words`."""
+
+    about: Literal["guess"] = "guess"
+    words: str
+    is_right: bool
 
 
 class LimitAnswered(RoomAnswer):
@@ -274,7 +286,7 @@ type Submission = Annotated[
     | Objected
     | WordsConfided
     | PlanSubmitted
-    | Annotated[LeftToTwin | QuestionAnswered | LimitAnswered, Field(discriminator="about")]
+    | Annotated[LeftToTwin | QuestionAnswered | GuessAnswered | LimitAnswered, Field(discriminator="about")]
     | Message
     | Withdrawal
     | NoteCorrected

@@ -102,7 +102,7 @@ class HiddenWords:
                     opening = opening.replace(note=_blank(opening.note))
                 return PositionWritten(opening=opening)
             case MessageWritten(message=message):
-                return event.replace(message=message.replace(text=ERASED))
+                return event.replace(message=message.replace(text=ERASED, basis=""))
             case Submitted(submission=Message() as message):
                 return event.replace(submission=message.replace(text=ERASED))
             case Submitted(submission=NoteCorrected() | WordsConfided() as words):

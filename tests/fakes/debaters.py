@@ -66,6 +66,7 @@ class Debater:
 
     person: str
     says: str = ""
+    guesses: Mapping[str, str] = field(default_factory=dict[str, str])  # by step: position, answer or objection
     note: str = ""
     knows: str = ""  # its answer to any question, open or private
     rates: Mapping[str, float | None] = field(default_factory=dict[str, float | None])
@@ -89,6 +90,7 @@ class Debater:
             person=self.person,
             mode="speak_for_me",
             position=self._say(self.says, "view"),
+            guess=self._guess("position"),
             note=tuple(note),
             importing=self.is_reading,
             limits_digest=",".join(self.limits),
@@ -97,7 +99,7 @@ class Debater:
     async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
         self._enter("answer")
         self.heard = [message.text for message in question.messages]
-        answer = self._say(self.knows, "fact")
+        answer = self._guess("answer") or self._say(self.knows, "fact")
         return [answer.replace(replies_to=asked[0].id)] if answer else []
 
     async def answer_privately(self, question: RoomQuestion, asked: Sequence[str]) -> list[Source]:
@@ -137,7 +139,7 @@ class Debater:
         self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
     ) -> Message | None:
         self._enter("objection")
-        return self._say(self.objects, "objection")
+        return self._guess("objection") or self._say(self.objects, "objection")
 
     async def list_busy_times(self, question: RoomQuestion, period: Period) -> list[Interval]:
         return list(self.busy)
@@ -148,6 +150,10 @@ class Debater:
     def _say(self, text: str, entry: str) -> Message | None:
         ids = (f"{self.person}-{entry}",)
         return Message(id="", person=self.person, text=text, sources=ids, used=ids) if text else None
+
+    def _guess(self, step: str) -> Message | None:
+        guess = self._say(self.guesses.get(step, ""), "principle")
+        return guess and guess.replace(kind="guess", basis="An old remark.")
 
     def _enter(self, step: str) -> None:
         self.asked.append(step)

@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any
 from unittest.mock import AsyncMock, patch
 
-from negotiation.debate import count, mediator_llm
+from negotiation.debate import count
 from negotiation.debate.rounds import DebateRound
 from negotiation.poll.answers import Answers
 from negotiation.poll.rounds import PollRound
@@ -18,8 +18,8 @@ from parley.options import Facts, Option, make_option
 from parley.rooms.verdicts import Check
 
 _find_stance = count.find_stance
-_read_private_questions = mediator_llm._read_private_questions
 _add = Conversation._add
+_add_message = Conversation._add_message
 _judge = Panel.judge
 _apply = Answers.apply
 
@@ -41,8 +41,8 @@ def _forget_earlier_objections(debate: Any, person: str) -> str:
     return "for" if has_earlier else _find_stance(debate, person)
 
 
-def _ask_anybody(briefing: Any, asked: Any) -> Any:
-    return _read_private_questions(replace(briefing, may_ask=briefing.question.participants), asked)
+def _add_as_posted(conversation: Conversation, to: Any, message: Any, version: int, **_: bool) -> None:
+    _add_message(conversation, to, message, version)
 
 
 def _add_as_underived(conversation: Conversation, to: Any, contribution: Any) -> None:
@@ -60,7 +60,7 @@ DEFECTS: dict[str, Callable[[], AbstractContextManager[Any]]] = {
     "closing-trusts-old-checks": partial(patch.object, DebateRound, "_is_outdated", AsyncMock(return_value=False)),
     "objection-lapses": partial(patch.object, count, "find_stance", _forget_earlier_objections),
     "passes-are-unlimited": partial(patch, "negotiation.debate.schedule.MAX_PASSES", 99),
-    "questions-pile-up": partial(patch.object, mediator_llm, "_read_private_questions", _ask_anybody),
+    "guess-is-posted": partial(patch.object, Conversation, "_add_message", _add_as_posted),
     "struck-lines-stay": partial(patch, "negotiation.debate.review._remove_lines", lambda text, _: text),
     "copies-pass": partial(patch, "negotiation.debate.review._find_copied", lambda *_, **__: []),
     "vetoed-text-is-posted": partial(patch, "negotiation.debate.review.find_setback", lambda *_: None),

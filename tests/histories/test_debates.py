@@ -46,9 +46,10 @@ def object_to_the_first_version(room: DebateMachine) -> None:
     room.close()
 
 
-def ask_twice(room: DebateMachine) -> None:
-    for _ in range(2):
-        room.request_pass(intents=[Intent(asks=0)])
+def let_a_twin_guess(room: DebateMachine) -> None:
+    room.join(((4, 4, 4), False, True))
+    for _ in range(3):  # Participants read in turn.
+        room.request_pass()
 
 
 def withdraw_a_comment(room: DebateMachine) -> None:
@@ -74,7 +75,7 @@ def leak(where: str) -> Callable[[DebateMachine], None]:
         ("closing-trusts-old-checks", close_after_an_untold_limit, "check that is older than a limit"),
         ("objection-lapses", object_to_the_first_version, "the count gives undecided"),
         ("passes-are-unlimited", lambda room: room.comment(who=0, times=4), "a fourth pass"),
-        ("questions-pile-up", ask_twice, "two private questions"),
+        ("guess-is-posted", let_a_twin_guess, "reads a held guess"),
         ("struck-lines-stay", leak("explanation"), "which is not theirs"),
         ("copies-pass", leak("copies"), "which is not theirs"),
         ("vetoed-text-is-posted", propose_what_is_vetoed, "which is blocked"),

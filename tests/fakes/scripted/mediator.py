@@ -31,7 +31,9 @@ def make_move(call: Call, scenario: Scenario) -> Json:
             questions.append({"member": member, "text": text, "sentence": sentence})
 
     if move.headline:
-        text = {"headline": move.headline, "decision": move.decision or move.headline, "explanation": move.explanation}
+        text: Json = {"headline": move.headline, "decision": move.decision or move.headline}
+        text["explanation"] = move.explanation
+        text["shares"] = [{"member": member, "line": line} for member, line in move.shares.items()]
         return text | {"facts": move.facts, "picks": move.picks, "replaces": move.replaces, "ask_people": questions}
     if questions and data.get("may_wait_for_answers"):
         return {"ask_people": questions}

@@ -42,6 +42,7 @@ class Move:
 
     Attributes:
         decision: By default the headline. Without either, the move only asks.
+        shares: By a member's name, what they get and give.
         facts: As in `WrittenFacts`, with members by name.
         ask_twins: Private questions to all twins. They come first, and then the rest of the move.
         ask_people: By a member's name, a private question, or a question and the sentence that it asks to tell.
@@ -50,6 +51,7 @@ class Move:
     headline: str = ""
     decision: str = ""
     explanation: str = ""
+    shares: Mapping[str, str] = field(default_factory=dict)
     when: str = ""
     picks: Sequence[str] = ()
     replaces: Sequence[int] = ()
@@ -67,6 +69,7 @@ class Scenario:
         sentences: What is extracted from each: an `entry`, or a list of any number.
         lists: The lists of the question, as in `QuestionOutput`.
         open_questions: What the mediator asks all twins in public.
+        guesses: By a member's name, what their twin guesses in place of a position, from all its entries.
         strikes: Twins strike each line that has any of these words.
         plan_facts: What is read from a planner's text, as in `WrittenFacts`.
         replies: The answer to a chat message that has these words, with its citations and tags.
@@ -77,6 +80,7 @@ class Scenario:
     sentences: Mapping[str, Json | list[Json]] = field(default_factory=dict)
     lists: Sequence[Json] = ()
     open_questions: Sequence[str] = ()
+    guesses: Mapping[str, str] = field(default_factory=dict)
     moves: Sequence[Move] = ()
     strikes: Sequence[str] = ()
     plan_facts: Json = field(default_factory=dict)

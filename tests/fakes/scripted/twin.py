@@ -112,7 +112,7 @@ def judge(call: Call, scenario: Scenario) -> Json:
     return {"judgements": judgements, "struck": struck}
 
 
-def speak(call: Call, _: Scenario) -> Json:
+def speak(call: Call, scenario: Scenario) -> Json:
     """Say the first entries in a position or an objection. In a conversation, say the next one at each turn."""
     data = call.data
     entries = data["entries"]
@@ -120,6 +120,8 @@ def speak(call: Call, _: Scenario) -> Json:
     if "conversation" in data:
         said = sum("is_yours" in line for line in data["conversation"])
         used = used[said : said + 1]
+    elif "proposal" not in data and (guess := scenario.guesses.get(data["person"])):
+        return {"text": "", "guess": guess, "basis": _say(entries, used), "used": used}
     opening = "I object. " if "proposal" in data else ""
     return {"text": opening + _say(entries, used), "used": used}
 
@@ -144,7 +146,7 @@ def shortlist(call: Call, _: Scenario) -> Json:
 def answer_inquiry(call: Call, _: Scenario) -> Json:
     statements = call.data["statements"]
     cites = _find_bearing(statements, call.data["question"])
-    return {"cites": cites, "answer": _say(statements, cites)}
+    return {"cites": cites, "basis": "said", "answer": _say(statements, cites)}
 
 
 def judge_occasions(call: Call, _: Scenario) -> Json:

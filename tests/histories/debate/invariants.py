@@ -321,6 +321,8 @@ class Referee:
         assert reader.insider, f"an outsider reads {word}"
         if kind in ("private", "question"):
             assert reader.person == owner, f"{reader.person} reads {word}, which is not theirs"
+        if kind == "guess":
+            assert reader.person == owner or group.people[owner].is_guess_public, f"{reader.person} reads a held guess"
         if kind == "question" and word not in self._asked:
             self._check_was_read(word, skipped=owner)
             self._asked.add(word)

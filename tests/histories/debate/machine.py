@@ -118,6 +118,7 @@ class DebateMachine(RoomMachine):
                 if is_delegated:
                     assert await self._submit(LeaveToTwin(uid))
                     self.group.people[uid].answer = Answer("delegated")
+                    self.group.people[uid].is_guess_public = True
                 elif await self._submit(Agree(uid, id)):
                     assert self.referee.shown == text, "an agreement was taken for a text that is gone"
                     self.group.people[uid].answer = Answer("agreed", text)
@@ -173,6 +174,8 @@ class DebateMachine(RoomMachine):
         question = pick(self.system.history.list_open_questions(), which)
         if question.kind == "private":
             act = partial(self._answer_mediator, question, pick(["tell", "confide", "post", "decline"], how))
+        elif question.kind == "guess":
+            act = partial(self._answer_guess, question, pick(["confirm", "confide", "post"], how))
         else:
             act = partial(self._answer_about_limit, question, is_possible=how % 3 != 2)
         self._play(act, during, intents, pauses=pauses)
@@ -193,6 +196,17 @@ class DebateMachine(RoomMachine):
         if how == "tell":
             group.words[asked] = Word("said", uid)
         self._note_words(None, word)
+
+    async def _answer_guess(self, question: Question, how: str) -> None:
+        """Confirm a guess, which is no cause for a pass, or correct it, which is."""
+        uid = question.person
+        if how == "confirm":
+            self.group.people[uid].is_guess_public |= await self._submit(AnswerQuestion(uid, question.id, "Say this"))
+            return
+
+        word = self.group.coin("said" if how == "post" else "private", uid)
+        if await self._submit(AnswerQuestion(uid, question.id, f"I prefer {word}", tell_group=how == "post")):
+            self._note_words(uid, word)
 
     async def _answer_about_limit(self, question: Question, *, is_possible: bool) -> None:
         was_closed = self.system.history.status == "closed"
@@ -502,6 +516,7 @@ class DebateMachine(RoomMachine):
         group.people[uid] = Person(
             ratings=dict(zip(DISHES, ratings, strict=True)),
             position=group.coin("said", uid) if speaks else "",
+            guess="" if speaks else group.coin("guess", uid),
             secret=group.coin("private", uid) if confides else "",
         )
         return uid

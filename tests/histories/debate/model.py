@@ -11,6 +11,8 @@ from typing import Literal, NamedTuple
 DISHES = ("curry", "risotto", "noodles")
 MAX_PASSES = 3
 
+type WordKind = Literal["private", "said", "guess", "question", "text"]
+
 
 def find_words(text: str) -> set[str]:
     return set(re.findall(r"zq[a-z]+\d+", text))
@@ -48,7 +50,7 @@ class Checked(NamedTuple):
 class Word(NamedTuple):
     """A traced word. What is `private` is for its `person` alone, and what is `said` is for those who take part."""
 
-    kind: Literal["private", "said", "question", "text"]
+    kind: WordKind
     person: str = ""
 
 
@@ -59,6 +61,8 @@ class Person:
     Attributes:
         ratings: What their twin makes of each dish.
         position: The word in their twin's position. Empty if it says nothing.
+        guess: The word in what it guesses instead.
+        is_guess_public: They have confirmed that, or left the room to their twin, or it did not wait for them.
         secret: The word in its note. Empty if it tells the mediator nothing, not even their limits.
         is_possible: What they have said of a text, when they were asked about a limit.
         checks: Their twin's checks of each text, oldest first.
@@ -70,6 +74,8 @@ class Person:
     ratings: dict[str, float | None] = field(default_factory=dict)
     limits: frozenset[Limit] = frozenset()
     position: str = ""
+    guess: str = ""
+    is_guess_public: bool = False
     secret: str = ""
     answer: Answer | None = None
     is_possible: dict[tuple[Text, str], bool] = field(default_factory=dict)
@@ -154,7 +160,7 @@ class Group:
     declined: set[str] = field(default_factory=set)
     ids: dict[str, Text] = field(default_factory=dict)
 
-    def coin(self, kind: Literal["private", "said", "question", "text"], person: str = "") -> str:
+    def coin(self, kind: WordKind, person: str = "") -> str:
         word = f"zq{kind}{len(self.words)}"
         self.words[word] = Word(kind, person)
         return word

@@ -78,7 +78,9 @@ class Twin(Debater):
         own.noted = own.limits
         if self._weather.is_llm_down:
             return opening.replace(llm_failure="unavailable")
-        return opening.replace(position=self._speak("I like"))
+        guess = Message(kind="guess", id="", person=self.person, text=f"I want {own.guess}.", basis="A habit.")
+        own.is_guess_public |= not self._group.waits
+        return opening.replace(position=self._speak("I like"), guess=guess if own.guess else None)
 
     @override
     async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
@@ -217,7 +219,7 @@ class MediatorModel:
 
         heard = sorted(word for word in find_words(str(data.get("debate"))) if word.startswith("zqsaid"))
         confidences = [line for lines in data.get("in_confidence", {}).values() for line in lines]
-        secrets = [line.removeprefix("Wrote to you: ") for line in confidences if line.startswith(("Has a", "Wrote"))]
+        secrets = [line.rpartition("to you: ")[2] for line in confidences if line.startswith(("Has a", "On "))]
         cause = f"That is because of {' '.join(sorted(find_words(str(secrets))))}." if secrets else ""
 
         questions = []

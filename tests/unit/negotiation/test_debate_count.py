@@ -115,7 +115,7 @@ async def test_a_private_veto_rules_the_proposal_out_and_names_nobody():
     await room.send(Object("ana", "I am broke this month.", is_private=True, is_veto=True))
     await room.pause()
 
-    assert "Wrote to you: I am broke this month." in room.mediator.briefings[-1].confided["ana"]
+    assert room.mediator.briefings[-1].confided["ana"][0].endswith("wrote to you: I am broke this month.")
     view = await room.rooms.view("r1", Reader("ben", insider=True))
     assert "broke" not in view.build_state().model_dump_json()
     assert "ana" not in repr(view.list_frames())

@@ -3,12 +3,7 @@
 import pytest
 
 from parley import Room, Twin
-from parley.rooms.debate import Message
-from parley.rooms.lessons import PredictionLesson
-from scenarios.library.runtime import run_blocking
-from scenarios.volatile_twin import build_learner
 from tests.fakes.scripted import Call, Move, Scenario, ScriptedLlm
-from tests.unit.rating.fixtures import make_question
 
 QUESTION = "What shall we eat on the zqxday?"
 
@@ -82,21 +77,3 @@ def test_votes_and_recommendations_share_the_record_which_is_saved(ana: Twin, be
     loaded = Twin.load(ana.snapshot())
     assert count(loaded) == (1, 2)
     assert [miss.question for miss in loaded.faithfulness.misses] == ["Lunch?"]
-
-
-def test_a_guess_counts_once_and_leaves_no_word(ana: Twin) -> None:
-    learner = build_learner(ana.core.journal, [ana.core])
-    for id, is_right in [("first", True), ("second", False), ("second", False)]:
-        guess = Message(id=id, person="ana", text="I want zqxguessed.", by_twin=True)
-        events = run_blocking(
-            learner.build_events(
-                PredictionLesson(
-                    guess.person, make_question(), guess.id, "confirmed" if is_right else "corrected", is_right
-                )
-            )
-        )
-        run_blocking(ana.core.append(events))
-
-    assert count(ana) == (1, 2)
-    assert [miss.text for miss in ana.faithfulness.misses] == ["I guessed your answer, and you corrected me."]
-    assert "zqxguessed" not in ana.snapshot().model_dump_json()

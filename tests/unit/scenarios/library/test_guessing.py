@@ -1,0 +1,71 @@
+"""Guesses in the library, with a scripted LLM: who is asked, and what a twin learns."""
+
+import pytest
+
+from parley import Room, Twin, decide
+from tests.fakes.scripted import Move, Scenario, ScriptedLlm
+
+QUESTION = "Should we charge for the app?"
+GUESS = "Keep it zqxfree."
+MOVES = [Move("We charge nothing", shares={"Ben": "Ben gives up the income."})]
+
+
+@pytest.fixture
+def twins(llm: ScriptedLlm) -> list[Twin]:
+    llm.play(Scenario(question=QUESTION, guesses={"Ana": GUESS}, moves=MOVES))
+    return [Twin("Ana", "I love open libraries."), Twin("Ben", "I love income.")]
+
+
+def hold_later_room(llm: ScriptedLlm, twins: list[Twin]) -> tuple[str, str]:
+    """Return the debate of a later room, and all of its prompts."""
+    start = len(llm.calls)
+    debate = decide("Should there be a premium plan?", twins).debate
+    return debate, " ".join(call.prompt for call in llm.calls[start:])
+
+
+def test_a_posted_guess_is_labelled_and_teaches_nothing(llm: ScriptedLlm, twins: list[Twin]):
+    room = Room(QUESTION, twins)
+    room.leave_to_twin(twins[0])
+    room.comment(twins[1], "I love that.")
+    decision = room.close()
+
+    assert f"Ana's twin (a guess): {GUESS}" in decision.debate
+    assert "Based on: I love open libraries." in decision.debate
+    assert "- Ben gives up the income." in decision.record
+    assert "zqxfree" not in str(llm.list_prompts("ExtractionResponse")) + hold_later_room(llm, twins)[1]
+    assert "zqxfree" not in "".join(twin.snapshot().model_dump_json() for twin in twins)
+
+
+def test_a_correction_is_a_miss_and_the_position_of_a_later_room(llm: ScriptedLlm, twins: list[Twin]):
+    ana = twins[0]
+    room = Room(QUESTION, twins)
+    [guess] = room.list_questions(ana)
+    room.answer(guess, "I love zqxfees.", tell_group=True)
+
+    assert [miss.text for miss in ana.faithfulness.misses] == ["I guessed your answer, and you corrected me."]
+    debate, prompts = hold_later_room(llm, twins)
+    assert "zqxfees" in debate
+    assert "zqxfree" not in prompts + str(llm.list_prompts("ExtractionResponse")) + ana.snapshot().model_dump_json()
+
+
+def test_a_callback_confirms_a_guess(llm: ScriptedLlm, twins: list[Twin]):
+    decision = decide(QUESTION, twins, ask=lambda _, question: question.answers[0])
+    assert f"Ana: {GUESS}" in decision.debate
+    assert (twins[0].faithfulness.hits, twins[0].faithfulness.predictions) == (1, 1)
+    assert len(llm.list_prompts("MediatorText")) == 1
+
+
+def test_a_researcher_switches_guessing_off(twins: list[Twin]):
+    assert "zqxfree" not in decide(QUESTION, twins, guessing=False).debate
+
+
+def test_a_guess_without_its_basis_is_repaired(llm: ScriptedLlm, twins: list[Twin]):
+    llm.play(Scenario(moves=MOVES, answers={"Speech": {"text": "", "guess": GUESS, "used": [1]}}))
+    assert "zqxfree" not in decide(QUESTION, twins).debate
+    assert llm.has_seen("give the `basis` of your guess")
+
+
+def test_a_position_is_asked_for_in_the_persons_style(llm: ScriptedLlm, twins: list[Twin]):
+    cleo = Twin("Cleo", "I love tea! I love jam! I love rain! I love cats! I love maps! I love naps!")
+    decide(QUESTION, [cleo, twins[1]])
+    assert "with many exclamation marks" in llm.list_prompts("Speech", "Cleo")[0]
