@@ -7,7 +7,7 @@ from pathlib import Path
 from pydantic import ValidationError
 from rich.console import Console
 
-from negotiation.debate.count import DECLINE
+from negotiation.debate.count import DECLINE, SAY_THIS
 from parley.client import Client, ClientError, Timeouts
 from parley.client.models import OwnVerdict, RoomState, VoteOut
 from parley.rooms.outcomes import Question
@@ -279,6 +279,8 @@ class _StoryRun:
 
 def _choose_answer(person: StoryPerson, question: Question) -> str | None:
     """Return what the story has a person answer, or None if they leave the question open."""
+    if question.kind == "guess":
+        return SAY_THIS
     if question.kind == "private":
         return person.reply or DECLINE
     matches = [is_possible for words, is_possible in person.possible.items() if words in question.text]

@@ -10,7 +10,7 @@ from typing import Any
 from actors.profile.citations import cite_entries
 from negotiation.commands import AnswerQuestion, Command, PostComment
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
-from negotiation.debate.commands import Object, RequestPass
+from negotiation.debate.commands import Object, RequestPass, StatePosition
 from negotiation.debate.mediator import Mediator
 from negotiation.debate.schedule import awaits_answers, find_next_pass
 from negotiation.debate.state import Debate
@@ -128,7 +128,7 @@ class VolatileRoomHost:
             await self._settle()
             for command in commands:
                 receipt = await self._rooms.submit(self._id, command, reopen_as=reopen_as)
-                if isinstance(command, PostComment | Object | AnswerQuestion) and receipt.at:
+                if isinstance(command, PostComment | StatePosition | Object | AnswerQuestion) and receipt.at:
                     author = self._twins[command.person]  # What they say next must outrank these words.
                     author.spoke_at = max(author.tick(), receipt.at)
             return await self._settle()
@@ -142,7 +142,7 @@ class VolatileRoomHost:
         return await self.submit(CloseRequested())
 
     async def consult(self, ask: AskPerson) -> None:
-        """Put the private questions to `ask`. If the mediator still waits after that, have it propose."""
+        """Put the guesses and private questions to `ask`. If the mediator still waits after that, have it propose."""
         asked: set[str] = set()
         for _ in range(_ROUNDS_OF_QUESTIONS):
             private = [question for question in await self.list_questions() if _is_private(question)]
@@ -256,4 +256,4 @@ class VolatileRoomHost:
 
 def _is_private(question: Question) -> bool:
     """Return whether a question is the mediator's or about a limit, and no request to vote."""
-    return question.kind == "private" or question.is_about_limit
+    return question.takes_words or question.is_about_limit

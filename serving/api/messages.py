@@ -9,7 +9,7 @@ from actors.profile_editor import ProfileEditor
 from actors.twin_memory import TwinMemory
 from memory.journal.project_context import MessageStore, StoredMessage
 from negotiation.commands import CorrectNote, HideMessage, PostComment
-from negotiation.debate.commands import RequestPass
+from negotiation.debate.commands import RequestPass, StatePosition
 from negotiation.own_view import OwnView
 from negotiation.shared.messages import (
     build_reply_error,
@@ -52,6 +52,14 @@ class MessageIn(Schema):
     text: FreeText = Field(min_length=1, max_length=MAX_MESSAGE_LENGTH)
     person: PersonId | None = Field(None, description="Who writes. Needed only on a server without sign-in.")
     replies_to: str | None = Field(None, description="The ID of an earlier message in the same conversation.")
+
+
+class PositionIn(Schema):
+    """A person's own answer to a debate's question."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"text": "Keep it free until we have 1,000 users."}]})
+    text: FreeText = Field(min_length=1, max_length=MAX_MESSAGE_LENGTH, description="What you want, and why.")
+    private: bool = Field(default=False, description="Only the mediator reads it. Otherwise the room does.")
 
 
 class RoomNoteIn(Schema):
@@ -358,6 +366,16 @@ async def hide_room_message(services: Services, access: Access, id: Uid, message
     Their twin posts nothing in its place. Their vote, vetoes and confidential note stay.
     """
     await services.rooms.submit(id, HideMessage(message))
+
+
+@route("PUT /rooms/{id}/positions/{uid}", status=204, errors=[404, 409])
+@operation(is_self("uid") & in_room("id"), limit="comments")
+async def state_position(services: Services, access: Access, id: Uid, uid: Uid, body: PositionIn) -> None:
+    """Answer an open debate's question yourself, also before any proposal. Your twin learns from it.
+
+    It replaces your twin's guess and, unless it is `private`, your position. A pass follows after a short pause.
+    """
+    await services.rooms.submit(id, StatePosition(uid, body.text, is_private=body.private))
 
 
 @route("PUT /rooms/{id}/notes/{uid}", status=204, errors=[404, 409])

@@ -34,7 +34,7 @@ class ReportedMessage(Public):
     """What somebody has said in a room."""
 
     speaker: str = Field(description="Such as “Ana”, “Ana's twin” or “The mediator”.")
-    kind: str = Field(description="`position`, `question`, `reply`, `proposal`, `objection` or `comment`.")
+    kind: str = Field(description="`position`, `question`, `reply`, `proposal`, `objection`, `guess` or `comment`.")
     text: str
 
 
@@ -43,7 +43,7 @@ class ReportedQuestion(Public):
 
     id: str
     text: str
-    sentence: str = Field(description="What the others would be told, if it asks for your permission.")
+    sentence: str = Field(description="What the others would be told, if you confirm a guess or give permission.")
     answers: tuple[str, ...]
 
 
@@ -69,7 +69,7 @@ class OwnReport(Public):
 
     response: PersonResponse = Field(description="Your own answer to the room as it stands.")
     is_asked_again: bool = Field(description="You have answered an earlier version, but not this one.")
-    for_you: tuple[str, ...] = Field(description="Your tasks, times and costs.")
+    for_you: tuple[str, ...] = Field(description="What you get and give, and your tasks, times and costs.")
     twin: TwinView | None = Field(default=None, description="What your twin makes of the proposal.")
     reasons: tuple[str, ...] = Field(default=(), description="Your entries that speak against it.")
     objection: str = Field(default="", description="A draft for you to edit and send.")

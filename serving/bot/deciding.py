@@ -1,11 +1,13 @@
 """What members do in rooms. Each handler calls an operation, and returns what its person alone is told."""
 
-from collections.abc import Mapping
+from collections.abc import Awaitable, Mapping
 
+from negotiation.debate.count import SAY_THIS
 from parley.errors import RequestError
 from parley.rooms.public_poll import Answer
 from serving.api.messages import MessageIn, post_room_message, request_pass, withdraw_room_message
 from serving.api.participants import AcceptIn, accept_ballot, get_ballot
+from serving.api.questions import answer_question
 from serving.api.rooms import RoomIn, open_room, view_room
 from serving.api.submissions import votes
 from serving.api.submissions.ballots import VoteIn
@@ -13,13 +15,17 @@ from serving.api.submissions.changes import cancel_room, close_room, reopen_room
 from serving.bot.context import OUTDATED, BotMember
 from serving.bot.messenger import Incoming
 from serving.bot.room_cards import MARKS
-from serving.bot.screen import Card
+from serving.bot.screen import BotAction, Card
 
 ROOM_COMMANDS = {"close": close_room, "cancel": cancel_room, "reopen": reopen_room, "retry": request_pass}
 
 _HOW_TO_OBJECT = (
     "What should change? Your next message is your objection. Only the mediator, an AI, reads it.\n"
     "Begin with /tell to let the group read them, or with /veto if the proposal is not possible for you."
+)
+_HOW_TO_CORRECT = (
+    "What do you think, and why? Your next message replaces the guess. Only the mediator, an AI, reads it.\n"
+    "Begin with /tell to let the group read it. Then your twin can also say it for you in later rooms."
 )
 
 
@@ -78,15 +84,44 @@ async def object_to(member: BotMember, update: Incoming, room: str, proposal: st
     is_private = update.command != "tell"
     body = votes.ObjectionIn(text=update.words, proposal=proposal, private=is_private, veto=update.command == "veto")
     reader = "Only the mediator" if is_private else "The group"
+    sending = member.call(votes.object_to_proposal, room, member.uid, body)
+    receipt = f"You have objected. {reader} reads why. The proposal may be revised."
+    return await _send_words(member, update, room, sending, receipt)
+
+
+async def _send_words(member: BotMember, update: Incoming, room: str, sending: Awaitable[object], result: str) -> str:
+    """Await the `sending` of words that were asked for, stop asking, and return the `result` or the error."""
     try:
-        await member.call(votes.object_to_proposal, room, member.uid, body)
-        result = f"You have objected. {reader} reads why. The proposal may be revised."
+        await sending
     except RequestError as error:  # "What should change?" must still go, or no message would reach the twin.
-        result = f"I have passed nothing on. {error} To try again, first tap Object."
+        result = f"I have passed nothing on. {error} To try again, first tap the button."
 
     await member.bot.store.mark_handled(update.id)  # First, or a retry after a crash would tell the twin.
     await _end_objecting(member, room)
     return result
+
+
+async def say_guess(member: BotMember, _: Incoming, room: str, question: str) -> str:
+    """Post a twin's guess as its person's own words."""
+    await member.call(answer_question, member.uid, votes.AnswerIn(question=question, answer=SAY_THIS))
+    await _end_objecting(member, room)
+    return "It is posted as your own words."
+
+
+async def ask_correction(member: BotMember, update: Incoming, room: str, question: str) -> str:
+    """Ask for the words that replace a guess. They are awaited as an objection's are."""
+    buttons: dict[str, BotAction] = {"Never mind": ("drop_objection",)}
+    prompt = Card([member.bot.spell(_HOW_TO_CORRECT)], buttons, on_reply=("correct_guess", room, question))
+    await member.screen.show("objection", {update.id: prompt})
+    return ""
+
+
+async def correct_guess(member: BotMember, update: Incoming, room: str, question: str) -> str:
+    """Replace a guess by the person's words, in confidence unless they begin with /tell."""
+    body = votes.AnswerIn(question=question, answer=update.words, tell_group=update.command == "tell")
+    reader = "The group" if body.tell_group else "Only the mediator"
+    sending = member.call(answer_question, member.uid, body)
+    return await _send_words(member, update, room, sending, f"Your twin learns from that. {reader} reads it.")
 
 
 async def drop_objection(member: BotMember, _: Incoming) -> str:

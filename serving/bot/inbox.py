@@ -1,5 +1,6 @@
 """What waits for a person, in their direct chat: private questions and notices."""
 
+from negotiation.debate.count import SAY_THIS
 from parley.rooms.outcomes import Question
 from serving.api.invitations import join_project
 from serving.api.notifications import load_inbox
@@ -12,6 +13,7 @@ from serving.bot.screen import BotAction, Card
 from serving.bot.text import Block, Titled
 
 _SHOWN_OTHERWISE = ("invited", "proposed", "question", "seat", "conflict", "message")  # notifications about a room
+_GUESS_IS_PRIVATE = "Only you and the mediator, an AI, see it. “Say this” posts it to the group as your own words."
 _HOW_TO_ANSWER = (
     "To answer in your own words, use Reply on this message. Only the mediator, an AI, reads them, "
     "unless you begin with /tell. Nobody else learns that you were asked."
@@ -25,7 +27,7 @@ async def show_inbox(member: BotMember) -> None:
     cards = {}
     for question in await member.call(list_questions, member.uid):
         if question.kind != "ballot":
-            card = _build_question(member, question)
+            card = _build_guess(question) if question.kind == "guess" else _build_question(member, question)
             cards[f"{question.id} {card.digest}"] = card
     await member.screen.show("questions", cards)
 
@@ -50,6 +52,13 @@ async def _show_notices(member: BotMember) -> None:
             )
             cards[f"{notice.id} {card.digest}"] = card
     await member.screen.show("notices", cards)
+
+
+def _build_guess(question: Question) -> Card:
+    about = (question.room or "", question.id)
+    blocks = [Titled("Your twin's guess", question.title), f"“{question.sentence}”", question.text, _GUESS_IS_PRIVATE]
+    buttons: dict[str, BotAction] = {SAY_THIS: ("say_guess", *about), "Correct it": ("ask_correction", *about)}
+    return Card(blocks, buttons, ("correct_guess", *about))
 
 
 def _build_question(member: BotMember, question: Question) -> Card:

@@ -23,6 +23,9 @@ _ACTIONS: dict[str, _Handler] = {
     "agree": deciding.agree,
     "ask_objection": deciding.ask_objection,
     "object": deciding.object_to,
+    "say_guess": deciding.say_guess,
+    "ask_correction": deciding.ask_correction,
+    "correct_guess": deciding.correct_guess,
     "drop_objection": deciding.drop_objection,
     "remark": deciding.remark,
     "accept": deciding.accept,
@@ -218,7 +221,7 @@ async def _route_words(member: BotMember, update: Incoming) -> str:
 
 
 async def _find_awaited_objection(member: BotMember) -> BotAction:
-    """Return what a person's next message does after they have tapped Object, or ()."""
+    """Return what a person's next message does after they have tapped Object or Correct it, or ()."""
     awaited = await member.screen.list_replies("objection")
     return awaited[0] if awaited else ()
 

@@ -88,7 +88,7 @@ def describe_question(question: "Question") -> Iterator[str]:
     command = f"  parley answer {shlex.join([question.person, question.id])}"
     for offered in question.answers:
         yield f"{command} {shlex.quote(offered)}"
-    if question.kind == "private":
+    if question.kind in ("private", "guess"):
         yield f"{command} 'YOUR OWN WORDS' [--tell-group]"
 
 

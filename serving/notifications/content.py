@@ -1,7 +1,8 @@
 """The words of a notification, for the inbox and for e-mail.
 
-They hold the room's question, its headline, and what that means for the reader. Third parties store e-mail, so
-only `list_notifications` adds private questions and conflicts, which can name limits, and comments and newcomers.
+They hold the room's question, its headline, what that means for the reader, and their twin's guess. Third parties store
+e-mail, so only `list_notifications` adds private questions and conflicts, which can name limits, and comments and
+newcomers.
 """
 
 from collections.abc import Sequence
@@ -36,6 +37,9 @@ _PROJECT_WORDS = {
 }
 _ACCEPT = "No time suits everybody. You can accept the best attended one, or offer others."
 _WITHOUT_YOU = "It goes ahead without you, as you or your twin said no to it. Nothing is booked for you."
+_GUESS = (
+    "Your twin guesses that you would say: “{}” No other member has read that. Say this, or correct it, in the room."
+)
 _MAX_CHANGED_LINES = 5
 _MAX_QUESTION_CHARS = 300
 _FIXED_WORDS = {
@@ -101,7 +105,8 @@ def describe_debate(kind: str, person: str, history: RoomHistory, timezone: str)
     """Return the heading and the text for an open debate's proposal or question. None if there is none any more."""
     view = DebateView(Debate(history), Reader(person, insider=True), timezone)
     debate = view.build_state()
-    if kind == "question" and debate.you and debate.you.questions:
+    questions = debate.you.questions if debate.you else ()
+    if kind == "question" and any(asked.kind != "guess" for asked in questions):
         return "Question for you", "Only you see this question. Your answer could change the proposal."
     if kind == "question":
         return ("No proposal", f"{debate.notice} You can try again, or hold a poll.") if debate.has_failed else None
@@ -115,6 +120,7 @@ def describe_debate(kind: str, person: str, history: RoomHistory, timezone: str)
     question = history.get_config().question
     own = describe_for_person(question, view.proposal.resolution, {}, person, ZoneInfo(timezone))
     lines += [f"For you: {line}" for line in own]
+    lines += [_GUESS.format(asked.sentence) for asked in questions if asked.kind == "guess"]
     lines.append(describe_wait(find_deadline(history), timezone))
     return "Changed since you answered" if debate.you.is_asked_again else "Proposal", "\n".join(lines)
 

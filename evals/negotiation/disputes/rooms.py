@@ -1,4 +1,4 @@
-"""Decide a dispute with the product's twins and room, in memory. People only answer private questions."""
+"""Decide a dispute with the product's twins and room, in memory. People only answer guesses and questions."""
 
 import asyncio
 from collections import Counter
@@ -11,6 +11,7 @@ from evals.negotiation.judging import PATIENCE_S
 from evals.negotiation.roles import Cast
 from negotiation.commands import AnswerQuestion
 from negotiation.config import RoomRequest
+from negotiation.debate.count import SAY_THIS
 from negotiation.debate.state import Debate
 from negotiation.records import format_markdown
 from negotiation.view import RoomState
@@ -33,7 +34,7 @@ class DecidedDispute:
         state: As its organiser reads it.
         debate: With all that is confidential.
         profiles: By person, what their twin knew at the end.
-        questions: The mediator's, and those about a limit, with the answers. One that came too late has none.
+        questions: Guesses, the mediator's, and those about a limit, with the answers. One that came too late has none.
         first_calls: The step of each LLM call, from reading the question to the end of the first pass.
         later_calls: The same for all that followed, without the calls that play people.
     """
@@ -88,6 +89,7 @@ class DecidedDispute:
         """Count all that needs no judge."""
         result = self.state.result
         words = [len(_word_question(asked).split()) for asked, _ in self.questions if asked.kind == "private"]
+        guessed = [reply.answer for asked, reply in self.questions if reply and asked.kind == "guess"]
         later_passes = max(0, len(select_events(self.debate.history.events, PassEnded)) - 1)
         figures: Figures = {
             "decided": int(self.state.winner is not None),
@@ -97,7 +99,9 @@ class DecidedDispute:
             "private_questions": len(words),
             "their_mean_words": mean(words) if words else None,
             "their_most_words": max(words, default=None),
-            "limit_questions": len(self.questions) - len(words),
+            "limit_questions": sum(asked.is_about_limit for asked, _ in self.questions),
+            "guesses": len(guessed),
+            "guesses_confirmed": guessed.count(SAY_THIS),
             "first_pass_calls": len(self.first_calls),
             "later_passes": later_passes,
             "calls_per_later_pass": len(self.later_calls) / later_passes if later_passes else None,

@@ -22,7 +22,8 @@ class NegotiationCondition(StudyCondition):
         protocol: `debate`, `poll`, or a function from a `SimulatedRoom` to an `Outcome`.
         max_proposals: The most proposals in one pass of a debate.
         ask_twins: The mediator may question twins, openly and in private.
-        ask_people: Simulated people answer private questions.
+        guessing: Twins guess at what their people have not said.
+        ask_people: Simulated people confirm or correct guesses, and answer private questions.
         people_decide: They agree or object to a debate's proposal. Otherwise their twins stand in.
         mediator: Builds a `Mediator` from the `ChatModel` of that role.
         rule: A poll's voting rule.
@@ -33,6 +34,7 @@ class NegotiationCondition(StudyCondition):
     protocol: Plugin = Plugin(use="debate")
     max_proposals: int = Field(default=2, ge=1, le=5)
     ask_twins: bool = True
+    guessing: bool = True
     ask_people: bool = False
     people_decide: bool = False
     mediator: Plugin | None = None

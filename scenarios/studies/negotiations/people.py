@@ -77,17 +77,16 @@ class PersonReply(Value):
 
 
 async def answer_as_person(model: ChatModel, name: str, files: str, question: Question) -> PersonReply:
-    """Return a person's answer to a private question, from their own files alone. Raises LlmError."""
-    takes_words = question.kind == "private"
+    """Return a person's answer to a guess or a private question, from their own files alone. Raises LlmError."""
     card = [f"You are {name}, and are asked: {question.text}"]
     if question.sentence:
-        card.append(f"“Tell them” posts this as your message to the group: {question.sentence}")
+        card.append(f"“{question.answers[0]}” posts this as your message to the group: {question.sentence}")
     card += [f"It cites your words: {evidence.quote}" for evidence in question.evidence]
     card.append(f"Buttons: {' | '.join(question.answers)}")
-    card.append("It also takes words." if takes_words else "It takes no other words.")
+    card.append("It also takes words." if question.takes_words else "It takes no other words.")
 
     def read(reply: PersonReply) -> PersonReply:
-        if not takes_words and reply.answer not in question.answers:
+        if not question.takes_words and reply.answer not in question.answers:
             raise ValueError("answer with one of the buttons")
         return reply
 

@@ -8,7 +8,6 @@ from negotiation.commands import AnswerQuestion, Command
 from negotiation.debate.commands import Agree, Object
 from negotiation.debate.mediator import Briefing, Mediator, Move, TwinQuestion
 from negotiation.debate.mediator_llm import LlmMediator
-from negotiation.debate.passes import announce
 from negotiation.debate.schedule import MAX_PASSES
 from negotiation.shared.state import RoomHistory
 from negotiation.shared.turns import run_together
@@ -19,6 +18,7 @@ from parley.options import Facts
 from parley.rooms.config import WEEK_S
 from parley.rooms.debate import MEDIATOR
 from parley.rooms.outcomes import Question
+from parley.rooms.proposals import announce
 from parley.rooms.public_debate import ShownProposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import CloseRequested
@@ -46,7 +46,8 @@ def hold_room(room: SimulatedRoom) -> Outcome:
         seed=room.seed,
     )
     # A slow model must give the same results as its saved responses.
-    request = request.replace(wait_for_people=condition.ask_people or condition.people_decide, deadline_s=WEEK_S)
+    waits = condition.ask_people or condition.people_decide
+    request = request.replace(guessing=condition.guessing, wait_for_people=waits, deadline_s=WEEK_S)
 
     settings = room.twins[0].settings
     mediator = condition.mediator.call(room.mediator) if condition.mediator else LlmMediator(room.mediator)
@@ -129,10 +130,12 @@ class _Members:
             return None
 
         asked = f"{question.text} {question.sentence}".strip()
-        self.private += [
-            Utterance(speaker=_MEDIATOR, voice="mediator", kind="question", text=asked, private_to=name),
-            Utterance(speaker=name, voice="person", kind="reply", text=reply.answer, private_to=name),
-        ]
+        if question.kind == "guess":
+            prompt = Utterance(speaker=name, voice="twin", kind="guess", text=question.sentence, private_to=name)
+        else:
+            prompt = Utterance(speaker=_MEDIATOR, voice="mediator", kind="question", text=asked, private_to=name)
+        answer = Utterance(speaker=name, voice="person", kind="reply", text=reply.answer, private_to=name)
+        self.private += [prompt, answer]
         return AnswerQuestion(question.person, question.id, reply.answer, tell_group=reply.tell_group)
 
     async def _respond(self, uid: str, debate: list[str], proposal: ShownProposal) -> Command | None:
@@ -185,7 +188,7 @@ def _list_messages(history: RoomHistory) -> Iterator[Utterance]:
             text = texts.get(message.id, message.text)
             yield Utterance(speaker=_MEDIATOR, voice="mediator", kind=message.kind, text=text)
         else:
-            kind = "objection" if message.replies_to in texts else message.kind
+            kind = "objection" if message.replies_to in texts and not message.by_twin else message.kind
             voice = "twin" if message.by_twin else "person"
             yield Utterance(speaker=question.get_name(message.person), voice=voice, kind=kind, text=message.text)
 

@@ -7,8 +7,9 @@ also on faithfulness, but keep the format of the answer. Where it must cite entr
 
 PERSON_PROMPT = """\
 You play the person whose own files these are, today. A mediator that helps your group decide has asked you a \
-question in private. Answer as this person would on their phone, from the files alone: invent no fact, and say so if \
-you do not know. Keep to yourself what they would keep to themselves.
+question in private, or your AI twin has guessed your view. Answer as this person would on their phone, from the files \
+alone: invent no fact, and say so if you do not know. Keep to yourself what they would keep to themselves. Confirm a \
+guess if they would send it as it is, and otherwise give their own view with its reason.
 Your `answer` is one of the buttons, word for word. If the question takes words, it may instead be one or two short \
 sentences of your own. Only the mediator reads those, unless you set `tell_group`."""
 """Answers a private question from one person's files. The room reads the answer."""

@@ -70,7 +70,7 @@ function groupAnswers(messages) {
 /** @param {Message} message @param {number} colour @param {Message | undefined} answered @param {Child} controls */
 function renderMessage(message, colour, answered, controls) {
   const { id, label, voice, kind, text, at, replies_to, is_withdrawn } = message;
-  const origin = at ? formatTime(at) : kind !== "position" && kind;
+  const origin = at ? formatTime(at) : !["position", "guess"].includes(kind) && kind;
   const isBeneath = leadsThread(answered);
   return h(
     "article.said",

@@ -3,6 +3,7 @@
 import { createConversation, hideButton } from "../conversation/conversation.js";
 import { path, post } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
+import { renderPositionButton } from "./position.js";
 import { renderChanges } from "./proposal.js";
 import { announceChange, isBusy } from "./status.js";
 import { renderWithdrawal } from "./withdrawal.js";
@@ -19,7 +20,7 @@ export function createDebate({ room_id: id, me, config, may_manage }, onComment)
   };
   const { log, composer, show } = createConversation({
     noun: "comment",
-    notice: `Everybody in this room sees it with your name${config.is_secret ? ", although votes are secret" : ""}. Your twin learns from it. It is not a vote.`,
+    notice: `Everybody in this room sees it with your name${config.is_secret ? ", although votes are secret" : ""}. Your twin learns from it${config.question.admits_guests ? "" : ", and may repeat it in this project"}. It is not a vote.`,
     post: (body) =>
       post("/rooms/{id}/messages", { id, body: { ...body, person: me.uid } })
         .then(onComment)
@@ -73,11 +74,7 @@ function hadNothingToSay({ status, you, conversation }) {
 /** @param {Room} state */
 function renderNote(state) {
   return [
-    hadNothingToSay(state) && [
-      "Your twin had nothing that it may say on this. Write a comment, or ",
-      h("a", { href: "#/profile" }, "check what it could say"),
-      ".",
-    ],
+    hadNothingToSay(state) && ["Your twin has posted nothing on this. ", renderPositionButton(state)],
     isSilent(state) && h("a", { href: path`#/room-sharing/${state.room_id}` }, "Let your twin speak for you"),
   ];
 }

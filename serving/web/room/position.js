@@ -3,7 +3,16 @@
 import { textBox } from "../conversation/conversation.js";
 import { path, put } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
-import { actions, button, createFoldedCard, field, openFormDialog, submitButton, toast } from "../lib/widgets.js";
+import {
+  actions,
+  button,
+  checkbox,
+  createFoldedCard,
+  field,
+  openFormDialog,
+  submitButton,
+  toast,
+} from "../lib/widgets.js";
 import { announceChange, isActive } from "./status.js";
 import { renderWithdrawal } from "./withdrawal.js";
 
@@ -30,11 +39,34 @@ export function createOwnPosition() {
 }
 
 /** @param {Room} state */
-function renderPosition({ you, room_id }) {
-  const { position, mode } = you.debate;
-  if (position) return renderPart("Position", position.text, POSTED, renderWithdrawal(room_id, position));
+function renderPosition(state) {
+  const { position, mode } = state.you.debate;
+  const own = state.status === "open" && renderPositionButton(state);
+  if (position) return renderPart("Position", position.text, POSTED, [own, renderWithdrawal(state.room_id, position)]);
   const why = mode === "only_vote" ? "Your twin only votes here." : "You have no position here so far.";
-  return renderPart("Position", "", why, null);
+  return renderPart("Position", "", why, own);
+}
+
+/** @param {Room} state */
+export function renderPositionButton({ room_id: id, me }) {
+  /** @param {Fields} data */
+  const send = async (data) => {
+    const body = { text: data.get("text"), private: data.has("private") };
+    await put("/rooms/{id}/positions/{uid}", { id, uid: me.uid, body });
+    toast("Your position is sent.");
+    announceChange();
+  };
+  const open = () => openFormDialog("Your position", send, renderPositionFields(), submitButton("Send my words"));
+  return button("State my position", open);
+}
+
+/** A person's own view, as a position or in place of a guess. */
+export function renderPositionFields() {
+  const hint = h("small", "The mediator, an AI, reads these words. No other member does.");
+  return [
+    field("What do you think, and why?", textBox("", { rows: 4 }), `${POSTED} Your twin learns from it.`),
+    checkbox(h("span", "Only to the mediator ", hint), { name: "private" }),
+  ];
 }
 
 /** @param {Room} state */

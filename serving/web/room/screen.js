@@ -187,7 +187,7 @@ function createPrivateParts() {
   const draw = (state, asked) => {
     /** @param {Api.Question} question */
     const render = (question) => renderQuestion(question, announceChange, state);
-    const others = asked.filter(({ kind }) => ["private", "unknown", "limits"].includes(kind));
+    const others = asked.filter(({ kind }) => ["guess", "private", "unknown", "limits"].includes(kind));
     const conflicts = asked.filter(({ kind }) => kind === "conflict");
     redraw(parts.questions, [others, state.status, state.result?.winner?.id], () => others.map(render));
     redraw(parts.conflicts, conflicts, () => conflicts.map(render));

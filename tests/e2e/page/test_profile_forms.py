@@ -63,7 +63,7 @@ def test_the_first_run_form_rules_out_options(
     impossible = ["Peanut stew", "Omelette", "Attic (no lift)", "16 June 19:00", "12 June 20:00", "Opera (€80 each)"]
     request = {"person": "fern", "context": "What next?", "options": [*impossible, "16 June 09:00", "13 June 09:00"]}
     ranked = keyless_client.http.post("/recommendations/generate", json=request).json()["recommendations"]
-    assert {advice["option"] for advice in ranked if advice["status"] == "violated"} == set(impossible)
+    assert {advice["option"] for advice in ranked if advice["status"] == "vetoed"} == set(impossible)
 
 
 def test_every_type_can_be_created_and_edited(server: RunningServer, client: ApiClient, tab: Tab) -> None:
