@@ -116,18 +116,22 @@ class ValueSummaryWriter:
         self._state = fold.state.value_summary.model_copy()
         self._confirmed = [statement for statement in fold.profile.value_summary if statement.confirmed]
 
-        self._policy = DisclosurePolicy(fold, "")
-        self._hidden = [*self._policy.unused, *(entry for entry in fold.profile.entries if entry.private)]
+        policy = DisclosurePolicy(fold, "")
+        unused = {entry.id for entry in policy.unused}
+        self._profile = policy.whole.replace(
+            entries=[entry for entry in policy.whole.entries if entry.id not in unused]
+        )
+        self._hidden = [*policy.unused, *(entry for entry in fold.profile.entries if entry.private)]
         self._withheld = self._state.misread | fold.state.forgotten_sentences | fingerprint_statements(self._hidden)
         self._ended = list_outdated(fold.profile)
         self._ended_sentences = fingerprint_statements(self._ended)
 
     async def gather(self, load_namespace: LoadNamespace) -> ValuesMaterial:
-        """Collect what to write from: what counts in rooms, less all that is private or has ended.
+        """Collect what to write from: what counts in the rooms of any project, less all that is private or has ended.
 
         Entries and choices come first, and passages get the space that they leave. Passages alone are small talk.
         """
-        entries = [entry for entry in _order_entries(self._policy.profile) if self._may_show(entry.quote)]
+        entries = [entry for entry in _order_entries(self._profile) if self._may_show(entry.quote)]
         telling = [(id, choice) for id, choice in self._fold.profile.decisions.items() if choice.shows_values]
         choices = [OwnWords(cite_decision(id, choice)) for id, choice in telling[-_MAX_CHOICES:]]
         candidates = interleave([map(self._present_entry, entries), choices])
@@ -208,7 +212,7 @@ class ValueSummaryWriter:
 def _order_entries(profile: Profile) -> list[ProfileEntry]:
     """Order the current entries about a person so that any first part is a fair sample. Hard limits are left out.
 
-    Categories take turns, and so do the years within each. The most telling entries of a year come first.
+    Projects and categories take turns, and so do the years within each. The most telling entries of a year come first.
     """
     mentions = Counter(map(identify_view, profile.entries))
 
@@ -219,8 +223,8 @@ def _order_entries(profile: Profile) -> list[ProfileEntry]:
 
     entries = [entry for entry in profile.current if not (entry.value.is_hard or isinstance(entry.value, Knowledge))]
     entries.sort(key=rank, reverse=True)
-    across_years = take_turns(entries, lambda entry: (entry.category, entry.stated_at.year))
-    return take_turns(across_years, lambda entry: entry.category)
+    across_years = take_turns(entries, lambda entry: (entry.scope.project or entry.category, entry.stated_at.year))
+    return take_turns(across_years, lambda entry: entry.scope.project or entry.category)
 
 
 def _measure_passage(passage: Passage) -> int:

@@ -35,13 +35,16 @@ def select_for_project(profile: Profile, project: str, now: datetime | None = No
     """Return the profile without other projects' entries, and with entries paused where an exception replaces them.
 
     Entries for an occasion are marked as doubtful, and so are limits that are stale at `now`, if it is given.
+    The value summary loses its sentences about other projects.
     """
-    entries = [entry for entry in profile.entries if entry.scope.project in (None, project)]
+    foreign = {entry.id for entry in profile.entries if entry.scope.project not in (None, project)}
+    summary = [line for line in profile.value_summary if foreign.isdisjoint(cited.id for cited in line.evidence)]
+    entries = [entry for entry in profile.entries if entry.id not in foreign]
     entries = [entry.replace(doubt="age") if now and entry.is_stale(now) else entry for entry in entries]
     exceptions = {entry.id: entry for entry in _list_exceptions(entries) if not entry.scope.occasion}
     entries = [_pause(entry, entry.find_exceptions(exceptions)) for entry in entries]
     entries = [entry.replace(doubt=entry.doubt or "occasion") if entry.scope.occasion else entry for entry in entries]
-    return profile.replace(entries=entries)
+    return profile.replace(entries=entries, value_summary=summary)
 
 
 def select_for_question(profile: Profile, question: RoomQuestion, judged: Fits) -> Profile:

@@ -176,7 +176,7 @@ def build_summary(profile: Profile, now: datetime) -> TwinSummary:
     if all(statement.origin == "person" for statement in account):
         # A repetition replaces its entry, but tells nothing new, even if it was given another category.
         known = {(entry.key, entry.value.describe()) for entry in profile.entries if entry.status == "confirmed"}
-        for text, entries in _word_account(current, profile.timezone):
+        for text, entries in _word_account(current, profile):
             new = [entry.id for entry in entries if (entry.key, entry.value.describe()) not in known]
             evidence = tuple(cite_statement(entry.id, entry) for entry in entries)
             account.append(
@@ -205,20 +205,25 @@ def _is_over(entry: ProfileEntry, now: datetime) -> bool:
             return False
 
 
-def _word_account(current: Sequence[ProfileEntry], timezone: str) -> Iterator[tuple[str, list[ProfileEntry]]]:
+def _word_account(current: Sequence[ProfileEntry], profile: Profile) -> Iterator[tuple[str, list[ProfileEntry]]]:
     """Yield a few sentences on the person's facts, skills, tastes and opinions, each with the entries behind it.
 
-    The strongest entries are used, then the newest, but none that is private, switched off, scoped or temporary.
-    Within a sentence, categories take turns.
+    The strongest entries are used, then the newest, but none that is private, switched off, for an occasion or
+    temporary. Within a sentence, categories take turns. Views on projects come last.
     """
-    lasting = [entry for entry in reversed(current) if not (entry.is_narrow or entry.begins_later)]
-    usable = [entry for entry in lasting if not (entry.private or entry.unused)]
+    timezone = profile.timezone
+    lasting = [entry for entry in reversed(current) if not (entry.is_temporary or entry.begins_later)]
+    usable = [entry for entry in lasting if not (entry.private or entry.unused or entry.scope.occasion)]
 
     facts: list[ProfileEntry] = []
     views: list[ProfileEntry] = []
+    on_projects: list[ProfileEntry] = []
     named: dict[str, list[tuple[str, ProfileEntry]]] = {"I am good at": [], "I like": [], "I do not like": []}
     for entry in sorted(usable, key=measure_strength, reverse=True):
         match value := entry.value:
+            case _ if entry.scope.project:
+                if not (value.is_hard or value.is_soft_limit):  # Limits have their own list.
+                    on_projects.append(entry)
             case PersonalFact():
                 facts.append(entry)
             case Skill(level="competent" | "expert"):
@@ -236,6 +241,8 @@ def _word_account(current: Sequence[ProfileEntry], timezone: str) -> Iterator[tu
             yield f"{opening} {join_phrases([name for name, _ in shown])}.", [entry for _, entry in shown]
     for entry in views[:_MAX_ALIKE]:
         yield word_statement(entry, timezone), [entry]
+    for entry in take_turns(on_projects, lambda entry: entry.scope.project)[:_MAX_NAMED]:
+        yield f"{word_statement(entry, timezone)} ({entry.scope.describe(profile.titles)})", [entry]
 
 
 def measure_strength(entry: ProfileEntry) -> float:

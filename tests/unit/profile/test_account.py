@@ -10,10 +10,11 @@ from parley.identity import new_transaction
 from parley.journal import NewEvent
 from parley.profile.categories import CATEGORY_TITLES, EntryCategory
 from parley.profile.entries import Statement
+from parley.profile.scope import Scope
 from parley.profile.tastes import Preference
 from parley.profile.time import Availability
 from parley.schedule import Interval
-from tests.unit.actors.world import NOW
+from tests.unit.actors.world import NOW, PROJECT
 from tests.unit.profile.pair import VALUE, Pair
 
 
@@ -49,6 +50,19 @@ async def test_a_flood_of_new_entries_crowds_out_no_category_and_no_year(pair: P
     prompt = await write(pair)
     assert [stated for stated in rare if stated.statement.quote not in prompt] == []
     assert len(prompt) < 25_000
+
+
+async def test_a_view_on_a_project_is_in_the_account_and_counts_only_there(pair: Pair) -> None:
+    view = like("zqxbanners", 0).statement.limit_to(Scope(project=PROJECT))
+    await append(pair, PreferenceStated(statement=view))
+    [by_code] = (await pair.summarise()).account
+    assert by_code.text == "I love zqxbanners. (in Trip)"
+
+    assert "zqxbanners (in Trip)" in await write(pair)
+    assert await pair.list_values() == [VALUE]
+    for project, expected in (PROJECT, [VALUE]), ("choir", []):
+        policy = await pair.ana.editor.load_policy(project)
+        assert [statement.text for statement in policy.profile.value_summary] == expected
 
 
 async def test_an_ended_view_does_not_return_in_other_words(pair: Pair) -> None:
