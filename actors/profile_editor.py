@@ -17,7 +17,7 @@ from actors.profile.corrections import (
 from actors.profile.disclosure import DisclosureOut, DisclosurePolicy
 from actors.profile.forms import Form, plan_form
 from actors.profile.link_review import ask_about_links, read_answer
-from actors.profile.releases import MAX_EXAMPLES, ReleaseOverview, SourceRelease, plan_release
+from actors.profile.releases import MAX_EXAMPLES, ReleaseOverview, SourceRelease, Topics, plan_release
 from actors.profile.unread_questions import ask_about_unread
 from actors.twin_memory import TwinMemory
 from actors.value_summary import ValueSummaryWriter
@@ -227,26 +227,28 @@ class ProfileEditor:
         new = NewEvent(stream=self._stream, key=f"consent:{transaction}", occurred_at=now, event=event)
         await self._memory.commit([new], transaction)
 
-    async def list_releases(self, further: Sequence[str] = ()) -> list[SourceRelease]:
+    async def list_releases(self, further: Sequence[str] = (), topics: Topics | None = None) -> list[SourceRelease]:
         """Describe the sources from which the twin could say anything, and the `further` ones with these IDs."""
-        overview = await self._load_release_overview()
+        overview = await self._load_release_overview(topics or {})
         return [overview.describe(source) for source in dict.fromkeys([*overview.list_sources(), *further])]
 
     async def list_unanswered_releases(self, limit: int) -> list[SourceRelease]:
         """Describe the newest sources about which the person has yet to be asked, at most `limit`."""
-        overview = await self._load_release_overview()
+        overview = await self._load_release_overview({})  # Each listing of the inbox asks, so nothing is searched.
         return overview.describe_unanswered(limit)
 
-    async def get_release(self, source: str, examples: int = MAX_EXAMPLES) -> SourceRelease:
+    async def get_release(self, source: str, topics: Topics, examples: int | None = MAX_EXAMPLES) -> SourceRelease:
         """Describe what the twin could say from one source, and in which of the person's projects it may."""
-        overview = await self._load_release_overview()
+        overview = await self._load_release_overview(topics)
         return overview.describe(source, examples)
 
-    async def _load_release_overview(self) -> ReleaseOverview:
-        """Return how the person's sources stand in all of their projects."""
+    async def _load_release_overview(self, topics: Topics) -> ReleaseOverview:
+        """Return how the person's sources stand in all of their projects, first what bears on these `topics`."""
         await self._memory.refresh()
         projects = await self._dependencies.people.get_memberships(self._uid)
-        return ReleaseOverview(self._fold, [self._build_policy(project) for project in sorted(projects)])
+        nearest = await self._memory.selector.rank(list(topics.values())) if topics else ()
+        policies = [self._build_policy(project) for project in sorted(projects)]
+        return ReleaseOverview(self._fold, policies, projects=topics, nearest=nearest)
 
     async def list_room_releases(self, question: RoomQuestion, noted: Collection[str]) -> list[SourceRelease]:
         """Describe the person's sources as they stand in a room. `noted` has the IDs of the entries in their note."""

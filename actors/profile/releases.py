@@ -1,7 +1,7 @@
 """Show a person their sources with what each could say, and build the events that release one or take it back."""
 
 from collections import defaultdict
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from functools import cached_property
 from itertools import islice
@@ -16,10 +16,14 @@ from parley.journal import NewEvent
 from parley.profile.claims import list_outdated
 from parley.profile.entries import ProfileEntry
 from parley.profile.sources import TOLD
+from parley.profile.work import Capacity
 from parley.records import Value
 
-MAX_EXAMPLES = 3
+MAX_EXAMPLES = 5
 _TOLD_NAME = "What you told your twin"
+
+type Topics = Mapping[str, str]
+"""What each project is about, by its ID."""
 
 
 class SourceRelease(Value):
@@ -28,7 +32,7 @@ class SourceRelease(Value):
     source: str = Field(description="An upload's ID, a connection's `source`, or `told` for your chat and forms.")
     name: str
     entries: int = Field(description="How many things could be said from it. Its text itself is never passed on.")
-    examples: tuple[str, ...] = Field(description="A few of them.")
+    examples: tuple[str, ...] = Field(description="The first few, or all. What bears on the project comes first.")
     released_to: tuple[str, ...] = Field(description="The projects in which all of them may be said.")
     partly_released_to: tuple[str, ...] = Field(description="Where only some may, such as from an earlier version.")
     has_chosen: bool = Field(description="False if you have yet to be asked about it.")
@@ -41,13 +45,24 @@ class ReleaseOverview:
     Args:
         policies: One for each of those projects.
         relevant: The IDs of the entries that bear on a room.
+        projects: The IDs of the projects about which the person is choosing.
+        nearest: The IDs of the entries that are nearest to what those are about, best first.
     """
 
-    def __init__(self, fold: ProfileFold, policies: Sequence[DisclosurePolicy], relevant: Collection[str] = ()) -> None:
+    def __init__(
+        self,
+        fold: ProfileFold,
+        policies: Sequence[DisclosurePolicy],
+        relevant: Collection[str] = (),
+        projects: Collection[str] = (),
+        nearest: Sequence[str] = (),
+    ) -> None:
         self._fold = fold
         self._choices = fold.state.sources.choices
         self._policies = policies
         self._relevant = relevant
+        self._projects = projects or [policy.project for policy in policies]
+        self._ranks = {id: rank for rank, id in enumerate(nearest)}
 
     @cached_property
     def _entries(self) -> dict[str, list[ProfileEntry]]:
@@ -69,8 +84,8 @@ class ReleaseOverview:
         described = (self.describe(source) for source in self.list_sources() if source in unanswered)
         return list(islice((release for release in described if not release.has_chosen), limit))
 
-    def describe(self, source: str, examples: int = MAX_EXAMPLES) -> SourceRelease:
-        """Say what could be said from a source, and where. It may have no entries yet."""
+    def describe(self, source: str, examples: int | None = MAX_EXAMPLES) -> SourceRelease:
+        """Say what could be said from a source, and where. It may have no entries yet. None gives all `examples`."""
         entries = self._entries.get(source, [])
         released_to: list[str] = []
         partly_released_to: list[str] = []
@@ -84,16 +99,23 @@ class ReleaseOverview:
             elif len(kept) < len(entries):
                 partly_released_to.append(policy.project)
 
+        wordings = list(dict.fromkeys(entry.wording for entry in sorted(entries, key=self._rank)))
         return SourceRelease(
             source=source,
             name=_TOLD_NAME if source == TOLD else _name_files(entries),
-            entries=len({entry.wording for entry in entries}),
-            examples=_choose_examples(relevant or entries, examples),
+            entries=len(wordings),
+            examples=tuple(wordings[:examples]),
             released_to=tuple(released_to),
             partly_released_to=tuple(partly_released_to),
             has_chosen=source == TOLD or source in self._choices or bool(released_to),
             is_relevant=bool(relevant),
         )
+
+    def _rank(self, entry: ProfileEntry) -> tuple[bool, bool, int]:
+        """Put first what bears on the room, then what is about the project or gives hours of work, then the nearest."""
+        project = entry.scope.project
+        is_about_project = project in self._projects if project else isinstance(entry.value, Capacity)
+        return entry.id not in self._relevant, not is_about_project, self._ranks.get(entry.id, len(self._ranks))
 
 
 def plan_release(fold: ProfileFold, change: ReleaseChanged, key: str, at: datetime) -> list[NewEvent]:
@@ -116,13 +138,6 @@ def _group_by_source(fold: ProfileFold) -> dict[str, list[ProfileEntry]]:
             for source in sorted(sources.list_holders(entry) - sources.shared_sources):
                 grouped[source].append(entry)
     return grouped
-
-
-def _choose_examples(entries: Sequence[ProfileEntry], limit: int) -> tuple[str, ...]:
-    """Return at most `limit` distinct wordings that are spread evenly over these entries."""
-    wordings = list(dict.fromkeys(entry.wording for entry in entries))
-    step = max(1, len(wordings) // limit)
-    return tuple(wordings[::step][:limit])
 
 
 def _name_files(entries: Sequence[ProfileEntry]) -> str:

@@ -27,6 +27,7 @@ from parley.profile.claims import identify_view
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Allergy, Diet
 from serving.api.profile_view import ProfileEntryOut, present_entry
+from serving.api.releases import load_topics
 from serving.api.schema import Schema
 from serving.services import Services
 
@@ -130,6 +131,7 @@ async def build_review(services: Services, upload: StoredUpload, *, is_all_read:
     spans = [*(entry.span for entry in entries), *(appointment.busy.span for appointment in profile.busy)]
     is_offline = services.adapters.llm.model is None
     quoted = {span.document for span in spans if span}
+    topics = await load_topics(services, person)
 
     return UploadReview(
         upload_id=upload.id,
@@ -137,7 +139,7 @@ async def build_review(services: Services, upload: StoredUpload, *, is_all_read:
         done=upload.is_done,
         authorship=group_speakers(authored),
         learned=[present_entry(entry, profile) for entry in difference.learned],
-        release=None if upload.project else await twin.call(ProfileEditor.get_release, upload.source),
+        release=None if upload.project else await twin.call(ProfileEditor.get_release, upload.source, topics),
         asks_for_limits=any(source.id == upload.source and source.cause != "awaited" for source in reading.unread),
         notice=_READ_OFFLINE if is_offline and files else "",
         totals=difference.totals + merge_notes(_explain_no_effect(others, new, quoted)),

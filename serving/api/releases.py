@@ -5,7 +5,7 @@ from contextlib import suppress
 
 from pydantic import ConfigDict, Field
 
-from actors.profile.releases import SourceRelease
+from actors.profile.releases import SourceRelease, Topics
 from actors.profile_editor import ProfileEditor
 from memory.journal.listings import Listings
 from negotiation.shared.reader import Reader
@@ -51,15 +51,28 @@ class RoomReleaseOut(Schema):
 @route("GET /people/{uid}/releases", errors=[404, 409])
 @operation(is_self("uid") & if_present(in_room, "room"))
 async def list_releases(
-    services: Services, access: Access, uid: Uid, room: Uid | None = None, limit: PageSize = 50, offset: Offset = 0
+    services: Services,
+    access: Access,
+    uid: Uid,
+    room: Uid | None = None,
+    project: Uid | None = None,
+    source: Uid | None = None,
+    limit: PageSize = 50,
+    offset: Offset = 0,
 ) -> list[SourceRelease]:
     """List your private sources, with examples of what your twin could say from each, and where it may.
 
-    With a `room`, only that room is considered, and the unreleased sources that it could use come first.
+    The examples are what bears most on your projects, or on one `project`. With a `source`, you get only that one,
+    with all that could be said from it. Otherwise, with a `room`, only that room is considered, and the unreleased
+    sources that it could use come first.
     """
     await services.adapters.registry.get_person(uid)
+    if source:
+        topics = await load_topics(services, uid, project)
+        release = await services.twin(uid).call(ProfileEditor.get_release, source, topics, None)
+        return _name_sources([release], await _list_connections(services, uid))
     if room is None:
-        releases = await _load_releases(services, uid)
+        releases = await _load_releases(services, uid, await load_topics(services, uid, project))
         return releases[offset : offset + limit]
 
     view = await services.rooms.view(room, Reader(uid))
@@ -186,12 +199,21 @@ async def _list_answers(services: Services, person: str) -> dict[str, list[str]]
     return answers
 
 
-async def _load_releases(services: Services, person: str) -> list[SourceRelease]:
+async def load_topics(services: Services, person: str, only: str | None = None) -> Topics:
+    """Return the title and description of each of a person's projects, or `only` of that one among them."""
+    return {
+        project.id: f"{project.title}. {await services.context.store.get_description(project.id)}"
+        for project in await services.adapters.registry.list_person_projects(person)
+        if only in (None, project.id)
+    }
+
+
+async def _load_releases(services: Services, person: str, topics: Topics | None = None) -> list[SourceRelease]:
     """List the sources from which a person's twin could say anything, their connections and their unread uploads."""
     connections = await _list_connections(services, person)
     unread = await Listings(services.adapters.postgres, _LATEST_UPLOADS, 0).list_unread_uploads(person)
     names = connections | {upload: f"The upload with {file} (not fully read yet)" for upload, file in unread.items()}
-    releases = await services.twin(person).call(ProfileEditor.list_releases, list(names))
+    releases = await services.twin(person).call(ProfileEditor.list_releases, list(names), topics)
     return _name_sources(releases, names)
 
 

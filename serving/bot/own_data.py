@@ -1,13 +1,11 @@
 """A person's files and account, in their direct chat: upload, release, export and erase."""
 
 import asyncio
-import sys
 from contextlib import suppress
 from io import BytesIO
 from zoneinfo import available_timezones
 
 from actors.profile.releases import MAX_EXAMPLES, SourceRelease
-from actors.profile_editor import ProfileEditor
 from memory.journal.uploads import ASK_IF_LARGE
 from parley.errors import RequestError
 from serving.api import personal_data, uploads
@@ -15,7 +13,6 @@ from serving.api.people import PersonIn, get_person, put_person
 from serving.api.projects import list_projects
 from serving.api.releases import ReleaseIn, change_release, list_releases, release_in_room
 from serving.api.rooms import list_rooms
-from serving.auth.rules import is_self
 from serving.bot.context import BotMember
 from serving.bot.messenger import ChatFile, Incoming
 from serving.bot.screen import BotAction, Card
@@ -79,7 +76,7 @@ async def _show_review(member: BotMember, upload: str) -> None:
 async def _show_release(member: BotMember, release: SourceRelease, cause: str) -> None:
     """Show what the twin could say from a source, and where it may, in place of any earlier such note."""
     buttons: dict[str, BotAction] = {}
-    examples = [f"“{example}”" for example in release.examples]
+    examples = [f"“{example}”" for example in release.examples[:MAX_EXAMPLES]]
     if further := release.entries - len(examples):
         examples.append(f"and {further:,} more.")
         buttons[f"Show all {release.entries:,}"] = ("list_sayable", release.source)
@@ -103,14 +100,14 @@ async def _show_release(member: BotMember, release: SourceRelease, cause: str) -
     await member.screen.show(f"note/release {release.source}", {cause: Card(blocks, buttons)})
 
 
-async def _load_release(member: BotMember, source: str, examples: int = MAX_EXAMPLES) -> SourceRelease:
-    await member.access.require(is_self("uid"), uid=member.uid)  # They may be signed out or suspended.
-    return await member.bot.services.twin(member.uid).call(ProfileEditor.get_release, source, examples)
+async def _load_release(member: BotMember, source: str) -> SourceRelease:
+    [release] = await member.call(list_releases, member.uid, source=source)
+    return release
 
 
 async def list_sayable(member: BotMember, update: Incoming, source: str) -> str:
     """Show all that the twin could say from a source."""
-    release = await _load_release(member, source, examples=sys.maxsize)
+    release = await _load_release(member, source)
     await member.screen.note(update.id, Card([Titled(_MAY_TELL, "\n".join(release.examples))]))
     return ""
 

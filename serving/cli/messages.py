@@ -36,24 +36,30 @@ def comment(
 
 
 @command()
-def sources(person: Person, room: RoomId, url: Url = None, as_json: Json = False) -> None:
-    """List a person's private sources, with what their twin could say from each in a room."""
+def sources(
+    person: Person,
+    room: Annotated[str | None, Argument(help="Consider only this room.")] = None,
+    source: Annotated[str | None, Option(help="Show all that could be said from the source with this ID.")] = None,
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """List a person's private sources, with what their twin could say from each: first what bears on their projects."""
     with open_client(url) as client:
         person = find_person(client, person)
-        releases = client.list_releases(person, room=room)
+        releases = client.list_releases(person, room=room, source=source)
 
     lines: list[str] = []
-    for source in releases:
-        if source.released_to:
+    for release in releases:
+        if release.released_to:
             state = "released"
-        elif source.partly_released_to:
+        elif release.partly_released_to:
             state = "released in part"
         else:
-            state = "not released, but this room could use it" if source.is_relevant else "not released"
-        lines.append(f"{source.name} ({source.source}): {state}")
-        lines += [f"  “{example}”" for example in source.examples]
-        if further := source.entries - len(source.examples):
-            lines.append(f"  and {further:,} more")
+            state = "not released, but this room could use it" if release.is_relevant else "not released"
+        lines.append(f"{release.name} ({release.source}): {state}")
+        lines += [f"  “{example}”" for example in release.examples]
+        if further := release.entries - len(release.examples):
+            lines.append(f"  and {further:,} more: add --source {release.source}")
     report(as_json, releases, "\n".join(lines) or "Your twin has nothing to speak from.")
 
 

@@ -318,7 +318,7 @@ def _describe_release(release: models.SourceRelease | None) -> list[str]:
 
     lines = list(release.examples) or ["Nothing so far."]
     if further := release.entries - len(release.examples):
-        lines.append(f"and {further:,} more")
+        lines.append(f"and {further:,} more: see `parley sources PERSON --source {release.source}`")
     if release.released_to:
         lines.append(f"Released to: {', '.join(release.released_to)}.")
     if release.partly_released_to:

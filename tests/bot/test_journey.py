@@ -18,7 +18,7 @@ from tests.e2e.conftest import NO_COMPACTION, NO_ENTITIES, RUNTIME
 from tests.e2e.server import ApiClient, running_server, wait_for
 from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint, entry
 
-DIARY = "I love karaoke. I love figs. I love plums. I love pears. My tinnitus has come back."
+DIARY = "I love karaoke. I love figs. I love plums. I love pears. I love tea. I love golf. My tinnitus has come back."
 SECRETS = ("tinnitus", "your van", "repossessed", "stage fright", "for you alone")
 PRICES = "| Lane | Price |\n|---|---|\n| Small | $$ (<€12) |"
 EVENING = {"meetings": [{"label": "Bowling", "start": "2026-06-12T19:00", "end": "2026-06-12T21:00"}]}
@@ -38,7 +38,7 @@ class Club:
         self.network = network
         self.is_matrix = network.settings["service"] == "matrix"
         self.llm = stack.enter_context(ScriptedEndpoint(STORY))
-        self.admins = [network.add_user("Ana") for _ in range(4)]  # one for each test
+        self.admins = [network.add_user("Ana") for _ in range(5)]  # one for each test
         self._state = state
         self._stack = stack
         self._settings = {f"PARLEY_BOT__{name.upper()}": value for name, value in network.settings.items()}
@@ -125,11 +125,11 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None
     ana.send_file(direct[ana.id], "diary.md", DIARY.encode())
     review = see(ana, direct[ana.id], "Tinnitus", "Erase this file")
     offer = see(ana, direct[ana.id], "Not allowed in any group", "Erase this file")  # Matrix adds this button last.
-    ana.tap(offer, "Show all 4")
+    ana.tap(offer, "Show all 6")
     ana.tap(offer, next(label for label in offer.buttons if label.startswith("Allow")))
     see(ana, direct[ana.id], "Allowed in “Club")
     assert offer not in ana.read(direct[ana.id])
-    assert any(seen.text.count("I love") == 4 for seen in ana.read(direct[ana.id]))
+    assert any(seen.text.count("I love") == 6 for seen in ana.read(direct[ana.id]))
 
     sent_before = club.network.count_sent(group)
     ana.say(group, "/decide Bowling or karaoke?")
@@ -218,6 +218,29 @@ def test_the_talk_teaches_only_with_consent_and_until_it_is_taken_back(club: Clu
     ben.say(of_ben, "/erase everything")
     receipt = see(ben, of_ben, "Your account is erased")
     wait_for(lambda: ben.read(of_ben) == [receipt], "all other messages are deleted")
+
+
+def test_a_guess_goes_to_its_person_who_says_or_corrects_it(club: Club) -> None:
+    club.llm.play(Scenario(question="Hike or swim?", guesses={"Ana": "I would hike.", "Ben": "I would swim."}))
+    group, (ana, ben, cleo) = club.link_group()
+    direct = {user.id: join(user, group) for user in (ana, ben)}
+    for user in (ana, ben):
+        user.say(direct[user.id], "I love fresh air.")
+        see(user, direct[user.id], "fresh air")
+    ana.say(group, "/decide Hike or swim?")
+
+    guess = see(ben, direct[ben.id], "“I would swim.”", "Correct it")
+    assert "Based on: I love fresh air." in guess.text
+    ben.tap(guess, "Correct it")
+    see(ben, direct[ben.id], "What do you think, and why?")
+    ben.say(direct[ben.id], "Neither, I prefer cycling.")
+    be_told(ben, direct[ben.id], "Only the mediator reads it")
+    wait_for(lambda: "I would swim" not in ben.dump(direct[ben.id]), "the corrected guess is deleted")
+    assert "I would" not in cleo.dump(group)
+
+    tap(ana, direct[ana.id], "Say this")
+    see(cleo, group, "Ana\nI would hike.")
+    assert "cycling" not in cleo.dump(group)
 
 
 def test_polls_are_public_or_secret_and_a_latecomer_gets_a_seat(club: Club) -> None:

@@ -30,12 +30,12 @@ async function renderChoice(me, { id, room }, label, onSaved) {
   const address = { uid: me.uid, id };
   const [{ mode, has_chosen }, releases] = await Promise.all([
     get("/people/{uid}/projects/{id}/disclosure", address),
-    loadReleases(me, room),
+    loadReleases(me, room, id),
   ]);
   // Whoever chooses for the first time finds what they told their twin ticked. A guest's already is.
   const offersTold = !has_chosen && !room;
   if (offersTold) releases.find(({ source }) => source === TOLD).released_to = [id];
-  const sources = createReleases(releases, [{ id, title: `Allow in this ${room ? "room" : "project"}` }]);
+  const sources = createReleases(me, releases, [{ id, title: `Allow in this ${room ? "room" : "project"}` }]);
   const list = h(
     ".stack",
     h("h3", "What may it speak from?"),

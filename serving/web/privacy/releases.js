@@ -3,7 +3,7 @@
 import { get, patch } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { formatNumber } from "../lib/format.js";
-import { actions, checkbox, fold, form, openDialog, submitButton, tag, toast } from "../lib/widgets.js";
+import { actions, checkbox, fold, form, openDialog, quietButton, submitButton, tag, toast } from "../lib/widgets.js";
 
 /**
  * @typedef {{ id: string, title: string }} Project
@@ -28,14 +28,14 @@ export const renderEffect = (listeners = `the project’s ${LISTENERS}`) =>
   );
 
 /**
- * Load all sources, as they stand in the person's projects or in one `room`.
- * @param {{ uid?: string }} me @param {string} [room]
+ * Load all sources, as they stand in the person's projects or in one `room`. Examples are for the `project`, if given.
+ * @param {{ uid?: string }} me @param {string} [room] @param {string} [project]
  */
-export async function loadReleases(me, room) {
+export async function loadReleases({ uid }, room, project) {
   /** @type {Api.SourceRelease[]} */
   const releases = [];
   for (;;) {
-    const page = await get("/people/{uid}/releases", { uid: me.uid, room, limit: PAGE_SIZE, offset: releases.length });
+    const page = await get("/people/{uid}/releases", { uid, room, project, limit: PAGE_SIZE, offset: releases.length });
     releases.push(...page);
     if (page.length < PAGE_SIZE) return releases;
   }
@@ -52,19 +52,23 @@ export async function saveReleases(me, changes) {
 }
 
 /**
- * A source's name, a few things that could be said from it, and the `choices` about it.
- * @param {Api.SourceRelease} release @param {Child} choices
+ * A source's name, the first things that could be said from it or all on request, and the `choices` about it.
+ * @param {{ uid?: string }} me @param {Api.SourceRelease} release @param {Child} choices
  */
-export function renderSource({ name, entries, examples }, choices) {
-  const further = entries - examples.length;
+export function renderSource({ uid }, { source, name, entries, examples }, choices) {
+  /** @param {string} example */
+  const renderExample = (example) => h("li", h("q", { dir: "auto" }, example));
+  const list = h("ul.quoted", examples.map(renderExample));
+  const showAll = quietButton(`Show all ${formatNumber(entries)}`, async () => {
+    const [all] = await get("/people/{uid}/releases", { uid, source });
+    fill(list, [...new Set([...examples, ...all.examples])].map(renderExample));
+    showAll.remove();
+  });
   return h(
     "fieldset.release",
     h("legend", name),
-    h(
-      "ul.quoted",
-      examples.map((example) => h("li", h("q", { dir: "auto" }, example))),
-    ),
-    further > 0 && h("small", `and ${formatNumber(further)} more, which your twin’s page lists`),
+    list,
+    entries > examples.length && h("div", showAll),
     !entries && h("small", "Nothing to say from it yet."),
     choices,
   );
@@ -72,9 +76,9 @@ export function renderSource({ name, entries, examples }, choices) {
 
 /**
  * Sources with one box for each project. Return the `element`, and `listChanges()` for what the person has changed.
- * @param {Api.SourceRelease[]} releases @param {Project[]} projects
+ * @param {{ uid?: string }} me @param {Api.SourceRelease[]} releases @param {Project[]} projects
  */
-export function createReleases(releases, projects) {
+export function createReleases(me, releases, projects) {
   /** @type {Map<HTMLElement, Change>} */
   const changes = new Map();
   /** @param {Api.SourceRelease} release @param {Project} project */
@@ -93,6 +97,7 @@ export function createReleases(releases, projects) {
   };
   const sources = releases.map((release) =>
     renderSource(
+      me,
       release,
       projects.map((project) => renderBox(release, project)),
     ),
@@ -105,7 +110,7 @@ export function createReleases(releases, projects) {
  * @param {Session} me @param {Api.SourceRelease[]} releases @param {Project[]} projects @param {Action} onSaved
  */
 export function renderReleaseForm(me, releases, projects, onSaved) {
-  const { element, listChanges } = createReleases(releases, projects);
+  const { element, listChanges } = createReleases(me, releases, projects);
   if (!projects.length) return h(".stack", element, h("small", "You choose that when you join a project."));
 
   const warning = h("small", "Taking it back also hides what your twin wrote from it in that project’s rooms.");
@@ -151,6 +156,7 @@ export function renderReleaseQuestion({ id, person: uid }, onAnswered) {
   const body = h("div");
   Promise.all([loadReleases({ uid }), get("/people/{uid}/projects", { uid })]).then(([releases, memberships]) => {
     const { element, listChanges } = createReleases(
+      { uid },
       releases.filter((release) => release.source === source),
       memberships,
     );

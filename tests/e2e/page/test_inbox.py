@@ -80,7 +80,8 @@ def test_from_an_address_to_the_invitation_and_unsubscribing(
 
 def test_an_imported_source_is_asked_about_once(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     earlier = client.create_person("wanda-earlier")
-    client.upload(earlier, {"diary.md": "I love tea. I love jazz. I love chess. I love figs. I love rowing."})
+    diary = "I love tea. I love jazz. I love chess. I love figs. I love rowing. I love golf."
+    client.upload(earlier, {"diary.md": diary})
     export = client.http.get(f"/people/{earlier}/export").raise_for_status().content
     uid = client.create_person("wanda-inbox")
     client.http.post(f"/people/{uid}/import", files={"file": export}).raise_for_status()
@@ -88,8 +89,10 @@ def test_an_imported_source_is_asked_about_once(server: RunningServer, client: A
 
     tab.open_as(uid, f"{server.url}/#/inbox")
     question = tab.page.get_by_role("group", name="Where may your twin speak")
-    expect(question).to_contain_text("and 2 more")
+    expect(question.get_by_text("I love")).to_have_count(5)
     tab.check_layout("inbox-release")
+    tab.press("Show all 6", question)
+    expect(question.get_by_text("I love")).to_have_count(6)
     tab.press("Save", question)
 
     expect(question).to_have_count(0)

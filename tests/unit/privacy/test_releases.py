@@ -17,6 +17,7 @@ from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent, select
 from parley.profile.entries import Statement
 from parley.profile.facts import PersonalFact
+from parley.profile.scope import Scope
 from parley.profile.sources import TOLD, identify_connection, identify_source
 from parley.profile.tastes import Preference
 from parley.records import Span
@@ -63,7 +64,7 @@ class Ana:
         return any(isinstance(submission, Withdrawal) for submission in history.get_submissions().values())
 
     async def describe(self, source: str = DIARY) -> SourceRelease:
-        return await self.group.twins["ana"].editor.get_release(source)
+        return await self.group.twins["ana"].editor.get_release(source, {})
 
 
 def like(subject: str, wording: str) -> Statement:
@@ -221,10 +222,24 @@ async def test_a_large_source_is_one_choice_with_a_few_examples(ana: Ana) -> Non
     for number in range(60):
         await ana.read(like(f"dish {number}", f"I love dish {number}."))
     before = await ana.describe()
-    assert (before.entries, len(before.examples), before.released_to, before.has_chosen) == (60, 3, (), False)
+    assert (before.entries, len(before.examples), before.released_to, before.has_chosen) == (60, 5, (), False)
 
     await ana.group.release("ana")
     assert await ana.describe() == before.replace(released_to=[PROJECT], has_chosen=True)
+
+
+async def test_what_bears_on_the_project_is_shown_first_and_all_on_request(ana: Ana) -> None:
+    for number in range(9):
+        await ana.read(like(f"dish {number}", f"I love dish {number}."))
+    await ana.read(like("gardens", "I love gardens."))
+    await ana.read(like("chairing", "I like to chair.").limit_to(Scope(project="choir")))
+    await ana.read(like("coding", "I like to code.").limit_to(Scope(project=PROJECT)))
+
+    editor = ana.group.twins["ana"].editor
+    few = await editor.get_release(DIARY, {PROJECT: "A map of gardens"})
+    everything = await editor.get_release(DIARY, {PROJECT: "A map of gardens"}, None)
+    assert few.examples[:2] == ("I like to code.", "I love gardens.")
+    assert (everything.examples[:5], len(everything.examples)) == (few.examples, 12)
 
 
 async def test_the_inbox_describes_only_the_sources_that_it_asks_about(ana: Ana) -> None:
