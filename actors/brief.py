@@ -9,7 +9,7 @@ from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
-from typing import NamedTuple, Protocol, Self
+from typing import Literal, NamedTuple, Protocol, Self
 
 from pydantic import Field
 
@@ -39,6 +39,9 @@ MAX_WANTS = 40
 """The most tastes and opinions in a brief, and the most skills beside them."""
 
 _MAX_POST_CHARS = 12_000
+
+AnswerBasis = Literal["said", "guessed", "unknown"]
+"""The member has answered the question, or their twin works out a likely answer, or nothing points either way."""
 
 
 class BriefEntry(Value):
@@ -101,21 +104,30 @@ def _choose_part(value: ProfileValue) -> str:
 
 
 class TwinAnswer(Value):
-    """One twin's answer. Without `citations`, it does not know or may not say."""
+    """One twin's answer. If it is `unknown`, the twin does not know or may not say."""
 
     person: str
     name: str
+    basis: AnswerBasis = Field(
+        default="unknown", description="Show `guessed` as the twin's guess, never as their view."
+    )
     text: str = Field(default="", description="What an LLM concludes from the citations. It is no vote or promise.")
     citations: tuple[Source, ...] = ()
     available: bool = Field(
         default=True, description="False if the twin could not be reached, or the LLM gave no answer."
     )
 
+    @property
+    def labelled_text(self) -> str:
+        """The text, which says so if it is a guess."""
+        return f"The twin's guess, not confirmed: {self.text}" if self.basis == "guessed" else self.text
+
 
 class InquiryReply(Value):
     """An answer for one member."""
 
     cites: tuple[int, ...]
+    basis: AnswerBasis
     answer: str
 
 
@@ -124,6 +136,7 @@ class CitedReply(NamedTuple):
 
     citations: tuple[Source, ...] = ()
     text: str = ""
+    basis: AnswerBasis = "said"
 
 
 class BriefJobs(Protocol):
@@ -207,7 +220,10 @@ class Briefer:
         ask = partial(self.jobs.answer_inquiry, profile.name, question)
         reply = await retry_without_passages(ask, cosines, without_posts)
 
-        answer = TwinAnswer(person=profile.person, name=profile.name, text=reply.text, citations=reply.citations)
+        basis = reply.basis if reply.citations else "unknown"
+        answer = TwinAnswer(
+            person=profile.person, name=profile.name, basis=basis, text=reply.text, citations=reply.citations
+        )
         return answer, read if reply.text else list(reply.citations)
 
     def _list_posts(self, entries: Sequence[ProfileEntry]) -> list[Source]:
@@ -248,7 +264,9 @@ async def _answer_with_llm(model: ChatModel, name: str, question: str, allowed: 
         """Resolve the cited numbers to their statements. Raises ValueError for an unknown number."""
         require_numbers(reply.cites, sources, "statement")
         cited = tuple(source for number, source in sources.items() if number in reply.cites)
-        return CitedReply(cited, reply.answer if cited else "")
+        if not cited or reply.basis == "unknown":
+            return CitedReply()
+        return CitedReply(cited, " ".join(reply.answer.split()), reply.basis)  # A second line would have no label.
 
     return await ask_and_read(model, messages, InquiryReply, read)
 

@@ -241,7 +241,7 @@ class Twin:
         answer, read = await briefer.answer_inquiry(question)
         ids = [source.id for source in read]
         await self._log_briefing(
-            project, answer.citations, asker, program=program, question=question, answer=answer.text, read=ids
+            project, answer.citations, asker, program=program, question=question, answer=answer.labelled_text, read=ids
         )
         return answer
 

@@ -44,7 +44,7 @@ AnswerKind = Literal["generated", "profile", "search", "unknown", "recorded", "c
 Action = Literal["forget", "keep_private", "share", "do_not_use", "undo", "choose"]
 
 
-ReceiptKind = Literal["recorded", "command", "result", "warning", "failure"]
+ReceiptKind = Literal["recorded", "command", "result", "guess", "warning", "failure"]
 
 
 class Receipt(Value):
@@ -52,7 +52,7 @@ class Receipt(Value):
 
     kind: ReceiptKind = Field(
         description="What was `recorded`, if anything; what a `command` did or asks; the `result` of a tool or a "
-        "lookup; a `warning`; or the `failure` of the LLM."
+        "lookup; the `guess` of a teammate's twin; a `warning`; or the `failure` of the LLM."
     )
     text: str
 
@@ -152,6 +152,11 @@ class Answer(Value):
     def source_ids(self) -> set[str]:
         """The IDs of what it cites or has read of a project."""
         return {*self.read, *(cited.id for cited in self.evidence if cited.source == "context")}
+
+    @property
+    def lasting_receipts(self) -> list[str]:
+        """The receipts that later prompts may read. An unconfirmed guess must not come to pass for a fact."""
+        return [receipt.text for receipt in self.receipts if receipt.kind != "guess"]
 
     @property
     def full_text(self) -> str:

@@ -5,7 +5,16 @@ from dataclasses import replace
 from textwrap import shorten
 from zoneinfo import ZoneInfo
 
-from actors.chat.workspace import OfferComment, OfferGroupQuestion, ParticipantReport, Recommend, ToolResult, ToolTarget
+from actors.brief import TwinAnswer
+from actors.chat.workspace import (
+    AskTeam,
+    OfferComment,
+    OfferGroupQuestion,
+    ParticipantReport,
+    Recommend,
+    ToolResult,
+    ToolTarget,
+)
 from negotiation.view import RoomState, RoomView
 from parley.chat import Answer, GroupQuestion, OptionCard, PageLink, PickList
 from parley.errors import RequestError
@@ -17,6 +26,7 @@ from parley.text.quotation import join_sentences
 from serving.api.conflicts import report_conflicts
 from serving.api.notifications import NotificationOut, load_inbox
 from serving.api.people import get_person
+from serving.api.planning import InquiryIn, ReportItem, ask_twins
 from serving.api.privacy import OwnVerdict, list_own_verdicts
 from serving.api.projects import ProjectSummary, list_projects
 from serving.api.questions import list_questions
@@ -34,6 +44,8 @@ _MAX_CURRENT_ROOMS = 100
 _MAX_ADOPTED_TEXTS = 5
 _MAX_PARTICIPANTS = 24
 _MAX_REASONS = 24
+_MAX_QUESTION_CHARS = 500
+_UNQUOTED = {"seat": "Somebody wants to take part.", "guess": "Please confirm or correct your twin's guess."}
 _MAX_NOTIFICATIONS = 50
 _RESPONSES = {
     "none": "You have given no answer yourself that holds now.",
@@ -189,6 +201,19 @@ class ChatWorkspace:
             results.append(ToolResult(question, pick_list=picks, group_question=offered))
         return results
 
+    async def ask_team(self, person: str, tool: AskTeam, question: str) -> Sequence[ToolResult]:
+        """Ask other members' twins in the person's name, and give each one's answer. Raises RequestError (404, 429)."""
+        project = await self._find_project(person, tool.project)
+        others = [uid for uid in project.members if uid != person]
+        asked = [uid for uid in others if not tool.names or project.names.get(uid) in tool.names]
+        if not asked:
+            return [ToolResult(f"I found nobody to ask in “{project.title}”.")]
+
+        body = InquiryIn.model_construct(question=question[:_MAX_QUESTION_CHARS], people=asked)
+        inquiry = await ask_twins(self._services, self._act_as(person), project.id, body)
+        heading = f"In “{project.title}”, I asked: “{body.question}” Those below can see that you asked this."
+        return [ToolResult(heading), *map(_cite_answer, inquiry.answers, inquiry.items)]
+
     async def offer_question(self, person: str, tool: OfferGroupQuestion) -> ToolResult:
         """Prepare a question for one of the person's groups. Only the person can send it."""
         project = (await self._find_project(person, tool.project)).id if tool.project else None
@@ -304,16 +329,26 @@ def _build_card(advice: Recommendation, recommended: str | None) -> OptionCard:
     )
 
 
+def _cite_answer(answer: TwinAnswer, worded: ReportItem) -> ToolResult:
+    """Give a twin's answer with its quotes. It cites their events, so that it goes if one is erased or withdrawn."""
+    evidence = tuple(
+        Evidence(id=cited.id.partition(":")[0], source="context", quote=cited.text, whose="other", speaker=answer.name)
+        for cited in answer.citations
+    )
+    text = "\n".join([f"\n{worded.text}", *(f"- {quote}" for quote in worded.details)])
+    return ToolResult(text, evidence, is_guess=answer.basis == "guessed")
+
+
 def _cite_question(question: Question, room: ListedRoom | None) -> ToolResult:
     """Describe a question for the person, with a link to its room or to the inbox.
 
-    A chat keeps its answers, so it names no file or newcomer, whose erasure could not find them here.
+    A chat keeps its answers, so it names no file or newcomer, whose erasure could not find them here, and no guess.
     """
     if room is None:
         text = "Your twin has a question about one of your files or messages."
         return ToolResult(text, link=PageLink(label="Inbox", fragment="#/inbox"))
 
-    asked = "Somebody wants to take part." if question.kind == "seat" else question.describe().partition("\n")[0]
+    asked = _UNQUOTED.get(question.kind) or question.describe().partition("\n")[0]
     text = f"Question for you: “{question.title}” {asked}"
     if question.kind == "conflict":
         text = question.text + "".join(f" On the room's page, you can {answer}." for answer in question.answers)
@@ -378,14 +413,15 @@ def _list_words(state: RoomState, person: str) -> Iterator[str]:
     """
     if state.debate and state.debate.you:
         for question in state.debate.you.questions:
-            yield f"You are asked in private, and can answer in the room: {question.describe()}"
+            asked = _UNQUOTED.get(question.kind) or question.describe()
+            yield f"You are asked in private, and can answer in the room: {asked}"
     elif person in state.people.participants:
         yield _RESPONSES[state.you.response]
     if state.you.debate and state.you.debate.note:
         yield f"Your confidential note to the mediator: {state.you.debate.note}"
 
     for number, message in reversed(list(enumerate(state.conversation, 1))):
-        if not message.is_withdrawn:
+        if not message.is_withdrawn and message.kind != "guess":  # A guess enters no prompt outside its room.
             yield f"Message {number}, a {message.kind} by {message.describe()}"
 
 

@@ -164,7 +164,7 @@ def _write_turn(turn: ChatTurn) -> str:
     """Return a turn's text. Receipts are marked, so that an LLM does not take them for its own way of answering."""
     if not (isinstance(turn, MessageAnswered) and turn.answer.receipts):
         return turn.content
-    receipts = "\n".join(receipt.text for receipt in turn.answer.receipts)
+    receipts = "\n".join(turn.answer.lasting_receipts)
     return f"{turn.answer.text}\n<receipts>\n{receipts}\n</receipts>".lstrip()
 
 

@@ -1,4 +1,7 @@
-"""Let an LLM choose tools. They only read, so other people's text in its prompt cannot cause a change."""
+"""Let an LLM choose tools. Other people's text in its prompt cannot cause a change, because tools only read.
+
+The exception is a question to the team, which `actors.chat.llm` takes from the owner's own words alone.
+"""
 
 import operator
 from collections.abc import Mapping, Sequence

@@ -11,6 +11,7 @@ from actors.chat.interface import AnswerRequest, Reply, TextSink
 from actors.chat.portrait import describe_name, list_category, list_changes
 from actors.chat.workspace import (
     GUEST_TOOLS,
+    AskTeam,
     CheckCalendar,
     ExplainDecision,
     ListChanges,
@@ -57,6 +58,7 @@ _STEPS: dict[type[Tool], str] = {
     SearchDecisions: "Looking through your decisions",
     CheckCalendar: "Checking your calendar",
     Recommend: "Weighing options against your tastes and limits",
+    AskTeam: "Asking the others' twins",
     OfferGroupQuestion: "Preparing a question for the group",
     OfferComment: "Preparing a comment for the room",
     ExplainDecision: "Reading the room's record",
@@ -197,6 +199,8 @@ class Toolbox:
                 return [*waiting, *adopted] or [ToolResult("Nothing is waiting for you.")]
             case Recommend():
                 return await workspace.recommend(person, tool)
+            case AskTeam():
+                return await workspace.ask_team(person, tool, request.message)
             case OfferGroupQuestion():
                 return [await workspace.offer_question(person, tool)]
             case OfferComment():

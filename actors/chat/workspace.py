@@ -7,7 +7,7 @@ from typing import Protocol, Self
 
 from pydantic import Field, model_validator
 
-from parley.chat import Answer, AnswerKind, GroupQuestion, PageLink, PickList
+from parley.chat import Answer, AnswerKind, GroupQuestion, PageLink, PickList, Receipt
 from parley.ports import Tool
 from parley.profile.categories import EntryCategory
 from parley.records import Evidence
@@ -96,6 +96,13 @@ class Recommend(Tool):
     )
 
 
+class AskTeam(Tool):
+    """Put the question in the last message, word for word, to the twins of a project's other members."""
+
+    project: str = Field(description="The project's ID.")
+    names: tuple[str, ...] = Field(default=(), description='Whom to ask, exactly as under "with". None for all.')
+
+
 class OfferGroupQuestion(Tool):
     """Show the person a button that puts a question to a group. Write for the group: no reason, nothing private."""
 
@@ -143,6 +150,7 @@ GUEST_TOOLS = (SearchMemory, SearchDecisions, CheckCalendar)
 OWNER_TOOLS = (
     *GUEST_TOOLS,
     Recommend,
+    AskTeam,
     OfferGroupQuestion,
     OfferComment,
     ExplainDecision,
@@ -163,6 +171,7 @@ class ToolResult:
     pick_list: PickList | None = None
     group_question: GroupQuestion | None = None
     quoted_rooms: Mapping[str, int] = field(default_factory=dict[str, int])
+    is_guess: bool = False
 
 
 @dataclass(frozen=True)
@@ -215,6 +224,9 @@ class Workspace(Protocol):
     async def recommend(self, person: str, tool: Recommend) -> Sequence[ToolResult]:
         """Say what the twin recommends, then describe each option, best first."""
 
+    async def ask_team(self, person: str, tool: AskTeam, question: str) -> Sequence[ToolResult]:
+        """Ask other members' twins in the person's name, and give each one's answer. Those members see the question."""
+
     async def offer_question(self, person: str, tool: OfferGroupQuestion) -> ToolResult:
         """Prepare a question for one of the person's groups, and send nothing."""
 
@@ -226,9 +238,10 @@ class Workspace(Protocol):
 
 
 def join_results(kind: AnswerKind, results: Sequence[ToolResult]) -> Answer:
-    """Build an answer with one line for each tool result."""
+    """Build an answer with one line for each tool result, and a receipt for each guess."""
     return Answer(
-        text="\n".join(result.text for result in results),
+        text="\n".join(result.text for result in results if not result.is_guess),
+        receipts=tuple(Receipt(kind="guess", text=result.text) for result in results if result.is_guess),
         kind=kind,
         evidence=tuple({evidence.id: evidence for result in results for evidence in result.evidence}.values()),
         links=tuple(dict.fromkeys(result.link for result in results if result.link)),

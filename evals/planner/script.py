@@ -67,7 +67,7 @@ class PlanningEndpoint(LocalEndpoint):
                 return {"bearing": list(json.loads(prompt)["entries"])}
             case "InquiryReply":
                 cited = _find(json.loads(prompt)["statements"], [view for view in self._views if view.is_answer])
-                return {"cites": list(cited), "answer": " ".join(cited.values())}
+                return {"cites": list(cited), "basis": "said", "answer": " ".join(cited.values())}
             case "Judgements":
                 data = json.loads(prompt)
                 [(number, plan)] = data["options"].items()

@@ -55,6 +55,11 @@ DELETE FROM stream WHERE address = %(stream)s;
 -- name: people_asked_by
 SELECT DISTINCT split_part(stream, '/', 2) FROM referring_to('person/' || %(person)s) WHERE kind = 'disclosed';
 
+-- The entries and posts that a twin has quoted to others, whose own chats may have kept them.
+-- name: disclosed_by
+SELECT DISTINCT split_part(jsonb_array_elements_text(payload #> '{record,named}'), ':', 1)
+FROM event WHERE stream = %(stream)s AND kind = 'disclosed';
+
 -- name: drop_from_audiences
 UPDATE event
 SET payload = jsonb_set(payload #- '{record,question}' #- '{record,answer}',

@@ -4,7 +4,7 @@ from typing import Literal, Self
 
 from pydantic import Field
 
-from parley.chat import Answer, ButtonCall
+from parley.chat import Answer, ButtonCall, append_receipts
 from parley.events.base import ByteRange, Event, EventId, ProjectScoped
 from parley.events.imports import Revision
 from parley.profile.decisions import AnswerRating
@@ -63,8 +63,8 @@ class MessageAnswered(_Turn):
 
     @property
     def content(self) -> str:
-        """The text of the answer, with its receipts."""
-        return self.answer.full_text
+        """The text of the answer, with its receipts, but without other twins' guesses."""
+        return append_receipts(self.answer.text, self.answer.lasting_receipts)
 
     def replace_with_notice(self, notice: str) -> Self:
         """Return a copy with a notice in place of all that the answer says and cites."""

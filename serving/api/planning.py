@@ -140,6 +140,7 @@ async def get_brief(services: Services, access: Access, id: Uid, body: BriefIn) 
 async def ask_twins(services: Services, access: Access, id: Uid, body: InquiryIn) -> InquiryOut:
     """Put a question to the members' twins. Each answers with citations, from what its person lets it repeat.
 
+    If its person has not answered that question, it may guess, and says so.
     It decides nothing. Each member's disclosure log shows the question, their twin's answer, and who asked.
     """
     people = body.people or (await services.adapters.registry.get_project(id)).members
@@ -230,12 +231,12 @@ def build_sections(brief: BriefFacts, if_none: str) -> list[ReportSection]:
 
 
 def word_answer(answer: TwinAnswer) -> ReportItem:
-    """Put a twin's answer into words, with its quotes."""
+    """Put a twin's answer into words, with its quotes. A guess is labelled."""
     if not answer.available:
         return ReportItem(text=f"{answer.name}: {_NO_ANSWER}")
-    if not answer.citations:
+    if answer.basis == "unknown":
         return ReportItem(text=f"{answer.name}: Their twin does not know, or may not say.")
-    text = answer.text or "Their closest words are:"
+    text = answer.labelled_text or "Their closest words are:"
     quotes = [quote_text(citation.text) for citation in answer.citations]
     return ReportItem(text=f"{answer.name}: {text}", details=quotes)
 

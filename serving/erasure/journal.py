@@ -280,6 +280,7 @@ class JournalErasure:
         self._notes |= {note.text for note in select_events(notes, NoteAdded)}
         await rewrite.blank([*shared, *await rewrite.fetch_ids("messages_to_other_twins", person=person)])
 
+        await erase_answers(rewrite, await rewrite.fetch_ids("disclosed_by", stream=twin_address(person)))
         await rewrite.run("add_tombstones", names=[twin_address(person)])
         await rewrite.run("disown_pending", person=person)
         asked = await rewrite.fetch_ids("people_asked_by", person=person)

@@ -68,7 +68,7 @@ def echo_answer(prompt: str, schema: str | None, also: Sequence[str] = ()) -> di
         case "Judgements":
             return _judge(_read_data(prompt), text)
         case "InquiryReply":
-            return {"cites": [1], "answer": text}
+            return {"cites": [1], "basis": "said", "answer": text}
         case "ComparedViews":
             side = {"cites": list(_read_data(prompt)["statements"]), "view": text}
             return {"points": [{"subject": text, "sides": [side]}]}

@@ -48,7 +48,7 @@ _ANSWERS = {
     "EntityResponse": {"texts": [{"number": 0, "names": [{"text": "Lisbon", "type": "GPE"}]}]},
     "EntryShortlist": {"bearing": [1]},
     "Ideas": {"ideas": [{"label": "Noodles", "text": "Order noodles."}]},
-    "InquiryReply": {"cites": [1], "answer": "Ana loves sushi."},
+    "InquiryReply": {"cites": [1], "basis": "said", "answer": "Ana loves sushi."},
     "OpenAnswers": {"answers": [{"question": 1, "text": "I would like sushi.", "used": [1]}]},
     "OpenQuestions": {"questions": [{"text": "Who likes sushi?"}]},
     "WrittenFacts": {"dishes": [{"label": "Sushi", "contains": ["fish"]}]},

@@ -1,4 +1,4 @@
-// A project's brief, and questions to its twins. Both wait for a click, because members' disclosure logs record them.
+// A project's brief. It waits for a click, because members' disclosure logs record it.
 
 import { path, post } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
@@ -7,7 +7,6 @@ import { field, form, input, submitButton } from "../lib/widgets.js";
 /** @param {string} id */
 export function renderBrief(id) {
   const parts = h(".stack");
-  const answers = h(".stack", { "aria-live": "polite" });
   const briefForm = form(
     async (data) => {
       const brief = await post("/projects/{id}/brief", { id, body: { topic: data.get("topic") } });
@@ -17,25 +16,8 @@ export function renderBrief(id) {
     submitButton("Get the brief"),
     h("small.thinking", "Asking the twins…"),
   );
-  const inquiryForm = form(
-    async (data) => {
-      const inquiry = await post("/projects/{id}/inquiries", { id, body: { question: data.get("inquiry") } });
-      fill(answers, renderItems(inquiry.items));
-    },
-    field(
-      "What else do you need to know?",
-      input("inquiry", { required: true, minlength: 3, maxlength: 500 }),
-      "Each twin answers from what it may repeat. Members can see what you asked.",
-    ),
-    submitButton("Get answers"),
-    h("small.thinking", "Asking the twins…"),
-  );
   const lead = h("p", "What is settled, where you agree and differ, and who can do what.");
-  return h(
-    "details",
-    h("summary", "A brief from the twins"),
-    h(".card.stack.brief", lead, briefForm, parts, inquiryForm, answers),
-  );
+  return h("details", h("summary", "A brief from the twins"), h(".card.stack.brief", lead, briefForm, parts));
 }
 
 /** @param {Api.ReportSection} part */

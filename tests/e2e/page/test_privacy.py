@@ -58,10 +58,7 @@ def test_privacy_from_onboarding_to_a_deleted_room(
     page.get_by_text("A brief from the twins").click()
     tab.press("Get the brief")
     tab.expect_text("No decision stands yet.")
-    tab.type("What else do you need to know?", "Who likes pizza?")
-    tab.press("Get answers")
-    tab.expect_text("Sam: Their twin does not know, or may not say.")
-    expect(page.get_by_text("I love pizza.")).to_have_count(4)  # Rosalind's and Tess's, in the brief and answers
+    expect(page.get_by_text("I love pizza.")).to_have_count(2)  # Rosalind's and Tess's
     tab.check_layout("brief")
 
     lists = [{"name": "dinner", "options": make_options("Pizza with peanuts", "Shrimp salad", "Soup")}]
@@ -81,7 +78,6 @@ def test_privacy_from_onboarding_to_a_deleted_room(
     expect(tab.item("Secret supper")).to_contain_text("Only vote")
     tab.unfold("What your twin said")
     tab.expect_text("Sam, Tess and Ugo")
-    tab.expect_text("Who likes pizza?")
     tab.check_layout("privacy")
     keyless_client.http.patch(f"/twin/rosalind/profile/{allergy}", json={"change": "use"}).raise_for_status()
     page.goto(f"{keyless_server.url}/#/rooms/{room}")

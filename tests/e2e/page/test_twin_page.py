@@ -1,5 +1,6 @@
 """The twin's one page in a real browser: starting, confirming and correcting."""
 
+import json
 from pathlib import Path
 from threading import Event
 
@@ -11,7 +12,7 @@ from tests.e2e.page.tab import PHONE, Tab
 from tests.e2e.server import ApiClient, RunningServer
 from tests.fakes.extraction import answer_extraction
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Request
-from tests.fakes.scripted import Scenario, ScriptedEndpoint
+from tests.fakes.scripted import Call, Scenario, ScriptedEndpoint
 
 FILES = sorted((REPOSITORY / "tests/fixtures/everyday").iterdir())
 PLAIN_STATEMENTS = (
@@ -160,6 +161,39 @@ def test_one_tap_starts_the_interview(
     tab.page.reload()
     tab.expect_text(QUESTION)
     assert [turn.content for turn in client.api.list_turns(uid, "interview")] == ["Interview me", QUESTION]
+
+
+def test_the_chat_asks_the_team_and_labels_a_guess(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    asker, *others = (client.create_person(f"{name}-team") for name in ("ada", "bo", "cy", "di"))
+    project = client.create_project("team-page", asker, *others)
+    for uid, words in zip(others, ("I love sushi.", "I love fish.", ""), strict=True):
+        client.api.change_disclosure(uid, project, mode="speak_for_me")
+        client.ask(uid, words or "Hello")
+    client.wait_for_jobs()
+
+    def answer(call: Call) -> object:
+        if "sushi" in str(call.data["statements"]):
+            return {"cites": [1], "basis": "said", "answer": "Bo is for sushi."}
+        return {"cites": [1], "basis": "guessed", "answer": "Cy probably wants sushi, as she loves fish."}
+
+    question = "What do the others think about sushi?"
+    calls = json.dumps({"calls": [{"name": "ask_team", "arguments": {"project": project}}]})
+    llm.play(Scenario(replies={question: f"Here is what they say. [tools] {calls}"}, answers={"InquiryReply": answer}))
+    tab.open_as(asker, f"{server.url}/#/chat")
+    tab.type("Message", question)
+    tab.press("Send")
+    tab.expect_text("Bo is for sushi.")
+    tab.expect_text("The twin's guess, not confirmed: Cy probably")
+    tab.expect_text("Their twin does not know, or may not say.")
+    tab.check_layout("team")
+    assert [logged.question for logged in client.api.list_disclosures(others[0])] == [question]
+    assert client.api.list_disclosures(asker) == []
+
+    client.http.delete(f"/people/{others[1]}").raise_for_status()
+    tab.page.reload()
+    tab.expect_text("This answer was based on something that was erased.")
 
 
 def test_stop_ends_an_answer_and_frees_the_chat(

@@ -59,7 +59,7 @@ def answer(data: dict[str, Any]) -> object:
     if "evidence" in data:
         return judge_all(data)
     if "statements" in data:
-        return {"cites": [1], "answer": data["statements"]["1"]}
+        return {"cites": [1], "basis": "said", "answer": data["statements"]["1"]}
     if "entries" not in data:
         return {"searches": OUTING.searches}
     numbers = [int(number) for number, line in data["entries"].items() if "ferries" in line]

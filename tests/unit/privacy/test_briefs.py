@@ -13,7 +13,7 @@ from parley.errors import LlmError
 from parley.events.twin import Disclosed
 from parley.journal import select_events
 from parley.schedule import Period
-from serving.api.planning import BriefFacts, build_sections
+from serving.api.planning import BriefFacts, build_sections, word_answer
 from serving.jobs import build_twin_jobs
 from tests.fakes.scripted import Scenario, entry
 from tests.unit.actors.world import PROJECT
@@ -123,28 +123,31 @@ async def test_a_twin_with_a_secret_reads_like_one_without(mode: str) -> None:
         group = await create_group(ana=diary)
         await group.allow("ana", mode=mode)
         assert len(await group.list_quotes("ana")) == (2 if diary else 0)
-        echo = ScriptedModel(lambda prompt: {"cites": [1], "answer": json.dumps(prompt)})
+        echo = ScriptedModel(lambda prompt: {"cites": [1], "basis": "said", "answer": json.dumps(prompt)})
         brief = await group.twins["ana"].brief(PROJECT, "Peanuts", FORTNIGHT)
         outputs.append([brief, await ask_ana(group, "Peanuts for €40?"), await ask_ana(group, "Peanuts?", echo)])
     assert outputs[0] == outputs[1]
 
 
 @pytest.mark.parametrize(
-    ("words", "written", "shown", "logged"),
+    ("words", "basis", "shown", "logged"),
     [
-        ("karaoke", "She loves it, and jazz.", True, ["karaoke", "jazz", "tea", "hours"]),
-        ("nobody's words", "She loves it.", False, []),
+        ("karaoke", "said", "She loves it.", ["karaoke", "jazz", "tea", "hours"]),
+        ("karaoke", "guessed", "The twin's guess, not confirmed: She loves it.", ["karaoke", "jazz", "tea", "hours"]),
+        ("karaoke", "unknown", "", []),
+        ("nobody's words", "guessed", "", []),
     ],
 )
 async def test_an_answer_rests_on_its_citations_and_is_logged(
-    band: Group, words: str, written: str, shown: bool, logged: list[str]
+    band: Group, words: str, basis: str, shown: str, logged: list[str]
 ) -> None:
-    model = ScriptedModel(lambda prompt: {"cites": cite(prompt, words), "answer": written})
+    model = ScriptedModel(lambda prompt: {"cites": cite(prompt, words), "basis": basis, "answer": "She\nloves it."})
     answer = await ask_ana(band, "Shall we sing?", model)
-    assert bool(answer.text) == shown
+    assert answer.basis == (basis if shown else "unknown")
+    assert word_answer(answer).text == f"{answer.name}: {shown or 'Their twin does not know, or may not say.'}"
     [event] = select_events(await band.world.journal.read("twin/ana"), Disclosed)
     assert (event.record.question, event.record.audience) == ("Shall we sing?", ("ben",))
-    assert event.record.answer == answer.text
+    assert event.record.answer == shown
     assert event.record.named == tuple(source.id for source in answer.citations)
     assert set(event.record.read) == {await band.find_entry("ana", words) for words in logged}
 
