@@ -39,7 +39,7 @@ class Adviser:
         self._reader = dependencies.request_reader
 
     async def recommend(self, given: RecommendationRequest) -> RecommendationRecord:
-        """Rank the given options or, if there are none, those of the twin's own that nothing rules out."""
+        """Rank the given options or, if there are none, the twin's own."""
         plain = [make_option(label) for label in clean_labels(given.options or ())]
         profile = await self._load_profile()
         (request, options), occasions, _ = await asyncio.gather(
@@ -117,7 +117,7 @@ def _differ_only_in_time(options: Sequence[Option]) -> bool:
 
 
 def _rank(request: RecommendationRequest, question: RoomQuestion, check: Check) -> tuple[Advice, ...]:
-    """Return the advice on each option, best first. The twin's own proposals are left out if they are ruled out."""
+    """Return the advice on each option, best first. Those that are ruled out come last."""
     shared = question.with_context(ProjectContext(budgets=request.budgets))
     shared = shared.replace(participants=request.group or question.participants)
 
@@ -130,8 +130,7 @@ def _rank(request: RecommendationRequest, question: RoomQuestion, check: Check) 
             broken_budget=find_broken_budget(shared, option),
             notes=tuple(note for note in request.notes if any(note.quote.startswith(quote) for quote in quotes)),
         )
-        if request.options is not None or not advice.is_ruled_out:
-            ranked.append(advice)
+        ranked.append(advice)
 
     ranked.sort(key=lambda advice: (advice.is_ruled_out, -advice.verdict.counted_rating, bool(advice.verdict.doubts)))
     return tuple(ranked)

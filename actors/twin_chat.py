@@ -412,9 +412,10 @@ class TwinChat:
 
 def _find_last_words(exchange: _Exchange) -> str:
     """Return words in the language of the conversation. A button's label and a number from a list show none."""
-    if find_picked(exchange.found.turns, exchange.message):
+    picked = find_picked(exchange.found.turns, exchange.message)
+    if picked and picked.command.action != "choose":  # That comes from a card's button.
         return exchange.found.turns[-1].narrow(MessageAnswered).event.answer.text or exchange.message.event.content
-    return "" if exchange.message.event.tool else exchange.message.event.content
+    return "" if picked or exchange.message.event.tool else exchange.message.event.content
 
 
 def _report_unread(exchange: _Exchange) -> None:

@@ -14,7 +14,8 @@ others, so it holds no reason and nothing about them.
 - text: up to four sentences to the person, in the language of the question, with any dates and cost. Give no \
 reasons: those are added later. Never name an allergen that it avoids, because they would \
 be asked about it.
-- start, end: local times, as YYYY-MM-DDTHH:MM, if it takes place at some time. Take days that their `calendar` has \
+- start, end: local times, as YYYY-MM-DDTHH:MM, if it needs time of its own, unlike what they would do at an \
+appointment that they have anyway. Take days that their `calendar` has \
 as free, or as partly free around the appointments.
 - own_hours: if it shares out work, the hours in all that fall to the person between start and end. Busy days give none.
 - price: your estimate of what they would pay in all, if it costs money.

@@ -14,7 +14,6 @@ from parley.llm.job import Job
 from parley.options import Dish, Expense, Facts, Meeting, Option, Task, make_option
 from parley.ports import ChatModel
 from parley.profile.agenda import check_interval
-from parley.profile.hours import compute_working_hours
 from parley.records import Value
 from parley.rooms.recommendations import Suggestions
 from parley.schedule import Interval, Period, span_days
@@ -101,10 +100,7 @@ def _describe_days(request: MatchRequest, days: Sequence[Interval]) -> dict[str,
 
 
 def _read_idea(idea: Idea, request: MatchRequest) -> Option:
-    """Convert an LLM's proposal to an option.
-
-    Raises ValueError for a time that is malformed or past, or for more work than the person has hours for.
-    """
+    """Convert an LLM's proposal to an option. Raises ValueError for a time that is malformed or past."""
     label = " ".join(idea.label.split())[:_MAX_LABEL_CHARS]
     if not label:
         raise ValueError("give each idea a label")
@@ -122,9 +118,6 @@ def _read_idea(idea: Idea, request: MatchRequest) -> Option:
 
     if idea.own_hours:
         days = Period(start=start.date(), end=(end - timedelta(seconds=1)).date())
-        available = compute_working_hours(request.profile, days, may_pack=True).total
-        if idea.own_hours > available:
-            raise ValueError(f"{label!r} may give the person at most {available:g} hours between its dates")
         facts = facts.replace(tasks=[Task(label=label, owner=request.profile.person, hours=idea.own_hours, days=days)])
     if not idea.own_hours or end - start <= _MAX_SHIFT:
         facts = facts.replace(meetings=[Meeting(label=label, start=start, end=end)])

@@ -14,8 +14,6 @@ def summarise_advice(record: RecommendationRecord) -> str:
 def _state_result(record: RecommendationRecord) -> str:
     """Say in the twin's voice which option it recommends and how firmly, or why it recommends none."""
     best = record.recommended
-    if not record.advice and record.request.suggested.options:
-        return "Your limits, your calendar or the project rule out all my ideas. Name some options, and I'll rank them."
     if not record.advice:
         return "I have nothing to propose yet, but I can rank options that you name."
     if record.needs_rating:
@@ -51,7 +49,7 @@ def describe_advice(advice: Advice) -> str:
     """Describe one option for the chat: its rating if the twin has any, its reason, and whether to check it."""
     option, verdict = advice.option, advice.verdict
     if advice.is_ruled_out:
-        return f"{option.label}: ruled out. {explain_advice(advice)}".strip()
+        return " ".join(filter(None, [f"{option.label}: ruled out.", explain_advice(advice), option.details]))
 
     rating = "I don't know what you think of this." if verdict.rating is None else f"{verdict.rating:.2g} of 5."
     caution = "Check first that it works for you." if verdict.doubts else ""

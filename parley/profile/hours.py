@@ -61,13 +61,9 @@ class WorkingHours(Value):
         return {day: hours for day, hours in daily if days.start <= day <= days.end}
 
 
-def compute_working_hours(profile: Profile, period: Period, *, may_pack: bool = False) -> WorkingHours:
-    """Count the hours that a person has for new work, from their free working time and their limits on work.
-
-    Args:
-        may_pack: All of a week's or month's capacity may be spent in a period that is shorter than that.
-    """
-    return _Workdays(profile, period).count(may_pack=may_pack)
+def compute_working_hours(profile: Profile, period: Period) -> WorkingHours:
+    """Count the hours that a person has for new work, from their free working time and their limits on work."""
+    return _Workdays(profile, period).count()
 
 
 def spread_hours(amount: float, free: Mapping[date, float]) -> Daily:
@@ -109,8 +105,8 @@ class _Workdays:
         self._appointments = self._index(block for block in blocks if block.kind != "absence")
         self._usual = self._find_usual_times(self._index(routines))
 
-    def count(self, *, may_pack: bool) -> WorkingHours:
-        """Compute the hours that are left for new work on each day. See `compute_working_hours` for `may_pack`.
+    def count(self) -> WorkingHours:
+        """Compute the hours that are left for new work on each day.
 
         An appointment moves a capacity's hours to other days, whereas an absence loses them.
         """
@@ -139,9 +135,8 @@ class _Workdays:
                 totals.append(max(0, limit.amount - used))
                 continue
 
-            usable = period if may_pack and len(period) < FEWEST_DAYS.get(limit.per, 0) else free
             for days in self._group_days(entry, limit):
-                available = {day: free[day] - booked[day] + spent[day] for day in days if day in usable}
+                available = {day: free[day] - booked[day] + spent[day] for day in days if day in free}
                 shares = spread_hours(limit.amount, available)
                 unspent = {day: share - spent[day] for day, share in shares.items() if day in held}
                 remaining = limit.amount - sum(spent[day] for day in days)

@@ -69,13 +69,14 @@ IDEAS = {
         make_idea("Halloumi", "06-13", "06-13"),
     ],
     VACATION: [make_idea("Tyrol", "07-08", "07-14"), make_idea("Algarve", "07-11", "07-17")],
-    TASKS: [make_idea("Ana does all", "06-08", "06-19", own_hours=40)],
+    TASKS: [
+        make_idea("Ana does all", "06-08", "06-19", own_hours=40),
+        make_idea("Ben does the logo", "06-08", "06-19", own_hours=12),
+    ],
 }
 
 
 def write_ideas(call: Call) -> object:
-    if "at most 12 hours" in call.turns[-1]:
-        return {"ideas": [make_idea("Ben does the logo", "06-08", "06-19", own_hours=12)]}
     return {"ideas": IDEAS[call.data["question"]]}
 
 
@@ -87,21 +88,28 @@ def test_an_llms_proposals_are_checked_by_code_and_chosen_in_the_chat(
     replies = {FIELDS: f"Here are some ideas. [tools] {json.dumps({'calls': [recommend]})}", SECOND: "[command]"}
     answers = {
         "Ideas": write_ideas,
-        "Judgements": lambda call: judge_all(call.data),  # All limits are kept, so only code leaves an idea out.
+        "Judgements": lambda call: judge_all(call.data),  # All limits are kept, so only code rules an idea out.
         "DetectedCommand": {"command": {"action": "choose", "quote": SECOND}},
         "SelectedTargets": {"ids": [2], "certain": True},
     }
     llm.play(Scenario(replies=replies, answers=answers))
 
     advice = [team.ask(idea) for idea in IDEAS]
-    proposed = [[advised.option for advised in one.recommendations] for one in advice]
-    assert proposed == [["Pronouns", "Hobbies"], ["Halloumi"], ["Algarve"], ["Ben does the logo"]]
+    ideas = {advised.option: advised for one in advice for advised in one.recommendations}
+    possible = [label for label, idea in ideas.items() if idea.status != "vetoed"]
+    assert possible == ["Pronouns", "Hobbies", "Halloumi", "Algarve", "Ben does the logo"]
+    assert "peanut" in ideas["Peanut skewers"].obstacles[0]
+    assert "6 hours" in ideas["Ana does all"].obstacles[0]
+    assert ideas["Tyrol"].summary == "Tyrol: ruled out. Your calendar has something then. Tyrol."
     prompts = " ".join(llm.list_prompts("Ideas"))
     assert all(words in prompts for words in (NOTE, "lettering", '11 July 2026 to Friday 17 July 2026":"free"'))
     assert "kiwi" not in prompts
 
     assert client.ask(team.ana, FIELDS, session_id="s")["pick_list"] == ["1. Pronouns", "2. Hobbies"]
     assert "You chose “Hobbies”" in client.ask(team.ana, SECOND, session_id="s")["receipts"][0]["text"]
+    client.ask(team.ana, FIELDS, session_id="s")
+    tapped = client.ask(team.ana, "2", session_id="s")
+    assert (tapped["answer"], len(tapped["receipts"])) == ("", 1)
     team.ask(FIELDS)
     assert '"chose":["Hobbies"]' in llm.list_prompts("Judgements")[-1]
     assert team.list_choices(server)

@@ -72,8 +72,8 @@ async def test_the_chat_takes_three_and_keeps_a_limit_from_the_same_message() ->
     answer = await (await make_twin(model)).chat(QUESTION)
     assert not model.expected
     assert answer.text == "Here are some ideas."
-    assert "Salad" in answer.full_text
-    assert "stew" not in answer.full_text
+    assert answer.full_text.index("Salad:") < answer.full_text.index("Peanut stew:")
+    assert "Peanut stew: ruled out. You said: “I am allergic to peanuts.” Cook it." in answer.full_text
 
 
 async def test_a_request_takes_two_and_is_judged_with_the_projects_notes() -> None:
