@@ -626,7 +626,7 @@ class TwinMemory:
     async def list_adjusted_entries(self) -> list[ProfileEntry]:
         """Return the current secrets and soft limits, so that code keeps their repetitions in an import the same."""
         await self.catch_up()
-        return [entry for entry in self.fold.profile.current if entry.confidential or entry.value.is_soft_limit]
+        return [entry for entry in self.fold.profile.current if entry.is_secret or entry.value.is_soft_limit]
 
     async def search_memories(self, query: str, limit: int) -> list[Memory]:
         """Return the memories closest to a query, including messages that are not embedded yet."""

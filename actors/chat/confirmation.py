@@ -40,10 +40,6 @@ UNCLEAR_AUTHOR = (
     "Some of that may be somebody else's text, so I left it out of your profile. "
     "If it is about you, send just those sentences in a new message."
 )
-STILL_COUNTS = (
-    "It still counts in group decisions. The mediator may be told the bare limit in confidence, but never why. "
-    'To turn it off, say "do not use this".'
-)
 _VETOES_NOTHING = "It is not used in group decisions, so it rules nothing out."
 MESSAGE_WAITS = f"Your message waits in the queue, unread. To rule something out now, {USE_THE_FORM}."
 IMPORT_RUNNING = "An import is still running, so I may not know everything yet."
@@ -84,14 +80,12 @@ def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str
 
     if muted:
         yield _VETOES_NOTHING
-    elif any(entry.confidential and entry.id not in fold.profile.corrected for entry in hard):  # a command has said so
-        yield STILL_COUNTS
 
     current = [entry for entry in recorded.entries if not entry.superseded_at]
     if sayable := [entry for entry in current if entry.audience == "group"]:
         yield describe_wordings(sayable)
-    if confided := [entry for entry in current if entry.audience == "mediator" and entry not in hard]:
-        yield f"Only the mediator may hear, in confidence: {_quote_wordings(confided)}"
+    untold = [entry for entry in current if entry.id not in fold.profile.corrected]  # A command has told the others.
+    yield from _describe_confided([entry for entry in untold if entry not in muted])
     yield from _describe_kept_back(recorded, fold.profile)
     if "kept_strict" in recorded.cautions:
         yield _KEPT_STRICT
@@ -134,6 +128,12 @@ def describe_wordings(entries: Iterable[ProfileEntry]) -> str:
     return f"Where you allow it, I may say: {_quote_wordings(entries)}"
 
 
+def _describe_confided(entries: Iterable[ProfileEntry]) -> Iterator[str]:
+    """Yield a sentence that quotes what the mediator will read of these entries, if anything."""
+    if confided := [entry for entry in entries if entry.audience == "mediator" and not entry.superseded_at]:
+        yield f"Only the mediator may read: {_quote_wordings(confided)}"
+
+
 def _quote_wordings(entries: Iterable[ProfileEntry]) -> str:
     return " ".join(dict.fromkeys(f"“{entry.wording}”" for entry in entries))
 
@@ -150,13 +150,12 @@ def describe_failure(error: LlmError) -> str:
 
 
 def describe_confidential(entries: Sequence[ProfileEntry], fold: ProfileFold) -> str:
-    """Name the entries that have become confidential, and say whether limits still count."""
-    descriptions = [*dict.fromkeys(describe_entry(entry, fold.profile) for entry in entries)]
+    """Name the entries that have become confidential in `fold`, and say what the mediator will read of them."""
+    descriptions = dict.fromkeys(describe_entry(entry, fold.profile) for entry in entries)
     text = f"I'll keep this private: {'; '.join(descriptions)}."
     if _find_muted(entries, fold):
         return f"{text} {_VETOES_NOTHING}"
-    has_limit = any(entry.value.is_hard and entry.superseded_at is None for entry in entries)
-    return f"{text} {STILL_COUNTS}" if has_limit else text
+    return " ".join([text, *_describe_confided(fold.profile.by_id[entry.id] for entry in entries)])
 
 
 def describe_unused(entries: Sequence[ProfileEntry], fold: ProfileFold) -> str:
@@ -190,9 +189,8 @@ def describe_entries(entries: Iterable[ProfileEntry], profile: Profile) -> str:
     """Join the entries' distinct descriptions with semicolons, marking the private ones."""
     descriptions = []
     for entry in entries:
-        is_private = entry.private and entry.audience != "group"
         description = describe_entry(entry, profile)
-        descriptions.append(f"{description} (private)" if is_private else description)
+        descriptions.append(f"{description} (private)" if entry.is_secret else description)
     return "; ".join(dict.fromkeys(descriptions))
 
 

@@ -37,7 +37,7 @@ class EntryLine(NamedTuple):
     def is_restricted(self) -> bool:
         """Whether it is a secret, or its person has taken it back."""
         statement = self.statement
-        return (statement.private and statement.audience != "group") or statement.taken_back_at is not None
+        return statement.is_secret or statement.taken_back_at is not None
 
     def render(self, number: int) -> str:
         """Return the text after its number, and after the marks that the prompt explains."""

@@ -193,8 +193,8 @@ def _change_audience(statement: Statement, change: Change) -> Statement:
     match change:
         case "group":
             return statement.replace(confidential=False)
-        case "mediator" | "self":
-            return statement.restrict(change).replace(private=True, confidential=True)
+        case "self":  # It keeps its wording, which the person sees if they widen it again.
+            return statement.replace(audience="self", private=True, confidential=True)
         case _:
             return statement.make_private(confidential=True)
 

@@ -17,6 +17,7 @@ from actors.profile.fold import ProfileFold, drop_credential_entries
 from actors.profile.selection import select_for_project, select_for_question
 from actors.profile.sources import ReleaseChoice
 from actors.profile.told import Told
+from actors.profile.voice import build_style_prompt
 from parley.events.imports import NEVER
 from parley.events.twin import Disclosed, DisclosureWithdrawn
 from parley.journal import StoredEvent, select_events
@@ -27,10 +28,10 @@ from parley.profile.conditions import Offer
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.facts import Knowledge, PersonalFact, Relationship
 from parley.profile.scope import Fits
-from parley.profile.sources import TOLD
+from parley.profile.sources import COMMENT, TOLD
 from parley.profile.tastes import Leaning
 from parley.profile.withheld import fingerprint_statements, remove_withheld
-from parley.profile.wording import word_statement
+from parley.profile.wording import fill_wording
 from parley.records import Evidence, Value
 from parley.rooms.debate import Reach, Source, SpeakingMode, Withdrawal
 from parley.rooms.question import RoomQuestion
@@ -131,6 +132,11 @@ class DisclosurePolicy:
         )
         return self.select(usable)
 
+    @property
+    def style(self) -> str:
+        """How the person writes, for a prompt. It has none of their words, and may be empty."""
+        return build_style_prompt(self.whole, self._fold.writing.measure())
+
     def select(self, profile: Profile) -> Profile:
         """Return a profile with the entries that apply to this project and question."""
         if self._question is None:
@@ -140,15 +146,19 @@ class DisclosurePolicy:
     def find_audience(self, entry: ProfileEntry) -> Audience:
         """Return who may hear an entry here. All that a twin says to anybody but its person goes by this.
 
-        - What was posted to a project or shared with it is used only there, and not before guests.
+        - What was posted to a project or shared with it is said only there, and not before guests. Its hard limits
+          reach any mediator. What was said in a room but not to the project reaches only that project's.
         - Any other entry has its own audience where its source is released.
         - Elsewhere, only the mediator may hear it. A fact or an offer has no bare form, so nobody does.
         """
         if self.is_released(entry):
             return entry.audience
         if self._is_given_to_project(entry):
-            is_at_home = self.project in self._list_projects(entry) and not self._admits_guests
-            return entry.audience if is_at_home else "self"
+            is_at_home = self.project in self._list_projects(entry)
+            if is_at_home and not self._admits_guests:
+                return entry.audience
+            if not (is_at_home if entry.source_file == COMMENT else entry.value.is_hard):
+                return "self"
         if entry.audience != "group":
             return entry.audience
         return "self" if isinstance(entry.value, PersonalFact | Relationship | Knowledge | Offer) else "mediator"
@@ -231,8 +241,8 @@ class DisclosurePolicy:
         value = entry.value
         if isinstance(value, Leaning) and value.condition:
             value = value.replace(condition="a condition is met")
-        wording = word_statement(entry.replace(value=value, private=True), self.whole.timezone)
-        return entry.replace(wording=wording)
+        bare = self._fold.statements[entry.id].restrict("mediator").replace(value=value)
+        return entry.replace(wording=fill_wording(bare, self.whole.timezone).wording)
 
     @cached_property
     def _standing(self) -> list[ProfileEntry]:

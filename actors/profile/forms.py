@@ -91,7 +91,12 @@ def _mark_restriction(edited: Statement, target: ProfileEntry) -> Statement:
     A narrower audience also holds for later repetitions.
     """
     is_restricted = edited.audience != "group" and (target.audience == "group" or target.confidential)
-    return edited.replace(private=True, confidential=True) if is_restricted else edited
+    has_raw_text = target.origin == "offline"  # The form began with a text that may hold the cause.
+    return (
+        edited.replace(private=edited.private or has_raw_text).make_private(confidential=True)
+        if is_restricted
+        else edited
+    )
 
 
 def _inherit_audience(edited: Statement, target: ProfileEntry) -> Statement:

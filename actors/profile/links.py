@@ -12,7 +12,6 @@ from pydantic import BaseModel, Field
 
 from parley.events.twin import Corrected, EntriesLinked, LinkAnswered, PreferenceStated
 from parley.journal import StoredEvent
-from parley.profile.base import Audience
 from parley.profile.claims import Claim, identify_claim
 from parley.profile.entries import Correction, ProfileEntry, Statement
 from parley.records import Value
@@ -101,14 +100,14 @@ class LinkState(BaseModel):
         return [(known[link.earlier].key, known[link.later].key) for link in self.list_between(known)]
 
     def keep_secrets(self, statements: Mapping[str, Statement]) -> dict[str, Statement]:
-        """Return the statements, with whatever repeats or ends a secret made as secret as that.
+        """Return the statements, with whatever repeats or ends a secret made as secret as that, whatever its date.
 
-        Every link counts here, even one that code or the person has rejected: its entries may still give each other
-        away. Only the person's choice of an audience lifts this.
+        A repetition makes the same claim, or has a link. Every link counts here, even one that code or the person has
+        rejected: its entries may still give each other away. Only the person's choice of an audience lifts this.
         """
         known = {**self.disowned, **statements}
-        links = self.list_between(known)
-        if not links:
+        secrets = [id for id, statement in known.items() if statement.is_secret]
+        if not secrets:
             return dict(statements)
 
         claims = {id: identify_claim(statement) for id, statement in known.items()}
@@ -116,13 +115,12 @@ class LinkState(BaseModel):
         for id, claim in claims.items():
             stating[claim].append(id)
 
-        revealing: dict[Claim, list[str]] = defaultdict(list)
-        for link in links:
+        revealing = {claim: list(ids) for claim, ids in stating.items()}
+        for link in self.list_between(known):
             revealing[claims[link.earlier]] += stating[claims[link.later]]
             if link.relation == "repeats":
                 revealing[claims[link.later]] += stating[claims[link.earlier]]
 
-        secrets = [id for id, statement in known.items() if statement.private and statement.audience != "group"]
         while secrets:
             secret = secrets.pop()
             for id in revealing[claims[secret]]:
@@ -150,10 +148,4 @@ def _hide_like(statement: Statement, secret: Statement) -> Statement:
     is_bare_limit = statement.value.is_hard and not secret.value.is_hard
     is_bare_wish = statement.audience == "mediator" and not secret.confidential
     audience = "mediator" if is_bare_limit or is_bare_wish else secret.audience
-    return hide_statement(statement, audience, confidential=secret.confidential)
-
-
-def hide_statement(statement: Statement, audience: Audience, *, confidential: bool) -> Statement:
-    """Return a private statement with at most this audience. `confidential` means that the person asked for secrecy."""
-    hidden = statement.make_private(confidential=confidential).restrict(audience)
-    return hidden.replace(wording="") if statement.audience == "group" else hidden  # That wording gives the reason.
+    return statement.make_private(confidential=secret.confidential).restrict(audience)

@@ -337,7 +337,7 @@ class GroundedBatch:
         statement = _assign_audience(source.assign_scope(statement, scope, everywhere=more.everywhere), claim)
         words_a_secret = mask_secrets(statement.wording) != statement.wording
         if words_a_secret or has_credentials(f"{evidence.text}\n{value.key}\n{scope.occasion}"):
-            statement = statement.make_private(confidential=True)
+            statement = statement.make_private(confidential=True).keep_back()
         statement = _keep_secret(statement, self.known)
         return _supersede(statement, self._look_up(more.replaces))
 
@@ -373,8 +373,8 @@ def _assign_audience(statement: Statement, claim: ExtractedClaim) -> Statement:
 
 
 def _keep_secret(statement: Statement, known: Sequence[Statement]) -> Statement:
-    """Make a statement confidential if it repeats a `known` confidential entry, so it is not shared with its file."""
-    secrets = (entry.replace(scope=statement.scope) for entry in known if entry.confidential)
+    """Make a statement private if it repeats a `known` secret, so that it is not shared with its file."""
+    secrets = (entry.replace(scope=statement.scope) for entry in known if entry.is_secret)
     return statement.inherit_privacy(
         secret for secret in secrets if identify_claim(secret) == identify_claim(statement)
     )

@@ -282,7 +282,7 @@ def _render_entry(entry: Statement, zone: ZoneInfo, titles: Mapping[str, str]) -
     day = "undated" if entry.dated_by == "upload" else f"{entry.stated_at.astimezone(zone):%Y-%m-%d}"
     begins = f", begins {entry.valid_from.astimezone(zone):%Y-%m-%d %H:%M}" if entry.begins_later else ""
     ends = f", ends {entry.valid_until.astimezone(zone):%Y-%m-%d %H:%M}" if entry.valid_until else ""
-    secret = ", secret" if entry.private and entry.audience != "group" else ""
+    secret = ", secret" if entry.is_secret else ""
     return f"({day}{begins}{ends}{secret}) {entry.describe(zone.key, titles)}"
 
 

@@ -10,11 +10,13 @@ from pydantic import AwareDatetime, Field
 from parley.profile.base import Audience, Limit
 from parley.profile.calendars import Booking, CalendarSpan, KnownBusy
 from parley.profile.categories import EntryCategory, categorise_by_type
+from parley.profile.conditions import Conditional, TextLimit
 from parley.profile.decisions import Manner, OwnChoice
 from parley.profile.food import Allergy
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope, name_category
 from parley.profile.sources import POSTED
+from parley.profile.tastes import Leaning
 from parley.profile.unread import UnreadSource
 from parley.profile.value_summary import ValueStatement
 from parley.profile.values import ProfileValue
@@ -33,7 +35,7 @@ Change = Literal[
     "do_not_use",
     "use",
 ]
-"""An audience sets who may hear an entry. `private` is a request for secrecy: `self`, or a bare hard limit."""
+"""An audience sets who may hear an entry. `private` is a request for secrecy: see `Statement.make_private`."""
 
 DatedBy = Literal["message", "header", "upload", "calendar"]
 EntryStatus = Literal["suggested", "confirmed"]
@@ -85,9 +87,10 @@ class Statement(Value):
         sentences: The fingerprints of that file's whole sentences around the quote.
         correction: Set if the person has corrected it, or an earlier copy of it.
         audience: Who may hear its `wording`. By default nobody, or the mediator if it is a hard limit.
-        wording: What that audience gets, in the first person. If it is empty, a profile has code's wording instead.
+        wording: What that audience gets, in the first person. If it is empty, or only `free_text`, a profile has
+            code's wording instead.
         private: Its sentence is withheld even from a project with which its file is shared.
-        confidential: The person asked to keep it from the group, which also holds for its repetitions.
+        confidential: The person asked to keep it from the group, and no LLM has merely judged so.
         unused: The person said not to use it, so it counts in no room.
         reason: Why, in the person's words, which are part of `quote`.
         filed_under: The category that an LLM has chosen for it, or that its source implies. If there is none, a
@@ -152,6 +155,11 @@ class Statement(Value):
     def is_from_post(self) -> bool:
         """Whether a post to a project or one of its rooms states it, or the entry that it edits."""
         return self.edited_from.file is None if self.edited_from else self.source_file in POSTED
+
+    @property
+    def is_secret(self) -> bool:
+        """Whether it is private and kept from the group, as its repetitions then are."""
+        return self.private and self.audience != "group"
 
     @property
     def is_vital(self) -> bool:
@@ -243,8 +251,20 @@ class Statement(Value):
         return self.hide_words() if self.reason else self
 
     def restrict(self, audience: Audience) -> Self:
-        """Return a copy whose audience is no wider than this one."""
-        return self.replace(audience=min(self.audience, audience, key=get_args(Audience).index))
+        """Return a copy whose audience is no wider than this one.
+
+        A wording for the group may give the reason, so code's wording takes its place. That may have the free text of
+        a limit which an LLM found fit for the group, since an LLM writes no reason there.
+        """
+        if self.audience != "group" or audience == "group":
+            return self.replace(audience=min(self.audience, audience, key=get_args(Audience).index))
+        is_open = self.origin == "llm" and self.wording
+        return self.replace(audience=audience, wording=self.free_text if is_open else "")
+
+    @property
+    def free_text(self) -> str:
+        """The description of a limit that only words can express. It is empty for any other value."""
+        return self.value.describe() if isinstance(self.value, TextLimit | Conditional) else ""
 
     def keep_back(self) -> Self:
         """Return a copy that nobody hears, except that the mediator gets a hard limit in code's bare wording."""
@@ -253,11 +273,19 @@ class Statement(Value):
     def make_private(self, *, confidential: bool = False) -> Self:
         """Return a private copy, whose sentence is withheld from projects with which its file is shared.
 
-        Unless an LLM chose its audience, nobody hears it either, except the mediator for a bare hard limit.
-        `confidential` means that the person asked for secrecy, which overrules the LLM too.
+        `confidential` means that the person asked for secrecy. That hides a need from the group, and never destroys
+        it: the mediator keeps what it had, and gets a limit or a wish that the group had, without its reason.
+        Otherwise an LLM's choice of audience stands, and any other statement is kept back.
         """
         marked = self.replace(private=True, confidential=self.confidential or confidential)
-        return marked.keep_back() if confidential or self.origin != "llm" else marked
+        if self.origin == "offline" or not confidential:
+            return marked if self.origin == "llm" else marked.keep_back()
+
+        is_kept = self.audience != "group" or isinstance(self.value, Limit | Leaning)
+        hidden = marked.restrict("mediator" if is_kept else "self")
+        if self.origin == "form" and not self.private:  # The mediator could read the form's text until now.
+            return hidden.replace(wording=hidden.wording or self.free_text)
+        return hidden
 
     def inherit_privacy(self, sources: Iterable["Statement"]) -> Self:
         """Return a copy that is at least as private as each of the statements that it could give away."""

@@ -7,23 +7,17 @@ from parley.text.locale import load_locales
 from parley.text.words import load_given_names, split_words
 
 
-def is_plain_view(statement: Statement) -> bool:
-    """Return whether a statement that nobody else may hear yet is harmless enough for the group.
+def widen_plain_view(statement: Statement) -> Statement:
+    """Give the audience "group" to a statement that nobody else may hear yet, if it is harmless enough.
 
     That is a skill, or a taste or opinion with no condition and about no person, unless it is private or an LLM chose
     its audience.
     """
     if statement.origin == "llm" or statement.audience != "self" or statement.private:
-        return False
+        return statement
     value = statement.value
-    if isinstance(value, Leaning):
-        return not (value.condition or _may_concern_person(value))  # A condition is free text.
-    return isinstance(value, Skill)
-
-
-def widen_plain_view(statement: Statement) -> Statement:
-    """Return the statement with the audience "group" if it is a harmless taste, skill or opinion, else unchanged."""
-    return statement.replace(audience="group") if is_plain_view(statement) else statement
+    is_plain = isinstance(value, Leaning) and not (value.condition or _may_concern_person(value))
+    return statement.replace(audience="group") if is_plain or isinstance(value, Skill) else statement
 
 
 def _may_concern_person(view: Leaning) -> bool:

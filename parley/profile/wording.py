@@ -29,7 +29,8 @@ def word_statement(statement: Statement, timezone: str) -> str:
     """Return a statement in the first person and without its reason, with times in an IANA zone."""
     value = statement.value
     zone = ZoneInfo(timezone)
-    if isinstance(value, TextLimit | Conditional) and (statement.private or statement.origin != "form"):
+    may_quote = statement.wording == statement.free_text or (statement.origin == "form" and not statement.private)
+    if isinstance(value, TextLimit | Conditional) and not may_quote:
         text = _word_without_free_text(value)
     else:
         text = _word_value(value, timezone).rstrip(".")
@@ -46,6 +47,16 @@ def word_statement(statement: Statement, timezone: str) -> str:
     if value.condition:
         text += f", if {value.condition}"
     return f"{text}.{_IMPORTANCE[value.importance] if value.importance else ''}"
+
+
+def fill_wording[S: Statement](statement: S, timezone: str) -> S:
+    """Return a statement with code's wording in an IANA zone, if it has none but its free text.
+
+    Code's wording is never stored, so it follows the value and the person's time zone.
+    """
+    if statement.wording and statement.wording != statement.free_text:
+        return statement
+    return statement.replace(wording=word_statement(statement, timezone))
 
 
 def is_worded_plainly(statement: Statement) -> bool:

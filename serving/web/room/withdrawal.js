@@ -7,7 +7,7 @@ import { announceChange } from "./status.js";
 
 const CONSEQUENCE = "It disappears, with what an AI wrote after it. Votes and an adopted decision stay.";
 const KEPT_BACK =
-  "Your twin then says them in no project, and other rooms hide what it wrote from them. They still count in your sealed ballots.";
+  "Your twin then says them to no group, and other rooms hide what it wrote from them. They still count, and the mediator may get your limits and wishes without their reasons.";
 const VISIBLE_ENTRIES = 5;
 
 /** @param {string} room @param {Pick<Api.PublicMessage, "id" | "kind" | "voice">} message @param {Action} onWithdrawn */

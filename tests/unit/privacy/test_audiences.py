@@ -1,15 +1,21 @@
 """Who may hear an entry, and in which words. The LLM's answers are scripted."""
 
 from dataclasses import replace
+from typing import Any
 
 import pytest
 
+from actors.profile.forms import Form
 from actors.twin import Twin
-from parley.profile.entries import Change
+from parley.profile.conditions import Conditional
+from parley.profile.entries import Change, Statement
+from parley.profile.sources import TOLD
 from parley.rooms.debate import Withdrawal
 from serving.jobs import build_extractor
 from tests.fakes.extraction import ScriptedClaim, ScriptedExtraction, claim
+from tests.fakes.scripted import Scenario
 from tests.unit.actors.world import PROJECT, TwinWorld
+from tests.unit.parsers.builders import NOW
 from tests.unit.privacy.group import Group, list_ruled_out
 
 TACOS = "I hate tacos, because of Zanzibar."
@@ -94,7 +100,7 @@ async def test_widening_an_entry_does_not_widen_the_wording_of_its_repetition() 
 async def test_amending_a_quiet_wish_does_not_tell_the_group() -> None:
     amended = claim("dislike", "burritos", "burritos", audience="group", wording="No burritos.", more={"replaces": [1]})
     twin = await tell([TACOS, "Or rather burritos."], [DISLIKE | {"audience": "mediator"}], [amended])
-    assert await list_heard(twin) == (set(), {"No burritos."})
+    assert await list_heard(twin) == (set(), {"I do not like burritos."})
 
 
 async def test_a_correction_leaves_no_stale_wording() -> None:
@@ -124,7 +130,7 @@ async def test_a_restriction_outlasts_a_repetition_and_the_entry_still_counts(ch
     group.twins["ana"] = await group.world.twin("ana")
     heard, confided = await list_heard(group.twins["ana"])
     assert not heard
-    assert bool(confided) == (change == "mediator")
+    assert bool(confided) == (change != "self")
     room = await group.decide("Tacos", "Pizza")
     assert (await group.find_scores(room, "ana"))["Tacos"] < 1.5
     assert "dislike" not in await group.read_everything(room, "ben")
@@ -161,15 +167,96 @@ async def test_only_its_owner_learns_of_a_conflict_with_an_unused_allergy() -> N
     assert await group.twins["ben"].check_unused(question, pizza) == []
 
 
-async def test_a_late_request_for_secrecy_takes_a_limits_wording_out_of_a_note() -> None:
-    world = TwinWorld({"ana": "Ana", "ben": "Ben"})
-    world.dependencies = replace(world.dependencies, extractor=build_extractor(ScriptedExtraction([LIMIT])))
-    await world.chat("ana", LADDERS)
-    group = Group(world, {uid: await world.twin(uid) for uid in world.names})
-    room = await group.decide("Ladders", "Stairs", mode="debate")
-    assert "Zanzibar" in str((await group.get_history(room)).conversation.get_note("ana"))
-    await world.chat("ana", "Keep private what I said about ladders.")
-    assert (await group.get_history(room)).conversation.get_note("ana") == ()
+BROKE = "I am broke, so I can only stay from April if I get 500 euros a month."
+PAY = claim("conditional", "only stay", "stay on the project", detail="I am paid €500 a month")
+PAY |= {"more": {"since": "2027-04-01"}}
+FOR_MEDIATOR = PAY | {"audience": "mediator", "wording": "From April I need €500 a month to stay.", "private": True}
+FOR_GROUP = PAY | {"audience": "group", "wording": "I am broke, so from April I need €500 a month."}
+NEED = "Stay on the project only if I am paid €500 a month from Thursday 1 April 2027."
+
+
+async def tell_need(read: ScriptedClaim, text: str = BROKE) -> tuple[Group, str]:
+    """Have Ana say that she needs pay, and return the group and her twin's reply."""
+    group = await Group.create(ana="", ben="")
+    group.world.llm.play(Scenario(sentences={BROKE: read}))
+    await group.allow("ana", mode="speak_for_me")
+    return group, await chat(group, text)
+
+
+async def chat(group: Group, text: str) -> str:
+    [reply] = await group.world.chat("ana", text)
+    group.twins["ana"] = await group.world.twin("ana")
+    return reply
+
+
+async def read_note(group: Group, room: str = "") -> list[str]:
+    room = room or await group.decide("Go on", "Stop", mode="debate")
+    return [source.text for source in (await group.get_history(room)).conversation.get_note("ana")]
+
+
+async def test_a_secret_in_the_same_message_reaches_the_mediator_as_its_receipt_says() -> None:
+    group, reply = await tell_need(FOR_MEDIATOR, f"{BROKE} Don't tell the others.")
+    assert await read_note(group) == [FOR_MEDIATOR["wording"]]
+    assert f"Only the mediator may read: “{FOR_MEDIATOR['wording']}”" in reply
+
+
+@pytest.mark.parametrize(("read", "heard"), [(FOR_MEDIATOR, FOR_MEDIATOR["wording"]), (FOR_GROUP, NEED)])
+@pytest.mark.parametrize("change", [None, "private", "mediator"])
+async def test_later_secrecy_leaves_the_mediator_the_need_without_its_cause(
+    read: ScriptedClaim, heard: str, change: Change | None
+) -> None:
+    group, _ = await tell_need(read)
+    if change:
+        await group.twins["ana"].editor.correct(await group.find_entry("ana", "broke"), change, "t")
+    else:
+        reply = await chat(group, "Keep private what I need to stay on the project")
+        assert f"Only the mediator may read: “{heard}”" in reply
+    assert await list_heard(group.twins["ana"]) == (set(), {heard})
+    assert await read_note(group) == [heard]
+
+
+async def test_later_secrecy_takes_a_wording_with_its_cause_out_of_an_earlier_note() -> None:
+    group, _ = await tell_need(FOR_GROUP)
+    room = await group.decide("Go on", "Stop", mode="debate")
+    assert await read_note(group, room) == [FOR_GROUP["wording"]]
+    await group.twins["ana"].editor.correct(await group.find_entry("ana", "broke"), "private", "t")
+    assert await read_note(group, room) == []
+
+
+async def test_a_limit_from_an_unreleased_source_reaches_the_mediator_without_its_cause() -> None:
+    group, _ = await tell_need(FOR_GROUP)
+    await group.release("ana", TOLD, **{PROJECT: False})
+    assert await read_note(group) == [NEED]
+
+
+async def test_secrecy_leaves_the_mediator_the_text_of_a_limit_from_the_form_and_of_its_edit() -> None:
+    twin = (await Group.create(ana="")).twins["ana"]
+
+    async def save(condition: str, **form: Any) -> None:
+        value = Conditional(subject="staying", condition=condition)
+        statement = Statement(value=value, quote=condition, origin="form", stated_at=NOW, valid_from=NOW)
+        await twin.editor.save_form(Form(statements=(statement,), transaction=condition, **form))
+
+    await save("I am paid")
+    [limit] = (await twin.memory.profile()).current
+    await twin.editor.correct(limit.id, "private", "t")
+    assert await list_heard(twin) == (set(), {"Staying only if I am paid."})
+    await save("I am paid well", replaces=limit.id, sets_audience=True)
+    assert await list_heard(twin) == (set(), {"Staying only if I am paid well."})
+
+
+async def test_a_fact_that_is_made_secret_reaches_nobody() -> None:
+    twin = await tell([BROKE], [claim("fact", "am broke", "Is broke", audience="group", wording="I am broke.")])
+    await twin.editor.correct((await twin.memory.profile()).current[0].id, "private", "t")
+    assert await list_heard(twin) == (set(), set())
+
+
+@pytest.mark.parametrize("order", [1, -1])
+async def test_a_repetition_of_a_secret_that_needed_no_command_is_secret(order: int) -> None:
+    heard, confided = await list_heard(await tell([BROKE, BROKE], *[[FOR_MEDIATOR], [FOR_GROUP]][::order]))
+    assert not heard
+    assert "€500" in str(confided)
+    assert "broke" not in str(confided)
 
 
 async def test_each_room_loses_an_entry_once_and_only_if_it_went_too_far_there() -> None:

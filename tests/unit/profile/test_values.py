@@ -65,7 +65,7 @@ async def test_a_sensitive_reason_counts_in_a_verdict_but_not_in_the_values(pair
 
 
 @pytest.mark.parametrize(
-    ("kind", "private", "is_kept"), [("like", False, True), ("dislike", False, False), ("like", True, False)]
+    ("kind", "private", "is_kept"), [("like", False, True), ("dislike", False, False), ("like", True, True)]
 )
 async def test_a_repetition_keeps_the_reason(pair: Pair, kind: str, private: bool, is_kept: bool) -> None:
     await pair.enter(Preference(subject="soup", score=1), reason="of zqxreason", private=private)

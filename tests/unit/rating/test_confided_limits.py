@@ -2,7 +2,6 @@
 
 import pytest
 
-from actors.chat.confirmation import STILL_COUNTS
 from tests.unit.privacy.group import Group
 
 ALLERGY = "I am allergic to mussels."
@@ -30,7 +29,7 @@ async def tell_and_decide(messages: list[str]) -> tuple[str, str | None]:
 )
 async def test_a_confided_constraint_counts_unnamed(messages: list[str]) -> None:
     reply, winner = await tell_and_decide(messages)
-    assert STILL_COUNTS in reply, reply
+    assert "Only the mediator may read: “I cannot have any mussel.”" in reply, reply
     assert winner == "Rice", reply
 
 

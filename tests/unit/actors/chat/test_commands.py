@@ -6,7 +6,7 @@ from unittest.mock import AsyncMock
 import pytest
 
 from actors.chat.commands import CAN_BE_UNDONE
-from actors.chat.confirmation import STILL_COUNTS, UNCLEAR_AUTHOR
+from actors.chat.confirmation import UNCLEAR_AUTHOR
 from parley.errors import RetrievalError
 from tests.unit.actors.chat.support import (
     ScriptedModel,
@@ -246,7 +246,7 @@ async def test_a_shared_entry_is_hidden_from_guests_and_other_twins_on_request(w
     await world.upload("ana", "me.txt", f"{ALLERGY} I love jazz.")
     await world.ask("ana", command, "m0", "ben")
     assert "peanuts" in await world.ask("ana", "Who is allergic to something?", "m1", "ben")
-    assert (await send(world, command)).full_text.startswith(f"I'll keep this private: {ALLERGIC}. {STILL_COUNTS}")
+    assert (await send(world, command)).full_text.startswith(f"I'll keep this private: {ALLERGIC}. Only the mediator")
     for twin in ("ana", "ben"):
         assert "peanut" not in await world.ask(twin, "Who is allergic to something?", "m2", "ben")
     assert "jazz" in await world.ask("ana", "What do you like?", "m3", "ben")

@@ -7,7 +7,7 @@ from unittest.mock import AsyncMock
 import pytest
 
 from actors.chat import retrieval
-from actors.chat.confirmation import IMPORT_RUNNING, LIMITS_LINK, NOTHING_RECORDED, STILL_COUNTS
+from actors.chat.confirmation import IMPORT_RUNNING, LIMITS_LINK, NOTHING_RECORDED
 from graph.ontology import Label, Relation, twin
 from offline.chat.generator import NOTHING_READ
 from parley.cost import Cost, report_cost
@@ -48,7 +48,12 @@ async def list_passages(world: TwinWorld, asker: str = "ana") -> list[dict[str, 
 
 async def test_the_twin_says_what_it_recorded_and_will_rule_out(either: TwinWorld) -> None:
     answer = await send(either, ALLERGY)
-    assert answer.full_text == "Recorded: Allergic to peanut.\nI'll rule out options that conflict with this."
+    [allergy] = (await (await either.twin("ana")).memory.profile()).current
+    assert answer.full_text.splitlines() == [
+        "Recorded: Allergic to peanut.",
+        "I'll rule out options that conflict with this.",
+        f"Only the mediator may read: “{allergy.wording}”",
+    ]
     assert (answer.kind, "".join(either.streamed)) == ("recorded", answer.text)
 
 
@@ -84,9 +89,9 @@ async def test_a_bare_acknowledgement_by_the_llm_is_completed() -> None:
 
 
 @pytest.mark.parametrize("messages", [[f"Between us, {ALLERGY}"], [ALLERGY, "Keep it between us, please."]])
-async def test_the_twin_says_that_a_confidential_constraint_counts(messages: list[str]) -> None:
+async def test_the_twin_quotes_once_what_the_mediator_reads_of_a_secret_limit(messages: list[str]) -> None:
     text = (await send(make_world(), *messages)).full_text
-    assert text.count(STILL_COUNTS) == 1
+    assert text.count("Only the mediator may read: “I cannot have any peanut.”") == 1
 
 
 async def test_only_the_owner_hears_of_a_running_import(world: TwinWorld) -> None:

@@ -129,7 +129,7 @@ async def test_a_long_receipt_names_each_entry_once_under_who_may_hear_it() -> N
     count, group, mediator, nobody = answer.receipts[0].text.splitlines()
     assert count == "Recorded 4 things."
     assert group.endswith("I may say: “A car is mine.” “A tent is mine.”")
-    assert mediator == "Only the mediator may hear, in confidence: “A boat is mine.”"
+    assert mediator == "Only the mediator may read: “A boat is mine.”"
     assert nobody.startswith("I tell nobody “Has a loan")
 
 
