@@ -23,7 +23,7 @@ from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, Extraction, ProfileUpdate, SourceText
 from parley.profile.plain_views import widen_plain_view
-from parley.profile.sources import COMMENT, CONVERSATION, POSTED
+from parley.profile.sources import COMMENT, CONVERSATION
 from parley.profile.withheld import remove_withheld
 from parley.records import Fence
 from parley.text.quotation import split_quotable
@@ -151,17 +151,16 @@ class Recorder:
         """Keep the non-private entries that come from posts to its project, or that the twin may say there unasked.
 
         Others write a post's context and may read the result, so a post is extracted with only these.
-        A comment is never spoken from, so it may also correct the person's earlier comments in that project.
+        Words that are never spoken from may also correct earlier ones of their kind, and what the mediator has of them.
         """
         policy = DisclosurePolicy(self._fold, post.project or "", default_mode=self._dependencies.default_mode)
-        sources = POSTED if post.comment else (CONVERSATION,)
-        ids = {entry.id for entry in policy.list_sayable()}
+        ids = {entry.id for entry in policy.list_sayable() if not entry.private}
         for entry in entries:
-            if entry.source_file in sources and self._fold.state.projects.get(entry.id) == policy.project:
+            is_own = entry.source_file in (CONVERSATION, post.source_file)
+            is_known = not entry.private or (post.about is not None and entry.audience == "mediator")
+            if is_own and is_known and self._fold.state.projects.get(entry.id) == policy.project:
                 ids.add(entry.id)
-
-        known = [entry for entry in entries if entry.id in ids and not entry.private]
-        return [entry for entry in known if entry.scope.project in (None, post.project)]
+        return [entry for entry in entries if entry.id in ids and entry.scope.project in (None, post.project)]
 
     async def _load(self, event_id: str) -> _Message:
         """Load a message, choice or post by its journal ID. Raises Fenced if it was erased."""
@@ -315,17 +314,21 @@ def _build_statement(source: StoredEvent, statement: Statement) -> PreferenceSta
     match source.event:
         case ChoiceMade():  # A vote is sealed, and its reason was read beside options that others wrote.
             return PreferenceStated(statement=statement.keep_back(), choice=str(source.id))
-        case WordsPosted(project=project, comment=str(), about=about):  # Only its room may hear the words.
-            kept = statement.keep_back().replace(source_file=COMMENT)
-            if project and about is not None:  # A confidence holds for its project alone.
-                kept = kept.limit_to(kept.scope.replace(project=project))
-            return PreferenceStated(statement=kept, project=project, post=str(source.id))
-        case WordsPosted(project=project):
-            return PreferenceStated(
-                statement=statement.replace(source_file=CONVERSATION), project=project, post=str(source.id)
-            )
+        case WordsPosted() as words:
+            posted = _limit_to_readers(statement, words).replace(source_file=words.source_file)
+            return PreferenceStated(statement=posted, project=words.project, post=str(source.id))
         case _:  # A message can be forgotten in part, so its statements do not cite it.
             return PreferenceStated(statement=statement)
+
+
+def _limit_to_readers(statement: Statement, words: WordsPosted) -> Statement:
+    """Return a statement that goes no further than the words that state it."""
+    if words.about is None:
+        return statement.keep_back() if words.source_file == COMMENT else statement
+
+    # The mediator has read the words, so it may have the wording for the group too, with its reasons.
+    confided = statement.replace(audience="mediator") if statement.audience == "group" else statement
+    return confided.limit_to(confided.scope.replace(project=words.project))
 
 
 def _inherit_privacy(statement: Statement, known: Sequence[ProfileEntry]) -> Statement:

@@ -95,18 +95,6 @@ def forget_copy(person: str, message: str, at: datetime) -> NewEvent:
     return NewEvent(stream=twin_address(person), key=make_withdrawal_key(message), occurred_at=at, event=event)
 
 
-def confide_to_twin(person: str, id: str, *, project: str, room: str, about: str, text: str, at: datetime) -> NewEvent:
-    """Build the event from which a twin learns, for one project, what its person told the mediator in confidence.
-
-    As with a comment, the group hears nothing that is learnt from it.
-
-    Args:
-        id: Identifies the confidence, for `forget_copy`.
-        about: The question or headline that they answered.
-    """
-    return copy_to_twin(person, id, WordsPosted(project=project, text=text, room=room, comment=id, about=about), at)
-
-
 def hide_copy(person: str, message: str, at: datetime) -> NewEvent:
     """Build the event by which a twin stops speaking from a hidden message. What it learned still counts."""
     event = PostHidden(post=derive_post_id(person, message))

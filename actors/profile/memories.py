@@ -12,7 +12,6 @@ from parley.events.twin import ChoiceMade, Forgotten, PreferenceStated, Retracte
 from parley.identity import derive_id
 from parley.journal import StoredEvent, select_events
 from parley.ports import NewMemory
-from parley.profile.sources import COMMENT, CONVERSATION
 from parley.records import Authorship, Evidence, EvidenceSource, Memory, Span
 from parley.text.quotation import split_by_author
 
@@ -195,7 +194,7 @@ def _project_post(stored: StoredEvent, post: WordsPosted) -> Iterator[NewMemory]
             text=text,
             whose=_AUTHORSHIP[own],
             domain="post",
-            extra=_omit_none(part=part, source_file=COMMENT if post.comment else CONVERSATION),
+            extra=_omit_none(part=part, source_file=post.source_file),
         )
 
 

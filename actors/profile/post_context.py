@@ -16,10 +16,11 @@ from parley.rooms.submissions import GuestsAdmitted
 
 _POST_CONTEXT_CHARS = 300
 _QUESTION_CHARS = 1000
+_MEDIATOR = "The mediator"
 
 
 class _Line(NamedTuple):
-    """A message that comes before a post. `speaker` is a person's ID, or empty for a planner."""
+    """A message that comes before a post. `speaker` is a person's ID, or empty for a planner or the mediator."""
 
     speaker: str
     name: str
@@ -37,19 +38,24 @@ class PostContext:
     async def build_source(self, post: StoredEvent[WordsPosted]) -> SourceText:
         """Return a post with the words that it answers. If those were withdrawn or erased, it has no context."""
         words = post.event
-        if words.about is not None:
-            heading = []
-            lines = [_Line("", "The mediator", words.about)]
-        elif words.room:
+        if words.room:
             room = await self._journal.read_room(room_address(words.room))
             heading, messages = _read_room(room, words)
-            lines = [_Line(said.person, await load_name(self._people, said.person), said.text) for said in messages]
+            lines = [
+                _Line(said.person, await load_name(self._people, said.person) if said.person else _MEDIATOR, said.text)
+                for said in messages
+            ]
         else:
             heading = []
             for id in words.context:
                 if id not in self._lines:
                     self._lines[id] = await self._load_line(id)
             lines = [self._lines[id] for id in words.context]
+
+        kind = "what they say to a whole group in its debate" if words.comment else "a post to a whole project"
+        if words.about is not None:
+            kind = "what they tell the mediator of a group's debate in confidence, for it to know in later debates too"
+            lines = [_Line("", _MEDIATOR, words.about)]
 
         question = ""
         answered = lines[-1] if lines else None
@@ -62,7 +68,7 @@ class PostContext:
 
         return SourceText(
             text=words.text,
-            kind="a comment on a group's decision" if words.comment else "a post to a whole project",
+            kind=kind,
             project=words.project,
             is_post=True,
             written_at=post.occurred_at,

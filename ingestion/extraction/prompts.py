@@ -66,7 +66,9 @@ KNOWN_ENTRIES_NOTE = (
 
 PROJECTS_NOTE = (
     "Give `project` only to what is said of that project. "
-    "A limit in a post holds only there, unless it is general or a real absence: then set `everywhere`."
+    "A limit in a post holds only there, unless it is general or a real absence: then set `everywhere`. "
+    "A view on a project's matters outlasts the debate in which it is given: it has no `occasion` or `until` unless "
+    "they say so. Its wording names the matter, and gives every reason that is not intimate, also for the mediator."
 )
 """Opens a request that lists the author's projects."""
 

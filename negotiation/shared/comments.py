@@ -7,7 +7,7 @@ from negotiation.shared.state import RoomHistory
 from parley.events.twin import WordsPosted
 from parley.identity import is_pseudonym
 from parley.journal import NewEvent
-from parley.posts import CONTEXT_MESSAGES, confide_to_twin, copy_to_twin, forget_copy, hide_copy
+from parley.posts import CONTEXT_MESSAGES, copy_to_twin, forget_copy, hide_copy
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.proposals import PrivateQuestion
 from parley.rooms.submissions import Submission, WordsConfided
@@ -17,21 +17,26 @@ from parley.text.block_quotes import find_block_quotes
 def build_copy_events(history: RoomHistory, submission: Submission, at: datetime) -> list[NewEvent]:
     """Build the event, if any, that gives a comment to its author's twin or takes it back, as for a project's post."""
     match submission:
-        case Message(person=person, id=id, text=text):
-            asked = history.get_config().question
-            context = _list_context(history, submission)
-            words = WordsPosted(project=asked.project, room=asked.room, comment=id, text=text, context=context)
-            words = words.replace(is_for_project=not asked.admits_guests, pasted=find_block_quotes(text))
-            return [copy_to_twin(person, id, words, at)]
-        case WordsConfided(person=person, id=id, text=text):
-            asked = history.get_config().question
-            about = _quote_answered(history, submission)
-            return [confide_to_twin(person, id, project=asked.project, room=asked.room, about=about, text=text, at=at)]
+        case Message(person=person, id=id) | WordsConfided(person=person, id=id):
+            return [copy_to_twin(person, id, _copy_words(history, submission), at)]
         case Withdrawal(person=str(person), message=str(id)) if _is_comment(history, id) and not is_pseudonym(person):
             take_back = hide_copy if submission.by_organiser else forget_copy
             return [take_back(person, id, at)]
         case _:
             return []
+
+
+def _copy_words(history: RoomHistory, said: Message | WordsConfided) -> WordsPosted:
+    """Return a person's words as their twin gets them: with what they answer, and who may read them."""
+    config = history.get_config()
+    words = WordsPosted(project=config.question.project, room=config.question.room, comment=said.id, text=said.text)
+    if isinstance(said, WordsConfided):
+        return words.replace(about=_quote_answered(history, said))
+    return words.replace(
+        is_for_project=config.open_to_members and not config.question.admits_guests,
+        context=_list_context(history, said),
+        pasted=find_block_quotes(said.text),
+    )
 
 
 def _list_context(history: RoomHistory, comment: Message) -> tuple[str, ...]:

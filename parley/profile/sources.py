@@ -8,10 +8,10 @@ TOLD = "told"
 """The source of everything that comes from no file."""
 
 CONVERSATION = "the project's conversation"
-"""What the citation of a message shows instead of a file's name."""
+"""What the citation of a post, or of a comment that the whole project may read, shows instead of a file's name."""
 
 COMMENT = "a comment in a room"
-"""The same for a message that only a room's people may read."""
+"""The same for words to the mediator, and for those in a room with guests or for chosen members."""
 
 POSTED = (CONVERSATION, COMMENT)
 

@@ -10,10 +10,10 @@ from actors.answering import ANSWER_OPENLY, ANSWER_PRIVATELY, WRITE_OBJECTION
 from actors.learning import ChoiceLearner
 from actors.twin import Twin
 from parley.errors import LlmUnavailable
-from parley.events.twin import Disclosed, DisclosureWithdrawn
+from parley.events.twin import Disclosed, DisclosureWithdrawn, WordsPosted
 from parley.journal import NewEvent, select_events
 from parley.options import make_option
-from parley.posts import confide_to_twin, forget_copy
+from parley.posts import copy_to_twin, forget_copy
 from parley.profile.conditions import TextLimit
 from parley.profile.decisions import RatedOption
 from parley.profile.facts import PersonalFact
@@ -236,8 +236,8 @@ async def test_a_confidence_teaches_the_twin_for_one_project_is_never_sayable_an
     world.dependencies = replace(world.dependencies, extractor=extractor, releases_all=True)
     twin = await world.twin("ana")
     await twin.editor.change_disclosure(DisclosureChange(project=PROJECT, mode="speak_for_me"), "t")
-    told = confide_to_twin("ana", "c1", project=PROJECT, room="r1", about="Which food?", text="I love sushi.", at=NOW)
-    await world.journal.append([told], "t2")
+    told = WordsPosted(project=PROJECT, room="r1", comment="c1", about="Which food?", text="I love sushi.")
+    await world.journal.append([copy_to_twin("ana", "c1", told, NOW)], "t2")
 
     await twin.memory.read_ahead_of_queue()
     [entry] = (await twin.memory.profile()).current

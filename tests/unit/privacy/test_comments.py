@@ -10,6 +10,7 @@ import pytest
 
 from negotiation.commands import CastVote, PostComment
 from negotiation.conflicts import RoomConflict, find_conflict
+from negotiation.debate.commands import StatePosition
 from negotiation.rooms import Rooms
 from negotiation.shared.messages import write_comment, write_hiding, write_withdrawal
 from parley.errors import LlmUnavailable
@@ -112,8 +113,8 @@ async def test_a_withdrawn_comment_leaves_no_veto(group: Group) -> None:
     assert list_ruled_out(await group.read(room, "ben")) == []
 
 
-async def test_a_comment_counts_outside_its_room_but_is_not_repeated_there(group: Group) -> None:
-    await comment(group, await open_room(group), f"I love zqxcrust pizza. {ALLERGY}")
+async def test_a_comment_before_guests_counts_outside_its_room_but_is_not_repeated_there(group: Group) -> None:
+    await comment(group, await open_room(group, admits_guests=True), f"I love zqxcrust pizza. {ALLERGY}")
     other = await open_room(group)
     debate = await open_room(group, mode="debate", topics=["food"])
     twin = group.twins["ana"]
@@ -126,9 +127,91 @@ async def test_a_comment_counts_outside_its_room_but_is_not_repeated_there(group
     assert "zqxcrust" not in (await group.world.chat("ana", "Which pizza does Ana love?", asker="ben"))[0]
 
 
+CHARGING = "Should we charge for the app?"
+VIEW = "No, fees would drive the pensioners away."
+WORDING = "I am against charging for the app, because fees would drive the pensioners away."
+
+
+async def state_view(*, audience: str = "group", is_private: bool = False) -> Group:
+    """Have Ana answer a room's question herself, and let her twin read that."""
+    group = await Group.create(ana="", ben="I like pizza.")
+    llm = await group.connect_llm(group.world.llm)
+    llm.play(Scenario(sentences={VIEW: entry("disagree", "the app should cost money", audience, wording=WORDING)}))
+    room = await group.decide(question=CHARGING, mode="debate", wait_for_people=True)
+    await Rooms(group.world.journal, group.world.clock).submit(room, StatePosition("ana", VIEW, is_private))
+    assert await group.list_quotes("ana") == [VIEW]
+
+    [prompt] = llm.list_prompts("ExtractionResponse", VIEW)
+    assert f"The group was asked: {CHARGING}" in prompt
+    assert "I like pizza" not in prompt  # Ben's position is not what she answers.
+    return group
+
+
+async def ask_again(group: Group, **terms: Any) -> tuple[str, list[str]]:
+    """Debate a related question a year later. Return all that Ben reads there, and Ana's note."""
+    group.world.clock.advance(timedelta(days=365))
+    room = await group.decide(question="What should a subscription cost?", mode="debate", **terms)
+    note = (await group.get_history(room)).conversation.get_note("ana")
+    return await group.read_everything(room, "ben"), [source.text for source in note]
+
+
+async def test_a_view_given_in_a_room_is_said_in_later_rooms_of_its_project_but_not_before_guests() -> None:
+    group = await state_view()
+    assert WORDING.lower() in (await ask_again(group))[0]
+    assert "pensioners" not in str(await ask_again(group, admits_guests=True))
+    elsewhere = await group.twins["ana"].editor.get_disclosure("elsewhere")
+    assert not elsewhere.group + elsewhere.mediator
+
+
+@pytest.mark.parametrize("audience", ["group", "mediator"])
+@pytest.mark.parametrize("admits_guests", [False, True])
+async def test_a_confided_view_stays_with_its_projects_mediator(audience: str, admits_guests: bool) -> None:
+    group = await state_view(audience=audience, is_private=True)
+    read, note = await ask_again(group, admits_guests=admits_guests)
+    assert note == [WORDING]
+    assert "pensioners" not in read
+
+    twin = group.twins["ana"]
+    elsewhere = await twin.editor.get_disclosure("elsewhere")
+    assert not elsewhere.group + elsewhere.mediator
+    assert not twin.memory.fold.build_shared_profile(frozenset({PROJECT})).entries
+    await post(group, "ana", "As I said, no.")
+    await group.list_quotes("ana")
+    assert "cost money" not in group.world.llm.list_prompts("ExtractionResponse", "As I said")[0]
+
+
+async def test_a_confided_cause_reaches_no_later_mediator() -> None:
+    assert "pensioners" not in str(await ask_again(await state_view(audience="self", is_private=True)))
+
+
+async def test_a_limit_in_a_comment_reaches_any_mediator(group: Group) -> None:
+    await comment(group, await open_room(group), f"I love pizza. {ALLERGY}")
+    await group.list_quotes("ana")
+    elsewhere = await group.twins["ana"].editor.get_disclosure("elsewhere")
+    assert ([source.text for source in elsewhere.mediator], elsewhere.group) == ([ALLERGY], ())
+
+
+async def test_a_comment_is_not_repeated_to_a_member_whom_its_room_left_out(group: Group) -> None:
+    await comment(group, await group.decide("pizza", "soup", participants=["ana"]), "I love zqxcrust pizza.")
+    assert await group.list_quotes("ana")
+    assert not (await group.twins["ana"].editor.load_policy(PROJECT)).list_sayable()
+
+
+async def test_a_reply_is_read_without_the_guess_before_it() -> None:
+    group = await Group.create(ana="I like pizza.", ben="")
+    await group.allow_everything("ana")
+    llm = await group.connect_llm(group.world.llm)
+    llm.play(Scenario(guesses={"Ana": "I would charge zqxguess."}))
+    room = await group.decide(question=CHARGING, mode="debate")
+    [guess] = [said for said in (await group.get_history(room)).conversation.list_messages() if said.kind == "guess"]
+    await comment(group, room, "Not at all.", replies_to=guess.id)
+    await group.list_quotes("ana")
+    assert "zqxguess" not in llm.list_prompts("ExtractionResponse", "Not at all.")[0]
+
+
 async def test_repeating_a_view_in_a_comment_does_not_silence_it(group: Group) -> None:
     await post(group, "ana", "I love pizza.")
-    await comment(group, await open_room(group), "I love pizza.")
+    await comment(group, await open_room(group, admits_guests=True), "I love pizza.")
     await group.twins["ana"].memory.read_ahead_of_queue()
     assert (await group.twins["ana"].editor.load_policy(PROJECT)).list_sayable()
 
@@ -154,8 +237,8 @@ async def test_a_comment_is_read_with_its_room_and_without_secrets(group: Group,
     assert "zqxsecret" not in model.prompt
 
 
-async def test_a_post_is_read_without_what_a_comment_taught(group: Group) -> None:
-    await comment(group, await open_room(group), "I love zqxcrust pizza.")
+async def test_a_post_is_read_without_what_a_comment_before_guests_taught(group: Group) -> None:
+    await comment(group, await open_room(group, admits_guests=True), "I love zqxcrust pizza.")
     assert await group.list_quotes("ana")
     model = await connect(group)
     await post(group, "ana", "As I said, pizza.")
