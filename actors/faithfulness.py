@@ -1,7 +1,8 @@
-"""Compare a twin with its person's decisions: its hits and misses, and a replay of votes."""
+"""Compare a twin with its person's decisions: its hits and misses, a replay of votes, and their habits."""
 
 import math
-from collections.abc import Iterable, Sequence
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
 from statistics import fmean
@@ -13,16 +14,18 @@ from parley.events.chat import AnswerRated
 from parley.events.twin import ChoiceMade, Forgotten, PredictionChecked
 from parley.journal import StoredEvent, select, select_events
 from parley.options import NO_OPINION
-from parley.profile.decisions import GivenAnswer, OwnChoice, RatedOption
+from parley.profile.decisions import GivenAnswer, OwnChoice, RatedOption, score_to_polarity
 from parley.profile.entries import Profile
 from parley.records import Value
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Draft, predict_side
+from parley.text.words import list_content_words
 
 RECENT_WINDOW = 10  # predictions
 DRIFT_SIGNIFICANCE = 0.02
 """Below the usual .05, because the test is repeated after every prediction."""
 _MAX_MISSES = 20
+_MIN_OBSERVATIONS = 3  # decisions needed to report a habit
 _MISSES: dict[GivenAnswer, str] = {
     "agreed": "I expected you to object, and you agreed.",
     "objected": "I expected you to agree, and you objected.",
@@ -187,3 +190,37 @@ def _rewind(profile: Profile, at: datetime) -> Profile:
     entries = [entry.replace(superseded_at=None) for entry in held]
     decisions = {id: choice for id, choice in profile.decisions.items() if choice.at < at}
     return profile.replace(entries=entries, decisions=decisions, value_summary=())
+
+
+def describe_tendencies(decisions: Sequence[OwnChoice]) -> Iterator[str]:
+    """Yield sentences such as "Stayed with an earlier choice in 3 of 4 decisions." from decisions, oldest first."""
+    choices = [decision for decision in decisions if len(decision.options) > 1]
+    repeats = list(_check_repeat_choices(choices))
+    if len(repeats) >= _MIN_OBSERVATIONS:
+        yield f"Stayed with an earlier choice in {sum(repeats)} of {len(repeats)} decisions."
+
+    chosen = Counter(word for choice in choices for word in _list_label_words(choice, 1))
+    rejected = Counter(word for choice in choices for word in _list_label_words(choice, -1))
+    for verb, counts, opposite in (("choose", chosen, rejected), ("pass over", rejected, chosen)):
+        often = [
+            f'"{word}" ({count} times)'
+            for word, count in counts.most_common()
+            if count >= max(2, _MIN_OBSERVATIONS * opposite[word])
+        ]
+        if often:
+            yield f"Tends to {verb} options with {', '.join(often[:_MIN_OBSERVATIONS])}."
+
+
+def _list_label_words(decision: OwnChoice, vote: int) -> list[str]:
+    """List the distinct words in the labels of the options that the person was for (`vote` 1) or against (-1)."""
+    labels = (option.label for option in decision.options if score_to_polarity(option.score) == vote)
+    return sorted({word for label in labels for word in list_content_words(label) if word.isalpha()})
+
+
+def _check_repeat_choices(choices: Iterable[OwnChoice]) -> Iterator[bool]:
+    """Yield, for each choice that offered something chosen before, whether the person took such a thing again."""
+    chosen: set[str] = set()
+    for choice in choices:
+        if any(option.label in chosen for option in choice.options):
+            yield choice.best.label in chosen
+        chosen.add(choice.best.label)

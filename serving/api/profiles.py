@@ -8,7 +8,7 @@ from typing import Annotated, Any, Self
 
 from pydantic import ConfigDict, Field, model_validator
 
-from actors.faithfulness import Faithfulness, measure_faithfulness
+from actors.faithfulness import Faithfulness, describe_tendencies, measure_faithfulness
 from actors.profile.forms import Form
 from actors.profile.golden import GoldenFact, GoldenFactResult, build_golden_set
 from actors.profile.obstacles import may_cause_conflict
@@ -115,6 +115,7 @@ class ProfileOut(Schema):
 
     questions: list[Question] = Field(description="What the twin asks about unread text, and about changes of mind.")
     manner: Manner = Field(description="How their ratings adjust the twin's speaking style.")
+    tendencies: list[str] = Field(description="Patterns in their own decisions.")
     faithfulness: Faithfulness
     selftest: SelftestResult
     stats: ProfileStats
@@ -331,6 +332,7 @@ async def get_profile(
         entries = [entry for entry in entries if entry.category == category]
 
     style = await services.twin(uid).call(TwinMemory.voice)
+    choices = [choice for choice in stored.decisions.values() if choice.valid_until is None]
     return ProfileOut(
         person=uid,
         name=person.name,
@@ -343,6 +345,7 @@ async def get_profile(
         categories=CATEGORY_TITLES,
         questions=await list_twin_questions(services, uid),
         manner=stored.tuning,
+        tendencies=list(describe_tendencies(choices)),
         faithfulness=(await load_faithfulness(services.adapters.postgres, uid))[uid],
         selftest=await MetricsStore(services.adapters.postgres).get_selftest(uid),
         stats=stats,

@@ -44,6 +44,7 @@ def test_choice_outweighs_statements_and_is_measured(client: ApiClient) -> None:
     [miss] = profile["faithfulness"]["misses"]
     assert miss["question"] == "Dinner on Friday"
     assert miss["text"] == "I expected you to prefer “Sushi”, and you preferred “Pizza”."
+    assert "Stayed with an earlier choice" not in " ".join(profile["tendencies"])  # once is no habit
     assert f'parley_twin_vote_alignment{{twin="{ana}"}} 0.5' in client.http.get("/metrics").text
     client.wait_for_projections()
     assert "Pizza" in client.ask(ana, "What did I choose for dinner on Friday?")["answer"]

@@ -11,7 +11,7 @@ const VISIBLE_MISSES = 3;
 export const describeHits = ({ hits, predictions }) => `Right ${hits} of ${pluralise(predictions, "time")}`;
 
 /** @param {Session} me @param {Api.ProfileOut} profile */
-export function renderAccuracy(me, { faithfulness: { misses, is_drifting, ratings }, selftest, voice }) {
+export function renderAccuracy(me, { faithfulness: { misses, is_drifting, ratings }, selftest, tendencies, voice }) {
   /** @param {string} label @param {number} value @param {(value: number) => string} format */
   const row = (label, value, format) => value != null && h("li.spread", h("small", label), format(value));
   /** @param {number} value */
@@ -32,6 +32,7 @@ export function renderAccuracy(me, { faithfulness: { misses, is_drifting, rating
       row("Your rating of its answers", ratings.content, outOfFive),
       row("Your rating of its style", ratings.voice, outOfFive),
     ),
+    tendencies.length > 0 && [h("h3", "How you decide"), tendencies.map((line) => h("p", line))],
     voice && [h("h3", "How you write"), h("p", voice)],
   ];
 }

@@ -1,11 +1,11 @@
-"""A twin's hits and misses in choices, and its style."""
+"""A twin's hits and misses in choices, its person's habits, and its style."""
 
 from datetime import UTC, datetime
 
 import pytest
 
 from actors.chat.project_context import SharedContext
-from actors.faithfulness import Faithfulness, measure_faithfulness
+from actors.faithfulness import Faithfulness, describe_tendencies, measure_faithfulness
 from actors.profile.voice import build_style_prompt, derive_tuning, extract_own_writing, measure_manner
 from evals.faithfulness.bench_twin import BenchEmbedder, BenchTwin
 from parley.events.twin import ChoiceMade, Forgotten, TwinEvent
@@ -77,6 +77,12 @@ def test_alerts_for_drift_but_not_noise() -> None:
     assert is_drifting(14, 6)
     assert not is_drifting(18, 2)
     assert not is_drifting(0, 0)
+
+
+def test_a_habit_needs_three_decisions() -> None:
+    choice = make_choice([5, 1], [4, 2]).decision
+    assert "Stayed with an earlier choice in 3 of 3 decisions." in describe_tendencies([choice] * 4)
+    assert "Stayed" not in " ".join(describe_tendencies([choice] * 3))
 
 
 def test_low_ratings_of_long_answers_request_brevity() -> None:
