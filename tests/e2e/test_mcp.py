@@ -225,6 +225,27 @@ async def test_agents_answer_a_debate_until_it_closes(
     assert (closed["status"], closed["outcome"], closed["winner"]) == ("closed", "decided", "The owl")
 
 
+async def test_agents_state_a_position_and_confirm_a_guess(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, team: Team
+) -> None:
+    llm.play(Scenario(guesses={"Ben": "A corn cob."}, moves=[Move(ask_people={"Ana": "What do you like?"})]))
+    async with connect_mcp(server, team.tokens["ana"]) as ana, connect_mcp(server, team.tokens["ben"]) as ben:
+        asked = {"project": team.id, "question": "Which logo: owl or fox?", "wait_for_people": True}
+        room = {"room_id": (await call_tool(ana, "open_room", **asked))["room_id"]}
+        first = await call_tool(ana, "get_room", **room)
+        assert "proposal" not in first
+        assert "corn cob" not in str(first)
+
+        await call_tool(ana, "state_position", **room, text="The fox, as it is simpler.")
+        [guess] = (await call_tool(ben, "get_inbox"))["questions"]
+        assert (guess["sentence"], guess["answers"]) == ("A corn cob.", ["Say this"])
+        await call_tool(ben, "answer_question", question=guess["question"], answer="Say this")
+        assert (await call_tool(ana, "get_room", **room))["conversation"] == [
+            {"speaker": "Ana", "kind": "position", "text": "The fox, as it is simpler."},
+            {"speaker": "Ben", "kind": "comment", "text": "A corn cob."},
+        ]
+
+
 async def test_no_to_a_day_on_the_ballot_rules_it_out(server: RunningServer, client: ApiClient, team: Team) -> None:
     question = "Which day, 12 or 13 June, and bowling or karaoke?"
     room = client.api.open_room(project=team.id, question=question, mode="poll", wait_for_people=True).room_id
@@ -296,6 +317,7 @@ async def test_nobody_else_acts_as_a_person(server: RunningServer, client: ApiCl
         "tell_twin": {"message": ALLERGY},
         "get_inbox": {},
         "answer_question": {"question": f"{room}:any", "answer": "skip"},
+        "state_position": {"room_id": room, "text": "Karaoke!"},
         "agree": {"room_id": room, "proposal": "any"},
         "object": {"room_id": room, "text": "No karaoke."},
         "cast_vote": {"room_id": room, "answers": answer(karaoke="yes")},

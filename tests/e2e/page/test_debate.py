@@ -127,6 +127,52 @@ def test_a_whole_negotiation_on_a_phone(
     tab.check_layout("debate", height=1500)
 
 
+def test_people_confirm_or_correct_their_twins_guesses(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    guesses = {"Ana": "Check everybody at sign-up. Safety comes first.", "Ben": "No check at all. It costs us members."}
+    share = "Ben keeps a quick sign-up, and gives up chats without a check."
+    move = Move(SECOND.headline, SECOND.decision, SECOND.explanation, shares={"Ben": share})
+    llm.play(Scenario(sentences=SENTENCES, lists=[{"name": "policy"}], guesses=guesses, moves=[move]))
+    ana, ben, chloe = people = create_team(client, "page-guess")
+    room = client.decide("page-guess", QUESTION, people, wait_for_people=True, title="Fake profiles")["room_id"]
+    messages = tab.page.get_by_role("article")
+    guess = tab.page.get_by_role("group", name="Your twin’s guess")
+    tab.page.set_viewport_size(PHONE)
+
+    tab.open_as(ben, f"{server.url}/#/rooms/{room}")
+    expect(guess).to_contain_text(guesses["Ben"])
+    expect(guess).to_contain_text(f"Based on: {SIGN_UP}")
+    expect(tab.record.get_by_role("list", name="For you")).to_have_text(share)
+    expect(tab.page.get_by_role("main")).not_to_contain_text(guesses["Ana"])
+    tab.check_layout("guess")
+    tab.press("Correct it")
+    tab.type("What do you think, and why?", "A check is fine, but only after sign-up.")
+    tab.check_layout("correction")
+    tab.press("Send my words")
+    expect(messages.last).to_contain_text("A check is fine, but only after sign-up.")
+    expect(guess).to_have_count(0)
+
+    client.wait_for_jobs()
+    assert any(guesses["Ana"] in notice.text for notice in client.api.list_notifications(ana).notifications)
+    tab.continue_as(ana, "inbox")
+    expect(guess).to_contain_text(guesses["Ana"])
+    tab.check_layout("inbox-guess")
+    tab.press("Say this")
+    expect(guess).to_have_count(0)
+
+    tab.continue_as(chloe, f"rooms/{room}")
+    expect(messages.last).to_contain_text(guesses["Ana"])
+    expect(tab.page.get_by_role("main")).not_to_contain_text(guesses["Ben"])
+    tab.unfold("More")
+    tab.unfold("Your position and note")
+    tab.press("State my position")
+    tab.type("What do you think, and why?", "Let me review them by hand.")
+    tab.press("Send my words")
+    expect(messages.last).to_contain_text("Let me review them by hand.")
+    expect(messages.filter(has_text=REVIEWING)).to_have_count(0)
+
+
 def test_a_twin_against_offers_its_objection_in_private(
     server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
 ) -> None:
@@ -181,7 +227,6 @@ def test_the_organiser_steers_a_debate_without_a_proposal(
     tab.check_layout("no-proposal")
 
     tab.continue_as(gil, f"rooms/{room}")
-    tab.page.get_by_text("Answer in words").click()
     tab.type("Your answer", "Anything Japanese.")
     tab.page.get_by_role("checkbox", name="Tell the group").check()
     tab.check_layout("private-question")
