@@ -86,7 +86,13 @@ def test_answer_cost_is_added_to_daily_usage(client: ApiClient, llm: ScriptedLlm
     after = client.http.get(f"/people/{ANA}").json()["usage"]
     assert cost["calls"] == len(llm.calls) == 2  # the answer and the extraction
     assert after["today"]["tokens_read"] - before["today"]["tokens_read"] == cost["tokens_read"] > 0
-    assert client.ask(ANA, "Which day is it?")["cost"]["calls"] == 1
+
+
+def test_a_mere_question_costs_one_call(client: ApiClient) -> None:
+    # Nothing else may be at work on the twin: a room or a new entry has it read its waiting messages, also this one.
+    [cleo] = client.create_group("idle", {"cleo": {}})
+    client.wait_for_jobs()
+    assert client.ask(cleo, "Which day is it?")["cost"]["calls"] == 1
 
 
 def test_file_is_extracted_once_per_person(client: ApiClient) -> None:
