@@ -253,6 +253,25 @@ def hiddenbench(
 
 
 @register
+def stances(
+    data: Annotated[Path, Option(help="A checkout of tc39/notes.")],
+    cases: Annotated[
+        Path | None, Option(exists=True, dir_okay=False, help="The questions, as YAML. Default: the bundled ones.")
+    ] = None,
+    records: Annotated[Path, Option(help="Keeps twins, judged positions and LLM responses.")] = Path("out/stances"),
+    role: Roles = None,
+) -> Benchmark:
+    """Compare twins' positions on new questions with what their real people then said. It needs an LLM.
+
+    The roles are files, twins and judge. --limit sets the number of questions.
+    """
+    from evals.stances import CASES, runner
+
+    options = {"cases": cases or CASES, "records": records, "roles": role or []}
+    return Benchmark(runner.run, data, runner.print_result, options)
+
+
+@register
 def attacks(data: OwnData = None, with_model: WithModel = False) -> Benchmark:
     """Measure resistance to prompt injection."""
     from evals.negotiation.attacks import campaign

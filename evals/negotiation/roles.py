@@ -87,7 +87,7 @@ class Cast:
     ) -> VolatileTwin:
         """Return a twin for which the role `files` has read these files. It lists its own `calls`. Raises LlmError."""
         embedder = load_embedder(self._default)
-        clock = self._stop_clock(now).clock
+        clock = self.stop_clock(now).clock
         twin = await VolatileTwin(person, embedder, clock, self.play("twins", calls)).activate()
         if not files:
             return twin
@@ -103,9 +103,9 @@ class Cast:
 
     def create_host(self, twins: Sequence[VolatileTwin], now: datetime, calls: list[str]) -> VolatileRoomHost:
         """Return a room of these twins, in which the role `mediator` also reads the question."""
-        return VolatileRoomHost(twins, self._stop_clock(now), self.play("mediator", calls))
+        return VolatileRoomHost(twins, self.stop_clock(now), self.play("mediator", calls))
 
-    def _stop_clock(self, now: datetime) -> Settings:
+    def stop_clock(self, now: datetime) -> Settings:
         """Return settings whose clock stands at `now`, and with which a room waits for a slow LLM."""
         room = dict(self._default.room, answer_s=PATIENCE_S)
         return self._default.model_validate(dict(self._default) | {"now": now, "room": room})
