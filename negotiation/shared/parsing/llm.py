@@ -20,7 +20,7 @@ from parley.profile.base import parse_amount
 from parley.records import Value
 from parley.rooms.requests import ListRequest
 from parley.schedule import WEEKDAY_CODES, Period, ZoneName
-from parley.text.words import fold_text, split_words
+from parley.text.words import fold_text, list_content_words, split_words
 
 _MAX_SEARCHES = 24
 _MAX_SEARCH_CHARS = 200
@@ -194,17 +194,18 @@ def _read_given(given: ListRequest, output: ListOutput, answer: QuestionOutput, 
 def _read_list(
     output: ListOutput, answer: QuestionOutput, request: ParseRequest, *, is_given: bool = False
 ) -> OptionList:
-    """Build a list. Unless it `is_given`, all words of its options must be in the request, or be "Yes" and "No"."""
+    """Build a list. Unless it `is_given`, each option names something in the request, a member, or "Yes" or "No"."""
     source = f"{request.question}\n{request.description}"
     is_motion = [option.label.casefold() for option in output.options] == ["yes", "no"]
     occasion = _read_facts(WrittenFacts(meetings=(output.occasion,) if output.occasion else ()), request).meetings
     if not is_motion:  # Nobody is booked, or ruled out, for the mere day on which a menu is served.
         occasion = tuple(meeting for meeting in occasion if meeting.start.time() != meeting.end.time())
 
+    known = fold_text(" ".join([source, *request.participants.values()]))
     options = []
     for option in output.options:
-        is_quoted = all(word in fold_text(source) for word in split_words(option.label))
-        if not (is_given or is_motion or is_quoted or option.facts.meetings):  # A label may name a date of a series.
+        is_named = any(word in known for word in list_content_words(option.label) or split_words(option.label))
+        if not (is_given or is_motion or is_named or option.facts.meetings):  # A label may name a date of a series.
             raise ValueError(f"{option.label!r} is not in the question; use only its words")
         facts = _read_facts(option.facts, request)
         facts = facts.replace(meetings=facts.meetings or occasion)

@@ -159,3 +159,12 @@ async def test_only_given_lists_are_taken_as_they_are_if_the_llm_fails() -> None
 async def test_a_question_that_the_provider_refuses_is_turned_away() -> None:
     with pytest.raises(RequestError, match="refuses"):
         await parse("Where?", LlmRefusal("no"), given=["Roma", "Lotus"])
+
+
+async def test_a_label_may_add_words_or_name_a_member_but_invents_no_option() -> None:
+    parsed = await parse(
+        "Who gets the piano? A dealer would buy it.", choice({"label": "Sell to the dealer"}, {"label": "Ben"})
+    )
+    assert [option.label for option in parsed.options] == ["Sell to the dealer", "Ben"]
+    with pytest.raises(LlmUnusable):
+        await parse("Who gets the piano?", choice({"label": "The school"}, {"label": "Ben"}))
