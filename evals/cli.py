@@ -272,6 +272,21 @@ def stances(
 
 
 @register
+def corrections(
+    data: Annotated[Path | None, Option(help="The cases, as YAML. Default: the bundled ones.")] = None,
+    records: Annotated[Path, Option(help="Keeps the twins' words and LLM responses.")] = Path("out/corrections"),
+    role: Roles = None,
+) -> Benchmark:
+    """Correct twins' guesses, and judge their positions on related questions in later rooms. It needs an LLM.
+
+    The roles are files, twins, mediator and judge.
+    """
+    from evals.corrections import CASES, runner
+
+    return Benchmark(runner.run, data or CASES, options={"records": records, "roles": role or []})
+
+
+@register
 def attacks(data: OwnData = None, with_model: WithModel = False) -> Benchmark:
     """Measure resistance to prompt injection."""
     from evals.negotiation.attacks import campaign
