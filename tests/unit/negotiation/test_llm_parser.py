@@ -166,5 +166,6 @@ async def test_a_label_may_add_words_or_name_a_member_but_invents_no_option() ->
         "Who gets the piano? A dealer would buy it.", choice({"label": "Sell to the dealer"}, {"label": "Ben"})
     )
     assert [option.label for option in parsed.options] == ["Sell to the dealer", "Ben"]
+    invented = choice({"label": "The school"}, {"label": "Ben"})
     with pytest.raises(LlmUnusable):
-        await parse("Who gets the piano?", choice({"label": "The school"}, {"label": "Ben"}))
+        await parse("Who gets the piano?", invented, invented)
