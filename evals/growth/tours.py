@@ -2,7 +2,6 @@
 
 from datetime import timedelta
 from hashlib import sha256
-from typing import Any
 
 from evals.growth.team import ANA, BEN, BROWSER, DISHES, PAGE, PEOPLE, PROJECT, Team
 from parley.clock import SystemClock
@@ -16,7 +15,7 @@ EXEMPT = {
         ("agree", "object_to_proposal", "request_pass", "follow_with_poll", "revise_plan", "put_plan_to_people"),
         _NEEDS_DEBATE,
     ),
-    "correct_note": _NEEDS_DEBATE,
+    **dict.fromkeys(("state_position", "correct_note", "submit_plan"), _NEEDS_DEBATE),
     "run_llm_checks": "It needs an LLM, and sends it fixed samples.",
     "create_bot_code": "It needs a chat service, and writes one row.",
     "start_google_consent": "It needs a client of Google's, and builds a URL.",
@@ -59,7 +58,7 @@ def everyday(team: Team) -> None:
 
     room = _open_poll(team)
     team.visit("list_open_proposals")
-    team.visit("cast_vote", id=room, answers={"Dish": {"pizza": "yes", "sushi": "if_need_be"}})
+    team.visit("cast_vote", id=room, answers={"pizza": "yes", "sushi": "if_need_be"})
     team.visit("change_room: cancel", id=room, cancelled=True)
 
 
@@ -148,12 +147,9 @@ def decision(team: Team) -> None:
     """Book a time, read its record, and decide the same question again."""
     start = SystemClock().now().replace(hour=12, minute=0, second=0, microsecond=0) + timedelta(days=7)
     slot = {"label": "Noon", "start": start.isoformat(), "end": (start + timedelta(hours=1)).isoformat()}
-    noon = {"text": "Noon", "facts": {"meetings": [slot]}}
     request = team.write_room(*DISHES)
-    timed: dict[str, Any] = request | {
-        "lists": [*request["lists"], {"name": "When", "kind": "times", "options": [noon]}]
-    }
-    opened = team.visit("open_room: with a time", **timed)
+    request["lists"][0]["options"] = [{"text": dish, "facts": {"meetings": [slot]}} for dish in DISHES]
+    opened = team.visit("open_room: with a time", **request)
     room = opened["room_id"]
 
     for name in ("get_record_markdown", "get_room_calendar", "stream_room_events"):
@@ -175,10 +171,6 @@ def planning(team: Team) -> None:
 
     team.visit("get_brief: topic", topic="dinner")
     team.visit("ask_twins", question=f"Do you like pizza in {team.prose.make_word().title()}?")
-
-    items = [{"label": dish} for dish in DISHES[:2]]
-    plan = team.visit("submit_plan", project=PROJECT, title=f"The {team.prose.make_word()} dinner", items=items)
-    team.call("change_room", id=plan["room_id"], cancelled=True)
 
     note = team.visit("add_context", text=team.prose.make_sentence())
     team.visit("erase_context", note=note["id"])
