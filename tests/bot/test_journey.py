@@ -123,7 +123,7 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None
     see(ana, direct[ana.id], "Your time zone is Europe/Oslo")
     direct |= {user.id: join(user, group) for user in (ben, cleo)}
     ana.send_file(direct[ana.id], "diary.md", DIARY.encode())
-    review = see(ana, direct[ana.id], "Tinnitus", "Erase this file")
+    review = see(ana, direct[ana.id], "Loves figs", "Erase this file")
     offer = see(ana, direct[ana.id], "Not allowed in any group", "Erase this file")  # Matrix adds this button last.
     ana.tap(offer, "Show all 6")
     ana.tap(offer, next(label for label in offer.buttons if label.startswith("Allow")))
@@ -183,7 +183,8 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None
     ana.tap(review, "Erase this file")
     tap(ana, direct[ana.id], "Erase it for good")
     wait_for(lambda: "I love karaoke" not in ben.dump(group) + ben.dump(direct[ben.id]), "her twin's words are deleted")
-    wait_for(lambda: "tinnitus" not in ana.dump(direct[ana.id]).lower(), "the review and the answer are deleted")
+    wait_for(lambda: "tinnitus" not in ana.dump(direct[ana.id]).lower(), "the answer is deleted")
+    wait_for(lambda: "Loves figs" not in ana.dump(direct[ana.id]), "the review is deleted")
     see(ben, group, "Decided: Bowling")
     assert sum("Decided:" in seen.text for seen in ben.read(direct[ben.id])) == 1
 
