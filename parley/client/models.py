@@ -1568,6 +1568,8 @@ class ProfileOut(Model):
     """What the twin asks about unread text, and about changes of mind."""
     manner: Manner
     """How their ratings adjust the twin's speaking style."""
+    tendencies: list[str]
+    """Patterns in their own decisions."""
     faithfulness: Faithfulness
     selftest: SelftestResult
     stats: ProfileStats

@@ -64,7 +64,11 @@ export function renderPositionButton({ room_id: id, me }) {
 export function renderPositionFields() {
   const hint = h("small", "The mediator, an AI, reads these words. No other member does.");
   return [
-    field("What do you think, and why?", textBox("", { rows: 4 }), `${POSTED} Your twin learns from it.`),
+    field(
+      "What do you think, and why?",
+      textBox("", { rows: 4 }),
+      `${POSTED} Your twin learns from it, and may repeat it in this project.`,
+    ),
     checkbox(h("span", "Only to the mediator ", hint), { name: "private" }),
   ];
 }
