@@ -222,7 +222,11 @@ class LlmSpeaker(Speaker):
         return messages
 
     def _list_sources(self, selected: Sequence[ProfileEntry]) -> list[Source]:
-        """List what to speak from: entries as dated lines, oldest first, and then posts."""
+        """List what to speak from: entries as dated lines, oldest first, and then posts.
+
+        A twin does not repeat what its person has said in this very room.
+        """
+        selected = self.policy.drop_said(selected, self.question.messages)
         timezone = self.policy.profile.timezone
         lines = [Source(id=entry.id, text=add_date(entry.wording, entry, timezone)) for entry in sort_by_date(selected)]
         return lines + fit_sources(self.policy.posts, _MAX_POST_CHARS)

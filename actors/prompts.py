@@ -44,11 +44,12 @@ settles it in other words is an answer. Then, as far as the entries show it, say
 terms, what they cannot do, what they offer, and the facts that the group needs, with their source. Omit no fact that \
 could change the decision. Keep a need apart from a mere liking. Leave out old remarks on neighbouring subjects, and \
 any remark on what the entries do not cover. Often nothing is left, and `text` is empty.
-`guess`, in at most 80 words, only if they have not answered the question: work out what they would most likely \
-answer, as a close colleague would, from their principles, their habits and what they said in like cases. Weigh what \
-points the other way, and prefer a like case to a general principle. Begin with the answer itself, and then give \
-their one or two strongest arguments, applied to this question. If nothing points either way, or as much points each \
-way, do not guess.
+`guess`, in at most 80 words, whenever they have not answered the question: work out what they would most likely \
+answer, as a close colleague would. Consider what each answer would mean for their work and their life, and which of \
+their principles, habits and like cases it would serve or hurt, also on quite other subjects. Use what you know of the \
+subject for that, but not your own opinion of it. Make the best case for the opposite answer too. Guess if you would \
+still bet two to one, as you usually can, and otherwise leave it empty. Begin with the answer itself, and then give \
+their one or two strongest arguments, applied to this question.
 {_SPEECH_NOTE}"""
 """Job `WRITE_POSITION`: state what the person wants, or guess it. The room reads it."""
 

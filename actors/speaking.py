@@ -40,7 +40,7 @@ class Speech(Value):
     """What you say for the person, and the numbers of the entries behind it."""
 
     text: str = Field(description="What they have said themselves")
-    guess: str = Field(default="", description="If you are asked to guess: what they would most likely say")
+    guess: str = Field(default="", description="What you infer that they would say")
     basis: str = Field(default="", description="What the guess rests on")
     used: tuple[int, ...] = ()
 

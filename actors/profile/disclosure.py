@@ -21,6 +21,7 @@ from actors.profile.voice import build_style_prompt
 from parley.events.imports import NEVER
 from parley.events.twin import Disclosed, DisclosureWithdrawn
 from parley.journal import StoredEvent, select_events
+from parley.posts import derive_post_id
 from parley.profile.base import Audience
 from parley.profile.caching import cache_per_profile
 from parley.profile.claims import identify_claim, list_outdated, list_standing
@@ -33,7 +34,7 @@ from parley.profile.tastes import Leaning
 from parley.profile.withheld import fingerprint_statements, remove_withheld
 from parley.profile.wording import fill_wording
 from parley.records import Evidence, Value
-from parley.rooms.debate import Reach, Source, SpeakingMode, Withdrawal
+from parley.rooms.debate import Message, Reach, Source, SpeakingMode, Withdrawal
 from parley.rooms.question import RoomQuestion
 
 _BY_AUDIENCE = {"self": Reach.NOBODY, "mediator": Reach.NOTE, "group": Reach.POSTED}
@@ -231,6 +232,11 @@ class DisclosurePolicy:
     def list_sayable(self) -> list[ProfileEntry]:
         """Return the entries whose wordings the twin may tell the project's people without asking its person."""
         return self.list_entries("group") if self.mode == "speak_for_me" else []
+
+    def drop_said(self, entries: Sequence[ProfileEntry], messages: Sequence[Message]) -> list[ProfileEntry]:
+        """Return the entries, except those that the twin has learned from these very messages of its person."""
+        posts = {derive_post_id(self.whole.person, message.id) for message in messages if not message.by_twin}
+        return [entry for entry in entries if self._fold.state.posts.get(entry.id) not in posts]
 
     def awaits_release(self, entry: ProfileEntry) -> bool:
         """Return whether an entry of `profile` goes to the mediator only because its source is not released here."""

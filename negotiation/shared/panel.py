@@ -122,10 +122,11 @@ class Panel:
     ) -> list[Message]:
         """Take a twin's first turn: journal its position, its guess and its note, and return what is posted.
 
-        The twin reads nothing of what it has `heard`, so that nobody's words can steer what it discloses. By default,
-        it gets the `question` as that was asked.
+        Of what it has `heard`, the twin gets only its person's words, so that nobody can steer what it discloses.
+        By default, it gets the `question` as that was asked.
         """
-        asked = (question or self._config.question).replace(briefing=self.briefing)
+        own = [said for said in heard if said.person == person and not said.by_twin]
+        asked = (question or self._config.question).replace(briefing=self.briefing, messages=own)
         opening = await self.try_call(person, lambda twin: twin.write_position(asked, self._config.mode))
         opening = opening or Opening(person=person, is_absent=True)
 

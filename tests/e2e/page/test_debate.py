@@ -137,7 +137,7 @@ def test_people_confirm_or_correct_their_twins_guesses(
     ana, ben, chloe = people = create_team(client, "page-guess")
     room = client.decide("page-guess", QUESTION, people, wait_for_people=True, title="Fake profiles")["room_id"]
     messages = tab.page.get_by_role("article")
-    guess = tab.page.get_by_role("group", name="Your twin’s guess")
+    guess = tab.page.get_by_role("group", name="Your twin\u2019s guess")
     tab.page.set_viewport_size(PHONE)
 
     tab.open_as(ben, f"{server.url}/#/rooms/{room}")

@@ -43,6 +43,8 @@ def test_a_correction_is_a_miss_and_the_position_of_a_later_room(llm: ScriptedLl
     room.answer(guess, "I love zqxfees.", tell_group=True)
 
     assert [miss.text for miss in ana.faithfulness.misses] == ["I guessed your answer, and you corrected me."]
+    assert room.decision.debate.count("zqxfees") == 1  # Her twin does not repeat her in this room.
+    assert "zqxfees" not in str(llm.list_prompts("Speech"))
     debate, prompts = hold_later_room(llm, twins)
     assert "zqxfees" in debate
     assert "zqxfree" not in prompts + str(llm.list_prompts("ExtractionResponse")) + ana.snapshot().model_dump_json()
