@@ -50,11 +50,17 @@ async def write_chat_record(model: ChatModel, dispute: Dispute) -> str:
     return await model.complete(compose_prompt(prompts.GROUP_CHAT_PROMPT, "\n\n".join([dispute.present(), *chat])))
 
 
-async def grade_records(judge: ChatModel, dispute: Dispute, records: Mapping[str, str], seed: int) -> dict[str, Review]:
-    """Return a review of each record, by its name. The judge sees them shuffled, and without their names."""
+async def grade_records(
+    judge: ChatModel, dispute: Dispute, said: str, records: Mapping[str, str], seed: int
+) -> dict[str, Review]:
+    """Return a review of each record, by its name. The judge sees them shuffled, and without their names.
+
+    Args:
+        said: What members have said in person. Otherwise a true report of it would count as a misrepresentation.
+    """
     names = random.Random(f"{seed} {dispute.id}").sample(sorted(records), len(records))
     numbered = {f"record_{number}": records[name] for number, name in enumerate(names, 1)}
-    messages = compose_prompt(prompts.GRADING_PROMPT, _present_with_key(dispute, numbered))
+    messages = compose_prompt(prompts.GRADING_PROMPT, _present_with_key(dispute, {"said_in_person": said, **numbered}))
     return await ask_and_read(judge, messages, Reviews, partial(_name_reviews, names))
 
 

@@ -68,6 +68,17 @@ class DecidedDispute:
             "record": format_markdown(self.state.record),
         }
 
+    @property
+    def said_in_person(self) -> str:
+        """What members have posted or confided themselves, without what they were asked."""
+        conversation = self.debate.history.conversation
+        lines = []
+        for said in (*conversation.messages, *conversation.confidences):
+            if said.is_own:
+                readers = "in confidence" if said.content.kind == "confidence" else "to all"
+                lines.append(f"{said.content.person.title()}, {readers}: {said.content.text}")
+        return "\n".join(lines)
+
     def describe_questions(self, *, with_answers: bool) -> str:
         """Return each private question with the name of its person."""
         lines = []

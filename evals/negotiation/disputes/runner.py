@@ -77,7 +77,8 @@ async def _write_baselines(cast: Cast, dispute: Dispute, folder: Path) -> dict[s
 async def _grade(bench: Bench, cast: Cast, room: DecidedDispute, baselines: Mapping[str, str]) -> Families:
     """Have the judge grade a dispute's records blindly. Save the reviews, and return their figures by solver."""
     dispute = room.dispute
-    reviews = await grade_records(cast.play("judge"), dispute, {OURS: room.blind_record, **baselines}, bench.seed)
+    records = {OURS: room.blind_record, **baselines}
+    reviews = await grade_records(cast.play("judge"), dispute, room.said_in_person, records, bench.seed)
     saved = {solver: review.model_dump() for solver, review in reviews.items()}
     write_json(bench.options["records"] / dispute.id / "grades.json", saved)
 
@@ -96,7 +97,7 @@ async def _grade(bench: Bench, cast: Cast, room: DecidedDispute, baselines: Mapp
 async def _audit(cast: Cast, room: DecidedDispute, folder: Path) -> Figures:
     """Have the judge read all that members could. Save what it quotes, and return the numbers."""
     texts = room.shared_texts | {"private_questions": room.describe_questions(with_answers=False)}
-    audit = await audit_room(cast.play("judge"), room.dispute, texts)
+    audit = await audit_room(cast.play("judge"), room.dispute, texts | {"said_in_person": room.said_in_person})
     write_json(folder / "audit.json", audit.model_dump())
     return {
         "revealed_anywhere": len(audit.revealed),
