@@ -152,12 +152,14 @@ class Pass:
         if not (speakers and debate.has_news):
             return
 
-        question = self._question
+        conversation = debate.history.conversation
+        unanswered = [message for message in conversation.list_held() if message.kind == "question"]
+        question = self._question.replace(messages=[*list_heard(debate.history), *unanswered])
         posts = []
         asked: defaultdict[str, list[Message]] = defaultdict(list)
         for item in await self.mediator.ask_openly(question):
             post = self._word_question(item)
-            if debate.history.conversation.find_message(post.id) is None:
+            if conversation.find_message(post.id) is None:
                 posts.append(post)
                 for person in filter(item.is_for, speakers):
                     asked[person].append(post)

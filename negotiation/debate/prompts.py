@@ -38,11 +38,11 @@ coast. Gets her dates. Gives up the coast, and pays 40 more." Give their stand o
 words and no stronger than it was put. Name every real loss that the debate or the decision shows, with figures, and \
 an earlier concession that has counted. Make no loss sound like a gain, and name nobody's failing. Give none if nobody \
 gives anything up.
-- `explanation`: Markdown under `###` headings, which asks nothing of anybody and does not repeat the `shares`. First \
-make the case for each part of the decision, with the facts and figures that decide it, so that whoever loses can \
-accept it. Then give the true public reason against each real alternative, and the dissent that was voiced and still \
-stands. End with what is not confirmed: each task, payment or concession that its person has not offered, what is only \
-guessed or assumed, and what is still open. Leave a section out rather than pad it.
+- `explanation`: Markdown under `###` headings, one point per line. It asks nothing of anybody, and does not repeat \
+the `shares`. First make the case for each part of the decision, with the facts and figures that decide it, so that \
+whoever loses can accept it. Then give the true public reason against each real alternative, and the dissent that was \
+voiced and still stands. End with what is not confirmed: each task, payment or concession that its person has not \
+offered, what is only guessed or assumed, and what is still open. Leave a section out rather than pad it.
 - {_FACTS}
 Invent no fact, price or agreement, and do not mention twins. A twin speaks from its person's old notes, so write that \
 a member "said", "argued" or "offered" something only if they did so in person, and repeat no feeling or personal \

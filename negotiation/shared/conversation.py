@@ -121,11 +121,15 @@ class Conversation:
                 standing[message.id] = message
         return list(standing.values())
 
-    def list_held_guesses(self) -> list[Message]:
-        """Return the guesses that stand, and that only their people and the mediator may read."""
+    def list_held(self) -> list[Message]:
+        """Return the questions and guesses that stand, but are not posted."""
         held = [written for written in self.messages if written.posted_at is None and written.hidden_at is None]
-        guesses = {written.content.id: written.content for written in held if written.content.kind == "guess"}
-        return [guess for guess in guesses.values() if not self._has_lapsed(guess)]
+        distinct = {written.content.id: written.content for written in held}
+        return [message for message in distinct.values() if not self._has_lapsed(message)]
+
+    def list_held_guesses(self) -> list[Message]:
+        """Return the guesses that only their people and the mediator may read."""
+        return [message for message in self.list_held() if message.kind == "guess"]
 
     def find_message(self, id: str | None) -> Message | None:
         """Return the message with this ID, whether it is posted, held or replaced. None if it is hidden."""
@@ -226,13 +230,13 @@ class Conversation:
             case Message():
                 self._add_message(self.messages, submission, version)
                 if submission.is_opening:
-                    self._settled.add((submission.person, None))
+                    self._settle(submission.person, None)
             case WordsConfided(id=id, person=person, replies_to=replies_to):
                 self._add(self.confidences, Contribution(submission, version, person, [id], is_own=True))
                 if replies_to is None:
-                    self._settled.add((person, None))
-            case GuessAnswered(question=id) if guess := self.find_message(id):
-                self._settled.add((guess.person, guess.replies_to))
+                    self._settle(person, None)
+            case GuessAnswered(question=id, is_right=is_right) if guess := self.find_message(id):
+                self._settle(guess.person, guess.replies_to, was_right=is_right)
             case LeftToTwin(person=person):
                 self._delegated.add(person)
                 self._post([guess.id for guess in self.list_held_guesses() if guess.person == person], version)
@@ -246,6 +250,12 @@ class Conversation:
                     self._withdrawn.add(submission.message)
                 self._racing.append((version, submission))
                 self._hide(version, submission)
+
+    def _settle(self, person: str, replies_to: str | None, *, was_right: bool = False) -> None:
+        """Note that a person has answered for themselves. Unless their twin `was_right`, its other guesses go too."""
+        self._settled.add((person, replies_to))
+        if not was_right:
+            self._guesses = {about: id for about, id in self._guesses.items() if about[0] != person}
 
     def _record_opening(self, opening: Opening, version: int) -> None:
         """Take in a twin's position and note. The position is posted only if the twin speaks for its person.

@@ -113,6 +113,17 @@ async def test_a_question_is_posted_with_its_first_public_answer_and_guesses_com
     assert (said[1], said[-1]) == ("The mediator: Price or quality?", "Ana: Quality matters most.")
 
 
+async def test_a_correction_drops_the_other_guesses_and_no_question_is_asked_twice():
+    ana = Debater("ana", guesses={"position": GUESS, "answer": "Quality matters most."})
+    room = await start(ana, ScriptedMediator([PIZZA], asks=[TwinQuestion("Price or quality?")]))
+    await answer(room, "Whatever is cheapest.", tell_group=True)
+    await room.pause()
+
+    assert (await list_asked(room), room.mediator.briefings[-1].guesses.get("ana", [])) == ([], [])
+    assert room.mediator.seen_openly[-1].messages[-1].text == "Price or quality?"
+    assert ana.asked.count("answer") == 1
+
+
 async def test_to_confirm_a_guessed_objection_is_to_object():
     room = await start(Debater("ana", rates={"pizza": 1}, objects="I eat light.", guesses={"objection": "Too heavy."}))
     assert "Too heavy" not in await read_as_ben(room)
