@@ -71,7 +71,7 @@ def measure_faithfulness(events: Sequence[StoredEvent]) -> Faithfulness:
     for stored in _list_answers(events):
         if isinstance(event := stored.event, PredictionChecked):
             question = event.question
-            miss = "" if event.is_right else _MISSES[event.answer]
+            miss = "" if event.is_right else _MISSES.get(event.answer, _MISSES["corrected"])
         else:
             question = event.decision.question
             miss = _describe_miss(event.decision)

@@ -16,7 +16,7 @@ from parley.errors import RequestError
 from parley.rooms.debate import Message
 from parley.rooms.outcomes import Question
 from parley.rooms.proposals import PrivateQuestion, Proposal, announce
-from parley.rooms.submissions import Agreed, GuessAnswered, Objected, PassRequested, QuestionAnswered
+from parley.rooms.submissions import Agreed, GuessAnswered, Objected, PassRequested, QuestionAnswered, RoomAnswer
 
 
 @dataclass(frozen=True)
@@ -142,10 +142,14 @@ def read_answer(history: RoomHistory, question: Question, answer: str, *, tell_g
         raise RequestError("The answer is empty.", 422, f"Write it, or answer “{question.answers[-1]}”.")
 
     if guess := history.conversation.find_message(question.id):
-        return _read_correction(history, guess, answer, tell_group=tell_group)
-    if asked := Debate(history).questions.get(question.id):
+        given = _read_correction(history, guess, answer, tell_group=tell_group)
+        own = history.get_submissions().get_own(guess.person).values()
+        answers = [earlier for earlier in own if isinstance(earlier, Agreed | Objected | RoomAnswer)]
+        if guess in history.conversation.list_held_guesses() or answers[-1:] == [given.submission]:  # or a retry
+            return given
+    elif asked := Debate(history).questions.get(question.id):
         return _read_words(history, asked, answer, tell_group=tell_group)
-    raise RequestError("That question has been withdrawn.", 409, "Check your latest questions.")
+    raise RequestError("That question is settled or withdrawn.", 409, "Check your latest questions.")
 
 
 def _read_correction(history: RoomHistory, guess: Message, answer: str, *, tell_group: bool) -> RoomInput:

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from negotiation.shared.limits import correct_verdict
 from negotiation.shared.state import RoomHistory
 from parley.events.room import (
+    MessageWritten,
     NoteExtended,
     PassEnded,
     PassOutcome,
@@ -20,7 +21,7 @@ from parley.events.room import (
 from parley.journal import StoredEvent
 from parley.options import Option
 from parley.rooms.debate import Message, Source, Withdrawal
-from parley.rooms.proposals import PrivateQuestion, Proposal, announce
+from parley.rooms.proposals import PrivateQuestion, Proposal
 from parley.rooms.submissions import (
     Agreed,
     Joined,
@@ -188,18 +189,9 @@ class Debate:
         return [asked for asked in self.questions.values() if asked.id not in self.replies and asked.person in seated]
 
     def list_guesses(self) -> list[Message]:
-        """Return the participants' held guesses, but no objection to a proposal that is gone or that they answered."""
-        conversation = self.history.conversation
-        standing = self.proposal and announce(self.proposal).id
-        guesses = []
-        for guess in conversation.list_held_guesses():
-            answered = conversation.find_message(guess.replies_to)
-            is_objection = answered is not None and answered.kind == "proposal"
-            if is_objection and (guess.replies_to != standing or guess.person in self.answers):
-                continue
-            if guess.person in self.config.question.participants:
-                guesses.append(guess)
-        return guesses
+        """Return the guesses that participants have yet to confirm or correct."""
+        seated = self.config.question.participants
+        return [guess for guess in self.history.conversation.list_held_guesses() if guess.person in seated]
 
     def _is_current(self, person: str, as_of: int) -> bool:
         return as_of >= max(self._changed.get(person, 0), self._changed.get(None, 0))
@@ -222,6 +214,8 @@ class Debate:
             case PositionWritten(opening=opening):
                 self._positions[opening.person] = -1 if is_hidden else self._input_version
                 self.has_news = self.has_news or opening.position is not None
+            case MessageWritten(message=guess) if is_hidden and guess.is_opening:
+                self._positions[guess.person] = -1
             case NoteExtended() as extension if not is_hidden:
                 self._extensions.append(_Known(extension, self._input_version))
             case ProposalMade() as made:

@@ -3,7 +3,7 @@
 A withdrawal hides what it names, and all that an LLM wrote from the room's words after that. No words are traced.
 """
 
-from collections.abc import Collection, Mapping
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -24,12 +24,17 @@ from parley.rooms.submissions import (
     Agreed,
     GuessAnswered,
     GuestsAdmitted,
+    Left,
     LeftToTwin,
     NoteCorrected,
     Objected,
+    Removed,
     Submission,
     WordsConfided,
 )
+
+type _Subject = tuple[str, str | None]
+"""A person, and the ID of the message that a guess answers for them. None stands for the room's question."""
 
 
 @dataclass
@@ -99,8 +104,9 @@ class Conversation:
         self.opened_at: dict[str, int] = {}
         self._turn_starts = [0]  # the stream versions of rounds, and of the mediator's messages
         self._withdrawn: set[str] = set()  # the IDs of messages
-        self._guesses: dict[tuple[str, str | None], str] = {}  # the latest one's ID, by person and `replies_to`
-        self._settled: set[tuple[str, str | None]] = set()  # likewise, where people have spoken for themselves
+        self._guesses: dict[_Subject, Contribution[Message]] = {}  # those that have not lapsed
+        self._settled: set[_Subject] = set()  # where people have answered for themselves
+        self._proposal: str | None = None  # the ID of the latest proposal's message
         self._delegated: set[str] = set()  # who has left the room to their twin
         self._racing: list[tuple[int, Withdrawal | GuestsAdmitted]] = []  # unknown to writers who are still at work
 
@@ -214,11 +220,15 @@ class Conversation:
                 self._turn_starts.append(version)
             case PositionWritten(opening=opening):
                 self._record_opening(opening, version)
+            case MessageWritten(message=Message(kind="guess") as guess, is_held=is_held):
+                self._record_guess(guess, version, is_held=is_held)
             case MessageWritten(message=message, is_held=is_held):
-                is_held = is_held and message.person not in self._delegated
                 self._add_message(self.messages, message, version, is_held=is_held)
                 if message.person == MEDIATOR:
                     self._turn_starts.append(version)
+                if message.kind == "proposal" and message.id != self._proposal:
+                    self._drop_held(lambda guess: not guess.is_opening and guess.replies_to == self._proposal)
+                    self._proposal = message.id
             case NoteExtended(person=person, entries=entries):
                 self._add([], Contribution(entries, version, person, [source.id for source in entries]))
             case ProposalMade(proposal=text) | PersonAsked(question=text) if text:
@@ -231,16 +241,20 @@ class Conversation:
                 self._add_message(self.messages, submission, version)
                 if submission.is_opening:
                     self._settle(submission.person, None)
+                    self._guesses.pop((submission.person, None), None)  # also one that is posted
             case WordsConfided(id=id, person=person, replies_to=replies_to):
                 self._add(self.confidences, Contribution(submission, version, person, [id], is_own=True))
                 if replies_to is None:
                     self._settle(person, None)
             case GuessAnswered(question=id, is_right=is_right) if guess := self.find_message(id):
-                self._settle(guess.person, guess.replies_to, was_right=is_right)
+                self._settle(guess.person, guess.replies_to, keeps_others=is_right)
             case LeftToTwin(person=person):
                 self._delegated.add(person)
                 self._post([guess.id for guess in self.list_held_guesses() if guess.person == person], version)
             case Agreed(person=person) | Objected(person=person):
+                self._delegated.discard(person)
+                self._settle(person, self._proposal, keeps_others=True)
+            case Left(person=person) | Removed(person=person):
                 self._delegated.discard(person)
             case NoteCorrected(id=id, person=person, text=text):
                 note = (Source(id=id, text=text),) if text else ()
@@ -251,11 +265,29 @@ class Conversation:
                 self._racing.append((version, submission))
                 self._hide(version, submission)
 
-    def _settle(self, person: str, replies_to: str | None, *, was_right: bool = False) -> None:
-        """Note that a person has answered for themselves. Unless their twin `was_right`, its other guesses go too."""
+    def _record_guess(self, guess: Message, version: int, *, is_held: bool) -> None:
+        """Let a guess replace the last one on its subject, unless its person has answered that themselves."""
+        subject = (guess.person, guess.replies_to)
+        is_open = subject not in self._settled
+        was_posted = any(written.posted_at and written.content.id == guess.id for written in self.messages)
+        is_posted = is_open and (not is_held or was_posted or guess.person in self._delegated)
+        self._add_message(self.messages, guess, version, is_held=not is_posted)
+        if is_open:
+            self._guesses[subject] = self.messages[-1]
+
+    def _settle(self, person: str, replies_to: str | None, *, keeps_others: bool = False) -> None:
+        """Note that a person has answered for themselves, which ends the held guess at that, or all of theirs.
+
+        A posted guess stays, or the room would notice words that went to the mediator alone.
+        """
         self._settled.add((person, replies_to))
-        if not was_right:
-            self._guesses = {about: id for about, id in self._guesses.items() if about[0] != person}
+        self._drop_held(lambda guess: guess.person == person and (guess.replies_to == replies_to or not keeps_others))
+
+    def _drop_held(self, is_over: Callable[[Message], bool]) -> None:
+        """Let those of the held guesses lapse that are over."""
+        for subject, written in list(self._guesses.items()):
+            if written.posted_at is None and is_over(written.content):
+                del self._guesses[subject]
 
     def _record_opening(self, opening: Opening, version: int) -> None:
         """Take in a twin's position and note. The position is posted only if the twin speaks for its person.
@@ -272,7 +304,7 @@ class Conversation:
         self.openings[person] = opening
         if earlier and opening.llm_failure:
             self.openings[person] = opening.replace(position=earlier.position)
-        else:
+        elif (person, None) not in self._settled:
             self._guesses.pop((person, None), None)
 
         self._add(self.notes, Contribution(opening.note, version, person, [source.id for source in opening.note]))
@@ -287,8 +319,6 @@ class Conversation:
         if message.kind == "position":
             for earlier in self._list_positions(message.person):
                 earlier.ids = [*earlier.ids, message.id]  # a position takes its earlier versions along
-        if message.kind == "guess":
-            self._guesses[message.person, message.replies_to] = message.id
 
         is_own = not message.by_twin
         is_derived = not (is_own or message.is_opening or message.proposed)  # Code words what is proposed.
@@ -331,9 +361,9 @@ class Conversation:
                 confidence.hidden_at = confidence.hidden_at or version
 
     def _has_lapsed(self, message: Message) -> bool:
-        """Return whether it is a guess that its twin has replaced, or its person has settled."""
-        about = (message.person, message.replies_to)
-        return message.kind == "guess" and (self._guesses.get(about) != message.id or about in self._settled)
+        """Return whether it is a guess that was replaced or settled."""
+        current = self._guesses.get((message.person, message.replies_to))
+        return message.kind == "guess" and (current is None or current.content.id != message.id)
 
     def _place(self, posted: Contribution[Message]) -> tuple[int, int, str, bool]:
         """Return the sort key that gives a message its place in the conversation.

@@ -62,8 +62,10 @@ def write_confidence(history: RoomHistory, person: str, text: str, replies_to: s
     Args:
         replies_to: The ID of the question, or of the proposal's message, that they answer. None for the room's.
     """
-    id = derive_id("confidence", history.get_config().question.room, person, replies_to, text)
-    return WordsConfided(id=str(id), person=person, text=text, replies_to=replies_to)
+    earlier = [said for said in history.conversation.confidences if said.person == person and not said.hidden_at]
+    if earlier and (earlier[-1].content.text, earlier[-1].content.replies_to) == (text, replies_to):
+        return earlier[-1].content
+    return WordsConfided(id=_derive_next_id(history, person, text), person=person, text=text, replies_to=replies_to)
 
 
 def write_note(history: RoomHistory, person: str, text: str) -> NoteCorrected:

@@ -178,7 +178,8 @@ class Panel:
 
         Thus no twin can speak as its person, or for another.
         """
-        id = str(derive_id("message", self._config.question.room, person, kind, message.replies_to, message.text))
+        room = self._config.question.room
+        id = str(derive_id("message", room, person, kind, message.replies_to, message.text, message.basis))
         return message.replace(id=id, person=person, kind=kind, by_twin=True)
 
     # Verdicts and calendars

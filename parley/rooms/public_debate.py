@@ -49,7 +49,7 @@ class OwnAnswer(Public):
     twin: TwinView = Field(description="What your twin makes of the proposal.")
     evidence: tuple[str, ...] = Field(description="The IDs of your entries that speak against it.")
     reasons: tuple[str, ...] = Field(default=(), description="Those entries in words.")
-    objection: str = Field(description="What your twin would object, for you to edit and send.")
+    objection: str = Field(description="Your twin's draft or guess of your objection, to edit and send.")
     questions: tuple[Question, ...] = Field(description="What you are asked in private.")
 
 

@@ -1,9 +1,11 @@
 """A twin's guesses, a person's own position, and the lines on who gets and gives what."""
 
+from dataclasses import replace
+
 import pytest
 
-from negotiation.commands import AnswerQuestion, LeaveToTwin
-from negotiation.debate.commands import Agree, RequestPass, StatePosition
+from negotiation.commands import AnswerQuestion, Command, LeaveToTwin
+from negotiation.debate.commands import Agree, Object, RequestPass, StatePosition
 from negotiation.debate.mediator import Move, TwinQuestion
 from negotiation.shared.reader import Reader
 from negotiation.shared.state import RoomHistory
@@ -11,6 +13,7 @@ from parley.errors import RequestError
 from parley.rooms.debate import Withdrawal
 from parley.rooms.outcomes import Question
 from parley.rooms.proposals import PrivateQuestion
+from parley.rooms.submissions import GuestsAdmitted, ProfileChanged
 from serving.erasure.redaction import HiddenWords
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
 
@@ -141,7 +144,58 @@ async def test_an_agreement_ends_a_guessed_objection():
     await room.send(Agree("ana", PIZZA.resolution.id))
     await room.send(RequestPass(None, is_organiser=True))
     assert await list_asked(room) == []
-    assert room.mediator.briefings[-1].guesses["ana"] == []
+    assert room.mediator.briefings[-1].guesses.get("ana", []) == []
+
+
+@pytest.mark.parametrize("ending", [Agree("ana", PIZZA.resolution.id), Object("ana", "Too dear.", is_private=True)])
+async def test_an_objection_that_is_over_is_neither_posted_nor_confirmed(ending: Command):
+    room = await start(Debater("ana", rates={"pizza": 1}, objects="I eat light.", guesses={"objection": "Too heavy."}))
+    [asked] = await list_asked(room)
+    await room.send(ending)
+    with pytest.raises(RequestError, match="settled"):
+        await room.send(AnswerQuestion("ana", asked.id.partition(":")[2], "Say this"))
+    await room.send(LeaveToTwin("ana"))
+    assert "Too heavy" not in await read_as_ben(room)
+
+
+async def test_a_guessed_objection_ends_with_its_proposal():
+    ana = Debater("ana", rates={"pizza": 1}, objects="I eat light.", guesses={"objection": "Too heavy."})
+    room = await start(ana, ScriptedMediator([PIZZA, make_proposal("We have soup.")]))
+    assert await list_asked(room) == []
+    await room.send(LeaveToTwin("ana"))
+    assert "Too heavy" not in await read_as_ben(room)
+
+
+async def test_a_corrected_guess_cannot_be_said_any_more():
+    room = await start()
+    [asked] = await list_asked(room)
+    correction = AnswerQuestion("ana", asked.id.partition(":")[2], "I want soup.")
+    await room.send(correction)
+    await room.send(correction)
+    with pytest.raises(RequestError, match="settled"):
+        await room.send(replace(correction, answer="Say this"))
+
+
+async def test_a_posted_guess_outlasts_private_words_and_is_not_held_again():
+    room = await start()
+    await room.send(LeaveToTwin("ana"))
+    await room.send(Agree("ana", PIZZA.resolution.id))
+    await room.send(ProfileChanged(person="ana"))
+    await room.send(RequestPass(None, is_organiser=True))
+    assert await list_asked(room) == []
+
+    for text in ("I want soup.", "I want salad.", "I want soup."):
+        await room.send(StatePosition("ana", text, is_private=True))
+    await room.pause()
+    assert POSTED_GUESS in await room.list_said()
+    assert room.mediator.briefings[-1].confided["ana"][-1].endswith("I want soup.")
+
+
+async def test_a_twin_guesses_anew_once_guests_are_admitted():
+    room = await start()
+    room.twins["ana"].guesses = {"position": "I want bread."}
+    await room.send(GuestsAdmitted())
+    assert [asked.sentence for asked in await list_asked(room)] == ["I want bread."]
 
 
 async def test_a_guess_goes_with_the_entry_that_it_rests_on():
