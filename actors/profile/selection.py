@@ -10,8 +10,10 @@ from typing import NamedTuple
 
 from actors.profile.typed_links import get_category
 from parley.options import Option
+from parley.profile.claims import identify_claim
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.scope import QUESTION, Fit, Fits
+from parley.profile.sources import COMMENT
 from parley.profile.tastes import Preference
 from parley.rooms.question import RoomQuestion
 from parley.schedule import Period, span_days
@@ -42,7 +44,7 @@ def select_for_project(profile: Profile, project: str, now: datetime | None = No
     entries = [entry for entry in profile.entries if entry.id not in foreign]
     entries = [entry.replace(doubt="age") if now and entry.is_stale(now) else entry for entry in entries]
     exceptions = {entry.id: entry for entry in _list_exceptions(entries) if not entry.scope.occasion}
-    entries = [_pause(entry, entry.find_exceptions(exceptions)) for entry in entries]
+    entries = [_pause(entry, _find_stand_ins(entry, exceptions)) for entry in entries]
     entries = [entry.replace(doubt=entry.doubt or "occasion") if entry.scope.occasion else entry for entry in entries]
     return profile.replace(entries=entries, value_summary=summary)
 
@@ -64,7 +66,7 @@ def select_for_question(profile: Profile, question: RoomQuestion, judged: Fits) 
 
     entries: list[ProfileEntry] = []
     for entry in profile.entries:
-        stand_ins = entry.find_exceptions(exceptions)
+        stand_ins = _find_stand_ins(entry, exceptions)
         if entry.superseded_at or not (stand_ins or entry.paused or _depends_on_question(entry)):
             entries.append(entry)
         elif set(fits[entry.id].values()) != {"no"}:
@@ -82,6 +84,16 @@ def _list_exceptions(entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
     """Return the current entries that hold only for a project, occasion, period or category, except stale ones."""
     current = [entry for entry in entries if not entry.superseded_at and entry.doubt != "age"]
     return [entry for entry in current if entry.is_narrow or get_category(entry)]
+
+
+def _find_stand_ins(entry: ProfileEntry, exceptions: Mapping[str, ProfileEntry]) -> list[ProfileEntry]:
+    """Return the exceptions to an entry. To tell the mediator the same again does not unsay what the group heard."""
+    stand_ins = []
+    for other in entry.find_exceptions(exceptions):
+        is_same = identify_claim(other.replace(scope=entry.scope)) == identify_claim(entry)
+        if not (is_same and other.source_file == COMMENT):
+            stand_ins.append(other)
+    return stand_ins
 
 
 def _pause(entry: ProfileEntry, stand_ins: Sequence[ProfileEntry]) -> ProfileEntry:

@@ -19,9 +19,9 @@ def build_copy_events(history: RoomHistory, submission: Submission, at: datetime
     match submission:
         case Message(person=person, id=id) | WordsConfided(person=person, id=id):
             return [copy_to_twin(person, id, _copy_words(history, submission), at)]
-        case Withdrawal(person=str(person), message=str(id)) if _is_comment(history, id) and not is_pseudonym(person):
+        case Withdrawal(person=str(person), message=str(id)) if not is_pseudonym(person):
             take_back = hide_copy if submission.by_organiser else forget_copy
-            return [take_back(person, id, at)]
+            return [take_back(person, version, at) for version in _list_own_versions(history, id)]
         case _:
             return []
 
@@ -64,6 +64,7 @@ def _quote_answered(history: RoomHistory, confided: WordsConfided) -> str:
     return ""
 
 
-def _is_comment(history: RoomHistory, id: str) -> bool:
+def _list_own_versions(history: RoomHistory, id: str) -> list[str]:
+    """Return the IDs of a person's own words that go with the message of this ID: itself, and earlier positions."""
     written = (*history.conversation.messages, *history.conversation.confidences)
-    return any(said.content.id == id and said.is_own for said in written)
+    return [said.content.id for said in written if said.is_own and id in said.ids]

@@ -180,6 +180,27 @@ async def test_a_confided_view_stays_with_its_projects_mediator(audience: str, a
     assert "cost money" not in group.world.llm.list_prompts("ExtractionResponse", "As I said")[0]
 
 
+async def test_a_public_view_outlasts_its_repetition_to_the_mediator() -> None:
+    group = await state_view()
+    room = await group.decide(question=CHARGING, mode="debate", wait_for_people=True)
+    await Rooms(group.world.journal, group.world.clock).submit(room, StatePosition("ana", VIEW, is_private=True))
+    await group.list_quotes("ana")
+    assert WORDING.lower() in (await ask_again(group))[0]
+
+
+async def test_a_withdrawn_position_takes_its_earlier_version_out_of_the_twin() -> None:
+    group = await Group.create(ana="", ben="")
+    await group.connect_llm(group.world.llm)
+    room = await group.decide(question=CHARGING, mode="debate", wait_for_people=True)
+    rooms = Rooms(group.world.journal, group.world.clock)
+    await rooms.submit(room, StatePosition("ana", "I love fees."))
+    assert await group.list_quotes("ana") == ["I love fees."]
+
+    latest = await rooms.submit(room, StatePosition("ana", "Never mind."))
+    await rooms.submit(room, write_withdrawal(await group.get_history(room), latest.submission.id, "ana"))
+    assert await group.list_quotes("ana") == []
+
+
 async def test_a_confided_cause_reaches_no_later_mediator() -> None:
     assert "pensioners" not in str(await ask_again(await state_view(audience="self", is_private=True)))
 
