@@ -191,7 +191,7 @@ def _present_guess(debate: Debate, guess: Message) -> Question:
     elif answered.kind == "proposal":
         text = "Your twin has guessed that you would object to the proposal."
     else:
-        text = f"Your twin has guessed how you would answer the mediator: “{answered.text}”"
+        text = f"The mediator asked: “{answered.text}” Your twin has guessed your answer."
 
     text = f"{text}\nBased on: {guess.basis}"
     return Question(id=guess.id, person=guess.person, kind="guess", text=text, sentence=guess.text, answers=(SAY_THIS,))
