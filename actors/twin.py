@@ -299,8 +299,8 @@ class Twin:
         """Write a position and a note from what the person allows now."""
         importing = await self.memory.has_waiting_text()  # Ask first, or an import that ends meanwhile is missed.
         await self.memory.read_ahead_of_queue()
-        digest = await self.digest_stated_limits()
         async with self._enter_room(question) as policy:
+            digest = self._digest_unsaid_limits(policy, question)
             await self._load_posts(policy, question)
             opening = await self._build_speaker(policy, question).write_position(mode)
         return opening.replace(importing=importing, limits_digest=digest)
@@ -323,9 +323,9 @@ class Twin:
         Raises VoteError.
         """
         version = await self.digest_limits()  # It comes first, so that it never covers a limit that the check lacks.
-        digest = await self.digest_stated_limits()
         reading = await self.memory.check_reading()
         async with self._enter_room(frame_question(question, draft)) as policy:
+            digest = self._digest_unsaid_limits(policy, question)
             response = await self._give_verdicts(policy, question, draft, reading)
             verdicts = response.check.verdicts
             await self._log_sources(policy, question, [source.id for source in response.entries])
@@ -414,6 +414,11 @@ class Twin:
     async def digest_stated_limits(self) -> str:
         """Return a hash that changes with the person's limits and strong dislikes, or "" if they have none."""
         return digest_stated_limits(await self.memory.profile(), self._fold.state.forgotten_answers)
+
+    def _digest_unsaid_limits(self, policy: DisclosurePolicy, question: RoomQuestion) -> str:
+        """Hash the stated limits for a note. What the person has said in this room is no news to its mediator."""
+        unsaid = policy.whole.replace(entries=policy.drop_said(policy.whole.entries, question.messages))
+        return digest_stated_limits(unsaid, self._fold.state.forgotten_answers)
 
     async def check_unused(self, question: RoomQuestion, winner: Option) -> list[ProfileEntry]:
         """Return the hard limits that the person has switched off, and that a room's winner breaks or may break."""

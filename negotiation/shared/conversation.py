@@ -268,12 +268,14 @@ class Conversation:
     def _record_guess(self, guess: Message, version: int, *, is_held: bool) -> None:
         """Let a guess replace the last one on its subject, unless its person has answered that themselves."""
         subject = (guess.person, guess.replies_to)
-        is_open = subject not in self._settled
+        if subject in self._settled:
+            self._add_message([], guess, version, is_held=True)  # Nobody reads it, but an erasure has to find it.
+            return
+
         was_posted = any(written.posted_at and written.content.id == guess.id for written in self.messages)
-        is_posted = is_open and (not is_held or was_posted or guess.person in self._delegated)
-        self._add_message(self.messages, guess, version, is_held=not is_posted)
-        if is_open:
-            self._guesses[subject] = self.messages[-1]
+        is_held = is_held and not was_posted and guess.person not in self._delegated
+        self._add_message(self.messages, guess, version, is_held=is_held)
+        self._guesses[subject] = self.messages[-1]
 
     def _settle(self, person: str, replies_to: str | None, *, keeps_others: bool = False) -> None:
         """Note that a person has answered for themselves, which ends the held guess at that, or all of theirs.

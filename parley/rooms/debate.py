@@ -109,7 +109,7 @@ class Opening(Value):
         importing: The twin is still reading a message or a few files.
         llm_failure: Why there is no position.
         is_absent: The twin was asked, and did not answer.
-        limits_digest: A hash of the stated limits that the twin knew, or "" if there were none.
+        limits_digest: A hash of the limits that the twin knew, but for those said in this room, or "" without any.
     """
 
     person: PersonId

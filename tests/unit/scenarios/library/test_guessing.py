@@ -3,7 +3,7 @@
 import pytest
 
 from parley import Room, Twin, decide
-from tests.fakes.scripted import Move, Scenario, ScriptedLlm
+from tests.fakes.scripted import Move, Scenario, ScriptedLlm, entry
 
 QUESTION = "Should we charge for the app?"
 GUESS = "Keep it zqxfree."
@@ -50,7 +50,8 @@ def test_a_correction_is_a_miss_and_the_position_of_a_later_room(llm: ScriptedLl
     assert "zqxfree" not in prompts + str(llm.list_prompts("ExtractionResponse")) + ana.snapshot().model_dump_json()
 
 
-def test_a_callback_confirms_a_guess(llm: ScriptedLlm, twins: list[Twin]):
+def test_a_callback_confirms_a_guess_which_starts_no_pass(llm: ScriptedLlm, twins: list[Twin]):
+    llm.play(Scenario(sentences={GUESS: entry("dislike", "fees", strength=1)}))  # That would be news for a note.
     decision = decide(QUESTION, twins, ask=lambda _, question: question.answers[0])
     assert f"Ana: {GUESS}" in decision.debate
     assert (twins[0].faithfulness.hits, twins[0].faithfulness.predictions) == (1, 1)
