@@ -211,7 +211,7 @@ class ChatWorkspace:
 
         body = InquiryIn.model_construct(question=question[:_MAX_QUESTION_CHARS], people=asked)
         inquiry = await ask_twins(self._services, self._act_as(person), project.id, body)
-        heading = f"In “{project.title}”, I asked: “{body.question}” Those below can see that you asked this."
+        heading = f"In “{project.title}”, I asked: “{body.question}” They can see that you asked."
         return [ToolResult(heading), *map(_cite_answer, inquiry.answers, inquiry.items)]
 
     async def offer_question(self, person: str, tool: OfferGroupQuestion) -> ToolResult:

@@ -1231,7 +1231,7 @@ class OwnAnswer(Model):
     reasons: list[str]
     """Those entries in words."""
     objection: str
-    """What your twin would object, for you to edit and send."""
+    """Your twin's draft or guess of your objection, to edit and send."""
     questions: list[parley.rooms.outcomes.Question]
     """What you are asked in private."""
 

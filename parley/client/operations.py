@@ -722,8 +722,7 @@ class Operations:
     def agree(self, id: str, uid: str, *, proposal: str) -> models.SubmissionOut:
         """Say yes to the proposal of a debate. If it has changed, or the room is a poll: 409.
 
-        It lifts no veto or doubt, and holds only for this proposal. Everybody in the room sees it, with your
-        name.
+        It lifts no veto or doubt, and holds only for this proposal. The others see how many agree, but not who.
         """
 
     @operation("GET", "/rooms/{id}/ballots/{uid}", query=["reasons"])

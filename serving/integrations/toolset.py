@@ -290,7 +290,7 @@ ASSISTANT_TOOLS = {
     "agree": AgentTool(
         votes.agree,
         "replaces",
-        "Pass on your person's own yes to a debate's proposal. The room sees it. Never agree in their place.",
+        "Pass on your person's own yes to a debate's proposal. The room counts it. Never agree in their place.",
         ["room_id", "proposal", "person"],
         hints={"proposal": "Its `id` in get_room."},
     ),

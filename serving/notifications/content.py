@@ -119,7 +119,8 @@ def describe_debate(kind: str, person: str, history: RoomHistory, timezone: str)
         lines += _list_changes("Dropped", debate.proposal.removed)
     question = history.get_config().question
     own = describe_for_person(question, view.proposal.resolution, {}, person, ZoneInfo(timezone))
-    lines += [f"For you: {line}" for line in own]
+    share = view.proposal.shares.get(person)
+    lines += [f"For you: {line}" for line in (share, *own) if line]
     lines += [_GUESS.format(asked.sentence) for asked in questions if asked.kind == "guess"]
     lines.append(describe_wait(find_deadline(history), timezone))
     return "Changed since you answered" if debate.you.is_asked_again else "Proposal", "\n".join(lines)

@@ -55,7 +55,7 @@ class ObjectionIn(Schema):
 async def agree(services: Services, access: Access, id: Uid, uid: Uid, body: AgreementIn) -> SubmissionOut:
     """Say yes to the proposal of a debate. If it has changed, or the room is a poll: 409.
 
-    It lifts no veto or doubt, and holds only for this proposal. Everybody in the room sees it, with your name.
+    It lifts no veto or doubt, and holds only for this proposal. The others see how many agree, but not who.
     """
     if await _may_seat_self(uid, id, services):
         await seat_member(uid, id, services, is_approved=False)

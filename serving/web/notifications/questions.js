@@ -118,8 +118,7 @@ function renderGuess({ text, sentence, answers: [sayThis] }, send) {
     openFormDialog(
       "Correct the guess",
       (data) => send({ answer: data.get("text"), tell_group: !data.has("private") }),
-      h("blockquote.guess", { dir: "auto" }, sentence),
-      renderPositionFields(),
+      renderPositionFields(sentence),
       submitButton("Send my words"),
     );
   return [

@@ -60,15 +60,13 @@ export function renderPositionButton({ room_id: id, me }) {
   return button("State my position", open);
 }
 
-/** A person's own view, as a position or in place of a guess. */
-export function renderPositionFields() {
+/** A person's own view, as a position or in place of a `guess`, which they can edit or type over. */
+export function renderPositionFields(guess = "") {
+  const box = textBox(guess, { rows: 6 });
+  box.addEventListener("focus", () => box.select(), { once: true });
   const hint = h("small", "The mediator, an AI, reads these words. No other member does.");
   return [
-    field(
-      "What do you think, and why?",
-      textBox("", { rows: 4 }),
-      `${POSTED} Your twin learns from it, and may repeat it in this project.`,
-    ),
+    field("What do you think, and why?", box, `${POSTED} Your twin learns from it, and may repeat it in this project.`),
     checkbox(h("span", "Only to the mediator ", hint), { name: "private" }),
   ];
 }

@@ -198,7 +198,7 @@ function createPrivateParts() {
     const takesPart = state.isParticipant && isActive(state);
     redraw(parts.notices, [takesPart, state.rounds.length], () => takesPart && renderNotices(me, id));
     const hasNewResult = state.result?.winner?.id !== current?.result?.winner?.id; // It can be agreed to during a count too.
-    if (takesPart && state.phase !== "done" && !hasNewResult) return;
+    if (takesPart && state.phase !== "done" && current && !hasNewResult) return;
     current = state;
     if (!takesPart) return draw(state, []);
     const asked = await get("/people/{uid}/questions", { uid: me.uid, room: id });

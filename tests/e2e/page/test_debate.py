@@ -147,6 +147,7 @@ def test_people_confirm_or_correct_their_twins_guesses(
     expect(tab.page.get_by_role("main")).not_to_contain_text(guesses["Ana"])
     tab.check_layout("guess")
     tab.press("Correct it")
+    expect(tab.page.get_by_label("What do you think, and why?")).to_have_value(guesses["Ben"])
     tab.type("What do you think, and why?", "A check is fine, but only after sign-up.")
     tab.check_layout("correction")
     tab.press("Send my words")
@@ -155,6 +156,7 @@ def test_people_confirm_or_correct_their_twins_guesses(
 
     client.wait_for_jobs()
     assert any(guesses["Ana"] in notice.text for notice in client.api.list_notifications(ana).notifications)
+    assert any(share in notice.text for notice in client.api.list_notifications(ben).notifications)
     tab.continue_as(ana, "inbox")
     expect(guess).to_contain_text(guesses["Ana"])
     tab.check_layout("inbox-guess")
