@@ -37,6 +37,8 @@ class PostgresIndex(PostgresStore, SearchIndex):
         async def work(connection: Connection) -> int:
             """Remove, add and advance in one transaction."""
             writer = _Writer(connection, person)
+            if not (memories or advance or await writer.run("index_status")):
+                return 0  # A late removal must not bring back the row of an erased person.
             status = await writer.lock(advance)
             lost = await writer.remove(removed) if removed else 0
             added = await writer.add(memories, status.size, advance.before if advance else 0) if memories else 0

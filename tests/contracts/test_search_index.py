@@ -214,3 +214,10 @@ async def test_a_memory_is_deleted_after_its_last_day(in_postgres: PostgresIndex
     for days, expected in ((0, [0, 1]), (1, [1])):
         await in_postgres.delete_expired(NOW + timedelta(days=days))
         assert await find(in_postgres, "tea") == expected
+
+
+async def test_a_late_removal_leaves_no_row_of_an_erased_person(in_postgres: PostgresIndex, pool: Postgres) -> None:
+    await in_postgres.write("ana", make_messages(1))
+    await in_postgres.clear("ana")
+    assert await in_postgres.write("ana", [], ["any"]) == 0
+    assert await pool.fetch_all("index_status", stream="twin/ana") == []
