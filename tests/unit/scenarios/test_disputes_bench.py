@@ -42,7 +42,7 @@ def grade(call: Call) -> object:
 async def test_grades_follow_their_shuffled_records() -> None:
     judge = ScriptedLlm(Scenario(answers={"Reviews": grade}))
     for seed in range(6):
-        reviews = await grade_records(judge, DISPUTE, {"parley": "bad", "single_prompt": "good"}, seed)
+        reviews = await grade_records(judge, DISPUTE, "", {"parley": "bad", "single_prompt": "good"}, seed)
         assert (reviews["parley"].grade, reviews["single_prompt"].grade) == (2, 9)
     assert {"<record_1>\ngood" in call.prompt for call in judge.calls} == {True, False}
     assert not judge.has_seen("single_prompt")
