@@ -9,7 +9,7 @@ import time
 from collections.abc import Awaitable
 from contextlib import AbstractContextManager
 from contextvars import ContextVar
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import IntEnum
 
 from parley.errors import LlmUnavailable
@@ -72,6 +72,12 @@ def current_cause() -> Cause:
 def bind_cause(cause: Cause) -> AbstractContextManager[None]:
     """Attribute the LLM calls inside the block to `cause`, including those of tasks that it starts."""
     return bind_variable(_CAUSE, cause)
+
+
+def charge_to(person: str | None) -> AbstractContextManager[None]:
+    """Charge the LLM calls inside the block to this person's budget. With None, the payer stays the same."""
+    cause = current_cause()
+    return bind_cause(replace(cause, payer=person or cause.payer))
 
 
 def get_llm_time() -> float | None:

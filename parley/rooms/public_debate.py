@@ -51,6 +51,7 @@ class OwnAnswer(Public):
     reasons: tuple[str, ...] = Field(default=(), description="Those entries in words.")
     objection: str = Field(description="Your twin's draft or guess of your objection, to edit and send.")
     questions: tuple[Question, ...] = Field(description="What you are asked in private.")
+    notice: str = Field(default="", description="Why the mediator has not read your words, if so. Otherwise empty.")
 
 
 class PublicDebate(Public):

@@ -253,10 +253,16 @@ class CountRetried(_AboutRoom):
 
 
 class CloseRequested(_AboutRoom):
-    """The organiser closes the room. `accept` is the ID of a best attended option, if no time suits everybody."""
+    """The organiser closes the room.
+
+    Attributes:
+        accept: In a poll, the ID of a best attended option, if no time suits everybody.
+        proposal: In a debate, the ID of the one that they saw, or "" if they saw none. None: whichever stands.
+    """
 
     kind: Literal["close"] = "close"
     accept: str | None = None
+    proposal: str | None = None
 
 
 class Reopened(Value):
