@@ -110,7 +110,7 @@ async def watch_deadline(journal: RoomJournal, is_llm_available: Callable[[], Aw
     elif await journal.set_alarm(next_at):
         if retry_at is None:
             await journal.write(Submitted(submission=PauseEnded()))
-        elif history.waiting_for == "llm" and is_llm_available and not await is_llm_available():
+        elif history.waiting_for in ("llm", "budget") and is_llm_available and not await is_llm_available():
             await journal.set_alarm(retry_at, _OUTAGE_POLL_S)
         else:
             await journal.write(Submitted(submission=CountRetried()))

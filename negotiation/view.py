@@ -101,7 +101,7 @@ class RoomProgress(_Shown):
     text: str = Field(default="", description="How far a running count has come, in a sentence.")
     turnout: Turnout | None = Field(description="Null if the room does not wait for people.")
     waiting_for: Awaited | None = Field(
-        description="It stays open until the `llm` is back, or people's `text` is read, at most until `closes_at`."
+        description="Until `closes_at`, it waits for the `llm` to be back, a `budget` to renew, or `text` to be read."
     )
     is_reading: bool = Field(
         default=False, description="A twin was still reading at the last count. No room waits for a long history."

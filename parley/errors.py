@@ -63,8 +63,8 @@ class DownloadError(RetrievalError):
     """A model or program is not on this machine and cannot be downloaded."""
 
 
-LlmFailure = Literal["unavailable", "failed"]
-"""Why the LLM gave no answer. A room waits while it is `unavailable`, but not after a refusal or an unusable answer."""
+LlmFailure = Literal["unavailable", "over_budget", "failed"]
+"""Why the LLM gave no answer. A room waits out the first two, but not a refusal or an unusable answer."""
 
 
 class LlmError(ServerError):
@@ -81,7 +81,9 @@ class LlmUnavailable(LlmError):
 
 
 class LlmOverBudget(LlmUnavailable):
-    """A request was not sent, because a daily token budget is spent. Budgets renew at 00:00 UTC."""
+    """A request was not sent, because a budget is spent. The message says which, and when it renews."""
+
+    failure = "over_budget"
 
 
 class LlmRefusal(LlmError):

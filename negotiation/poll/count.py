@@ -96,10 +96,12 @@ class Count:
         return outcomes[0]
 
     def _find_llm_failure(self) -> LlmFailure | None:
-        """Return why the count lacks an answer of the LLM. An outage comes first, as it is waited out."""
+        """Return why the count lacks an answer of the LLM. What is waited out comes first."""
         failures = {self._poll.get_check(person).llm_failure for person in self._people}
         if "unavailable" in failures:
             return "unavailable"
+        if "over_budget" in failures:
+            return "over_budget"
         return "failed" if "failed" in failures and self._poll.config.model else None
 
     def _is_away(self, person: str, listed: OptionList, option: Option) -> bool:

@@ -50,15 +50,16 @@ def has_noted_deadline(history: RoomHistory) -> bool:
 
 
 def find_retry(history: RoomHistory) -> datetime | None:
-    """Return when an open room repeats its latest count, or None unless that has failed or met an outage."""
+    """Return when an open room repeats its latest count, or None unless that has failed or lacked the LLM."""
     latest = history.current.result_event
     if history.status != "open" or history.has_new_submissions:
         return None
-    if latest is None or not (latest.event.result.outcome == "failed" or history.waiting_for == "llm"):
+    awaits_llm = history.waiting_for in ("llm", "budget")
+    if latest is None or not (latest.event.result.outcome == "failed" or awaits_llm):
         return None
 
     retries = len(history.list_since_closing(CountRetried))
-    pauses = _LLM_PAUSES if history.waiting_for == "llm" else _RETRY_PAUSES
+    pauses = _LLM_PAUSES if awaits_llm else _RETRY_PAUSES
     return latest.occurred_at + pauses[min(retries, len(pauses) - 1)]
 
 

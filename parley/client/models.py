@@ -1234,6 +1234,8 @@ class OwnAnswer(Model):
     """Your twin's draft or guess of your objection, to edit and send."""
     questions: list[parley.rooms.outcomes.Question]
     """What you are asked in private."""
+    notice: str
+    """Why the mediator has not read your words, if so. Otherwise empty."""
 
 
 class OwnBallot(Model):
@@ -1868,7 +1870,7 @@ class PublicResult(Model):
     provisional: bool
     best_guess: bool
     pending: list[PublicPendingCheck]
-    llm_failure: Literal["unavailable", "failed"] | None
+    llm_failure: Literal["unavailable", "over_budget", "failed"] | None
     questions: list[parley.rooms.outcomes.Question]
     ruled_out: list[str]
     best_attended: list[PublicAttendance]
@@ -2077,8 +2079,8 @@ class RoomProgress(Model):
     """How far a running count has come, in a sentence."""
     turnout: parley.rooms.outcomes.Turnout | None
     """Null if the room does not wait for people."""
-    waiting_for: Literal["llm", "text"] | None
-    """It stays open until the `llm` is back, or people's `text` is read, at most until `closes_at`."""
+    waiting_for: Literal["llm", "budget", "text"] | None
+    """Until `closes_at`, it waits for the `llm` to be back, a `budget` to renew, or `text` to be read."""
     is_reading: bool = False
     """A twin was still reading at the last count. No room waits for a long history."""
     next_pass_at: datetime | None = None

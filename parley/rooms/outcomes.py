@@ -18,8 +18,9 @@ Outcome = Literal[
 or the solver's search was cut short. `failed`: the room stopped after server errors.
 """
 
-Awaited = Literal["llm", "text"]
-"""`llm`: the LLM is unavailable. `text`: a participant's files or messages have yet to be read."""
+Awaited = Literal["llm", "budget", "text"]
+"""`llm`: the LLM is unavailable. `budget`: an LLM budget is spent. `text`: a participant's files or messages have yet to
+be read."""
 
 PersonResponse = Literal["none", "agreed", "objected", "voted", "accepted", "delegated"]
 """A person's answer, as far as it holds for what leads. `accepted`: their ballot looks right. `delegated`: they leave

@@ -100,10 +100,12 @@ class Result(Value):
 
     @property
     def waiting_for(self) -> Awaited | None:
-        """What the count lacked: "llm" if that was unavailable, "text" if some will soon be read, or None.
+        """What the count lacked and will get later: the LLM, a budget, or text that has yet to be read.
 
         The room does not close by itself meanwhile.
         """
+        if self.llm_failure == "over_budget":
+            return "budget"
         if self.llm_failure == "unavailable":
             return "llm"
         return "text" if self.awaits_text else None

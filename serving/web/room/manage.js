@@ -87,7 +87,7 @@ export function renderMediation(state) {
   if (status !== "open") return null;
   const primary = { class: "primary" };
   const holdPoll = button("Hold a poll", () => (debate.proposal ? followWithPoll(state) : openPollDialog(state)));
-  if (state.waiting_for === "llm") return holdPoll;
+  if (state.waiting_for === "llm" || state.waiting_for === "budget") return holdPoll;
   if (debate.has_failed) return [button("Try again", () => requestPass(state), primary), holdPoll];
   if (debate.is_under_review)
     return button(
