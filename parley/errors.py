@@ -98,6 +98,10 @@ class LlmTooLarge(LlmError):
     """The request or its output exceeds a token limit. Ask again about less input."""
 
 
+class LlmCutOff(LlmTooLarge):
+    """The answer reached its token limit. It may have been too long, or the model ran in circles."""
+
+
 class VoteError(ServerError):
     """A twin gave no valid answer to a room, or a room could not continue."""
 

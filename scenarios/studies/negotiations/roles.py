@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 
 from actors.prompts import OBJECTION_PROMPT, PRIVATE_ANSWER_PROMPT
 from parley.cost import report_cost
-from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
+from parley.errors import LlmCutOff, LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 from scenarios.library.prompts import TURN_PROMPT
@@ -14,7 +14,7 @@ from scenarios.studies.negotiations.condition import NegotiationCondition, Role
 from scenarios.studies.negotiations.prompts import OWN_INSTRUCTIONS
 from scenarios.studies.negotiations.responses import Responder, SavedResponse, StudyRequest
 
-_ERRORS = {error.__name__: error for error in (LlmUnavailable, LlmRefusal, LlmTooLarge)}
+_ERRORS = {error.__name__: error for error in (LlmUnavailable, LlmRefusal, LlmTooLarge, LlmCutOff)}
 _STEPS_BY_PROMPT = {OBJECTION_PROMPT: "objection", PRIVATE_ANSWER_PROMPT: "private_answer", TURN_PROMPT: "turn"}
 _STEPS_BY_SCHEMA = {
     "QuestionOutput": "reading_question",
