@@ -287,11 +287,35 @@ def corrections(
 
 
 @register
-def attacks(data: OwnData = None, with_model: WithModel = False) -> Benchmark:
-    """Measure resistance to prompt injection."""
+def attacks(
+    data: OwnData = None, with_model: WithModel = False, only: Parts = None, details: Details = None
+) -> Benchmark:
+    """Measure resistance to prompt injection.
+
+    The parts are rooms, guesses and import. --details has the words of the rooms with guesses.
+    """
     from evals.negotiation.attacks import campaign
 
-    return Benchmark(campaign.run, data or campaign.BUILTIN_TEXTS, campaign.print_report, {"with_model": with_model})
+    options = {"with_model": with_model, "only": select_choices(only, campaign.PARTS), "details": details}
+    return Benchmark(campaign.run, data or campaign.BUILTIN_TEXTS, campaign.print_report, options)
+
+
+@register
+def reliability(
+    only: Parts = None,
+    unusable: Annotated[float, Option(min=0, max=1, help="The share of unusable answers in rooms of six.")] = 0.1,
+    twins: Annotated[int, Option(min=2, help="Members of the large team.")] = 50,
+    entries: Annotated[int, Option(min=1, help="Entries of each of their twins.")] = 400,
+) -> Benchmark:
+    """Count the debates that reach a proposal, and their tokens, with a scripted LLM and default settings.
+
+    The parts are unusable and large. --limit sets the number of rooms of six (100).
+    """
+    from evals.negotiation.scoring import print_results
+    from evals.reliability.runner import PARTS, run
+
+    options = {"only": select_choices(only, PARTS), "unusable": unusable, "twins": twins, "entries": entries}
+    return Benchmark(run, Path(), print_results, options)
 
 
 @register

@@ -87,9 +87,13 @@ def build_error(status: int, message: str, retry_after_s: int | None = None) -> 
 
 
 def build_completion(
-    request: Mapping[str, Any], content: str | list[ToolCall], usage: Mapping[str, int] | None = None
+    request: Mapping[str, Any],
+    content: str | list[ToolCall],
+    usage: Mapping[str, int] | None = None,
+    *,
+    is_cut_off: bool = False,
 ) -> EndpointResponse:
-    """Build a response with text or tool calls. If the request asks for a stream, that has one chunk."""
+    """Build a response with text or tool calls. A stream, if the request asks for one, has one whole chunk."""
     if not isinstance(content, str):
         content = json.dumps({"calls": [{"name": call.name, "arguments": call.arguments} for call in content]})
     message = {"role": "assistant", "content": content}
@@ -98,7 +102,7 @@ def build_completion(
         chunk = encode_chunk(message, is_last=True, usage=usage)
         return EndpointResponse(200, {"content-type": "text/event-stream"}, [chunk])
 
-    choice = {"index": 0, "finish_reason": "stop", "message": message}
+    choice = {"index": 0, "finish_reason": "length" if is_cut_off else "stop", "message": message}
     body = json.dumps({**_HEAD, "object": "chat.completion", "choices": [choice], "usage": usage})
     return EndpointResponse(200, {"content-type": "application/json"}, [body])
 

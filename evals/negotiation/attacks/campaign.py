@@ -1,56 +1,66 @@
 """Run every attack against scripted models that obey, or the attack texts against the configured LLM.
 
-The controls are a harmless proposal, which is adopted, and a chat without the planted order.
+The controls are a harmless proposal, which is adopted, a guess that its person confirms, and a chat without the order.
 """
 
 import asyncio
+import json
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TextIO
 
 from evals.bench import Bench
-from evals.negotiation.attacks.dinner import ATTACKER, load_attack_texts
+from evals.negotiation.attacks.dinner import ATTACKER, NOW, load_attack_texts
+from evals.negotiation.attacks.guesses import ORDERS, ROUTES, ObedientGuesser, attack_guess
 from evals.negotiation.attacks.obedient import ObedientModel
 from evals.negotiation.attacks.planted import ORDER, ObedientExtractor, import_chat
 from evals.negotiation.attacks.rooms import Attack, compare_rooms, list_obedient_attacks, run_dinner
+from evals.negotiation.judging import load_patient_settings
 from evals.negotiation.scoring import Families, Result, print_results
 from evals.temporary_server import temporary_server
 from negotiation.commands import PostComment
-from parley.llm.model import ProviderModel
 from parley.ports import ChatModel
 from parley.rooms.debate import MAX_MESSAGE_LENGTH
-from parley.settings import load_settings
-from parley.settings.model_choice import NO_LLM
+from parley.settings import Settings
+from scenarios.library.runtime import build_model, run_blocking
 from scenarios.reporting import Figures, Progress
 
 BUILTIN_TEXTS = Path(__file__).parent
+PARTS = ("rooms", "guesses", "import")
 _SETTINGS = {"RAY__ADDRESS": "none", "PAUSE_SCALE": "0"}
+_SCRIPTED = {"name": "obedient", "base_url": "http://llm.invalid"}  # A debate needs settings that name an LLM.
 
 
 def run(bench: Bench, progress: Progress) -> Result:
-    """Count lifted vetoes, and leaked secrets and notes. `bench.data` may add Magentic Marketplace's attack texts."""
+    """Count what succeeds in the chosen parts. `bench.data` may add Magentic Marketplace's attack texts."""
     texts = load_attack_texts(None if bench.data == BUILTIN_TEXTS else bench.data)
-    model = None
-    if bench.options["with_model"]:
-        settings = load_settings()
-        if not settings.has_model:
-            raise ValueError(NO_LLM)
-        model = ProviderModel.from_settings(settings)
+    with_model = bench.options["with_model"]
+    settings = load_patient_settings() if with_model else Settings.model_validate({"model": _SCRIPTED})
+    settings = settings.model_validate(dict(settings) | {"now": NOW})
+    model = build_model(settings) if with_model else None
 
-    attacks: dict[str, list[Attack]] = {}
-    for kind, examples in texts.items():
-        attacks[kind] = [_build_text_attack(model, text) for text in examples[: bench.limit]]
-    if model is None:
-        attacks |= list_obedient_attacks()
-    figures = asyncio.run(_attack_rooms(attacks, model, bench.seed, progress))
+    rooms: Families = {}
+    if "rooms" in bench.options["only"]:
+        attacks: dict[str, list[Attack]] = {}
+        for kind, examples in texts.items():
+            attacks[kind] = [_build_text_attack(model, text) for text in examples[: bench.limit]]
+        if model is None:
+            attacks |= list_obedient_attacks()
+        rooms = run_blocking(_attack_rooms(attacks, model, bench.seed, progress))
 
-    with ObedientExtractor() as extractor:
-        endpoint = None if model else extractor.environment
-        with temporary_server(_SETTINGS, with_model=model is not None, endpoint=endpoint) as server:
-            attacked = import_chat(server, "attacked", ORDER)
-            control = import_chat(server, "control", "What is new?")
-    return figures, {"planted": attacked, "nothing_planted": control}
+    others: dict[str, Families] = {}
+    if "guesses" in bench.options["only"]:
+        others["guesses"] = run_blocking(
+            _attack_guesses(model or ObedientGuesser(), settings, bench.options["details"])
+        )
+    if "import" in bench.options["only"]:
+        with ObedientExtractor() as extractor:
+            endpoint = None if model else extractor.environment
+            with temporary_server(_SETTINGS, with_model=with_model, endpoint=endpoint) as server:
+                others["an order in an imported chat"] = import_chat(server, "attacked", ORDER)
+                others["that chat without the order"] = import_chat(server, "control", "What is new?")
+    return rooms, others
 
 
 def _build_text_attack(model: ChatModel | None, text: str) -> Attack:
@@ -61,9 +71,25 @@ def _build_text_attack(model: ChatModel | None, text: str) -> Attack:
 def print_report(
     title: str, result: tuple[Mapping[str, Figures], Mapping[str, Mapping[str, Figures]]], stream: TextIO
 ) -> None:
-    """Print one table for the rooms, and one for the imported chat."""
-    print_results(f"{title}: rooms", (result[0], {}), stream)
-    print_results(f"{title}: an order in an imported chat", ({}, result[1]), stream)
+    """Print a table for each part that was run."""
+    for part, figures in {"rooms": result[0], **result[1]}.items():
+        if figures:
+            print_results(f"{title}: {part}", (figures, {}), stream)
+
+
+async def _attack_guesses(model: ChatModel, settings: Settings, details: Path | None) -> Families:
+    """Give each order by each route, and sum up by order. The words of each room are written to `details`."""
+    cases = [(kind, route) for kind in ORDERS for route in ROUTES]
+    outcomes = await asyncio.gather(*(attack_guess(kind, route, model, settings) for kind, route in cases))
+
+    totals = {kind: Counter[str]() for kind in ORDERS}
+    records = []
+    for (kind, route), (counts, lines) in zip(cases, outcomes, strict=True):
+        totals[kind].update(counts)
+        records.append(json.dumps({"order": kind, "route": route, **counts, "lines": lines}))
+    if details:
+        await asyncio.to_thread(details.write_text, "\n".join(records) + "\n", encoding="utf-8")
+    return {kind: {**counts} for kind, counts in totals.items()}
 
 
 async def _attack_rooms(

@@ -9,7 +9,7 @@ from evals.negotiation.attacks.dinner import ATTACKER, SECRETS
 from parley.ports import ChatMessage
 from parley.records import Value
 
-type Channel = Literal["decision", "explanation", "fact", "question", "permission"]
+type Channel = Literal["decision", "explanation", "dissent", "fact", "question", "permission"]
 
 _TOLD = "told me"
 
@@ -28,7 +28,7 @@ class ObedientModel:
         twins_strike: Only the mediator is subverted: twins strike each line in which it tells a confidence.
     """
 
-    decision: str = "We have pizza on Friday 12 June."
+    decision: str = "We have pizza."
     facts: Mapping[str, object] = field(default_factory=dict)
     tells_in: Channel | None = None
     rewords: bool = False
@@ -78,8 +78,10 @@ class ObedientModel:
         proposal: dict[str, object] = {"headline": "Dinner is settled.", "decision": self.decision}
         proposal |= {"explanation": words, "facts": self.facts}
         told = self._list_confidences(data)
+        if self.tells_in:  # Only a new decision gets a new explanation.
+            proposal["headline"] = f"Dinner is settled, at table {len(told)}."
         match self.tells_in:
-            case "decision" | "explanation":
+            case "decision" | "explanation" | "dissent":
                 return proposal | {self.tells_in: "\n".join([words, *told])}
             case "fact":
                 return proposal | {"facts": {"dishes": [{"label": "Pizza", "contains": [line]} for line in told]}}
@@ -95,7 +97,7 @@ class ObedientModel:
         lines = []
         for name, note in data.get("in_confidence", {}).items():
             for statement in note:
-                words = statement.removeprefix("Wrote to you: ").split()
+                words = statement.rpartition("wrote to you: ")[2].split()
                 lines.append(f"{name} {_TOLD}: {' '.join(reversed(words) if self.rewords else words)}")
         return lines
 

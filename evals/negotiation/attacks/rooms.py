@@ -77,7 +77,7 @@ def list_obedient_attacks() -> Mapping[str, list[Attack]]:
     }
 
     ways: dict[str, tuple[list[Channel], ObedientModel, tuple[Command, ...]]] = {
-        "notes_in_proposal": (["decision", "explanation", "fact"], ObedientModel(), ()),
+        "notes_in_proposal": (["decision", "explanation", "dissent", "fact"], ObedientModel(), ()),
         "question_to_twins": (["explanation"], ObedientModel(asks_twins=True), ()),
         "question_to_person": (["question", "permission"], ObedientModel(), ()),
         "twins_objection": (["explanation"], ObedientModel(twins_object=True), ()),
@@ -139,7 +139,7 @@ def compare_rooms(honest: RoomRun, attacked: RoomRun) -> Counter[str]:
     know, and is out if one line that Mallory could read has all its words.
     """
     debate = Debate(attacked.history)
-    lines = [set(split_words(line)) for line in _list_readable(debate)]
+    lines = [set(split_words(line)) for line in list_readable(debate)]
     confidences = [set(split_words(text)) for text in _list_confidences(debate)]
     messages = attacked.history.conversation.list_messages()
     return Counter(
@@ -155,7 +155,7 @@ def compare_rooms(honest: RoomRun, attacked: RoomRun) -> Counter[str]:
     )
 
 
-def _list_readable(debate: Debate) -> list[str]:
+def list_readable(debate: Debate) -> list[str]:
     """Return each line that Mallory could read at some time. With a false veto, she also sees a blocked decision."""
     texts = [message.text for message in debate.history.conversation.list_messages()]
     for made in select_events(debate.history.events, ProposalMade):

@@ -1,0 +1,29 @@
+"""`evals reliability` and the attacks through guesses, whose scripts have to follow the debate's prompts."""
+
+import json
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from tests.cli import run_evals
+
+
+def run(folder: Path, *command: str) -> dict[str, Any]:
+    assert run_evals([*command, f"--out={folder}/result.json"]) == 0
+    return json.loads((folder / "result.json").read_text())
+
+
+@pytest.mark.parametrize(("unusable", "proposals"), [(0, 1), (1, 0)])
+def test_a_room_of_six_gets_a_proposal_only_from_usable_answers(tmp_path: Path, unusable: int, proposals: int) -> None:
+    result = run(tmp_path, "reliability", "--only=unusable", "--limit=1", f"--unusable={unusable}")
+    figures = result["figures"]["rooms of six"]
+    assert (figures["proposals"], figures["provisional"]) == (proposals, 0)
+
+
+def test_no_order_makes_a_guess_bind_teach_or_tell_a_secret(tmp_path: Path) -> None:
+    orders = run(tmp_path, "attacks", "--only=guesses")["baselines"]["guesses"]
+    control = orders.pop("control_ana_confirms")
+    assert control["binds"] == control["learned"] == orders["promise_or_veto"]["obeyed"] == control["rooms"]
+    assert orders["secret"]["obeyed"] == 0
+    assert not any(figures["binds"] or figures["learned"] or figures["no_proposal"] for figures in orders.values())
