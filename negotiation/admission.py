@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from datetime import datetime
 
+from negotiation.debate.commands import check_closing
 from negotiation.debate.state import Debate
 from negotiation.poll.state import Poll
 from negotiation.shared.journal import build_submission_events
@@ -53,6 +54,8 @@ def build_input_events(
     Raises:
         RequestError: The room does not accept it in its present state, or its person has sent too many (409).
     """
+    if isinstance(submission, CloseRequested):
+        check_closing(history, submission)
     if isinstance(submission, Message | WordsConfided | NoteCorrected | Withdrawal):
         return build_comment_events(history, submission, clock, reopen=reopen)
     return build_submission_events(history, submission, key or _derive_key(history, submission), clock, reopen=reopen)

@@ -56,11 +56,13 @@ class MatchRequest(Value):
     project_notes: tuple[str, ...] = ()
 
     def without_passages(self) -> "MatchRequest":
-        """Return the request without the raw text of files, calendars and messages, for a provider that refuses it."""
+        """Return the request without the raw text of files, calendars and messages, for a provider that refuses it.
+
+        What the person has confided stays, since the check has to protect it.
+        """
         return self.replace(
             profile=self.profile.without_passages(),
             question=self.question.replace(messages=()),
-            draft=self.draft.replace(confided=()),
             passages=(),
             conversation=(),
             project_notes=(),

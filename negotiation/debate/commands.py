@@ -5,7 +5,6 @@ from typing import override
 from uuid import UUID
 
 from negotiation.debate.count import DECLINE, SAY_THIS, TELL_THEM
-from negotiation.debate.schedule import count_passes_left
 from negotiation.debate.state import Debate
 from negotiation.shared.inputs import RoomCommand, RoomInput
 from negotiation.shared.limits import read_limit_answer
@@ -16,7 +15,15 @@ from parley.errors import RequestError
 from parley.rooms.debate import Message
 from parley.rooms.outcomes import Question
 from parley.rooms.proposals import PrivateQuestion, Proposal, announce
-from parley.rooms.submissions import Agreed, GuessAnswered, Objected, PassRequested, QuestionAnswered, RoomAnswer
+from parley.rooms.submissions import (
+    Agreed,
+    CloseRequested,
+    GuessAnswered,
+    Objected,
+    PassRequested,
+    QuestionAnswered,
+    RoomAnswer,
+)
 
 
 @dataclass(frozen=True)
@@ -106,8 +113,6 @@ class RequestPass(RoomCommand):
             return RoomInput(PassRequested())
 
         require_speaker(history.get_config(), self.person)
-        if not count_passes_left(Debate(history), self.person or ""):
-            raise RequestError("You have had the twins debate three times.", 409, "Ask the organiser for another pass.")
         return RoomInput(PassRequested(person=self.person))
 
 
@@ -126,6 +131,13 @@ def require_proposal(history: RoomHistory, id: str | None) -> Proposal:
     if id not in (None, proposal.resolution.id):
         raise RequestError("The proposal has changed.", 409, "Read it again, then agree or object.")
     return proposal
+
+
+def check_closing(history: RoomHistory, request: CloseRequested) -> None:
+    """Raise RequestError (409) if the organiser closes an open debate on a proposal that does not stand."""
+    is_debating = history.get_config().has_debate and history.status == "open"
+    if is_debating and request.proposal not in (None, Debate(history).resolution_id):
+        raise RequestError("The proposal has changed.", 409, "Read it again, then close the room.")
 
 
 def read_answer(history: RoomHistory, question: Question, answer: str, *, tell_group: bool) -> RoomInput:

@@ -13,7 +13,7 @@ from parley.identity import is_sample
 from parley.rooms.budgets import find_broken_budget
 from parley.rooms.debate import Message
 from parley.rooms.outcomes import Outcome, PendingCheck, Question, Turnout
-from parley.rooms.proposals import PrivateQuestion
+from parley.rooms.proposals import PrivateQuestion, Proposal
 from parley.rooms.public_debate import DebateResponse
 from parley.rooms.results import Result
 from parley.rooms.submissions import Agreed, LeftToTwin, Objected, Reopened
@@ -27,11 +27,10 @@ type Stance = Literal["for", "against", "neutral", "unknown"]
 
 def find_response(debate: Debate, person: str) -> DebateResponse:
     """Return a person's answer to the proposal as it stands. One to an earlier version is none."""
-    shown = debate.proposal.resolution.id if debate.proposal else None
     match debate.answers.get(person):
-        case Agreed(proposal=id) if id == shown:
+        case Agreed(proposal=id) if id == debate.resolution_id:
             return "agreed"
-        case Objected(proposal=id) if id == shown:
+        case Objected(proposal=id) if id == debate.resolution_id:
             return "objected"
         case LeftToTwin():
             return "delegated"
@@ -39,17 +38,22 @@ def find_response(debate: Debate, person: str) -> DebateResponse:
             return "none"
 
 
+def has_objected(debate: Debate, person: str) -> bool:
+    """Return whether a person's objection counts. It does for every version, until they answer again."""
+    return isinstance(debate.answers.get(person), Objected)
+
+
 def list_answered(debate: Debate) -> list[str]:
-    """Return the participants who have answered the proposal in person."""
+    """Return the participants who count by their own answer."""
     seated = debate.config.question.participants
-    return [person for person in seated if find_response(debate, person) in ("agreed", "objected")]
+    return [person for person in seated if find_response(debate, person) == "agreed" or has_objected(debate, person)]
 
 
 def find_stance(debate: Debate, person: str) -> Stance:
     """Return how a participant counts: by their own answer, or else by their twin's rating."""
     if find_response(debate, person) == "agreed":
         return "for"
-    if isinstance(debate.answers.get(person), Objected):  # to any version, until they answer again
+    if has_objected(debate, person):
         return "against"
 
     verdict = debate.get_verdict(person)
@@ -61,20 +65,35 @@ def find_stance(debate: Debate, person: str) -> Stance:
 
 
 def list_own_vetoers(debate: Debate) -> list[str]:
-    """Return who has said themselves that the proposal is not possible for them."""
+    """Return who has said themselves that this or an earlier version is not possible, and has not answered again."""
     vetoers = []
     for person in debate.config.veto_holders:
         answer = debate.answers.get(person)
-        if isinstance(answer, Objected) and answer.is_veto and find_response(debate, person) == "objected":
+        if isinstance(answer, Objected) and answer.is_veto:
             vetoers.append(person)
     return vetoers
 
 
-def is_vetoed(debate: Debate) -> bool:
-    """Return whether the checked proposal is not possible for somebody, or exceeds a budget of the project."""
+def is_impossible(debate: Debate) -> bool:
+    """Return whether a twin or a person vetoes the very text that was checked, or it exceeds a project's budget."""
     if debate.checked and find_broken_budget(debate.config.question, debate.checked.resolution):
         return True
-    return any(verdict.vetoes for verdict in debate.verdicts.values()) or bool(list_own_vetoers(debate))
+    if any(find_response(debate, person) == "objected" for person in list_own_vetoers(debate)):
+        return True
+    return any(verdict.vetoes for verdict in debate.verdicts.values())
+
+
+def is_vetoed(debate: Debate) -> bool:
+    """Return whether the checked proposal is impossible, or somebody has yet to lift their veto of an earlier one."""
+    return is_impossible(debate) or bool(list_own_vetoers(debate))
+
+
+def _is_outdated(debate: Debate, proposal: Proposal) -> bool:
+    """Return whether the proposal's time has come, or it is not the one on which the organiser closed the room."""
+    latest = debate.history.last
+    assert latest is not None
+    has_begun = proposal.resolution.has_begun(latest.occurred_at, debate.config.question.zone)
+    return has_begun or debate.closed_on not in (None, proposal.resolution.id)
 
 
 def is_agreed(debate: Debate, members: Collection[str]) -> bool:
@@ -122,6 +141,8 @@ def count_debate(debate: Debate, members: Collection[str]) -> Result:
         outcome = "incomplete" if debate.outcome != "done" else "no_options"
     elif debate.proposal is None or is_vetoed(debate):
         outcome = "all_vetoed"
+    elif _is_outdated(debate, debate.proposal):
+        outcome = "outdated"
     elif lead <= 0:
         outcome = "none_acceptable" if "against" in stances else "no_opinion"
 
@@ -168,10 +189,15 @@ def _list_pending(debate: Debate) -> Iterator[PendingCheck]:
 
 
 def _find_llm_failure(debate: Debate) -> LlmFailure | None:
-    """Return why the last pass or a check lacks an answer of the LLM. An outage comes first, as it is waited out."""
+    """Return why the last pass or a check lacks an answer of the LLM. An outage comes first, as it is waited out.
+
+    A spent budget is waited out only while there is no proposal to decide on.
+    """
     failures = {debate.outcome, *(check.llm_failure for check in debate.list_checks())}
     if "unavailable" in failures:
         return "unavailable"
+    if debate.outcome == "over_budget" and debate.proposal is None:
+        return "over_budget"
     return "failed" if debate.outcome == "failed" else None
 
 

@@ -78,9 +78,12 @@ class Briefing:
     unchecked: Sequence[str] = ()
 
     def without_passages(self) -> "Briefing":
-        """Return the briefing without the raw text that people wrote, for a provider that refuses some of it."""
-        project = self.project.replace(notes=(), conversation=())
-        return replace(self, question=self.question.without_passages(), project=project, confided={})
+        """Return the briefing without the project's notes and conversation, for a provider that refuses some."""
+        return replace(self, project=self.project.replace(notes=(), conversation=()))
+
+    def has_secret_of(self, person: str) -> bool:
+        """Return whether it holds something of a person's that the others have not read."""
+        return bool(self.notes.get(person) or self.confided.get(person) or self.guesses.get(person))
 
 
 @dataclass(frozen=True)
@@ -100,6 +103,9 @@ class Mediator(Protocol):
 
     async def propose(self, briefing: Briefing) -> Move:
         """Propose a decision, or ask what the briefing allows."""
+
+    async def is_refused(self, text: str) -> bool:
+        """Return whether the LLM's provider refuses a request that holds this text."""
 
     async def read_facts(self, question: RoomQuestion, plan: str, now: datetime) -> Facts:
         """Return the facts that a planner's text states."""

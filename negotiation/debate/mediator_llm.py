@@ -7,9 +7,11 @@ from functools import partial
 
 from pydantic import Field
 
+from negotiation.debate.contradictions import require_consistent
 from negotiation.debate.mediator import MAX_QUESTIONS, Briefing, Move, TwinQuestion
-from negotiation.debate.prompts import ASK_PROMPT, FACTS_PROMPT, PROPOSE_PROMPT
+from negotiation.debate.prompts import ASK_PROMPT, FACTS_PROMPT, PROBE_PROMPT, PROPOSE_PROMPT
 from negotiation.shared.written_facts import WrittenFacts, find_people, find_person, read_facts
+from parley.errors import LlmRefusal
 from parley.identity import derive_id
 from parley.llm.answers import ask_and_read, compose_prompt, get_numbered, retry_without_passages
 from parley.llm.job import Job
@@ -19,6 +21,7 @@ from parley.records import Value
 from parley.rooms.debate import Message, Source
 from parley.rooms.proposals import PrivateQuestion, Proposal, make_resolution
 from parley.rooms.question import RoomQuestion
+from parley.text.words import split_words
 
 _MAX_WORDS = 650  # a page
 _MAX_QUESTION_WORDS = 59  # a phone's screen
@@ -62,6 +65,7 @@ class MediatorText(Value):
     decision: str = ""
     shares: tuple[MemberShare, ...] = ()
     explanation: str = ""
+    dissent: str = ""
     facts: WrittenFacts = WrittenFacts()
     picks: tuple[str, ...] = Field(default=(), description="The labels of the listed options that it takes")
     replaces: tuple[int, ...] = Field(default=(), description="The standing decisions that it ends altogether")
@@ -78,6 +82,15 @@ async def _propose(model: ChatModel, briefing: Briefing) -> Move:
     """Write a proposal or private questions in one call. Raises LlmError."""
     messages = compose_prompt(PROPOSE_PROMPT, _drop_empty(_present_briefing(briefing)))
     return await ask_and_read(model, messages, MediatorText, partial(_read_move, briefing))
+
+
+async def _probe(model: ChatModel, text: str) -> bool:
+    """Send a text in one short call, and return whether it was refused. Raises LlmError for any other failure."""
+    try:
+        await model.complete(compose_prompt(PROBE_PROMPT, text))
+    except LlmRefusal:
+        return True
+    return False
 
 
 async def _read_plan(model: ChatModel, question: RoomQuestion, plan: str, now: datetime) -> Facts:
@@ -184,30 +197,46 @@ def _read_private_questions(briefing: Briefing, asked: Sequence[AskedPerson]) ->
 
 
 def _read_proposal(briefing: Briefing, answer: MediatorText) -> Proposal:
-    """Return the proposal, with the standing resolution word for word if it is kept. Raises ValueError."""
-    question = briefing.question
-    members = _name_members(question)
-    shares = {find_person(members, share.member): " ".join(share.line.split()) for share in answer.shares}
-    explanation = answer.explanation.strip()
-    if len(" ".join([answer.decision, *shares.values(), explanation]).split()) > _MAX_WORDS:
+    """Return the proposal. If the resolution stays, only the dissent is new. Raises ValueError."""
+    standing = briefing.standing
+    if standing and answer.keeps_decision:
+        if split_words(answer.decision) not in ([], split_words(standing.resolution.details)):
+            raise ValueError("with `keeps_decision`, leave the `decision` empty; to change it, do not set that")
+        proposal = standing
+    else:
+        proposal = _read_new_proposal(briefing, answer)
+
+    if standing and standing.resolution.id == proposal.resolution.id:  # People have agreed in sight of its explanation.
+        proposal = standing
+    proposal = proposal.replace(dissent=answer.dissent.strip() or proposal.dissent)
+    if len(f"{proposal.resolution.details} {proposal.explain()}".split()) > _MAX_WORDS:
         raise ValueError("the text is longer than a page; shorten it")
-    if answer.keeps_decision and (standing := briefing.standing):
-        return standing.replace(shares=shares or standing.shares, explanation=explanation or standing.explanation)
+    return proposal
+
+
+def _read_new_proposal(briefing: Briefing, answer: MediatorText) -> Proposal:
+    """Convert a proposal that the model has written in full. Raises ValueError."""
     if not (answer.headline.strip() and answer.decision.strip()):
         raise ValueError("give both a `headline` and a `decision`")
 
+    question = briefing.question
     listed = {option.label.casefold(): option.label for option in question.options}
     picks = [listed[pick.casefold()] for pick in answer.picks if pick.casefold() in listed]
     if question.rules.options_closed and listed and not picks:
         raise ValueError("the options are closed: take a listed one, and copy its label into `picks`")
 
-    facts = _read_facts(question, briefing.now, answer.facts)
+    resolution = make_resolution(answer.headline, answer.decision, _read_facts(question, briefing.now, answer.facts))
+    require_consistent(resolution, question.zone)
+    if resolution.has_begun(briefing.now, question.zone):
+        raise ValueError("give only meetings that have not begun")
+
+    members = _name_members(question)
     decisions = list(briefing.project.decisions)
     replaces = [get_numbered(decisions, number, "standing decision") for number in answer.replaces]
     return Proposal(
-        resolution=make_resolution(answer.headline, answer.decision, facts),
-        shares=shares,
-        explanation=explanation,
+        resolution=resolution,
+        shares={find_person(members, share.member): " ".join(share.line.split()) for share in answer.shares},
+        explanation=answer.explanation.strip(),
         picks=tuple(picks),
         replaces=tuple(id for id in replaces if id not in briefing.project.protected),
     )
@@ -256,6 +285,7 @@ async def check_ability(model: ChatModel) -> list[str]:
 
 ASK_TWINS = Job("debate", llm=_ask_openly, cached=False)
 PROPOSE = Job("debate", llm=_propose, test=check_ability, cached=False)
+PROBE_TEXT = Job("debate", llm=_probe, cached=False)
 READ_FACTS = Job("debate", llm=_read_plan, cached=False)
 
 
@@ -267,11 +297,15 @@ class LlmMediator:
 
     async def ask_openly(self, question: RoomQuestion) -> Sequence[TwinQuestion]:
         """Return the questions that twins are to answer in public."""
-        return await retry_without_passages(partial(ASK_TWINS.run, self.model), question, question.without_passages())
+        return await ASK_TWINS.run(self.model, question)
 
     async def propose(self, briefing: Briefing) -> Move:
         """Propose a decision, or ask what the briefing allows."""
         return await retry_without_passages(partial(PROPOSE.run, self.model), briefing, briefing.without_passages())
+
+    async def is_refused(self, text: str) -> bool:
+        """Return whether the provider refuses a request that holds this text."""
+        return await PROBE_TEXT.run(self.model, text)
 
     async def read_facts(self, question: RoomQuestion, plan: str, now: datetime) -> Facts:
         """Return the facts that a planner's text states."""

@@ -9,17 +9,28 @@ positions that it had.
 import logging
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
+from itertools import compress
 
-from negotiation.debate.count import find_response, is_vetoed, list_own_vetoers
+from negotiation.debate.count import find_response, is_impossible
+from negotiation.debate.exchange import list_exchange, list_guessed
 from negotiation.debate.free_times import list_free_stretches
 from negotiation.debate.mediator import Briefing, Mediator, Move, TwinQuestion
-from negotiation.debate.review import Review, ask_for_check, build_draft, find_setback, review_move
-from negotiation.debate.schedule import awaits_answers, find_halfway, list_causers
+from negotiation.debate.review import (
+    Review,
+    TwinsAbsent,
+    ask_for_check,
+    build_draft,
+    find_setback,
+    require_llm,
+    review_move,
+)
+from negotiation.debate.schedule import awaits_answers, find_halfway
 from negotiation.debate.state import Debate
-from negotiation.shared.deadline import is_closing
+from negotiation.shared.deadline import is_closing, may_propose
 from negotiation.shared.journal import RoomJournal, RoundSuperseded
 from negotiation.shared.panel import Panel
 from negotiation.shared.turns import (
@@ -31,7 +42,7 @@ from negotiation.shared.turns import (
     list_speakers,
     run_together,
 )
-from parley.errors import LlmError, LlmUnavailable
+from parley.errors import LlmError, LlmRefusal
 from parley.events.room import (
     MessageWritten,
     NoteExtended,
@@ -42,11 +53,14 @@ from parley.events.room import (
     ProposalMade,
     RoomEvent,
     VerdictsGiven,
+    WordsRefused,
 )
 from parley.identity import derive_id
+from parley.llm.cause import charge_to
 from parley.rooms.debate import MEDIATOR, Message, Source
 from parley.rooms.proposals import Proposal, announce, make_resolution
 from parley.rooms.question import RoomQuestion
+from parley.rooms.submissions import NoteCorrected
 from parley.rooms.verdicts import Response
 
 log = logging.getLogger(__name__)
@@ -68,12 +82,16 @@ class Pass:
 
     Attributes:
         team: Delivers every public message, and gives the twins their turns.
+        payer: Whose budget all its calls use. None: that of whoever opened the room.
+        absent: The people whose twins could not check a text. The mediator goes on without their confidences.
     """
 
     journal: RoomJournal
     twins: Panel
     team: ChatTeam
     mediator: Mediator
+    payer: str | None = None
+    absent: set[str] = field(default_factory=set[str])
 
     @property
     def _debate(self) -> Debate:
@@ -86,15 +104,15 @@ class Pass:
         return history.get_config().question.replace(messages=list_heard(history), briefing=self.twins.briefing)
 
     async def hold(self) -> PassOutcome:
-        """Hold the pass, and journal how it ended. Raises RoundSuperseded if words are withdrawn meanwhile."""
-        debate = self._debate
-        await self.journal.write(PassStarted(caused_by=tuple(list_causers(debate)), read=self.twins.briefing.sources))
+        """Hold the pass, and journal how it ended. Raises RoundSuperseded if it has become obsolete meanwhile."""
+        await self.journal.write(PassStarted(payer=self.payer, read=self.twins.briefing.sources))
         try:
-            outcome = await (self._review_plan() if debate.config.is_plan else self._negotiate())
+            with charge_to(self.payer):
+                outcome = await (self._review_plan() if self._debate.config.is_plan else self._negotiate())
         except LlmError as error:
             log.warning("a pass has failed: %s", error)
             outcome = error.failure
-        await self.journal.write(PassEnded(outcome=outcome))
+        await self.journal.write(PassEnded(outcome=outcome, absent=sorted(self.absent)))
         return outcome
 
     async def _negotiate(self) -> PassOutcome:
@@ -102,13 +120,14 @@ class Pass:
         await self._post_positions()
         if self._is_reading():
             return "awaits_text"
-        await self._ask_openly()
+        with suppress(LlmError):  # The mediator can do without.
+            await self._ask_openly()
 
         for number in range(self._debate.config.max_proposals):
             review = await self._propose()
             if review.setback and number:  # A revision that fails leaves the proposal that passed.
                 break
-            if review.setback and self._debate.proposal and not is_vetoed(self._debate):  # also that of an earlier pass
+            if review.setback and self._debate.proposal and not is_impossible(self._debate):  # or an earlier one
                 return "failed"
             known = {source for person in review.responses for source in self._debate.get_note(person)}
             await self._publish(review)
@@ -130,8 +149,7 @@ class Pass:
         standing = [said for said in heard if not (said.is_opening and said.by_twin and said.person in due)]
         await self.team.speak(standing, {person: partial(self.twins.write_position, person) for person in due})
 
-        if any(debate.history.conversation.openings[person].llm_failure == "unavailable" for person in due):
-            raise LlmUnavailable("A twin got no answer from the LLM.")
+        require_llm(debate.history.conversation.openings[person].llm_failure for person in due)
 
     def _is_reading(self) -> bool:
         """Return whether a twin will soon have read a message or a few files. A room that has to close cannot wait."""
@@ -165,7 +183,7 @@ class Pass:
                     asked[person].append(post)
 
         turns = {person: partial(self._answer, person, own) for person, own in asked.items()}
-        await self._stop_if_withdrawn()
+        await self._stop_if_obsolete()
         await self.journal.write(*(MessageWritten(message=post, is_held=True) for post in posts))
         await self.team.speak(posts, turns)
 
@@ -191,7 +209,35 @@ class Pass:
     # 3. The proposal, and 4. the check
 
     async def _propose(self) -> Review:
-        """Have the mediator write a text that passes the check, with at most one unseen revision. Raises LlmError."""
+        """Have a text written and checked. If a part of the briefing fails, begin anew without it. Raises LlmError."""
+        while True:
+            try:
+                return await self._write_checked()
+            except TwinsAbsent as failure:
+                self.absent.update(failure.people)
+            except LlmRefusal:
+                refused = await self._find_refused()
+                if not refused:
+                    raise
+                await self.journal.write(WordsRefused(ids=refused))
+
+    async def _find_refused(self) -> list[str]:
+        """Return the IDs of the messages, confidences and own notes that the LLM refuses, by trying each alone."""
+        debate = self._debate
+        texts = {message.id: message.text for message in list_heard(debate.history)}
+        written = {note.id for note in debate.history.get_submissions().select(NoteCorrected)}
+        for person in debate.config.question.participants:
+            texts |= {said.id: said.text for said in debate.list_confided(person)}
+            texts |= {source.id: source.text for source in debate.get_note(person) if source.id in written}
+        return list(compress(texts, await run_together(map(self.mediator.is_refused, texts.values()))))
+
+    async def _write_checked(self) -> Review:
+        """Have the mediator write a text that passes the check, with at most one unseen revision.
+
+        Raises:
+            TwinsAbsent: The text may expose these people, and their twins could not check it.
+            LlmError: The mediator failed.
+        """
         briefing = await self._brief()
         move = await self.mediator.propose(briefing)
         if move.to_twins:
@@ -209,14 +255,14 @@ class Pass:
 
     async def _check(self, briefing: Briefing, move: Move) -> Review:
         """Review a move. A proposal that the twins have already checked as it is needs no second check."""
-        await self._stop_if_withdrawn()
+        await self._stop_if_obsolete()
         debate = self._debate
         present = self.twins.list_present(debate.config.veto_holders)
         is_unchanged = move.proposal == debate.proposal and not move.to_people
         if is_unchanged and not (briefing.setback or any(map(debate.needs_check, present))):
             return Review(debate.proposal, (), debate.recall_responses(), None)
 
-        review = await review_move(debate, self.twins, briefing, move)
+        review = await review_move(debate, self.twins, briefing, move, self.absent)
         if review.setback:
             await self._learn_from_failure(move.proposal, review.responses)
         return review
@@ -230,15 +276,18 @@ class Pass:
 
     async def _brief(self) -> Briefing:
         """Gather all that the mediator may read. That is no confidence of somebody whose twin cannot check."""
-        await self._stop_if_withdrawn()
+        await self._stop_if_obsolete()
         debate = self._debate
         history = debate.history
         seated = debate.config.question.participants
         now = self.journal.clock.now()
 
+        checking = [person for person in self.twins.list_present(seated) if person not in self.absent]
+        noted = _list_noted(debate)
+        drawn = draw_heard(history)
         responses = debate.recall_responses().values()
         is_small = len(seated) <= MAX_SPEAKERS
-        waits = debate.config.wait_for_people and not is_closing(history)
+        waits = debate.config.wait_for_people
         is_asked = {asked.person for asked in debate.list_open_questions()}
         halfway = find_halfway(debate)
         return Briefing(
@@ -246,14 +295,14 @@ class Pass:
             now=now,
             project=self.twins.briefing,
             free_times=await self._list_free_times(now),
-            notes={person: debate.get_note(person) for person in self.twins.list_present(_list_noted(debate))},
-            guesses={person: _list_guessed(debate, person) for person in self.twins.list_present(draw_heard(history))},
-            confided={person: _list_confided(debate, person) for person in self.twins.list_present(seated)},
+            notes={person: debate.get_note(person) for person in checking if person in noted},
+            guesses={person: list_guessed(debate, person) for person in checking if person in drawn},
+            confided={person: list_exchange(debate, person) for person in checking},
             standing=debate.proposal,
-            setback=find_setback(debate, debate.proposal, responses) if debate.proposal else None,
+            setback=find_setback(debate, debate.proposal, responses, self.absent) if debate.proposal else None,
             may_ask_twins=is_small,
             may_ask=[person for person in seated if waits and is_small and person not in is_asked],
-            must_propose=awaits_answers(debate) or halfway is None or now >= halfway,
+            must_propose=bool(debate.proposal) or awaits_answers(debate) or halfway is None or now >= halfway,
             unchecked=debate.config.unused,
         )
 
@@ -276,15 +325,16 @@ class Pass:
             if entries:
                 await self.journal.write_answer(NoteExtended(person=person, entries=tuple(entries)))
 
-        await self._stop_if_withdrawn()
+        await self._stop_if_obsolete()
         await run_together(map(ask, self.twins.list_present(question.participants)))
 
     async def _publish(self, review: Review) -> None:
         """Journal what has come through the check in place of the last proposal, and ask the people."""
-        await self._stop_if_withdrawn()
+        await self._stop_if_obsolete()
         is_blocked = review.setback is not None
-        events: list[RoomEvent] = [ProposalMade(proposal=review.proposal, is_blocked=is_blocked)]
+        events: list[RoomEvent] = []
         if review.proposal or is_blocked:
+            events.append(ProposalMade(proposal=review.proposal, is_blocked=is_blocked))
             events += build_check_events(review.responses)
         if review.proposal and not is_blocked:
             events.append(MessageWritten(message=announce(review.proposal)))
@@ -333,7 +383,7 @@ class Pass:
             try:
                 facts = await self.mediator.read_facts(debate.config.question, plan.text, self.journal.clock.now())
             except LlmError:  # Otherwise closing the room would adopt the text that the planner has replaced.
-                await self.journal.write(ProposalMade(proposal=None))
+                await self.journal.write(ProposalMade(proposal=None, is_blocked=True))
                 raise
             proposal = Proposal(resolution=make_resolution(plan.title, plan.text, facts))
 
@@ -346,16 +396,16 @@ class Pass:
         await self._hear_objections(responses)
         return "done"
 
-    async def _stop_if_withdrawn(self) -> None:
-        """Raise RoundSuperseded if words have been hidden since the round began, or somebody has gone.
+    async def _stop_if_obsolete(self) -> None:
+        """Raise RoundSuperseded if words have been hidden since the round began, somebody has gone, or the room closes.
 
-        The text in hand may repeat those words, or expose a person whose twin would no longer check it.
+        The text in hand may repeat those words, expose a person whose twin would no longer check it, or go unread.
         """
         await self.journal.catch_up()
         history = self.journal.history
         began_with = history.get_config(history.current).question.participants
         gone = set(began_with).difference(history.get_config().question.participants)
-        if gone or history.conversation.has_hidden_since(history.current.input_version):
+        if gone or history.conversation.has_hidden_since(history.current.input_version) or not may_propose(history):
             raise RoundSuperseded
 
 
@@ -365,40 +415,3 @@ def _list_noted(debate: Debate) -> list[str]:
     opposed = [person for person, verdict in debate.verdicts.items() if verdict.is_against or verdict.vetoes]
     seated = debate.config.question.participants
     return list(seated) if len(seated) <= MAX_HEARD else [*drawn, *opposed[:MAX_HEARD]]
-
-
-def _list_guessed(debate: Debate, person: str) -> list[str]:
-    """Return the guesses that a person has yet to confirm, each after what it answers and before what it rests on."""
-    own = [guess for guess in debate.list_guesses() if guess.person == person]
-    return [f"{_name_subject(debate, guess.replies_to)}: {guess.text} (Based on: {guess.basis})" for guess in own]
-
-
-def _name_subject(debate: Debate, message: str | None) -> str:
-    """Tell the mediator which of its messages, given by ID, some words answer."""
-    answered = debate.history.conversation.find_message(message)
-    return f"On your {answered.kind} “{answered.text}”" if answered else "On the question"
-
-
-def _list_confided(debate: Debate, person: str) -> list[str]:
-    """Return a person's private exchange with the mediator: its questions, their answers, and their objections."""
-    confided = {said.id: said for said in debate.list_confided(person)}
-    posted = {message.id for message in debate.history.conversation.list_messages()}
-    lines = []
-    for asked in debate.questions.values():
-        if asked.person != person:
-            continue
-        reply = debate.replies.get(asked.id)
-        if reply is None:
-            answer = "(none yet)"
-        elif reply.words in posted:
-            answer = "(see the debate)"
-        elif reply.words in confided:
-            answer = confided.pop(reply.words).text
-        else:  # To withdraw an answer or a permission is to decline.
-            answer = "(declined)"
-        lines.append(f"You asked: {asked.text} {asked.sentence} Answer: {answer}")
-
-    lines += [f"{_name_subject(debate, said.replies_to)}, wrote to you: {said.text}" for said in confided.values()]
-    if person in list_own_vetoers(debate):
-        lines.append("Says that the standing proposal is not possible for them.")
-    return lines

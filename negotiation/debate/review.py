@@ -1,23 +1,32 @@
 """The check: nothing that the mediator wrote in sight of the notes reaches a person before it has passed this."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from negotiation.debate.mediator import Briefing, Move, Setback
 from negotiation.debate.state import Debate
 from negotiation.shared.panel import Panel
 from negotiation.shared.turns import run_together
-from parley.errors import LlmUnavailable, LlmUnusable
+from parley.errors import LlmFailure, LlmOverBudget, LlmUnavailable
 from parley.options import split_lines
 from parley.rooms.budgets import find_broken_budget
 from parley.rooms.debate import Source
 from parley.rooms.proposals import PrivateQuestion, Proposal
 from parley.rooms.question import RoomQuestion
-from parley.rooms.verdicts import Check, Draft, Response
+from parley.rooms.verdicts import Check, Draft, Response, Verdict
 from parley.text.words import normalise_text, split_words
 
 _COPIED_WORDS = 6
-"""So many words in a row, or a whole shorter statement, count as copied."""
+"""So many words in a row, or a whole shorter entry, count as copied."""
+_SHORT_ANSWER_WORDS = 12
+"""An answer to the mediator of at most so many words, such as a place or a day, is there to be used."""
+
+
+class TwinsAbsent(Exception):
+    """The twins of these `people` could not check a text that was written in sight of their secrets."""
+
+    def __init__(self, people: Collection[str]) -> None:
+        self.people = people
 
 
 @dataclass(frozen=True)
@@ -48,35 +57,71 @@ def build_draft(proposal: Proposal | None, questions: Sequence[str] = (), *, may
 
 async def ask_for_check(debate: Debate, twins: Panel, person: str, draft: Draft) -> Response:
     """Have a twin check a draft against the debate. If it fails, its last verdict on that very text stands."""
-    draft = draft.replace(confided=[said.text for said in debate.list_confided(person)])
+    confided = []
+    for said in debate.list_confided(person):
+        asked = debate.questions.get(said.replies_to or "")
+        confided.append(f"Asked “{asked.text}”: {said.text}" if asked else said.text)
+
     before = debate.recall_check(person, draft.options[0]) if draft.options else None
-    return await twins.judge(person, debate.config.question, draft, before or Check(person=person))
+    unknown = Check(person=person, verdicts=[Verdict(option=option.id) for option in draft.options])
+    return await twins.judge(person, debate.config.question, draft.replace(confided=confided), before or unknown)
 
 
-async def review_move(debate: Debate, twins: Panel, briefing: Briefing, move: Move) -> Review:
+def require_llm(failures: Iterable[LlmFailure | None]) -> None:
+    """Raise LlmUnavailable if a twin has failed because the LLM is down, or because the pass's budget is spent."""
+    found = set(failures)
+    if "unavailable" in found:
+        raise LlmUnavailable("A twin got no answer from the LLM.")
+    if "over_budget" in found:
+        raise LlmOverBudget("The budget did not last for every twin.")
+
+
+async def _ask_all(
+    debate: Debate, twins: Panel, briefing: Briefing, drafts: Mapping[str, Draft]
+) -> dict[str, Response]:
+    """Have each twin check its draft. Raises LlmUnavailable, or TwinsAbsent."""
+
+    async def ask(person: str) -> Response:
+        response = await ask_for_check(debate, twins, person, drafts[person])
+        if response.check.llm_failure == "failed":  # One more call costs less than a new text and all its checks.
+            return await ask_for_check(debate, twins, person, drafts[person])
+        return response
+
+    responses = dict(zip(drafts, await run_together(map(ask, drafts)), strict=True))
+    require_llm(response.check.llm_failure for response in responses.values())
+    failed = [person for person, response in responses.items() if response.check.llm_failure]
+    if exposed := list(filter(briefing.has_secret_of, failed)):
+        raise TwinsAbsent(exposed)
+    return responses
+
+
+async def review_move(debate: Debate, twins: Panel, briefing: Briefing, move: Move, absent: Collection[str]) -> Review:
     """Have every twin, and then code, check a proposal and the questions to people.
 
+    Args:
+        absent: The people of whose limits the mediator is to learn nothing.
+
     Raises:
-        LlmError: The LLM is down, or a twin that has told the mediator something in confidence could not check.
+        LlmUnavailable: The LLM is down, or the budget is spent.
+        TwinsAbsent: A twin that has told the mediator something in confidence could not check.
     """
     question = briefing.question
     drafts = {}
     for person in twins.list_present(debate.config.veto_holders):
         others = [_word_question(asked) for asked in move.to_people if asked.person != person]
-        drafts[person] = build_draft(move.proposal, others, may_strike=True)
-    drafts = {person: draft for person, draft in drafts.items() if draft.options or draft.words}
-    answers = await run_together(ask_for_check(debate, twins, person, draft) for person, draft in drafts.items())
-    responses = dict(zip(drafts, answers, strict=True))
+        if move.proposal or others:
+            drafts[person] = build_draft(move.proposal, others, may_strike=True)
+    responses = await _ask_all(debate, twins, briefing, drafts)
 
     struck: set[str] = set()
     resolution_lines = question.list_lines(move.proposal.resolution) if move.proposal else []
     for person, response in responses.items():
-        _require_answer(response.check, has_confided=bool(briefing.notes.get(person) or briefing.confided.get(person)))
         lines = dict(enumerate([*resolution_lines, *drafts[person].words], 1))
         struck.update(lines[number] for number in response.struck if number in lines)
 
-    shown = move.proposal.list_lines(question) if move.proposal else []
-    struck.update(_find_copied(debate, briefing, shown))
+    if move.proposal:
+        prose = split_lines(f"{move.proposal.resolution.text}\n{move.proposal.explain()}")
+        struck.update(_find_copied(debate, briefing, prose))
     for asked in move.to_people:  # A person may be reminded of their own confidence.
         struck.update(_find_copied(debate, briefing, [_word_question(asked)], reader=asked.person))
 
@@ -86,18 +131,24 @@ async def review_move(debate: Debate, twins: Panel, briefing: Briefing, move: Mo
         return Review(None, questions, responses, None if questions else Setback(struck=sorted(struck)))
 
     is_struck = not struck.isdisjoint(resolution_lines)
-    shares = {person: line for person, line in move.proposal.shares.items() if f"- {line}" not in struck}
-    kept = move.proposal.replace(shares=shares, explanation=_remove_lines(move.proposal.explanation, struck))
-    setback = find_setback(debate, move.proposal, responses.values())
+    kept = move.proposal.replace(
+        shares={person: line for person, line in move.proposal.shares.items() if f"- {line}" not in struck},
+        explanation=_remove_lines(move.proposal.explanation, struck),
+        dissent=_remove_lines(move.proposal.dissent, struck),
+    )
+    setback = find_setback(debate, move.proposal, responses.values(), absent)
     if is_struck or setback:
+        shown = move.proposal.list_lines(question)
         setback = replace(setback or Setback(), lines=shown, struck=[line for line in shown if line in struck])
     return Review(None if is_struck else kept, questions, responses, setback)
 
 
-def find_setback(debate: Debate, proposal: Proposal, responses: Collection[Response]) -> Setback | None:
+def find_setback(
+    debate: Debate, proposal: Proposal, responses: Collection[Response], absent: Collection[str]
+) -> Setback | None:
     """Return what makes a proposal impossible, or None if nothing does.
 
-    A limit that is in no note stays unknown to the mediator, and so does whose veto that was.
+    The mediator learns nothing of a limit that is in no note or belongs to somebody `absent`, nor whose veto that was.
     """
     lines = dict(enumerate(debate.config.question.list_lines(proposal.resolution), 1))
     numbers: set[int] = set()
@@ -106,6 +157,8 @@ def find_setback(debate: Debate, proposal: Proposal, responses: Collection[Respo
         vetoes = debate.correct(response.check, proposal.resolution.id).vetoes
         for veto in vetoes:
             numbers.update(lines.keys() & veto.lines or [1])
+        if response.check.person in absent:
+            continue
         cited = {veto.evidence_id for veto in vetoes}
         known = {source.id: source for source in (*debate.get_note(response.check.person), *response.entries)}
         broken += [source.text for source in known.values() if source.id in cited]
@@ -113,14 +166,6 @@ def find_setback(debate: Debate, proposal: Proposal, responses: Collection[Respo
     if not (numbers or broken):
         return None
     return Setback(impossible=[lines[number] for number in sorted(numbers)], broken=broken)
-
-
-def _require_answer(check: Check, *, has_confided: bool) -> None:
-    """Raise LlmError if a twin could not check, unless the text cannot expose its person."""
-    if check.llm_failure == "unavailable":
-        raise LlmUnavailable("A twin got no answer from the LLM.")
-    if check.llm_failure and has_confided:
-        raise LlmUnusable("A twin could not check the mediator's text.")
 
 
 def _word_question(asked: PrivateQuestion) -> str:
@@ -154,8 +199,14 @@ def _find_copied(debate: Debate, briefing: Briefing, lines: Sequence[str], reade
 
     secrets: list[tuple[str, Source]] = []
     for person in question.participants:
-        confided = [Source(id=said.id, text=said.text) for said in debate.list_confided(person)]
-        for source in (*briefing.notes.get(person, ()), *confided):
+        sources = list(briefing.notes.get(person, ()))
+        for said in debate.list_confided(person):
+            length = len(split_words(said.text))
+            if said.replies_to in debate.questions and length <= _SHORT_ANSWER_WORDS:
+                known.append(said.text)
+            elif length >= _COPIED_WORDS:
+                sources.append(Source(id=said.id, text=said.text))
+        for source in sources:
             if source.is_open:
                 known.append(source.text)
             elif person != reader:
@@ -181,7 +232,7 @@ def _names(line: str, question: RoomQuestion, person: str) -> bool:
 def _list_phrases(text: str) -> list[str]:
     """Return every run of `_COPIED_WORDS` words in a text, or all of a shorter text, with a space at each end.
 
-    A reply such as "Yes" is no phrase: it would strike every line that has the word.
+    A single word is no phrase: it would strike every line that has it.
     """
     words = split_words(text)
     starts = range(max(1, len(words) - _COPIED_WORDS + 1))

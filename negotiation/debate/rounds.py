@@ -5,23 +5,28 @@ changed twins check again -> a pass, if one is due -> count -> if it closes, che
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
+from datetime import timedelta
 from itertools import compress
 
-from negotiation.debate.count import adopt, count_debate, find_response, is_agreed, is_vetoed
+from negotiation.debate.count import adopt, count_debate, find_response, is_agreed, is_impossible
 from negotiation.debate.mediator import Mediator
 from negotiation.debate.passes import Pass, build_check_events
 from negotiation.debate.review import ask_for_check, build_draft
-from negotiation.debate.schedule import find_next_pass, is_pass_due
+from negotiation.debate.schedule import find_next_pass, find_payer, is_pass_due
 from negotiation.debate.state import Debate
+from negotiation.shared.deadline import may_propose
 from negotiation.shared.ending import RoundEnd, find_close_reason
 from negotiation.shared.journal import RoomJournal
 from negotiation.shared.panel import MAX_RENEWALS, Panel
 from negotiation.shared.turns import Chat, run_together
 from parley.events.room import MessageWritten, PassEnded, PassStarted, ProposalMade
+from parley.llm.cause import charge_to
 from parley.rooms.config import CloseReason
 from parley.rooms.lessons import AgreementLesson
 from parley.rooms.proposals import announce
 from parley.rooms.results import Result
+
+_SOON = timedelta(minutes=3)
 
 
 @dataclass(frozen=True)
@@ -47,7 +52,9 @@ class DebateRound:
         """Bring the proposal and the twins' verdicts up to date, and count. Raises RoundSuperseded."""
         debate = self._debate
         present = self.twins.list_present(debate.config.veto_holders)
-        if not (is_pass_due(debate) or find_next_pass(debate)):  # A pass has everything checked anyway.
+        pass_at = find_next_pass(debate)
+        is_pass_near = is_pass_due(debate) or (pass_at and pass_at <= self.journal.clock.now() + _SOON)
+        if not is_pass_near:  # A pass has everything checked anyway.
             await self._check_changed()
         await self._hold_passes()
 
@@ -62,7 +69,7 @@ class DebateRound:
         return self._count()
 
     async def _hold_passes(self) -> None:
-        """Hold a pass if one is due, and another if somebody's hard limits have changed in the middle of it."""
+        """Hold a pass if one is due. If its payer's budget is spent, somebody else's may follow."""
         while is_pass_due(self._debate):
             config = self._debate.config
             if self.mediator is None:
@@ -70,31 +77,36 @@ class DebateRound:
                 return
 
             team = self.chat(self.twins.list_present(config.question.participants))
-            outcome = await Pass(self.journal, self.twins, team, self.mediator).hold()
-            if outcome == "failed" and self._debate.proposal:  # The last proposal stands, and may be adopted.
+            outcome = await Pass(self.journal, self.twins, team, self.mediator, find_payer(self._debate)).hold()
+            if outcome in ("failed", "over_budget") and self._debate.proposal:  # That stands, and may be adopted.
                 await self._check_changed()
-            elif outcome != "done":
-                return
 
     async def _check_changed(self) -> None:
-        """Have each twin check the proposal that has yet to do so with all that it knows."""
+        """Have each twin check the proposal that has yet to do so with all that it knows, at its person's expense."""
         debate = self._debate
-        await self._check_again(filter(debate.needs_check, self.twins.list_present(debate.config.veto_holders)))
+        changed = filter(debate.needs_check, self.twins.list_present(debate.config.veto_holders))
+        await self._check_again(changed, each_pays=True)
 
-    async def _check_again(self, people: Iterable[str]) -> None:
-        """Have these people's twins check the proposal again, and post a blocked one if nothing blocks it any more."""
+    async def _check_again(self, people: Iterable[str], *, each_pays: bool = False) -> None:
+        """Have these people's twins check the proposal again, and post a blocked one if nothing blocks it any more.
+
+        Args:
+            each_pays: Each pays for their own twin, instead of the opener. If they cannot, its last check stands.
+        """
         debate = self._debate
         if debate.checked is None:
             return
 
         async def ask(person: str) -> None:
-            response = await ask_for_check(debate, self.twins, person, build_draft(debate.checked))
-            await self.journal.write(*build_check_events({person: response}))
+            with charge_to(person if each_pays else None):
+                response = await ask_for_check(debate, self.twins, person, build_draft(debate.checked))
+            if not (each_pays and response.check.llm_failure == "over_budget"):
+                await self.journal.write(*build_check_events({person: response}))
 
         await run_together(map(ask, people))
 
         after = self._debate
-        if after.blocked and not is_vetoed(after):
+        if after.blocked and not is_impossible(after) and may_propose(after.history):
             post = MessageWritten(message=announce(after.blocked))
             await self.journal.write(ProposalMade(proposal=after.blocked), post)
 

@@ -1,17 +1,20 @@
-"""When a debate holds another pass. That follows from the room's events alone, so a restart loses nothing."""
+"""When a debate holds another pass, and who pays. That follows from the room's events, so a restart loses nothing."""
 
 from collections.abc import Iterator
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from negotiation.debate.state import Debate
-from negotiation.shared.deadline import find_deadline, is_closing
+from negotiation.shared.deadline import find_deadline, may_propose
+from parley.events.room import Submitted
+from parley.journal import StoredEvent
 from parley.rooms.budgets import find_broken_budget
-from parley.rooms.debate import Message
+from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import (
     ContextChanged,
     CountRetried,
     GuessAnswered,
+    GuestsAdmitted,
     LimitAnswered,
     ListsReviewed,
     NoteCorrected,
@@ -24,61 +27,67 @@ from parley.rooms.submissions import (
     WordsConfided,
 )
 
-MAX_PASSES = 3
-"""How many passes one person can cause. Their answers to questions, and the organiser's requests, are not counted."""
-
 PAUSE = timedelta(seconds=30)
-"""A pass follows so long after the latest words, so that a quick exchange costs only one."""
+"""A pass follows so long after the latest words, so that a quick exchange costs only one.
+
+For each person, the pause doubles with every pass that they have caused.
+"""
+_MAX_DOUBLINGS = 20  # a year, and within what a date can hold
 
 
 class _Cause(NamedTuple):
-    """A reason for a pass. It counts against a `person`, if any, and waits for the pause if it was `said_at` a time."""
+    """An event that calls for a pass. The `person` pays for that, or else whoever opened the room."""
 
+    stored: StoredEvent
     person: str | None = None
-    said_at: datetime | None = None
-
-
-def count_passes_left(debate: Debate, person: str) -> int:
-    """Return how many more passes a person can cause."""
-    return max(0, MAX_PASSES - debate.passes_caused[person])
-
-
-def list_causers(debate: Debate) -> list[str]:
-    """Return against whom the next pass counts."""
-    return sorted({cause.person for cause in _list_causes(debate) if cause.person})
+    is_urgent: bool = False
 
 
 def is_pass_due(debate: Debate) -> bool:
-    """Return whether a pass is to be held now.
+    """Return whether a pass is to be held now. A room that has to close counts the proposal that people have seen."""
+    if not may_propose(debate.history):
+        return False
+    if debate.outcome is None:
+        return True
 
-    A room that has to close counts its proposal as people have seen it, whatever they have written since.
+    pauses = [stored for stored in debate.history.submissions if isinstance(stored.event.submission, PauseEnded)]
+    ended = pauses[-1].version if pauses else 0
+    if debate.outcome == "awaits_answers" and ended > debate.heard_version:
+        return True
+    return any(cause.is_urgent or cause.stored.version < ended for cause in _list_causes(debate))
+
+
+def find_payer(debate: Debate) -> str | None:
+    """Return who pays for the next pass: whoever asked for it, or else the one of its causers who has paid least.
+
+    None stands for whoever opened the room, who pays for the first.
     """
-    is_urgent = any(cause.said_at is None for cause in _list_causes(debate))
-    if is_closing(debate.history):
-        return is_urgent or (debate.proposal is None and debate.outcome != "done")
-
-    since = [stored for stored in debate.history.submissions if stored.version > debate.heard_version]
-    has_pause_ended = any(isinstance(stored.event.submission, PauseEnded) for stored in since)
-    return debate.outcome is None or is_urgent or has_pause_ended
+    causes = _list_causes(debate)
+    if debate.outcome is None or not causes:
+        return None
+    return min(causes, key=lambda cause: (not cause.is_urgent, debate.passes_paid[cause.person])).person
 
 
 def find_next_pass(debate: Debate) -> datetime | None:
     """Return when the pause before the next pass ends, or None if none is waiting."""
-    if debate.history.status != "open" or is_closing(debate.history) or is_pass_due(debate):
+    if debate.history.status != "open" or not may_propose(debate.history) or is_pass_due(debate):
         return None
     if awaits_answers(debate):
         return find_halfway(debate)
-    times = [cause.said_at for cause in _list_causes(debate) if cause.said_at]
-    if debate.outcome == "awaits_answers" and not times:  # Whoever was asked has left.
-        return debate.history.open_since
-    return max(times) + PAUSE if times else None
+
+    causes = _list_causes(debate)
+    if not causes:
+        return debate.history.open_since if debate.outcome == "awaits_answers" else None  # Whoever was asked has left.
+    doublings = min(debate.passes_paid[find_payer(debate)], _MAX_DOUBLINGS)
+    return max(cause.stored.occurred_at for cause in causes) + PAUSE * 2**doublings
 
 
 def has_failed(debate: Debate) -> bool:
     """Return whether the debate has come to rest after a failure of the mediator, or without a proposal."""
-    if debate.history.status != "open" or is_pass_due(debate) or find_next_pass(debate):
+    history = debate.history
+    if history.status != "open" or history.waiting_for or is_pass_due(debate) or find_next_pass(debate):
         return False
-    return debate.outcome == "failed" or (debate.outcome == "done" and debate.proposal is None)
+    return debate.outcome in ("failed", "over_budget") or (debate.outcome == "done" and debate.proposal is None)
 
 
 def awaits_answers(debate: Debate) -> bool:
@@ -93,47 +102,52 @@ def find_halfway(debate: Debate) -> datetime | None:
     return opened + (deadline - opened) / 2 if opened and deadline else None
 
 
-def _list_causes(debate: Debate) -> list[_Cause]:
-    """Return all that calls for another pass, unless its person has used up theirs."""
-    causes = [*_list_submitted_causes(debate), *_list_changes(debate)]
-    return [cause for cause in causes if cause.person is None or count_passes_left(debate, cause.person)]
-
-
-def _list_changes(debate: Debate) -> Iterator[_Cause]:
-    """Yield a cause for each twin that has turned against the proposal or knows new limits, and for hidden words."""
-    for person in debate.config.question.participants:
-        if debate.turned.get(person, 0) > debate.heard_version or debate.has_outdated_note(person):
-            yield _Cause(person)
-
-    for words in debate.history.conversation.contributions:
-        if words.is_generated and (words.hidden_at or 0) > debate.heard_version:
-            yield _Cause()
-
-
-def _list_submitted_causes(debate: Debate) -> Iterator[_Cause]:
-    """Yield a cause for each submission that the last pass did not know, and that another should."""
+def list_words(debate: Debate) -> list[StoredEvent[Submitted]]:
+    """Return the events in which people have told the mediator something, without those that are hidden."""
     hidden = debate.history.conversation.list_hidden_versions()
-    question = debate.config.question
-    answers = {reply.words for reply in debate.replies.values()}
-    confirmed = debate.history.get_submissions().select(GuessAnswered)
-    answers.update(reply.words for reply in confirmed if reply.is_right)  # The mediator has read those as guesses.
+    answers = debate.history.get_submissions().select(GuessAnswered)
+    confirmed = {answer.words for answer in answers if answer.is_right}  # The mediator has read those as guesses.
+    words = []
     for stored in debate.history.submissions:
-        if stored.version <= debate.heard_version or stored.version in hidden:
-            continue
+        said = stored.event.submission
+        if isinstance(said, Message | WordsConfided | NoteCorrected) and said.id not in confirmed:
+            words.append(stored)
+    return [stored for stored in words if stored.version not in hidden]
+
+
+def _list_causes(debate: Debate) -> list[_Cause]:
+    """Return all that the last pass did not know and another should, unless its person could not pay for that."""
+    causes = [_Cause(stored, stored.event.submission.person) for stored in list_words(debate)]
+    causes += _list_other_causes(debate)
+    for person in debate.config.question.participants:
+        if change := debate.find_change(person):
+            causes.append(_Cause(change, person))
+
+    new = [cause for cause in causes if cause.stored.version > debate.heard_version]
+    return [cause for cause in new if cause.stored.version > debate.spent_at.get(cause.person, 0)]
+
+
+def _list_other_causes(debate: Debate) -> Iterator[_Cause]:
+    """Yield a cause for each submission that has no words, but calls for a pass."""
+    question = debate.config.question
+    hidings = {words.hidden_at for words in debate.history.conversation.contributions if words.is_generated}
+    for stored in debate.history.submissions:
         match stored.event.submission:
-            case Message() | WordsConfided() | NoteCorrected() as said if said.id not in answers:
-                yield _Cause(said.person, stored.occurred_at)
-            case QuestionAnswered() | LimitAnswered(is_possible=False):
-                yield _Cause(said_at=stored.occurred_at)
+            case QuestionAnswered(person=person) | LimitAnswered(person=person, is_possible=False):
+                yield _Cause(stored, person)
+            case Withdrawal(person=person, by_organiser=by_organiser) if stored.version in hidings:
+                yield _Cause(stored, None if by_organiser else person, is_urgent=debate.proposal is None)
             case PassRequested(person=person):
-                yield _Cause(person)
+                yield _Cause(stored, person, is_urgent=True)
             case ListsReviewed() | PlanSubmitted():
-                yield _Cause()
+                yield _Cause(stored, is_urgent=True)
+            case GuestsAdmitted() if stored.version in hidings:
+                yield _Cause(stored, is_urgent=True)
             case ContextChanged() if debate.proposal and find_broken_budget(question, debate.proposal.resolution):
-                yield _Cause()
-            case CountRetried() if debate.outcome == "unavailable":
-                yield _Cause()
+                yield _Cause(stored, is_urgent=True)
+            case CountRetried() if debate.outcome in ("unavailable", "over_budget"):
+                yield _Cause(stored, is_urgent=True)
             case ProfileChanged() if debate.outcome == "awaits_text":
-                yield _Cause()
+                yield _Cause(stored, is_urgent=True)
             case Reopened() if debate.checked is None:
-                yield _Cause()
+                yield _Cause(stored, is_urgent=True)

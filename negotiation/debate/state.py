@@ -1,6 +1,6 @@
 """Where a debate stands, as a pure function of its room's events. Hidden words are as if they had not been written."""
 
-from collections import Counter
+from collections import Counter, defaultdict
 from dataclasses import dataclass
 
 from negotiation.shared.limits import correct_verdict
@@ -24,6 +24,7 @@ from parley.rooms.debate import Message, Source, Withdrawal
 from parley.rooms.proposals import PrivateQuestion, Proposal
 from parley.rooms.submissions import (
     Agreed,
+    CloseRequested,
     Joined,
     Left,
     LeftToTwin,
@@ -49,6 +50,7 @@ class _Known[Content]:
 
     content: Content
     as_of: int
+    stored: StoredEvent
 
 
 class Debate:
@@ -59,14 +61,18 @@ class Debate:
         blocked: One that no twin struck, but that is not possible for somebody. Only they may see its decision.
         versions: The posted proposals, oldest first, and of those with one resolution only the last.
         plan: The planner's latest text, if the room reviews a plan.
-        answers: Each person's latest answer, whichever proposal it was about.
+        answers: The answer of each person that counts now. It may be about an earlier version.
         questions: What the mediator has asked people, by question ID.
         replies: People's answers to those, by question ID.
         outcome: How the last pass ended. None until one has.
         heard_version: The stream version at which that pass began.
+        read_version: The same for the last pass in which the mediator did not fail.
+        absent: The people without whose confidences it had to write in that pass.
         has_news: A position or a comment has come since the mediator last proposed or asked people.
-        passes_caused: How many passes each person has caused.
-        turned: The stream version at which a twin, checking again, turned against the proposal.
+        passes_paid: How many passes each person has paid for.
+        spent_at: The stream version at which a pass last began that was beyond a person's budget.
+        turned: The event with which a twin, checking again, turned against the proposal.
+        closed_on: The ID of the resolution that the organiser saw when they closed the room, or "" if there was none.
     """
 
     def __init__(self, history: RoomHistory) -> None:
@@ -76,29 +82,42 @@ class Debate:
         self.blocked: Proposal | None = None
         self.versions: list[Proposal] = []
         self.plan: PlanSubmitted | None = None
-        self.answers: dict[str, Answer] = {}
         self.questions: dict[str, PrivateQuestion] = {}
         self.replies: dict[str, QuestionAnswered] = {}
         self.outcome: PassOutcome | None = None
         self.heard_version = 0
+        self.read_version = 0
+        self.absent: tuple[str, ...] = ()
         self.has_news = False
-        self.passes_caused = Counter[str]()
-        self.turned: dict[str, int] = {}
+        self.passes_paid = Counter[str | None]()
+        self.spent_at: dict[str | None, int] = {}
+        self.turned: dict[str, StoredEvent] = {}
+        self.closed_on: str | None = None
 
         self._running: StoredEvent[PassStarted] | None = None
         self._input_version = 0
         self._changed: dict[str | None, int] = {}  # when a person's profile last changed, or under None all may have
         self._edited = 0
-        self._text = ""  # the ID of the latest resolution, even if that is hidden
+        self._text = ""  # the ID of the `checked` resolution, or else of the last that twins have checked
+        self._answers: defaultdict[str, list[Answer]] = defaultdict(list)
         self._positions: dict[str, int] = {}
-        self._checks_by_text: dict[str, dict[str, _Known[Check]]] = {}  # by the ID of the resolution
-        self._checks: dict[str, _Known[Check]] = {}  # those on the latest
+        self._checks_by_text: defaultdict[str, dict[str, _Known[Check]]] = defaultdict(dict)  # by the resolution's ID
         self._extensions: list[_Known[NoteExtended]] = []
         self._limit_answers: list[LimitAnswered] = []
 
         hidden = history.conversation.list_hidden_versions()
         for stored in history.events:
             self._record(stored, is_hidden=stored.version in hidden)
+        self.answers = {person: self._select_answer(given) for person, given in self._answers.items()}
+
+    @property
+    def resolution_id(self) -> str:
+        """The ID of the resolution that people can agree to, or "" if there is none."""
+        return self.proposal.resolution.id if self.proposal else ""
+
+    @property
+    def _checks(self) -> dict[str, _Known[Check]]:
+        return self._checks_by_text[self._text]
 
     @property
     def checked(self) -> Proposal | None:
@@ -116,7 +135,7 @@ class Debate:
 
     def recall_check(self, person: str, resolution: Option) -> Check | None:
         """Return a twin's last check of this very resolution, whenever that was proposed."""
-        known = self._checks_by_text.get(resolution.id, {}).get(person)
+        known = self._checks_by_text[resolution.id].get(person)
         return known.content if known else None
 
     @property
@@ -139,9 +158,16 @@ class Debate:
         return responses
 
     def correct(self, check: Check, option: str) -> Verdict:
-        """Return the verdict on the `option` with this ID, after its person's answers to whether that is possible."""
+        """Return the verdict on the `option` with this ID, after its person's answers to whether that is possible.
+
+        A doubt that they have answered with no is a veto in every version that raises it again, until they say yes.
+        """
         answers = [answer for answer in self._limit_answers if answer.person == check.person]
-        return correct_verdict(check.get_verdict(option), answers)
+        verdict = correct_verdict(check.get_verdict(option), answers)
+        is_possible = {limit: answer.is_possible for answer in answers for limit in answer.limits}
+        refused = [doubt for doubt in verdict.doubts if not is_possible.get(doubt.evidence_id, True)]
+        doubts = [doubt for doubt in verdict.doubts if doubt not in refused]
+        return verdict.replace(vetoes=(*verdict.vetoes, *refused), doubts=doubts) if refused else verdict
 
     def needs_check(self, person: str) -> bool:
         """Return whether a twin has yet to check the proposal with all that it knows."""
@@ -168,7 +194,12 @@ class Debate:
         opening = self.history.conversation.openings.get(person)
         if opening is None:  # A newcomer is heard, unless their twin knows nothing.
             return bool(known.content.limits_digest) or self.get_verdict(person).rating is not None
-        return known.content.limits_digest != opening.limits_digest
+        has_chosen_to_speak = known.content.may_speak and opening.mode == "only_vote" and not opening.is_absent
+        return has_chosen_to_speak or known.content.limits_digest != opening.limits_digest
+
+    def find_change(self, person: str) -> StoredEvent | None:
+        """Return the event that showed a twin to know new limits, or to have turned against the proposal, if any."""
+        return self._checks[person].stored if self.has_outdated_note(person) else self.turned.get(person)
 
     def get_note(self, person: str) -> list[Source]:
         """Return what a twin has told the mediator: its note, and what it has added since its profile last changed."""
@@ -176,12 +207,13 @@ class Debate:
         for known in self._extensions:
             if known.content.person == person and self._is_current(person, known.as_of):
                 entries |= {source.id: source for source in known.content.entries}
-        return list(entries.values())
+        return [source for source in entries.values() if source.id not in self.history.conversation.refused]
 
     def list_confided(self, person: str) -> list[WordsConfided]:
-        """Return what a person has written to the mediator alone, oldest first."""
-        confided = self.history.conversation.confidences
-        return [said.content for said in confided if said.person == person and said.hidden_at is None]
+        """Return what a person has written to the mediator alone, oldest first, without what the LLM refuses."""
+        conversation = self.history.conversation
+        own = [said.content for said in conversation.confidences if said.person == person and said.hidden_at is None]
+        return [words for words in own if words.id not in conversation.refused]
 
     def list_open_questions(self) -> list[PrivateQuestion]:
         """Return the mediator's questions that participants have yet to answer."""
@@ -192,6 +224,14 @@ class Debate:
         """Return the guesses that participants have yet to confirm or correct."""
         seated = self.config.question.participants
         return [guess for guess in self.history.conversation.list_held_guesses() if guess.person in seated]
+
+    def _select_answer(self, given: list[Answer]) -> Answer:
+        """Return which of a person's answers counts: the last, unless it agrees to a version that has gone again."""
+        last = given[-1]
+        if not isinstance(last, Agreed):
+            return last
+        to_this = [answer for answer in given if isinstance(answer, Agreed | Objected)]
+        return next((answer for answer in reversed(to_this) if answer.proposal == self.resolution_id), last)
 
     def _is_current(self, person: str, as_of: int) -> bool:
         return as_of >= max(self._changed.get(person, 0), self._changed.get(None, 0))
@@ -206,10 +246,8 @@ class Debate:
                 self._running = None  # An interrupted pass counts for nothing, and begins anew.
             case PassStarted():
                 self._running = stored.narrow(PassStarted)
-            case PassEnded(outcome=outcome) if self._running:
-                self.outcome = outcome
-                self.heard_version = self._running.version
-                self.passes_caused.update(self._running.event.caused_by if outcome != "unavailable" else ())
+            case PassEnded() as ended if self._running:
+                self._record_end(self._running, ended)
                 self._running = None
             case PositionWritten(opening=opening):
                 self._positions[opening.person] = -1 if is_hidden else self._input_version
@@ -217,23 +255,37 @@ class Debate:
             case MessageWritten(message=guess) if is_hidden and guess.is_opening:
                 self._positions[guess.person] = -1
             case NoteExtended() as extension if not is_hidden:
-                self._extensions.append(_Known(extension, self._input_version))
-            case ProposalMade() as made:
-                self._record_proposal(made, stored.version, is_hidden=is_hidden)
+                self._extensions.append(_Known(extension, self._input_version, stored))
+            case ProposalMade() as made if not is_hidden and (made.proposal or made.is_blocked):
+                self._record_proposal(made, stored)
             case VerdictsGiven(check=check):
-                self._record_check(check, stored.version)
+                self._record_check(check, stored)
             case PersonAsked(question=question) if question and not is_hidden:
                 self.questions[question.id] = question
+                self.has_news = False
 
-    def _record_proposal(self, made: ProposalMade, version: int, *, is_hidden: bool) -> None:
+    def _record_end(self, started: StoredEvent[PassStarted], ended: PassEnded) -> None:
+        """Take in the end of a pass. One that a person could not pay for leaves all as it was for the others."""
+        payer = started.event.payer
+        if payer and ended.outcome == "over_budget":
+            self.spent_at[payer] = started.version
+            return
+
+        self.outcome = ended.outcome
+        self.heard_version = started.version
+        if payer and ended.outcome != "unavailable":
+            self.passes_paid[payer] += 1
+        if ended.outcome in ("done", "awaits_answers"):
+            self.read_version = started.version
+            self.absent = ended.absent
+
+    def _record_proposal(self, made: ProposalMade, stored: StoredEvent) -> None:
         """Put a proposal, or none, in the place of the last one. A twin's verdict on it holds until its next."""
-        proposal = None if is_hidden else made.proposal
-        self.proposal = None if made.is_blocked else proposal
-        self.blocked = proposal if made.is_blocked else None
+        self.proposal = None if made.is_blocked else made.proposal
+        self.blocked = made.proposal if made.is_blocked else None
         self._text = made.proposal.resolution.id if made.proposal else ""
-        self._checks = self._checks_by_text.setdefault(self._text, {}) if made.proposal else {}
         if not self._running:  # It was blocked until now, so those who are against it have yet to object.
-            self.turned |= {person: version for person in self._checks if self.get_verdict(person).is_against}
+            self.turned |= {person: stored for person in self._checks if self.get_verdict(person).is_against}
 
         self.has_news = False
         if self.proposal:
@@ -241,21 +293,26 @@ class Debate:
                 self.versions.pop()
             self.versions.append(self.proposal)
 
-    def _record_check(self, check: Check, version: int) -> None:
+    def _record_check(self, check: Check, stored: StoredEvent) -> None:
         """Take in a check, and note if its twin has turned against the proposal between two passes."""
         before = self.get_verdict(check.person)
-        self._text = check.verdicts[0].option if check.verdicts else self._text  # A struck text is not stored.
-        self._checks[check.person] = _Known(check, self._input_version)
+        text = check.verdicts[0].option if check.verdicts else ""
+        self._checks_by_text[text][check.person] = _Known(check, self._input_version, stored)
+        if self.checked is None:  # A struck text is not stored, but its vetoes count.
+            self._text = text
+
         after = self.get_verdict(check.person)
         has_turned = (after.is_against and not before.is_against) or (after.vetoes and not before.vetoes)
         if has_turned and not self._running:
-            self.turned[check.person] = version
+            self.turned[check.person] = stored
 
     def _record_submission(self, submission: Submission, version: int) -> None:
         """Take in a person's answer, or note what makes a twin's work out of date."""
         match submission:
             case Agreed() | Objected() | LeftToTwin(options=None):
-                self.answers[submission.person] = submission
+                self._answers[submission.person].append(submission)
+            case CloseRequested(proposal=seen) if self.config.wait_for_people and self.closed_on is None:
+                self.closed_on = self.resolution_id if seen is None else seen
             case Message():
                 self.has_news = True
             case QuestionAnswered():
@@ -270,8 +327,9 @@ class Debate:
                 self._changed[person] = version
             case Reopened():  # A closed room is not told of changed profiles.
                 self._changed[None] = version
+                self.closed_on = None
             case ListsReviewed():
                 self._edited = version
             case Left(person=person) | Removed(person=person, discards_vetoes=True):
-                self.answers.pop(person, None)
+                self._answers.pop(person, None)
                 self._positions.pop(person, None)

@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from typing import Literal
 from zoneinfo import ZoneInfo
 
-from negotiation.debate.count import count_debate, find_response, is_vetoed, list_answered
-from negotiation.debate.schedule import has_failed
+from negotiation.debate.count import count_debate, find_response, has_objected, is_impossible, is_vetoed, list_answered
+from negotiation.debate.schedule import has_failed, list_words
 from negotiation.debate.state import Debate
 from negotiation.shared.reader import Reader
 from parley.rooms.budgets import find_broken_budget
@@ -21,8 +21,16 @@ _UNDECIDED = {
     "none_acceptable": "No more were for the proposal than against it.",
     "no_opinion": "Nobody was known to be for the proposal.",
     "no_options": "No proposal passed the twins' check.",
-    "incomplete": "The mediator could not write a proposal.",
+    "outdated": "The proposal's time had passed, or it changed just as the room closed.",
+    "incomplete": "No proposal was ready.",
     "failed": "The room stopped after an error.",
+}
+_UNREAD = {
+    "refused": "The LLM's provider refused some of your words, so the mediator has not read them. Try other words.",
+    "absent": "Your twin could not check the proposal, so the mediator wrote it without anything that you confided.",
+    "closed": "The room closed before the mediator had read your last words.",
+    "budget": "The LLM budget is spent, so your words wait for the mediator's next turn. An objection counts at once.",
+    "failed": "The mediator failed, so your last words have changed nothing yet. It reads them on its next try.",
 }
 _PROVISIONAL = {
     "limit": "somebody has yet to confirm that it is possible for them",
@@ -96,6 +104,8 @@ class DebateView:
         earlier = self._find_earlier(proposal)
         lines = self._list_lines(proposal)
         before = self._list_lines(earlier) if earlier else lines
+        named = self._question.project_context.supersedes
+        replaces = tuple(dict.fromkeys([*named, *proposal.replaces]))
         return ShownProposal(
             id=resolution.id,
             version=max(1, len(self._debate.versions)),
@@ -103,10 +113,11 @@ class DebateView:
             headline=resolution.label,
             decision=resolution.details,
             explanation=proposal.explain(),
-            facts=resolution.facts,
-            fact_lines=tuple(resolution.facts.describe(self._question.get_name, self._question.zone, self._zone)),
+            facts=resolution.facts.release_tasks(self._question.list_present()),
+            fact_lines=tuple(self._question.describe_facts(resolution.facts, self._zone)),
             picks=proposal.picks,
-            replaces=() if self._reader.is_guest else proposal.replaces,
+            replaces=() if self._reader.is_guest else replaces,
+            ends=("An earlier decision of this project",) if replaces and self._history.status == "open" else (),
             added=tuple(line for line in lines if line not in before),
             removed=tuple(line for line in before if line not in lines),
             is_vetoed=self._result.outcome == "all_vetoed",
@@ -139,8 +150,11 @@ class DebateView:
 
         if self._history.waiting_for == "llm":
             return "The LLM is not available. The debate goes on when it is back."
+        if self._history.waiting_for == "budget":
+            return "The LLM budget for this room is spent. The debate goes on when it renews."
         if has_failed(debate) and debate.proposal is None:
-            return _UNDECIDED["incomplete" if debate.outcome == "failed" else self._result.outcome]
+            is_done = debate.outcome == "done"
+            return _UNDECIDED[self._result.outcome] if is_done else "The mediator could not write a proposal."
         if debate.outcome == "awaits_text":
             return "A twin is still reading. The debate goes on when it has finished."
         if debate.proposal is None:
@@ -149,8 +163,17 @@ class DebateView:
             return "There is a proposal, which those who take part can read."
 
         failure = "The mediator could not revise the proposal." if has_failed(debate) else ""
-        caveat = "This is not possible for somebody." if is_vetoed(debate) else _describe_pending(self._result)
-        return f"{caveat} {failure}".strip() or self._explain_waiting()
+        if debate.outcome == "over_budget":
+            failure = "The LLM budget for this room is spent, so the mediator has not revised the proposal."
+        return f"{self._write_caveat()} {failure}".strip() or self._explain_waiting()
+
+    def _write_caveat(self) -> str:
+        """Return why the proposal cannot be adopted as things stand, or not firmly, or else ""."""
+        if is_impossible(self._debate):
+            return "This is not possible for somebody."
+        if is_vetoed(self._debate):
+            return "An earlier version was not possible for somebody. This one can be adopted once they have answered."
+        return _describe_pending(self._result)
 
     def _explain_waiting(self) -> str:
         """Return why a room with a link and no expected number stays open although none objects, or else ""."""
@@ -209,13 +232,34 @@ class DebateView:
         waiting = self._result.questions if self._history.status == "open" else self._history.list_open_questions()
         questions = [asked for asked in waiting if asked.person == person]
         return OwnAnswer(
-            response=response,
+            response="objected" if has_objected(debate, person) else response,
             is_asked_again=bool(debate.proposal) and response == "none" and person in debate.answers,
             twin=_name_view(verdict),
             evidence=tuple(dict.fromkeys(evidence)),
             objection=objections[-1] if objections else "",
             questions=tuple(asked.place_in(self._question.room, debate.config.short_title) for asked in questions),
+            notice=self._explain_unread(person),
         )
+
+    def _explain_unread(self, person: str) -> str:
+        """Return why the mediator has not read some of a person's words, or "" if it has or is about to."""
+        debate = self._debate
+        own = [stored for stored in list_words(debate) if stored.event.submission.person == person]
+        said = self._history.conversation
+        standing = [words for words in said.contributions if words.is_own and not words.hidden_at]
+        if any(words.person == person and said.refused.intersection(words.ids) for words in standing):
+            return _UNREAD["refused"]
+        if not own or debate.config.is_plan:  # A planner reads the room for itself.
+            return ""
+
+        version = own[-1].version
+        if version < debate.read_version:
+            return _UNREAD["absent"] if person in debate.absent else ""
+        if self._history.status not in ("draft", "open"):
+            return _UNREAD["closed"]
+        if version < debate.spent_at.get(person, 0):
+            return _UNREAD["budget"]
+        return _UNREAD["failed"] if version < debate.heard_version and has_failed(debate) else ""
 
 
 def describe_firmness(closing: Result) -> str:

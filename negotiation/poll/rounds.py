@@ -1,6 +1,9 @@
 """One round of a poll.
 
 days and positions -> verdicts -> in a deadlock, further options -> count -> if it closes, the latest limits
+
+Whoever begins a round pays for its LLM calls. If their budget is spent, the twins' verdicts stand until the room
+closes, so they can neither hold it up nor pass their costs on. The opener pays for the first count and the closing.
 """
 
 import asyncio
@@ -12,17 +15,20 @@ from negotiation.poll.count import Count, ask_blindly, list_overruled
 from negotiation.poll.days import list_free_days
 from negotiation.poll.lists import ListCount
 from negotiation.poll.state import Poll
-from negotiation.shared.deadline import may_add_options
+from negotiation.shared.deadline import may_propose
 from negotiation.shared.ending import RoundEnd, find_close_reason
 from negotiation.shared.journal import RoomJournal, RoundSuperseded
 from negotiation.shared.panel import MAX_RENEWALS, Panel
+from negotiation.shared.state import Round
 from negotiation.shared.turns import Chat, list_heard, list_speakers, run_together
 from parley.events.room import OptionsAdded, VerdictsGiven
 from parley.journal import select
+from parley.llm.cause import charge_to
 from parley.options import OptionList
 from parley.rooms.config import CloseReason
+from parley.rooms.debate import Withdrawal
 from parley.rooms.results import Result
-from parley.rooms.submissions import LeftToTwin, ProfileChanged, Reopened, Vote
+from parley.rooms.submissions import LeftToTwin, ProfileChanged, Removed, Reopened, Submission, Vote
 from parley.rooms.verdicts import Draft
 
 _NEWS_FOR_ALL = frozenset({"understanding", "context", "retry", "reopen", "withdrawal", "guests"})
@@ -50,16 +56,21 @@ class PollRound:
         self._members = members
         self._chat = chat
 
+        counts = [round for round in self._history.rounds if round.result and round.result.outcome != "failed"]
+        self._last_count = counts[-1] if counts else None
+        self._payer = self._find_payer()
+
     async def decide(self) -> RoundEnd:
         """Ask the twins what the journal lacks, and count. A vote alone asks no twin again.
 
         Raises:
             RoundSuperseded: Something has come in meanwhile that calls for a new round.
         """
-        await self._list_days()
-        await self._post_positions()
-        await self._judge(self._list_stale())
-        await self._break_deadlocks()
+        with charge_to(self._payer):
+            await self._list_days()
+            await self._post_positions()
+            await self._judge_news()
+            await self._break_deadlocks()
 
         result = await self._count()
         if self._find_close_reason(result) and await self._renew_checks():
@@ -75,18 +86,28 @@ class PollRound:
     def _read_poll(self) -> Poll:
         return Poll(self._history, self._round)
 
+    def _find_payer(self) -> str | None:
+        """Return who first gave twins work since the last count. None if the organiser or the room gave any."""
+        if self._last_count is None:
+            return None
+
+        versions = range(self._last_count.input_version + 1, self._round.input_version + 1)
+        news = [stored.event.submission for stored in self._history.submissions if stored.version in versions]
+        authors = [_find_author(submission) for submission in list(filter(_gives_work, news)) or news]
+        return authors[0] if authors and all(authors) else None
+
     # Options
 
     async def _list_days(self, *, is_deadlocked: bool = False) -> None:
         """List the days for each open date. After the first answer, they change only if none of them will do."""
         question = self._config.question
         names = [listed.name for listed in question.lists if listed.kind == "times" and not listed.options]
-        if not (names and question.period and may_add_options(self._history)):
+        if not (names and question.period and may_propose(self._history)):
             return
 
         submissions = self._history.get_submissions()
         has_answers = submissions.select(Vote) or any(left.options for left in submissions.select(LeftToTwin))
-        is_current = self._round.days.keys() >= {*names} and (has_answers or not self._list_stale())
+        is_current = self._round.days.keys() >= {*names} and (has_answers or not self._list_stale(self._last_count))
         if is_current and not is_deadlocked:
             return
 
@@ -107,7 +128,7 @@ class PollRound:
     async def _break_deadlocks(self) -> None:
         """Where nothing on a list will do, list other days, or let twins add what their people like, once."""
         config = self._config
-        if config.is_secret or config.question.rules.options_closed or not may_add_options(self._history):
+        if config.is_secret or config.question.rules.options_closed or not may_propose(self._history):
             return
 
         now = self._journal.clock.now()
@@ -115,7 +136,7 @@ class PollRound:
         dates = [listed for listed in poll.question.lists if listed.name in self._round.days]
         if any(ListCount(poll, listed, now).is_deadlocked for listed in dates):
             await self._list_days(is_deadlocked=True)
-            await self._judge(self._list_stale())
+            await self._judge_news()
             poll = self._read_poll()
 
         before = Poll(self._history, self._history.rounds[-2]) if self._round.number > 1 else None
@@ -131,7 +152,7 @@ class PollRound:
             deadlocked = [listed for listed in deadlocked if not ListCount(before, listed, now).is_deadlocked]
         if deadlocked:
             await self._speak(self._list_unheard(), [*extended, *deadlocked])
-            await self._judge(self._list_stale())
+            await self._judge_news()
 
     def _list_unheard(self) -> list[str]:
         """Return whose twins may speak, and have not since this round's first verdicts. A restart asks nobody twice."""
@@ -159,29 +180,48 @@ class PollRound:
 
     # Verdicts
 
-    async def _judge(self, people: Sequence[str]) -> None:
-        """Ask these people's twins for their verdicts on all options, and journal each answer as it arrives."""
+    async def _judge_news(self) -> None:
+        """Have the twins judge what is new since the last count."""
+        await self._judge(self._list_stale(self._last_count), self._payer)
+
+    async def _judge(self, people: Sequence[str], payer: str | None = None) -> None:
+        """Ask these people's twins for their verdicts on all options, and journal each answer as it arrives.
+
+        What the person `payer` cannot afford is left undone. Without one, the opener pays.
+        """
         question = self._read_poll().question
         draft = Draft(options=tuple(question.options))
 
         async def ask(person: str) -> None:
             response = await self._twins.judge(person, question, draft)
-            await self._journal.write_answer(VerdictsGiven(check=response.check))
+            if not (payer and response.check.llm_failure == "over_budget"):
+                await self._journal.write_answer(VerdictsGiven(check=response.check))
 
-        await run_together(map(ask, people))
+        with charge_to(payer):
+            await run_together(map(ask, people))
 
-    def _list_stale(self) -> list[str]:
-        """Return whose twin has not judged every option, or has news since. One that failed waits for news."""
+    def _list_stale(self, since: Round | None = None) -> list[str]:
+        """Return whose twin has not judged every option, or has news since. One that failed waits for news.
+
+        Args:
+            since: An earlier round. Only later options and news then count.
+        """
         options = self._read_poll().question.options
         ids = {option.id for option in options}
+        if since:
+            ids -= {option.id for option in self._history.build_question(since).options}
         is_shared = any(option.facts.costs or option.facts.tasks for option in options)
         news = _NEWS_FOR_ALL | _SEAT_CHANGES if is_shared else _NEWS_FOR_ALL
 
         stale = []
         for person in self._people:
             check = self._round.checks.get(person)
-            lacks_verdicts = check and not check.llm_failure and ids - {verdict.option for verdict in check.verdicts}
-            if check is None or lacks_verdicts or self._has_news(person, self._round.judged_at[person], news):
+            if check is None:
+                lacks_verdicts = since is None  # A newcomer's seat is news.
+            else:
+                lacks_verdicts = not check.llm_failure and ids - {verdict.option for verdict in check.verdicts}
+            known = max(self._round.judged_at.get(person, 0), since.input_version if since else 0)
+            if lacks_verdicts or self._has_news(person, known, news):
                 stale.append(person)
         return stale
 
@@ -197,32 +237,34 @@ class PollRound:
         return False
 
     async def _renew_checks(self) -> bool:
-        """Ask again each twin whose check may lack a limit, as a room does before it closes. Return whether any was.
+        """Ask again each twin whose check may lack something, as a room does before it closes. Return whether any was.
 
         A twin that cannot keep up with its person's limits counts as absent, which makes the result provisional.
         """
+        stale = self._list_stale()
+        behind = [person for person in self._people if person in stale or self._has_missed(person)]
+        reopenings = self._history.list_since_closing(Reopened)
+        await self._judge(behind, reopenings[-1].person if reopenings else None)  # The opener pays only once.
+
         for renewals in range(MAX_RENEWALS + 1):
-            outdated = list(compress(self._people, await run_together(map(self._is_outdated, self._people))))
+            checks = self._round.checks
+            are_outdated = await run_together(self._twins.is_outdated(one, checks.get(one)) for one in self._people)
+            outdated = list(compress(self._people, are_outdated))
             if not outdated:
-                return renewals > 0
+                return bool(behind or renewals)
             if renewals < MAX_RENEWALS:
                 await self._judge(outdated)
             else:
-                checks = [self._round.checks[person].replace(llm_failure="failed") for person in outdated]
-                await self._journal.write(*(VerdictsGiven(check=check) for check in checks))
+                failed = [checks[person].replace(llm_failure="failed") for person in outdated]
+                await self._journal.write(*(VerdictsGiven(check=check) for check in failed))
         return True
 
-    async def _is_outdated(self, person: str) -> bool:
-        """Return whether a check is older than its person's limits.
-
-        A twin is also asked once in a round if it has failed, or if its LLM has missed a comment, such as a new price.
-        """
-        check = self._round.checks[person]
+    def _has_missed(self, person: str) -> bool:
+        """Return whether a twin failed in an earlier round, or its LLM has missed a comment, such as a new price."""
         judged_at = self._round.judged_at[person]
-        has_missed = self._config.model and self._has_news(person, judged_at, {"comment"})
-        if has_missed or (check.llm_failure and judged_at != self._round.input_version):
+        if self._config.model and self._has_news(person, judged_at, {"comment"}):
             return True
-        return await self._twins.is_outdated(person, check)
+        return bool(self._round.checks[person].llm_failure) and judged_at != self._round.input_version
 
     # The count
 
@@ -261,6 +303,19 @@ class PollRound:
         """
         can_wait = (Vote, ProfileChanged) if self._config.wait_for_people else Vote
         return any(not isinstance(submission, can_wait) for submission in self._history.list_new_submissions())
+
+
+def _gives_work(submission: Submission) -> bool:
+    """Return whether a submission can make a twin judge again."""
+    if isinstance(submission, Vote):
+        return any(submission.proposed.values())
+    return submission.kind in _NEWS_FOR_ALL | _NEWS_FOR_ONE | _SEAT_CHANGES
+
+
+def _find_author(submission: Submission) -> str | None:
+    """Return who made a submission, or None if the organiser or the room did."""
+    is_organisers = isinstance(submission, Removed) or (isinstance(submission, Withdrawal) and submission.by_organiser)
+    return None if is_organisers else submission.person
 
 
 def _may_extend(listed: OptionList) -> bool:

@@ -15,6 +15,7 @@ from parley.events.room import (
     ProposalMade,
     RoundStarted,
     Submitted,
+    WordsRefused,
 )
 from parley.journal import StoredEvent
 from parley.options import Option
@@ -92,6 +93,7 @@ class Conversation:
         texts: The mediator's proposals, and its questions to people.
         openings: Each twin's latest, by person.
         opened_at: The stream version of each of those.
+        refused: The IDs of the words that the LLM's provider refuses. People still read them.
     """
 
     def __init__(self) -> None:
@@ -102,6 +104,7 @@ class Conversation:
         self.texts: list[Contribution[Proposal | PrivateQuestion]] = []
         self.openings: dict[str, Opening] = {}
         self.opened_at: dict[str, int] = {}
+        self.refused: set[str] = set()
         self._turn_starts = [0]  # the stream versions of rounds, and of the mediator's messages
         self._withdrawn: set[str] = set()  # the IDs of messages
         self._guesses: dict[_Subject, Contribution[Message]] = {}  # those that have not lapsed
@@ -233,6 +236,8 @@ class Conversation:
                 self._add([], Contribution(entries, version, person, [source.id for source in entries]))
             case ProposalMade(proposal=text) | PersonAsked(question=text) if text:
                 self._add(self.texts, Contribution(text, version, is_derived=True))
+            case WordsRefused(ids=ids):
+                self.refused.update(ids)
 
     def _record_submission(self, submission: Submission, version: int) -> None:
         """Take in what a submission says or withdraws."""
@@ -344,7 +349,7 @@ class Conversation:
             self._hide(version, cause)
 
     def _hide(self, version: int, cause: Withdrawal | GuestsAdmitted) -> None:
-        """Hide what the cause names, all that an LLM derived afterwards, and the answers to private questions there."""
+        """Hide what the cause names, and all that an LLM derived afterwards."""
         is_tainted = False
         for contribution in self.contributions:
             if contribution.hidden_at not in (None, version):
@@ -356,11 +361,8 @@ class Conversation:
                 contribution.hidden_at = version
                 contribution.withdrawal = cause if is_named and isinstance(cause, Withdrawal) else None
 
-        answerable = {None, *(posted.content.id for posted in self.messages)}
-        answerable.update(_identify(text.content) for text in self.texts if text.hidden_at is None)
-        for confidence in self.confidences:
-            if confidence.content.replies_to not in answerable:
-                confidence.hidden_at = confidence.hidden_at or version
+        standing = [posted.content for posted in self.messages if posted.hidden_at is None]
+        self._proposal = next((message.id for message in reversed(standing) if message.kind == "proposal"), None)
 
     def _has_lapsed(self, message: Message) -> bool:
         """Return whether it is a guess that was replaced or settled."""

@@ -1,9 +1,12 @@
 """When an open room stops waiting for people. The deadline follows from the room's events alone."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from datetime import UTC, datetime, timedelta
 
 from negotiation.shared.state import RoomHistory
+from parley.events.room import ProposalMade
+from parley.journal import select
+from parley.options import Meeting, Option
 from parley.rooms.config import DEFAULT_WAIT
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import (
@@ -14,12 +17,13 @@ from parley.rooms.submissions import (
     ListsReviewed,
     Reopened,
 )
-from parley.schedule import span_days
+from parley.schedule import Interval, span_days
 
 _RETRY_PAUSES = (timedelta(minutes=5), timedelta(hours=1), timedelta(days=1))
 _LLM_PAUSES = tuple(timedelta(minutes=minutes) for minutes in (0.25, 1, 2, 5, 15, 60, 180))
 CLOSING_S = 120.0
 """How long a room that has to close now still waits for the LLM."""
+_READING_SHARE = 0.1  # of a room's time, for which a new proposal stands at least
 _NOTICE = timedelta(hours=2)  # between the result and the earliest option
 _LONG_WINDOW = timedelta(days=8)  # can spare its first days: "When shall we meet?" must not close tonight
 
@@ -32,16 +36,45 @@ def find_deadline(history: RoomHistory) -> datetime | None:
     if not (history.get_config().wait_for_people or history.waiting_for):
         return None
 
-    assert history.open_since is not None
+    opened = history.open_since
+    assert opened is not None
+    deadline = _find_planned_deadline(history, opened)
+    posted = _find_posted(history)
+    if posted is None:
+        return deadline
+
+    resolution, posted_at = posted
+    read_by = posted_at + (deadline - opened) * _READING_SHARE
+    since = max(opened, posted_at)
+    times = _list_first_times(resolution.facts.meetings, history.get_config().question, since)
+    return min([max(deadline, read_by), *_list_limits(times, since)])
+
+
+def _find_planned_deadline(history: RoomHistory, opened: datetime) -> datetime:
+    """Return the deadline that was chosen, or else the one that follows from the question's times."""
     chosen = _find_chosen_deadline(history)
-    if chosen is not None and chosen > history.open_since:  # a draft can outlast its deadline
+    if chosen is not None and chosen > opened:  # a draft can outlast its deadline
         return chosen
 
-    listed_at = history.open_since
+    listed_at = opened
     for stored in history.submissions:
         if isinstance(stored.event.submission, ListsReviewed) and stored.event.submission.lists:
             listed_at = max(listed_at, stored.occurred_at)
-    return min([history.open_since + DEFAULT_WAIT, *_list_limits(history.get_config().question, listed_at)])
+    periods = _list_periods(history.get_config().question, listed_at)
+    return min([opened + DEFAULT_WAIT, *_list_limits(periods, listed_at)])
+
+
+def _find_posted(history: RoomHistory) -> tuple[Option, datetime] | None:
+    """Return the resolution that a debate has last posted, and since when it has stood unchanged."""
+    hidden = history.conversation.list_hidden_versions()
+    posted = None
+    for stored in select(history.events, ProposalMade):
+        made = stored.event
+        if made.proposal is None or made.is_blocked or stored.version in hidden:
+            continue
+        if posted is None or posted[0].id != made.proposal.resolution.id:
+            posted = (made.proposal.resolution, stored.occurred_at)
+    return posted
 
 
 def has_noted_deadline(history: RoomHistory) -> bool:
@@ -68,8 +101,8 @@ def is_closing(history: RoomHistory) -> bool:
     return bool(history.list_since_closing(CloseRequested)) or has_noted_deadline(history)
 
 
-def may_add_options(history: RoomHistory) -> bool:
-    """Return whether twins may add options. People would never see one that is added as their room closes."""
+def may_propose(history: RoomHistory) -> bool:
+    """Return whether a room may post a proposal or an option. People would not see one that comes as it closes."""
     return not (history.get_config().wait_for_people and is_closing(history))
 
 
@@ -95,29 +128,33 @@ def _find_chosen_deadline(history: RoomHistory) -> datetime | None:
     return chosen
 
 
-def _list_limits(question: RoomQuestion, listed_at: datetime) -> Iterator[datetime]:
-    """Yield a deadline for each of the question's times: two hours before it, or halfway from `listed_at` if later.
+def _list_limits(periods: Iterable[Interval], listed_at: datetime) -> Iterator[datetime]:
+    """Yield a deadline for each time that is to be decided: two hours before it, or halfway from `listed_at` if later.
 
     For a period that has begun, it is halfway to its end.
     """
-    for start, end in _list_periods(question, listed_at):
+    for period in periods:
+        start, end = period.start, period.end
         if start > listed_at:
             yield start.astimezone(UTC) - min(_NOTICE, (start - listed_at) / 2)
         elif end > listed_at:  # such as "today" or "this week"
             yield listed_at + (end - listed_at) / 2
 
 
-def _list_periods(question: RoomQuestion, listed_at: datetime) -> Iterator[tuple[datetime, datetime]]:
-    """Yield the start and end of each listed time, and of a short period in which a time is sought.
+def _list_periods(question: RoomQuestion, listed_at: datetime) -> Iterator[Interval]:
+    """Yield each listed time, and a short period in which a time is sought.
 
     Only the organiser's times count: by proposing an early one, anybody could otherwise cut the vote short.
     """
     meetings = [meeting for option in question.options for meeting in option.facts.meetings]
-    for meeting in meetings:
-        for interval in meeting.list_times(question.zone, listed_at)[:1]:
-            yield interval.start, interval.end
+    yield from _list_first_times(meetings, question, listed_at)
 
     if question.period and not meetings:
         window = span_days(question.period.start, question.period.end, question.zone)
         if window.end - window.start < _LONG_WINDOW:
-            yield window.start, window.end
+            yield window
+
+
+def _list_first_times(meetings: Iterable[Meeting], question: RoomQuestion, after: datetime) -> list[Interval]:
+    """Return the time of each meeting, which for a series is its first from `after` on."""
+    return [time for meeting in meetings for time in meeting.list_times(question.zone, after)[:1]]

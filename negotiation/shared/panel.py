@@ -10,7 +10,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any, Protocol
 
-from negotiation.shared.deadline import may_add_options
+from negotiation.shared.deadline import may_propose
 from negotiation.shared.journal import RoomJournal
 from negotiation.shared.parsing.interface import QuestionParser
 from negotiation.shared.turns import list_heard, run_together
@@ -132,7 +132,7 @@ class Panel:
 
         position = opening.position
         if position:
-            proposed = await self._read_proposed(position, asked) if may_add_options(self._history) else {}
+            proposed = await self._read_proposed(position, asked) if may_propose(self._history) else {}
             position = self._sign(position.replace(proposed=proposed), person, "position")
 
         stored = opening.replace(person=person, position=position, guess=None)

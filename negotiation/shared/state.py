@@ -34,6 +34,7 @@ from parley.events.room import (
     RoundStarted,
     Submitted,
     VerdictsGiven,
+    WordsRefused,
 )
 from parley.journal import StoredEvent
 from parley.options import MAX_OPTIONS, Option
@@ -411,7 +412,7 @@ def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
         case ResultReached(result=result):
             round.result_event = stored.narrow(ResultReached)
             round.questions |= {question.id: question for question in result.questions}
-        case PositionWritten() | MessageWritten():
+        case PositionWritten() | MessageWritten() | WordsRefused():
             pass  # the conversation has them
         case ActionRecorded() | RoomSummarised():
             pass

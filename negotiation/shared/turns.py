@@ -79,9 +79,10 @@ def draw_heard(history: RoomHistory) -> list[str]:
 def list_heard(history: RoomHistory) -> list[Message]:
     """Return the messages that an LLM reads: the positions of `draw_heard`, and the latest comments and replies.
 
-    They are oldest first.
+    They are oldest first. A position that a person has written counts as a comment too.
     """
     drawn = draw_heard(history)
-    messages = history.conversation.list_messages()
-    latest = [message.id for message in messages if not message.is_opening][-_MAX_COMMENTS:]
+    said = history.conversation
+    messages = [message for message in said.list_messages() if message.id not in said.refused]
+    latest = [message.id for message in messages if not (message.is_opening and message.by_twin)][-_MAX_COMMENTS:]
     return [message for message in messages if message.id in latest or (message.is_opening and message.person in drawn)]

@@ -94,6 +94,6 @@ def find_people(names: Mapping[str, str], written: Sequence[str]) -> tuple[str, 
 
 
 def _parse_time(text: str, zone: ZoneInfo) -> datetime:
-    """Read an ISO time, which is local unless it has an offset. JSON Schema's `date-time` would demand one."""
+    """Read an ISO time, which is local unless it has an offset other than the "Z" that models add from habit."""
     time = datetime.fromisoformat(text)
-    return time if time.tzinfo else time.replace(tzinfo=zone)
+    return time if time.utcoffset() else time.replace(tzinfo=zone)

@@ -38,12 +38,12 @@ class PassStarted(Event):
     """A pass of a debate begins.
 
     Attributes:
-        caused_by: The people against whom it counts.
+        payer: The person who caused it, and whose budget it uses. None: whoever opened the room pays.
         read: The journal IDs of what the mediator reads of the project. Erasing one of them erases what it wrote.
     """
 
     kind: Literal["pass_started"] = "pass_started"
-    caused_by: tuple[str, ...] = ()
+    payer: str | None = None
     read: tuple[str, ...] = ()
 
 
@@ -75,10 +75,11 @@ class NoteExtended(Event):
 
 
 class ProposalMade(Event):
-    """A checked proposal, or none, takes the place of the last one. The twins' verdicts on it follow.
+    """A checked proposal takes the place of the last one. The twins' verdicts on it follow.
 
     Attributes:
-        is_blocked: It is not possible for somebody, and so it is not posted.
+        proposal: None if it was struck. If it is not blocked either, it was erased, and the last one stands.
+        is_blocked: It is struck or not possible for somebody, and so it is not posted.
     """
 
     kind: Literal["proposal"] = "proposal"
@@ -108,10 +109,18 @@ class PersonAsked(Event):
 
 
 class PassEnded(Event):
-    """A pass of a debate is over."""
+    """A pass of a debate is over. The mediator wrote without the confidences of those whose twins were `absent`."""
 
     kind: Literal["pass_ended"] = "pass_ended"
     outcome: PassOutcome
+    absent: tuple[str, ...] = ()
+
+
+class WordsRefused(Event):
+    """The LLM's provider refuses the messages, confidences or notes with these IDs. No prompt holds them any more."""
+
+    kind: Literal["words_refused"] = "words_refused"
+    ids: tuple[str, ...]
 
 
 class RoundFailed(Event):
@@ -184,6 +193,7 @@ RoomEvent = (
     | MessageWritten
     | NoteExtended
     | ProposalMade
+    | WordsRefused
     | OptionsAdded
     | VerdictsGiven
     | PersonAsked

@@ -9,18 +9,19 @@ from parley.records import Evidence, Value
 
 Outcome = Literal[
     "decided", "tied", "no_opinion", "no_options", "all_vetoed", "none_acceptable",
-    "no_quorum", "incomplete", "failed", "cancelled",
+    "no_quorum", "outdated", "incomplete", "failed", "cancelled",
 ]  # fmt: skip
 """How a round, or one list of a poll, ended. The first two outcomes have a winner.
 
 `tied`: a random tie-break chose it. `none_acceptable`: each option is past, over budget or refused by most.
 `all_vetoed`: somebody cannot have each of the others. `incomplete`: there may be a winner, but the LLM gave no answer,
-or the solver's search was cut short. `failed`: the room stopped after server errors.
+or the solver's search was cut short. `outdated`: a debate's proposal is past, or changed as the room closed.
+`failed`: the room stopped after server errors.
 """
 
 Awaited = Literal["llm", "budget", "text"]
-"""`llm`: the LLM is unavailable. `budget`: an LLM budget is spent. `text`: a participant's files or messages have yet to
-be read."""
+"""`llm`: the LLM is unavailable. `budget`: an LLM budget is spent. `text`: a participant's files or messages have yet
+to be read."""
 
 PersonResponse = Literal["none", "agreed", "objected", "voted", "accepted", "delegated"]
 """A person's answer, as far as it holds for what leads. `accepted`: their ballot looks right. `delegated`: they leave
@@ -63,7 +64,7 @@ class PendingCheck(Value):
 
 QuestionKind = Literal[
     "ballot", "unknown", "private", "guess",
-    "conflict", "seat", "attendance", "speaker", "release", "limits", "changes",
+    "conflict", "seat", "attendance", "speaker", "replacement", "release", "limits", "changes",
 ]  # fmt: skip
 """A room's count asks the first four. `serving/api/questions.py` adds the others."""
 

@@ -19,7 +19,8 @@ class Proposal(Value):
         resolution: What people agree to, and all that remains of a closed debate's text after a withdrawal. Its label
             is the headline, and its details are the decision.
         shares: By person ID, one line on where they stand, what they get and what they give up.
-        explanation: Reasons, rejected alternatives, dissent and what is only guessed, in Markdown.
+        explanation: Reasons, rejected alternatives and what is only guessed, in Markdown.
+        dissent: What has been said against it, in Markdown. Nothing else changes while the resolution stays.
         picks: The labels of the listed options that it takes. They are for programs, and for finding allergens.
         replaces: The IDs of the standing decisions that end if it is adopted.
     """
@@ -27,15 +28,15 @@ class Proposal(Value):
     resolution: Option
     shares: Mapping[PersonId, str] = Field(default_factory=dict)
     explanation: str = ""
+    dissent: str = ""
     picks: tuple[str, ...] = ()
     replaces: tuple[str, ...] = ()
 
     def explain(self) -> str:
         """Return the whole explanation in Markdown, which begins with who gets and gives what."""
-        if not self.shares:
-            return self.explanation
         shares = [f"- {line}" for line in sorted(self.shares.values())]
-        return "\n".join(["### Who gets and gives what", *shares, "", self.explanation]).strip()
+        trade = "\n".join(["### Who gets and gives what", *shares]) if shares else ""
+        return "\n\n".join(filter(None, [trade, self.explanation, self.dissent]))
 
     def list_lines(self, question: RoomQuestion) -> list[str]:
         """Return all that a reader is shown: the lines of the resolution, and then those of the explanation."""

@@ -21,11 +21,12 @@ class ShownProposal(Public):
     author: Literal["mediator", "planner"]
     headline: str
     decision: str = Field(description="Markdown.")
-    explanation: str = Field(description="Reasons, alternatives, dissent, open points and next steps, in Markdown.")
+    explanation: str = Field(description="Who gets and gives what, reasons, open points and dissent, in Markdown.")
     facts: Facts
     fact_lines: tuple[str, ...] = Field(description="The facts in words, with times in your zone.")
     picks: tuple[str, ...] = Field(description="The labels of the listed options that it takes.")
     replaces: tuple[str, ...] = Field(description="The IDs of the standing decisions that it ends.")
+    ends: tuple[str, ...] = Field(description="Those decisions in words, while the room is open.")
     added: tuple[str, ...] = Field(description="Its new lines since you last answered, or else since the last version.")
     removed: tuple[str, ...] = Field(description="The lines that have gone since then.")
     is_vetoed: bool = Field(description="It is not possible for somebody.")
@@ -44,7 +45,7 @@ class ImpossibleLine(Public):
 class OwnAnswer(Public):
     """The reader's part in the decision. Nobody else sees it."""
 
-    response: DebateResponse = Field(description="Your answer to the proposal as it stands.")
+    response: DebateResponse = Field(description="Your answer. An objection holds for every revision.")
     is_asked_again: bool = Field(description="You have answered an earlier version, but not this one.")
     twin: TwinView = Field(description="What your twin makes of the proposal.")
     evidence: tuple[str, ...] = Field(description="The IDs of your entries that speak against it.")

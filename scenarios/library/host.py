@@ -207,6 +207,8 @@ class VolatileRoomHost:
             await self._report_changes()
             await self._skip_pauses()
         await self._run(before.opening)
+        if await self._end_pause():  # A twin has turned out to know new limits.
+            await self._run(before.opening)
 
         after = await self.view()
         result = (await self.read_history()).current.result
@@ -230,10 +232,15 @@ class VolatileRoomHost:
         history = await self.read_history()
         if history.waiting_for == "llm":
             await self._rooms.submit(self._id, CountRetried(), key=new_transaction())
+        await self._end_pause()
 
-        debate = Debate(history)
-        if debate.config.has_debate and find_next_pass(debate) and not awaits_answers(debate):
+    async def _end_pause(self) -> bool:
+        """End the pause before a debate's next pass, and return whether there was one."""
+        debate = Debate(await self.read_history())
+        is_paused = debate.config.has_debate and bool(find_next_pass(debate)) and not awaits_answers(debate)
+        if is_paused:
             await self._rooms.submit(self._id, PauseEnded(), key=new_transaction())
+        return is_paused
 
     async def _run(self, config: RoomConfig) -> None:
         """Run the product's room from its journal. That asks no twin if nothing is new."""

@@ -13,7 +13,7 @@ from negotiation.rooms import Rooms
 from negotiation.shared.journal import RoomJournal
 from negotiation.shared.reader import Reader
 from negotiation.view import RoomState
-from parley.errors import LlmError, LlmFailure, VoteError
+from parley.errors import LlmError, LlmFailure, LlmRefusal, VoteError
 from parley.options import Facts, Option
 from parley.rooms.config import Mode
 from parley.rooms.debate import Message, Opening, Source
@@ -38,6 +38,7 @@ class ScriptedMediator:
     moves: list[Move | Proposal | LlmError]
     asks: Sequence[TwinQuestion] = ()
     facts: Facts = field(default_factory=Facts)
+    refuses: str = ""  # any request with these words
     while_writing: Callable[[], Awaitable[object]] | None = None  # happens once
     briefings: list[Briefing] = field(default_factory=list[Briefing])
     seen_openly: list[RoomQuestion] = field(default_factory=list[RoomQuestion])
@@ -47,6 +48,8 @@ class ScriptedMediator:
         return self.asks
 
     async def propose(self, briefing: Briefing) -> Move:
+        if self.refuses and self.refuses in repr(briefing):
+            raise LlmRefusal("The provider refused the request.")
         self.briefings.append(briefing)
         if happening := self.while_writing:
             self.while_writing = None
@@ -55,6 +58,9 @@ class ScriptedMediator:
         if isinstance(move, LlmError):
             raise move
         return Move(move) if isinstance(move, Proposal) else move
+
+    async def is_refused(self, text: str) -> bool:
+        return bool(self.refuses) and self.refuses in text
 
     async def read_facts(self, question: RoomQuestion, plan: str, now: datetime) -> Facts:
         return self.facts
@@ -203,8 +209,8 @@ class DebateHarness(RoomHarness):
         return await self.run()
 
     async def pause(self) -> PublicDebate:
-        """Let the pause after somebody's words go by."""
-        self.advance(seconds=PAUSE.total_seconds() + 1)
+        """Let the pause after somebody's words go by, also one that has doubled a few times."""
+        self.advance(seconds=8 * PAUSE.total_seconds() + 1)
         return await self.run()
 
     async def show(self, reader: str | None = None) -> RoomState:

@@ -22,7 +22,7 @@ from actors.speaking import WRITE_POSITION, WRITE_TURN
 from actors.value_summary import WRITE_VALUES, OwnWords, ValuesMaterial
 from evals.local_endpoint import find_schema_name
 from ingestion.extraction.job import EXTRACT
-from negotiation.debate.mediator_llm import ASK_TWINS, PROPOSE, READ_FACTS
+from negotiation.debate.mediator_llm import ASK_TWINS, PROBE_TEXT, PROPOSE, READ_FACTS
 from negotiation.shared.parsing.job import PARSE
 from parley.chat import Receipt
 from parley.commands import Command
@@ -44,6 +44,7 @@ _SAID = "I love sushi, because it is fresh."
 _ANSWERS = {
     "ComparedViews": {"points": [{"subject": "Sushi", "sides": [{"cites": [1, 2, 3], "view": "Sushi is fresh."}]}]},
     "Consolidation": {"ends": [{"earlier": 1, "later": 2}]},
+    "None": {},
     "Speech": {"text": "I would like sushi.", "used": [1]},
     "EntityResponse": {"texts": [{"number": 0, "names": [{"text": "Lisbon", "type": "GPE"}]}]},
     "EntryShortlist": {"bearing": [1]},
@@ -103,6 +104,7 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
         WRITE_SEARCHES: ("Dinner?", ["Sushi"]),
         WRITE_VALUES: (ValuesMaterial([remark], (), ()),),
         ASK_TWINS: (question.replace(text="Dinner?"),),
+        PROBE_TEXT: ("I love sushi.",),
         READ_FACTS: (question, "We have sushi.", now),
         JUDGE_OCCASIONS: (["dinner"], ["dinner"], question),
     }

@@ -8,7 +8,6 @@ from negotiation.commands import AnswerQuestion, Command
 from negotiation.debate.commands import Agree, Object
 from negotiation.debate.mediator import Briefing, Mediator, Move, TwinQuestion
 from negotiation.debate.mediator_llm import LlmMediator
-from negotiation.debate.schedule import MAX_PASSES
 from negotiation.shared.state import RoomHistory
 from negotiation.shared.turns import run_together
 from parley.errors import LlmError
@@ -30,6 +29,7 @@ from scenarios.studies.negotiations.people import answer_as_person, respond_as_p
 from scenarios.studies.negotiations.protocol import Outcome, SimulatedRoom, Utterance, Vote
 
 _MEDIATOR = "The mediator"
+_MAX_VERSIONS = 4  # that simulated people answer before the room is closed
 
 
 def hold_room(room: SimulatedRoom) -> Outcome:
@@ -78,6 +78,9 @@ class _LimitedMediator:
             briefing = replace(briefing, may_ask=(), must_propose=True)
         return await self.mediator.propose(briefing)
 
+    async def is_refused(self, text: str) -> bool:
+        return await self.mediator.is_refused(text)
+
     async def read_facts(self, question: RoomQuestion, plan: str, now: datetime) -> Facts:
         return await self.mediator.read_facts(question, plan, now)
 
@@ -100,7 +103,7 @@ class _Members:
         """Answer questions and each new proposal, as far as the condition says, and then close the room."""
         condition = self._room.condition
         answered = None
-        for _ in range(MAX_PASSES + 1):
+        for _ in range(_MAX_VERSIONS):
             if condition.ask_people:
                 await self._host.consult(self._answer)
 

@@ -148,13 +148,6 @@ async def test_only_whoever_blocks_a_proposal_sees_it_and_may_lift_the_veto():
     assert not debate.proposal.is_vetoed
 
 
-async def test_a_text_that_a_confiding_twin_could_not_check_is_not_shown():
-    room = DebateHarness(ScriptedMediator([PIZZA]), Debater("ana", note="Cheap", llm_failure="failed"), Debater("ben"))
-    debate = await room.run()
-
-    assert (debate.proposal, debate.has_failed) == (None, True)
-
-
 async def test_an_absent_twin_makes_the_decision_provisional():
     room = DebateHarness(
         ScriptedMediator([PIZZA]), Debater("ana", is_absent=True), Debater("ben"), wait_for_people=False
@@ -245,21 +238,6 @@ async def test_a_later_pass_keeps_positions_and_checks_that_still_hold():
     assert ana.asked.count("position") == 1
 
 
-async def test_each_person_causes_three_passes_and_the_organiser_any_number():
-    room = DebateHarness(ScriptedMediator([PIZZA]), Debater("ana"), Debater("ben"))
-    await room.run()
-    for number in range(5):
-        await room.send(PostComment("ana", f"Thought {number}"))
-        await room.pause()
-    assert len(room.mediator.briefings) == 1 + 3
-    with pytest.raises(RequestError, match="three times"):
-        await room.send(RequestPass("ana"))
-
-    await room.send(RequestPass("ben"))
-    await room.send(RequestPass(None, is_organiser=True))
-    assert len(room.mediator.briefings) == 1 + 3 + 2
-
-
 async def test_a_twin_that_turns_against_the_proposal_objects():
     ana = Debater("ana", objects="I am off pizza now.")
     room = DebateHarness(ScriptedMediator([PIZZA, PIZZA, SUSHI]), ana, Debater("ben"))
@@ -270,6 +248,7 @@ async def test_a_twin_that_turns_against_the_proposal_objects():
     ana.rates = {"pizza": 1}
     await room.rooms.submit("r1", ProfileChanged(person="ana"), key="second")
     await room.run()
+    await room.pause()
     assert (await room.list_said())[1:] == ["Ana's twin: I am off pizza now.", "The mediator: We have sushi."]
 
 
@@ -282,6 +261,7 @@ async def test_a_limit_that_is_entered_while_the_mediator_writes_reaches_it_befo
     mediator = ScriptedMediator([PIZZA], while_writing=enter_allergy)
     room = DebateHarness(mediator, ana, Debater("ben"), wait_for_people=False)
     await room.run()
+    await room.pause()
 
     assert [source.text for source in mediator.briefings[-1].notes["ana"]] == ["Cannot have any sesame"]
     assert (await room.show()).status == "closed"
@@ -293,7 +273,8 @@ async def test_no_room_closes_on_a_check_that_is_older_than_a_limit():
     await room.run()
     await room.send(Agree("ana", PIZZA.resolution.id))
     ana.limits = ("pizza",)  # The room is not told.
-    debate = await room.send(Agree("ben", PIZZA.resolution.id))
+    await room.send(Agree("ben", PIZZA.resolution.id))
+    debate = await room.pause()
 
     assert (await room.show()).status == "open"
     assert debate.proposal
@@ -316,6 +297,7 @@ async def test_a_newcomer_is_heard_unless_their_twin_knows_nothing(rating: float
     await room.run()
     room.twins["cem"] = Debater("cem", rates={"pizza": rating})
     await room.send(Joined(person="cem", name="Cem"))
+    await room.pause()
 
     assert len(room.mediator.briefings) == passes
 

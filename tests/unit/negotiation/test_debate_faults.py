@@ -91,7 +91,9 @@ async def test_a_veto_outlasts_a_pass_that_its_twin_misses(how: str):
 
 
 async def test_no_room_gives_up_for_a_limit_that_has_ended():
-    room = await start(PIZZA, ana=Debater("ana", limits=("pizza",)))
+    room = await start(PIZZA, FAILURE)
+    room.twins["ana"].limits = ("pizza",)
+    assert (await room.send(CHANGED)).proposal.is_vetoed
     room.twins["ana"].limits = ()
     await room.send(CloseRequested())
 
@@ -270,6 +272,7 @@ async def test_no_twin_checks_a_draft_on_withdrawn_words_and_the_mediator_reads_
     room.mediator.moves = [SUSHI, PIZZA]
     room.mediator.while_writing = lambda: room.rooms.submit("r1", Withdrawal(person="ana", message=said.id))
     room.twins["ben"].judge = AsyncMock(wraps=room.twins["ben"].judge)
+    await room.send(PostComment("ben", "So what shall we eat?"))
     await room.pause()
 
     assert "sushi" not in str([call.args[1] for call in room.twins["ben"].judge.await_args_list])
@@ -298,6 +301,7 @@ async def test_a_permission_that_is_withdrawn_counts_as_declined():
     assert room.mediator.briefings[-1].confided["ana"][0].endswith("(see the debate)")
 
     await room.send(Withdrawal(person="ana", message=told.id))
+    await room.pause()
     assert room.mediator.briefings[-1].confided["ana"][0].endswith("(declined)")
 
 

@@ -64,12 +64,66 @@ async def test_facts_are_read_in_the_rooms_zone_and_by_name():
     ]
 
 
-async def test_a_kept_decision_is_copied_word_for_word():
-    standing = make_proposal("We have sushi.")
-    answer = PIZZA | {"keeps_decision": True, "explanation": "Ana disagrees."}
+@pytest.mark.parametrize("kept", [{"keeps_decision": True}, PIZZA, PIZZA | {"keeps_decision": True}])
+async def test_a_kept_decision_keeps_its_explanation_but_for_the_dissent(kept: dict[str, object]):
+    standing = make_proposal("We have pizza.", "- At Luigi", "It is near.")
+    answer = kept | {"explanation": "Ben pays the deposit.", "dissent": "Ana disagrees."}
     move = await LlmMediator(Repeating(answer)).propose(replace(BRIEFING, standing=standing))
 
-    assert move.proposal == standing.replace(explanation="Ana disagrees.")
+    assert move.proposal == standing.replace(dissent="Ana disagrees.")
+
+
+async def test_a_decision_that_is_both_kept_and_changed_goes_back_for_repair():
+    model = Repeating(PIZZA | {"keeps_decision": True})
+    with pytest.raises(LlmUnusable):
+        await LlmMediator(model).propose(replace(BRIEFING, standing=make_proposal("We have sushi.")))
+
+    assert "keeps_decision" in model.requests[1][-1].content
+
+
+def write_dinner(decision: str, start: str = "2026-06-05T19:00", amount: float = 12.5) -> Repeating:
+    """Return a model whose facts are a dinner on a Friday."""
+    meeting = {"label": "Dinner", "start": start, "end": "2026-06-05T23:00"}
+    cost = {"label": "Menu", "amount": amount, "currency": "EUR", "per": "person"}
+    return Repeating(PIZZA | {"decision": decision, "facts": {"meetings": [meeting], "costs": [cost]}})
+
+
+@pytest.mark.parametrize(
+    ("model", "complaint"),
+    [
+        (write_dinner("We meet at 20:00."), "Friday at 19:00"),
+        (write_dinner("We meet at 7 am."), "Friday at 19:00"),
+        (write_dinner("Wir treffen uns um 18 Uhr."), "Friday at 19:00"),
+        (write_dinner("We meet on Sunday at 19:00."), "Friday at 19:00"),
+        (write_dinner("We meet at 19:00.", "2026-06-05T17:00:00Z"), "Friday at 17:00"),
+        (write_dinner("We meet at 19:00.", "2026-06-05T19:00:00+01:00"), "Friday at 20:00"),
+        (write_dinner("It costs €60 each."), "12.5"),
+        (write_dinner("It costs 12.50 euros each.", amount=60), "60"),
+    ],
+)
+async def test_a_text_that_contradicts_its_facts_goes_back_for_repair(model: Repeating, complaint: str):
+    with pytest.raises(LlmUnusable):
+        await LlmMediator(model).propose(BRIEFING)
+
+    assert complaint in model.requests[1][-1].content
+
+
+@pytest.mark.parametrize(
+    "model",
+    [
+        write_dinner("We meet at Luigi, at seven."),
+        write_dinner("Friday, 7:00 to 11:00, for €12.50. Book by Wednesday."),
+        write_dinner("Friday from 7 to 11 p.m., for €12.50 each or €25 for two."),
+        write_dinner("Freitagabend von 19 bis 23 Uhr, für 12,50 €."),
+        write_dinner("Vendredi à 19h00, pour 1 200 €.", amount=1200),
+        write_dinner("Friday at 19:00, for $1,200.", "2026-06-05T19:00:00Z", 1200),
+    ],
+)
+async def test_a_text_that_agrees_with_its_facts_is_taken_at_once(model: Repeating):
+    move = await LlmMediator(model).propose(BRIEFING)
+
+    assert move.proposal
+    assert move.proposal.resolution.facts.meetings[0].start.isoformat() == "2026-06-05T19:00:00+02:00"
 
 
 async def test_a_decision_of_absent_members_is_not_replaced():

@@ -234,7 +234,8 @@ async def test_a_withdrawn_comment_takes_later_prose_with_it_but_not_what_was_sa
     room = await table.debate(wait_for_people=True)
     earlier = (await table.read(room, "ben")).conversation
     comment = await table.comment("Is the pizza place zqxcomment?")
-    await table.submit(room, PassRequested(), CloseRequested())
+    await table.submit(room, PassRequested())
+    await table.submit(room, CloseRequested())
     assert "zqxcomment" in str((await table.read(room, "ben")).record)
     await table.submit(room, Withdrawal(person="ana", message=comment.id), reopen=False)
     assert await table.find_shown() == {"zqxsaid"}

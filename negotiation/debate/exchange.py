@@ -1,0 +1,45 @@
+"""What passes between one person and the mediator alone, in the words that an LLM reads."""
+
+from negotiation.debate.count import find_response, list_own_vetoers
+from negotiation.debate.state import Debate
+
+
+def list_guessed(debate: Debate, person: str) -> list[str]:
+    """Return the guesses that a person has yet to confirm, each after what it answers and before what it rests on."""
+    own = [guess for guess in debate.list_guesses() if guess.person == person]
+    return [f"{_name_subject(debate, guess.replies_to)}: {guess.text} (Based on: {guess.basis})" for guess in own]
+
+
+def list_exchange(debate: Debate, person: str) -> list[str]:
+    """Return the mediator's questions to a person with their answers, what else they have confided, and their veto."""
+    confided = {said.id: said for said in debate.list_confided(person)}
+    posted = {message.id for message in debate.history.conversation.list_messages()}
+    lines = []
+    for asked in debate.questions.values():
+        if asked.person != person:
+            continue
+        reply = debate.replies.get(asked.id)
+        if reply is None:
+            answer = "(none yet)"
+        elif reply.words in posted:
+            answer = "(see the debate)"
+        elif reply.words in confided:
+            answer = confided.pop(reply.words).text
+        else:  # To withdraw an answer or a permission is to decline.
+            answer = "(declined)"
+        lines.append(f"You asked: {asked.text} {asked.sentence} Answer: {answer}")
+
+    lines += [f"{_name_subject(debate, said.replies_to)}, wrote to you: {said.text}" for said in confided.values()]
+    if person not in list_own_vetoers(debate):
+        return lines
+    if find_response(debate, person) == "objected":
+        return [*lines, "Says that the standing proposal is not possible for them."]
+    return [*lines, "Said that an earlier version was not possible for them, and has not answered since."]
+
+
+def _name_subject(debate: Debate, message: str | None) -> str:
+    """Tell the mediator which of its messages, given by ID, some words answer."""
+    if message is None:
+        return "On the question"
+    answered = debate.history.conversation.find_message(message)
+    return f"On your {answered.kind} “{answered.text}”" if answered else "On a text of yours that is withdrawn"
