@@ -65,14 +65,16 @@ def _find_planned_deadline(history: RoomHistory, opened: datetime) -> datetime:
 
 
 def _find_posted(history: RoomHistory) -> tuple[Option, datetime] | None:
-    """Return the resolution that a debate has last posted, and since when it has stood unchanged."""
+    """Return the resolution that stands in a debate, and since when it has stood unchanged."""
     hidden = history.conversation.list_hidden_versions()
     posted = None
     for stored in select(history.events, ProposalMade):
         made = stored.event
-        if made.proposal is None or made.is_blocked or stored.version in hidden:
+        if stored.version in hidden:
             continue
-        if posted is None or posted[0].id != made.proposal.resolution.id:
+        if made.is_blocked:
+            posted = None
+        elif made.proposal and (posted is None or posted[0].id != made.proposal.resolution.id):
             posted = (made.proposal.resolution, stored.occurred_at)
     return posted
 

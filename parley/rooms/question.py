@@ -8,8 +8,8 @@ from pydantic import AwareDatetime, Field
 
 from parley.attributes import Price, RoomRules, Topic
 from parley.context import ProjectBriefing, ProjectContext
-from parley.identity import PersonId, ProjectId, ProposalId, RoomId
-from parley.options import Option, OptionList
+from parley.identity import PersonId, ProjectId, ProposalId, RoomId, is_pseudonym
+from parley.options import Facts, Option, OptionList
 from parley.records import Value
 from parley.rooms.debate import MEDIATOR, Message
 from parley.schedule import SERIES_HORIZON, Period
@@ -126,10 +126,15 @@ class RoomQuestion(Value):
         """Return the display name for a person ID, or the capitalised ID if there is none."""
         return self.names.get(person) or person.capitalize()
 
-    def without_passages(self) -> "RoomQuestion":
-        """Return the question without what people wrote in its debate, for a provider that refuses some of that."""
-        by_agents = [message for message in self.messages if message.by_twin or message.person == MEDIATOR]
-        return self.replace(messages=tuple(by_agents))
+    def list_present(self) -> list[str]:
+        """Return the participants, without the pseudonyms of erased people, which a closed room keeps."""
+        return [person for person in self.participants if not is_pseudonym(person)]
+
+    def describe_facts(self, facts: Facts, viewer: ZoneInfo | None = None) -> list[str]:
+        """Return a line for each fact, as people are shown it. The tasks of somebody who has gone have no owner."""
+        names = {person: self.get_name(person) for person in self.list_present()}
+        others = facts.replace(tasks=()).describe(lambda uid: names.get(uid, "somebody who left"), self.zone, viewer)
+        return others + Facts(tasks=facts.tasks).describe(lambda uid: names.get(uid, "no owner"), self.zone)
 
     def list_heard(self) -> list[dict[str, str]]:
         """Return the `messages` as an LLM gets them, each with who it is `from` and its `kind`."""
