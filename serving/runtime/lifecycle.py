@@ -5,6 +5,7 @@ import shutil
 import signal
 import subprocess
 import sys
+import threading
 import time
 from collections.abc import Mapping
 from contextlib import suppress
@@ -74,6 +75,7 @@ def _ensure_supervisor(settings: Settings) -> ProcessId:
                 stderr=log,
                 start_new_session=True,
             )
+        threading.Thread(target=child.wait, daemon=True).start()  # or it stays a zombie if this process outlives it
         return record.record_supervisor(settings, child.pid)
 
 
