@@ -23,6 +23,7 @@ from filelock import FileLock
 from evals.temporary_server import wait_until
 from parley.system.processes import find_free_port
 from tests.bot.network import ChatUser, SeenMessage
+from tests.patience import PATIENCE_S
 
 type _Json = dict[str, Any]
 
@@ -30,7 +31,6 @@ _ROOT = Path(__file__).parents[2]
 _GENEROUS = {"per_second": 10_000, "burst_count": 10_000}
 _SHARED_SECRET = uuid4().hex
 _PAUSE_S = 0.1
-_PATIENCE_S = 120
 
 
 class MatrixUser:
@@ -70,7 +70,7 @@ class MatrixUser:
         return [chat for chat, room in self.client.invited_rooms.items() if room.inviter == self._network.bot]
 
     def follow_invitation(self) -> str:
-        chats = wait_until(lambda: self.list_invitations() or None, "the bot's invitation", _PAUSE_S, _PATIENCE_S)
+        chats = wait_until(lambda: self.list_invitations() or None, "the bot's invitation", _PAUSE_S, PATIENCE_S)
         return self.call(self.client.join(chats[0])).room_id
 
     def send_event(self, chat: str, content: _Json, type: str = "m.room.message") -> str:
@@ -141,7 +141,7 @@ class MatrixUser:
             members = self.call(self.client.joined_members(chat)).members
             return next((member for member in members if member.user_id == self._network.bot), None)
 
-        wait_until(find_bot, "the bot to join", _PAUSE_S, _PATIENCE_S)
+        wait_until(find_bot, "the bot to join", _PAUSE_S, PATIENCE_S)
 
 
 class MatrixNetwork:
@@ -162,7 +162,7 @@ class MatrixNetwork:
         self.settings = {"service": "matrix", "url": url, "token": self._bot.access_token}
 
     def call(self, request: Any) -> Any:
-        response = asyncio.run_coroutine_threadsafe(request, self._loop).result(_PATIENCE_S)
+        response = asyncio.run_coroutine_threadsafe(request, self._loop).result(PATIENCE_S)
         assert not isinstance(response, nio.ErrorResponse), str(response)
         return response
 
@@ -192,7 +192,7 @@ class MatrixNetwork:
     def limit_bot(self) -> Generator[None]:
         """Let the bot send one event a second."""
         url = f"{self._url}/_synapse/admin/v1/users/{self.bot}/override_ratelimit"
-        with httpx.Client(headers={"Authorization": f"Bearer {self._register_admin()}"}, timeout=_PATIENCE_S) as admin:
+        with httpx.Client(headers={"Authorization": f"Bearer {self._register_admin()}"}, timeout=PATIENCE_S) as admin:
             admin.post(url, json={"messages_per_second": 1, "burst_count": 1}).raise_for_status()
             try:
                 yield
@@ -201,10 +201,10 @@ class MatrixNetwork:
 
     def _register_admin(self) -> str:
         url = f"{self._url}/_synapse/admin/v1/register"
-        nonce = httpx.get(url, timeout=_PATIENCE_S).json()["nonce"]
+        nonce = httpx.get(url, timeout=PATIENCE_S).json()["nonce"]
         account = {"nonce": nonce, "username": f"admin-{uuid4().hex[:8]}", "password": uuid4().hex}
         mac = hmac.new(_SHARED_SECRET.encode(), "\0".join([*account.values(), "admin"]).encode(), "sha1").hexdigest()
-        return httpx.post(url, json=account | {"admin": True, "mac": mac}, timeout=_PATIENCE_S).json()["access_token"]
+        return httpx.post(url, json=account | {"admin": True, "mac": mac}, timeout=PATIENCE_S).json()["access_token"]
 
 
 def _type_text(text: str) -> _Json:
@@ -260,5 +260,5 @@ def run_matrix(folder: Path) -> Generator[MatrixNetwork]:
             with socket.socket() as connection:
                 return connection.connect_ex(("127.0.0.1", port)) == 0 or None
 
-        wait_until(probe, "Synapse", _PAUSE_S, _PATIENCE_S)
+        wait_until(probe, "Synapse", _PAUSE_S, PATIENCE_S)
         yield MatrixNetwork(url, stack)

@@ -15,12 +15,12 @@ from typing import Any
 from aiohttp import web
 
 from tests.bot.network import ChatUser, SeenMessage
+from tests.patience import PATIENCE_S
 
 TOKEN = "4242:not-a-real-token"
 BOT = {"id": 4242, "is_bot": True, "first_name": "Parley", "username": "parley_bot"}
 MAX_DOWNLOAD = 20 << 20
 
-_DEADLINE_S = 120
 _GIFTS = ("unlimited_gifts", "limited_gifts", "unique_gifts", "premium_subscription", "gifts_from_channels")
 _ADMIN_RIGHTS = (
     "can_be_edited is_anonymous can_manage_chat can_delete_messages can_manage_video_chats can_restrict_members "
@@ -349,7 +349,7 @@ class TelegramPerson:
 
     def follow_invitation(self) -> str:
         with self._network.changed:
-            if not self._network.changed.wait_for(lambda: self.invitations, _DEADLINE_S):
+            if not self._network.changed.wait_for(lambda: self.invitations, PATIENCE_S):
                 raise TimeoutError("the bot did not lead this user to a direct chat")
             return self.open_direct(self.invitations.pop())
 

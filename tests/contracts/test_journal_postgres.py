@@ -19,6 +19,7 @@ from parley.records import Fence
 from parley.rooms.submissions import Reopened
 from tests.contracts.journal_events import OCCURRED_AT, event, event_of, new_stream, turn
 from tests.fakes.room_people import make_config, make_list
+from tests.patience import PATIENCE_S
 
 
 @pytest.fixture
@@ -109,7 +110,7 @@ async def test_listener_is_notified_on_commit(journal: PostgresJournal) -> None:
     notifications = journal.listen()
     assert await anext(notifications) == ""
     await journal.append([event(stream, "a"), event(stream, "b")], "t")
-    async with asyncio.timeout(20):
+    async with asyncio.timeout(PATIENCE_S):
         while await anext(notifications) != stream:
             pass
     await notifications.aclose()

@@ -13,15 +13,26 @@ import pytest
 from evals.temporary_server import TemporaryServer
 from parley.client.models import RoomState
 from parley.settings import Settings
+from parley.system.log import LOG_FILE
 from parley.system.processes import find_free_port
 from tests.e2e.forked_server import CAN_FORK, fork_server
 from tests.e2e.selftests import TOKENS_PER_DAY
-from tests.e2e.server import JULY, SINGLE_PROCESS, ApiClient, RunningServer, running_server, start_server, wait_for
+from tests.e2e.server import (
+    JULY,
+    SINGLE_PROCESS,
+    ApiClient,
+    RunningServer,
+    assert_accepted,
+    running_server,
+    start_server,
+    wait_for,
+)
 from tests.e2e.stories import run_and_check
 from tests.fakes.google_api import Calendar, google_api, google_environment
 from tests.fakes.http_server import Answer, HttpServer, Request
 from tests.fakes.scripted import ScriptedEndpoint
 from tests.mail import MailServer
+from tests.patience import PATIENCE_S
 
 RUNTIME = {} if os.environ.get("PARLEY_TEST_RAY") == "1" else SINGLE_PROCESS
 """For servers whose tests pass either way: one process, unless PARLEY_TEST_RAY is 1."""
@@ -29,6 +40,18 @@ NO_ENTITIES = {"PARLEY_INGESTION__ENTITIES": "false"}
 """Entity extraction only costs time outside the ingestion tests."""
 NO_COMPACTION = {"PARLEY_ERASURE__REWRITE_AFTER_S": "86400"}
 """Rewriting the stores' files after an erasure only matters to tests that search them."""
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_makereport(item: pytest.Function) -> Generator[None, pytest.TestReport, pytest.TestReport]:
+    """Add the end of its servers' logs to a failure, which tells a slow server from a broken one. CI keeps no files."""
+    report = yield
+    if report.failed:
+        for name, value in (item.funcargs or {}).items():
+            if isinstance(value, RunningServer) and (value.state / LOG_FILE).exists():
+                lines = (value.state / LOG_FILE).read_text(errors="replace").splitlines()
+                report.sections.append((f"The log of {name}", "\n".join(lines[-10:])))
+    return report
 
 
 @pytest.fixture(scope="session")
@@ -111,8 +134,8 @@ def poll_until_up(port: int) -> list[httpx.Response]:
             responses.append(http.put("/people/early", json={"name": "Early"}))
         return bool(responses) and responses[-1].status_code not in (404, 503)
 
-    with httpx.Client(base_url=f"http://127.0.0.1:{port}", timeout=90, trust_env=False) as http:
-        wait_for(send, "the server is up", 300)
+    with httpx.Client(base_url=f"http://127.0.0.1:{port}", timeout=PATIENCE_S, trust_env=False) as http:
+        wait_for(send, "the server is up", 3 * PATIENCE_S)
     return responses
 
 
@@ -136,7 +159,14 @@ def ray_server(ray_startup: Startup) -> RunningServer:
 
 @pytest.fixture(scope="session")
 def ray_client(ray_server: RunningServer) -> Iterator[ApiClient]:
+    """A client of `ray_server`, which has read a first file.
+
+    The API is up before the projector, the workers and the LLM's client have loaded. On a busy machine they take as
+    long again as the start, and no test's wait should have to cover that.
+    """
     client = ApiClient.at(ray_server.url)
+    accepted = assert_accepted(client.post_upload("early", {"first.md": "I like coffee.\n"}))
+    ray_server.wait_while_loading(lambda: client.api.get_upload(accepted["upload_id"]).done, "a first file is read")
     yield client
     client.http.close()
 

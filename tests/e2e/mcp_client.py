@@ -8,11 +8,12 @@ from typing import Any
 import httpx2
 
 from tests.e2e.server import RunningServer
+from tests.patience import PATIENCE_S
 
 
 def load_mcp(server: RunningServer) -> str:
     """Have the server import the SDK, for which a client waits only 10 s. Returns the endpoint's URL."""
-    httpx2.post(url := f"{server.url}/mcp", trust_env=False, timeout=90)
+    httpx2.post(url := f"{server.url}/mcp", trust_env=False, timeout=PATIENCE_S)
     return url
 
 
@@ -23,7 +24,7 @@ async def connect_mcp(server: RunningServer, token: str, mode: str = "auto") -> 
 
     headers = {"Authorization": f"Bearer {token}"} if token else {}
     async with (
-        httpx2.AsyncClient(headers=headers, timeout=90, trust_env=False) as http,
+        httpx2.AsyncClient(headers=headers, timeout=PATIENCE_S, trust_env=False) as http,
         Client(streamable_http_client(load_mcp(server), http_client=http), mode=mode) as mcp_client,
     ):
         yield mcp_client

@@ -23,8 +23,9 @@ from parley.profile.values import ProfileValue
 from parley.settings import REPOSITORY, Settings
 from parley.system.processes import ProcessId, list_process_tree, read_command_line
 from scenarios.demo.consent import opt_in
-from serving.runtime.lifecycle import stop_server
+from serving.runtime.lifecycle import MAX_START_S, StartProgress, measure_memory, stop_server
 from tests.e2e.forked_server import CAN_FORK, fork_server
+from tests.patience import PATIENCE_S
 from tests.sse import parse_events
 
 JUNE = "2026-06-01T09:00:00+01:00"
@@ -34,12 +35,11 @@ JULY = "2026-07-06T18:00:00+02:00"
 SINGLE_PROCESS = {"PARLEY_RAY__ADDRESS": "none"}
 """The same routes, twins, rooms and stores without Ray: for tests that are not about processes."""
 
-_DEADLINE_S = 90.0
 _TLS = httpx.create_ssl_context()  # or each client would load all root certificates again
 _NOT_INHERITED = ("PARLEY_", "OPENAI_", "ANTHROPIC_", "GEMINI_", "MEM0_API", "GOOGLE_API_KEY")
 
 
-def wait_for[T](poll: Callable[[], T | bool | None], what: str, within_s: float = _DEADLINE_S) -> T:
+def wait_for[T](poll: Callable[[], T | bool | None], what: str, within_s: float = PATIENCE_S) -> T:
     """Return the first truthy result of `poll`. Fail after `within_s` seconds."""
     deadline = time.monotonic() + within_s
     pause = 0.05
@@ -79,6 +79,17 @@ class RunningServer:
         for process in processes:
             process.stop(signal.SIGKILL, within_s=0)
         wait_for(lambda: not any(process.running for process in processes), "the killed processes are gone")
+
+    def wait_while_loading(self, is_done: Callable[[], bool], what: str) -> None:
+        """Wait for as long as the server loads code, however slowly, as `parley serve` does. Fail once it stalls."""
+        progress = StartProgress(time.monotonic())
+
+        def poll() -> bool:
+            reason = progress.check(time.monotonic(), measure_memory(self.pid))
+            assert reason is None, f"the server {reason}: {what}"
+            return is_done()
+
+        wait_for(poll, what, MAX_START_S)
 
     def store_process(self, name: str) -> ProcessId:
         """Return the process of the embedded store "postgres" or "graph"."""
@@ -141,7 +152,7 @@ class ApiClient:
 
     @classmethod
     def at(cls, url: str, token: str | None = None) -> Self:
-        timeouts = Timeouts(_DEADLINE_S, _DEADLINE_S, pause_s=0.1)
+        timeouts = Timeouts(PATIENCE_S, PATIENCE_S, pause_s=0.1)
         return cls(Client(url, token=token, timeouts=timeouts, verify=_TLS))
 
     @property

@@ -165,4 +165,4 @@ def test_whoever_misses_the_best_attended_time_is_informed_privately_and_is_not_
         answer = team.client.ask(person, f"Am I free on {room['winner']}?")["answer"]
         assert ("budget meeting" in answer.lower()) == (person != overruled)
     inbox = f"/people/{overruled}/notifications"
-    wait_for(lambda: "goes ahead without you" in team.client.http.get(inbox).text, "they are notified", 60)
+    wait_for(lambda: "goes ahead without you" in team.client.http.get(inbox).text, "they are notified")

@@ -9,6 +9,7 @@ from parley.client import Problem, models
 from serving.auth.tokens import issue_local_token
 from tests.e2e.server import ApiClient, RunningServer
 from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
+from tests.patience import PATIENCE_S
 
 QUESTION = "Bowling or karaoke?"
 FILES = {"ana": {"a.md": "I love karaoke."}, "ben": {"b.md": "I secretly hate karaoke."}, "cleo": {}}
@@ -67,7 +68,7 @@ def test_positions_are_shown_before_the_mediator_has_answered(
     client: ApiClient, llm: ScriptedEndpoint, project: str
 ) -> None:
     may_propose = Event()
-    llm.play(Scenario(answers={"MediatorText": lambda _: may_propose.wait(90) and None}))
+    llm.play(Scenario(answers={"MediatorText": lambda _: may_propose.wait(PATIENCE_S) and None}))
     room = client.api.open_room(project=project, question=QUESTION).room_id
     try:
         frame = next(event.json for event in client.events(room) if event.kind == "message")

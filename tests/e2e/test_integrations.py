@@ -16,6 +16,7 @@ from serving.auth.rate_limits import MAX_STREAMS
 from serving.auth.tokens import issue_local_token
 from tests.e2e.agent_protocols import exchange, make_user_message, open_socket
 from tests.e2e.server import ApiClient, RunningServer, assert_problem, make_meeting
+from tests.patience import PATIENCE_S
 
 ANA = "ana-apis"
 BEN = "ben-apis"
@@ -46,7 +47,7 @@ def tokens(server: RunningServer, client: ApiClient) -> dict[str, str]:
 
 def make_openai_client(server: RunningServer, key: str) -> openai.OpenAI:
     return openai.OpenAI(
-        base_url=f"{server.url}/v1", api_key=key, http_client=httpx2.Client(trust_env=False, timeout=90)
+        base_url=f"{server.url}/v1", api_key=key, http_client=httpx2.Client(trust_env=False, timeout=PATIENCE_S)
     )
 
 

@@ -12,6 +12,7 @@ from ray.core.generated.gcs_service_pb2 import GetAllNodeInfoReply
 from parley.system.processes import list_process_tree, read_command_line
 from tests.e2e.conftest import Startup
 from tests.e2e.server import ApiClient, RunningServer
+from tests.patience import PATIENCE_S
 
 GCS = "/ray.rpc.NodeInfoGcsService/GetAllNodeInfo"
 RAYLET = "/ray.rpc.NodeManagerService/GetSystemConfig"
@@ -26,7 +27,7 @@ def call_ray(address: str, method: str, token: str | None) -> bytes | None:
     with grpc.insecure_channel(address) as channel:
         metadata = [("authorization", f"Bearer {token}")] if token else []
         try:
-            return channel.unary_unary(method)(b"", metadata=metadata, timeout=30)
+            return channel.unary_unary(method)(b"", metadata=metadata, timeout=PATIENCE_S)
         except grpc.RpcError as error:
             assert error.code() == grpc.StatusCode.UNAUTHENTICATED, error
             return None
@@ -68,7 +69,7 @@ def test_ray_requires_the_servers_token(ray_server: RunningServer) -> None:
         (node.runtime_env_agent_port, "get_or_create_runtime_env"),
         (node.dashboard_agent_listen_port, "api/job_agent/jobs/"),
     ):
-        assert httpx.post(f"http://127.0.0.1:{port}/{path}", trust_env=False, timeout=30).status_code == 401
+        assert httpx.post(f"http://127.0.0.1:{port}/{path}", trust_env=False, timeout=PATIENCE_S).status_code == 401
 
 
 def test_every_listening_socket_is_on_loopback(ray_server: RunningServer) -> None:

@@ -19,6 +19,7 @@ from tests.fakes.google_api import REFRESH
 from tests.fakes.http_server import Answer
 from tests.fakes.scripted import Scenario, ScriptedLlm, entry
 from tests.integration.calendar_feeds import CHOIR, SECRET, make_calendar
+from tests.patience import PATIENCE_S
 
 DAYS = {EARLY: "2026-06-16", NEXT_DAY: "2026-06-17"}
 
@@ -38,7 +39,7 @@ def radicale(tmp_path: Path) -> Iterator[httpx.Client]:
         return False
 
     with (
-        httpx.Client(base_url=f"http://{host}", auth=("ana", SECRET), trust_env=False, timeout=60) as http,
+        httpx.Client(base_url=f"http://{host}", auth=("ana", SECRET), trust_env=False, timeout=PATIENCE_S) as http,
         subprocess.Popen([sys.executable, "-m", "radicale", "--config", tmp_path / "config"]) as process,
     ):
         try:
@@ -55,12 +56,12 @@ def ask_status(client: ApiClient, person: str, time: str) -> str:
 
 
 def wait_for_status(client: ApiClient, person: str, time: str, status: str) -> None:
-    wait_for(lambda: ask_status(client, person, time) == status, f"{time} is {status}", 40)
+    wait_for(lambda: ask_status(client, person, time) == status, f"{time} is {status}")
 
 
 def assert_fails_discreetly(env: IngestionEnv, person: str, code: str) -> None:
     endpoint = f"/people/{person}/ingestion"
-    wait_for(lambda: code in env.client.http.get(endpoint).text, code, 40)
+    wait_for(lambda: code in env.client.http.get(endpoint).text, code)
     texts = [env.client.http.get(path).text for path in (endpoint, "/ingestion")]
     texts += [path.read_text(errors="replace") for path in env.server.state.glob("*.log*")]
     assert not any(SECRET in text for text in texts)
@@ -135,16 +136,16 @@ def test_caldav_is_read_and_decisions_are_written_on_request(
 
     connect(calendar="ana/home", write_back=True)
     first = read(client.http, export)
-    wait_for(lambda: read() == own | first, "the decision is written", 40)
+    wait_for(lambda: read() == own | first, "the decision is written")
     team.send(room, "PUT", f"votes/{team.ana}", option=LATE, reopen=True)
     wait_for(lambda: read(client.http, export) != first, "the room, which waits for the calendar's import, has closed")
     moved = read(client.http, export)
     assert moved.keys() == first.keys()
     connect("/ana/home/", write_back=True)
-    wait_for(lambda: read() == own | moved, "it is moved", 40)
+    wait_for(lambda: read() == own | moved, "it is moved")
     team.change(room, cancelled=True)
     connect("/ana/home/", write_back=True)
-    wait_for(lambda: read() == own, "it is removed", 40)
+    wait_for(lambda: read() == own, "it is removed")
 
     connect(password=f"wrong-{SECRET}")
     assert_fails_discreetly(ingestion_env, team.ana, "access_denied")

@@ -27,6 +27,7 @@ from tests.e2e.server import (
     server_environment,
     wait_for,
 )
+from tests.patience import PATIENCE_S
 
 _UNSHARE = "unshare --user --map-root-user --mount"
 _ON_A_SMALL_DISK = """
@@ -75,7 +76,7 @@ def full_disk(folder: Path) -> Iterator[None]:
 
 
 def start_request(owner: ApiClient, request: str) -> socket.socket:
-    connection = socket.create_connection(("127.0.0.1", owner.http.base_url.port), timeout=90)
+    connection = socket.create_connection(("127.0.0.1", owner.http.base_url.port), timeout=PATIENCE_S)
     connection.sendall(request.replace("\n", "\r\n").encode())
     return connection
 

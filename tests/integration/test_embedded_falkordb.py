@@ -16,6 +16,7 @@ import redis
 from evals.temporary_server import wait_until
 from graph import embedded_falkordb
 from parley.system.processes import ProcessId, ServerFailed
+from tests.patience import PATIENCE_S
 
 REPOSITORY = Path(__file__).resolve().parents[2]
 START_SCRIPT = """
@@ -76,7 +77,7 @@ def test_concurrent_starts_share_one_server(folder: Path) -> None:
     write = "import redis; redis.Redis(unix_socket_path=embedded_falkordb.start_or_join(Path(sys.argv[1])))"
     write += ".execute_command('GRAPH.QUERY', 'g', 'CREATE (:Person)')"
     starters = [start_in_subprocess(folder, write) for _ in range(4)]
-    outputs = {process.communicate(timeout=60)[0] for process in starters}
+    outputs = {process.communicate(timeout=PATIENCE_S)[0] for process in starters}
     assert len(outputs) == 1
     assert count_people(outputs.pop().strip()) == 4
 
@@ -144,7 +145,7 @@ def test_log_is_compacted_and_partial_snapshots_removed(folder: Path) -> None:
         info = command(socket, "INFO", "persistence")
         return info["aof_current_size"] - info["aof_base_size"] < 2.2e6
 
-    wait_until(is_compacted, "the file is rewritten", 0.05, within_s=30)
+    wait_until(is_compacted, "the file is rewritten", 0.05, within_s=PATIENCE_S)
     kill(folder)
     (data / "temp-rewriteaof-1.aof").write_text("words that may be erased later")
     broken = set(data.rglob("temp-*"))
@@ -153,7 +154,7 @@ def test_log_is_compacted_and_partial_snapshots_removed(folder: Path) -> None:
 
     assert command(socket, "GRAPH.QUERY", "people", "MATCH (p:Person) RETURN count(p)")[1] == [[60]]
     assert broken.isdisjoint(data.rglob("temp-*"))  # the new server may be rewriting by now, into a file of its own
-    wait_until(lambda: not list(data.rglob("temp-*")), "no unfinished snapshot is left", 0.05, within_s=30)
+    wait_until(lambda: not list(data.rglob("temp-*")), "no unfinished snapshot is left", 0.05, within_s=PATIENCE_S)
 
 
 def test_start_does_not_read_the_environment_that_other_threads_change(folder: Path) -> None:

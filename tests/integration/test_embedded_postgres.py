@@ -18,6 +18,7 @@ from memory import embedded_postgres
 from memory.postgres import Connection, Postgres
 from parley.errors import SyncError
 from parley.system.processes import ProcessId, ServerFailed
+from tests.patience import PATIENCE_S
 
 REPOSITORY = Path(__file__).resolve().parents[2]
 START_SCRIPT = """
@@ -82,7 +83,7 @@ def test_server_version_and_settings(folder: Path) -> None:
 
 def test_concurrent_starts_share_one_server(empty_folder: Path) -> None:
     starters = [start_in_subprocess(empty_folder) for _ in range(4)]
-    outputs = {process.communicate(timeout=90)[0] for process in starters}
+    outputs = {process.communicate(timeout=PATIENCE_S)[0] for process in starters}
     assert len(outputs) == 1
     conninfo = outputs.pop().strip()
     assert query(conninfo, b"SELECT pg_postmaster_start_time() IS NOT NULL") is True
@@ -253,7 +254,7 @@ async def test_listener_reconnects_after_kill(folder: Path) -> None:
         notifications = postgres.listen("journal")
         assert await anext(notifications) == ""
         kill(folder)
-        async with asyncio.timeout(30):
+        async with asyncio.timeout(PATIENCE_S):
             assert await anext(notifications) == ""
             await postgres.run(lambda connection: connection.execute("NOTIFY journal, 'twin/ana'"))
             assert await anext(notifications) == "twin/ana"

@@ -12,9 +12,8 @@ from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK, build_entity_job
 from memory.journal.uploads import READ_FILE_TASK, FileKey
 from memory.postgres import Connection, Postgres
+from tests.patience import PATIENCE_S
 from tests.stores_fixtures import get_conninfo
-
-TIMEOUT_S = 30.0
 
 
 async def queue(postgres: Postgres, *jobs: NewJob) -> None:
@@ -34,11 +33,11 @@ async def run_queue(
         yield runner
     finally:
         runner.stop()
-        await asyncio.wait_for(task, TIMEOUT_S)
+        await asyncio.wait_for(task, PATIENCE_S)
 
 
 async def wait_until(condition: Callable[[], bool | Awaitable[bool]]) -> None:
-    async with asyncio.timeout(TIMEOUT_S):
+    async with asyncio.timeout(PATIENCE_S):
         while True:
             found = condition()
             if await found if isinstance(found, Awaitable) else found:

@@ -35,9 +35,9 @@ from serving.composition import Adapters
 from serving.workers import scheduler
 from serving.workers.scheduler import Scheduler
 from serving.workers.watched_folder import FolderWatcher
+from tests.patience import PATIENCE_S
 from tests.stores_fixtures import get_conninfo
 
-TIMEOUT_S = 30.0
 _numbers = count()
 
 
@@ -207,7 +207,7 @@ async def run_scheduler(
     await adapters.postgres.run(work)
     working = asyncio.create_task(Scheduler(adapters, dispatched).run())
     try:
-        await asyncio.wait_for(until.wait(), TIMEOUT_S)
+        await asyncio.wait_for(until.wait(), PATIENCE_S)
     finally:
         working.cancel()
         with suppress(asyncio.CancelledError):

@@ -12,6 +12,7 @@ import pytest
 from graph import embedded_falkordb
 from memory.redis_streams import RedisStreams
 from parley.system.processes import ProcessId, ServerFailed
+from tests.patience import PATIENCE_S
 
 
 @pytest.fixture
@@ -90,7 +91,7 @@ async def test_subscription_ends_when_redis_is_lost(folder: Path) -> None:
         await streams.publish("c", "before")
         assert await anext(pieces) == "before"
         kill(folder)
-        async with asyncio.timeout(30):
+        async with asyncio.timeout(PATIENCE_S):
             assert [piece async for piece in pieces] == []
     await streams.close()
 
@@ -101,6 +102,6 @@ async def test_subscribe_restarts_killed_redis(folder: Path) -> None:
     kill(folder)
     async with streams.subscribe("c") as pieces:
         assert await streams.publish("c", "m")
-        async with asyncio.timeout(30):
+        async with asyncio.timeout(PATIENCE_S):
             assert await anext(pieces) == "m"
     await streams.close()

@@ -4,7 +4,9 @@ from pathlib import Path
 
 from playwright.sync_api import Locator, Page, ViewportSize, expect
 
-TIMEOUT_MS = 60_000
+from tests.patience import PATIENCE_S
+
+TIMEOUT_MS = PATIENCE_S * 1000
 DESKTOP = ViewportSize(width=1160, height=720)
 PHONE = ViewportSize(width=390, height=720)
 

@@ -12,6 +12,7 @@ from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import SINGLE_PROCESS, ApiClient, assert_problem, running_server
 from tests.oidc_provider import NEEDS_PROVIDER, run_provider
+from tests.patience import PATIENCE_S
 
 pytestmark = NEEDS_PROVIDER
 
@@ -34,7 +35,9 @@ class Deployment:
 
     def request_program_token(self, **parameters: str) -> str:
         form = {"grant_type": "client_credentials", **parameters}
-        response = httpx.post(f"{self.issuer}/token", data=form, auth=("bot", "secret"), trust_env=False, timeout=90)
+        response = httpx.post(
+            f"{self.issuer}/token", data=form, auth=("bot", "secret"), trust_env=False, timeout=PATIENCE_S
+        )
         return response.raise_for_status().json()["access_token"]
 
 
