@@ -338,7 +338,7 @@ class Twin:
             await self._log_disclosure(self._build_disclosure(question).replace(checked=checked))
 
         check = _drop_reasons(response.check).replace(limits_version=version, limits_digest=digest)
-        return response.replace(check=check)
+        return response.replace(check=check.replace(may_speak=policy.mode == "speak_for_me"))
 
     async def preview_verdicts(self, question: RoomQuestion) -> Check:
         """Return the verdicts that the twin would give now on a poll's options. Nothing is journaled."""

@@ -132,8 +132,8 @@ async def draft(goal: str, today: date, planner: PlanningAgent, team: Team) -> W
     return await planner.write(WrittenPlan, DRAFT, answers=answers)
 
 
-async def negotiate(plan: WrittenPlan, planner: PlanningAgent, team: Team) -> str:
-    """Submit a plan, revise it while the twins find fault, and return its room's ID. Raises NeedsPeople."""
+async def negotiate(plan: WrittenPlan, planner: PlanningAgent, team: Team) -> Json:
+    """Submit a plan, revise it while the twins find fault, and return its room. Raises NeedsPeople."""
     submitted = await team.send("submit_plan", project=team.project, title=plan.title, text=plan.text)
     room_id = submitted.task.id
 
@@ -152,7 +152,7 @@ async def negotiate(plan: WrittenPlan, planner: PlanningAgent, team: Team) -> st
     room = await team.read(room_id)
     if "proposal" not in room or room["proposal"].get("is_vetoed"):
         raise NeedsPeople(room)
-    return room_id
+    return room
 
 
 def list_findings(room: Json) -> list[str]:
@@ -177,9 +177,10 @@ async def put_to_people(room_id: str, team: Team, patience_s: float) -> Json:
 async def pursue(options: argparse.Namespace, today: date, planner: PlanningAgent, team: Team) -> None:
     """Take the goal on the command line to an adopted plan, and print each step. Raises NeedsPeople."""
     plan = await draft(options.goal, today, planner, team)
-    room_id = await negotiate(plan, planner, team)
+    reviewed = await negotiate(plan, planner, team)
+    room_id = reviewed["room_id"]
     if options.adopt:
-        await team.send("close_room", room_id=room_id)
+        await team.send("close_room", room_id=room_id, proposal=reviewed["proposal"]["id"])
         room = await team.read(room_id)
     else:
         room = await put_to_people(room_id, team, options.wait * 60)

@@ -1,6 +1,6 @@
 """An option is a text with its facts: all that a debate, a poll or a recommendation ever decides on."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from datetime import datetime, time, timedelta
 from typing import Literal
 from zoneinfo import ZoneInfo
@@ -117,6 +117,10 @@ class Facts(Value):
             costs=[cost for cost in self.costs if person in (cost.people or [person])],
             tasks=[task for task in self.tasks if task.owner in (person, None)],
         )
+
+    def release_tasks(self, present: Collection[str]) -> "Facts":
+        """Return the facts for display, in which only those who are `present` own a task."""
+        return self.replace(tasks=[task if task.owner in present else task.replace(owner=None) for task in self.tasks])
 
     def describe(self, get_name: GetName, zone: ZoneInfo, viewer: ZoneInfo | None = None) -> list[str]:
         """Return one line for each fact: meetings, costs, dishes and then tasks. See `Meeting.describe_time`."""

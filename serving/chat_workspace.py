@@ -50,7 +50,7 @@ _MAX_NOTIFICATIONS = 50
 _RESPONSES = {
     "none": "You have given no answer yourself that holds now.",
     "agreed": "You have agreed to this proposal yourself.",
-    "objected": "You have objected to this proposal yourself.",
+    "objected": "You have objected yourself. That holds for every revision, until you answer again.",
     "voted": "You have voted yourself.",
     "accepted": "You have accepted your twin's marks.",
     "delegated": "You have left it to your twin.",

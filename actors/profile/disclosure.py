@@ -59,8 +59,8 @@ class DisclosurePolicy:
         fold: The person's journal.
         project: The project's ID.
         is_guest: The person is no member of the project, and only votes until they choose a mode.
-        default_mode: The mode that counts as chosen by a member who has not chosen one. Without it, their twin speaks
-            only from what they release: choosing a mode is what releases all that they told it.
+        default_mode: The mode that counts as chosen by a member who has not chosen one. Without it, their twin only
+            votes until they do, or release a source here. Only choosing a mode releases all that they told it.
         releases_all: Every source is released unless its person took it back, and not only what they told the twin.
         question: The question of the room in which the twin takes part, if any.
         occasions: What an LLM has judged about that question and the person's occasions.
@@ -99,7 +99,8 @@ class DisclosurePolicy:
         self.position = fold.position
         self.booking_version = fold.state.booking_version
         chosen = fold.state.modes.get(project, "only_vote" if is_guest else default_mode)
-        self.mode: SpeakingMode = "only_vote" if chosen == "only_vote" else "speak_for_me"
+        has_released = releases_all or self._sources.has_release(project)
+        self.mode: SpeakingMode = chosen or ("speak_for_me" if has_released else "only_vote")
         self._releases_told = chosen is not None
         self.may_repeat_posts = self.mode != "only_vote" and not self._admits_guests
         self.whole = drop_credential_entries(fold.profile)

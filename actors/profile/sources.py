@@ -66,6 +66,10 @@ class SourceState(BaseModel):
                 related |= self.versions.get(file, {file})
         return {file for file in related if self.holders.get(file) != {source}}
 
+    def has_release(self, project: str) -> bool:
+        """Return whether any source is released to a project."""
+        return any(choices[project].is_released for choices in self.choices.values() if project in choices)
+
     def end_releases(self, project: str) -> None:
         """Drop all releases to a project. Unlike taking them back, that leaves what was said. Refusals stay."""
         for choices in self.choices.values():

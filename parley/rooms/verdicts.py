@@ -105,6 +105,7 @@ class Check(Value):
         workload: Set if an option has a task without an owner.
         limits_version: The twin's `digest_limits` just before it judged. No room closes on an outdated one.
         limits_digest: A hash of the stated limits alone, as its `Opening` has. Appointments are in no note.
+        may_speak: The twin does not only vote.
         known_limits: A fingerprint of each entry that could cause a conflict later, if it had not known it.
         booking_version: The stream version of the last booking that it knew, or 0.
         has_unread: The person has unread text, which may state a limit that matters here.
@@ -118,6 +119,7 @@ class Check(Value):
     workload: WorkLimits | None = None
     limits_version: str = ""
     limits_digest: str = ""
+    may_speak: bool = False
     known_limits: tuple[str, ...] = ()
     booking_version: int | None = None
     has_unread: bool = False

@@ -231,8 +231,10 @@ class _StoryRun:
 
     def _close(self, room: str) -> RoomState:
         """Close the room unless it has closed by itself, and return it."""
-        if self._follow(room).status == "open":
-            self.client.close_room(room)
+        state = self._follow(room)
+        if state.status == "open":
+            shown = state.debate.proposal if state.debate else None
+            self.client.close_room(room, proposal=shown.id if shown else None)
         return self._follow(room)
 
     def _answer_question(self, person: StoryPerson, room: str) -> bool:

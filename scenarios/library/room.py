@@ -20,6 +20,7 @@ from negotiation.view import RoomView
 from parley.cost import PricedCost, sum_costs
 from parley.rooms.config import DEFAULT_WAIT, Mode
 from parley.rooms.outcomes import Question
+from parley.rooms.public import RecordSection
 from parley.rooms.public_debate import ImpossibleLine, ShownProposal
 from parley.rooms.requests import ListRequest
 from parley.rooms.submissions import CloseRequested, DeadlineChanged, PlanSubmitted, Reopened
@@ -278,8 +279,11 @@ class Room:
         self._submit(DeadlineChanged(closes_at=self._twins[0].core.clock.now() + DEFAULT_WAIT))
 
     def close(self) -> Decision:
-        """Close the room, and return its decision. Twins stand in for those who have not answered."""
-        return build_decision(self._host, self._submit(CloseRequested()))
+        """Close the room, and return its decision. Twins stand in for those who have not answered.
+
+        Like `agree`, it raises `ValueError` if the proposal has changed since you last used the room.
+        """
+        return build_decision(self._host, self._submit(CloseRequested(proposal=self._find_last_shown())))
 
     def reopen(self) -> None:
         """Open a closed room again, until you `close` it."""
@@ -378,11 +382,15 @@ def build_decision(host: VolatileRoomHost, view: RoomView) -> Decision:
     """Present a room as its organiser reads it, and add the sealed verdicts."""
     state = view.build_state()
     history = run_blocking(host.read_history())
+    proposal = state.debate.proposal if state.debate else None
+    record = state.record
+    if proposal and proposal.fact_lines and state.status == "open":  # People agree to these too.
+        record = record.replace(sections=[RecordSection(name="decision", title="Facts", lines=proposal.fact_lines)])
     return Decision(
         winner=state.winner,
-        proposal=state.debate.proposal if state.debate else None,
+        proposal=proposal,
         debate="\n".join(message.describe() for message in state.conversation),
-        record=format_markdown(state.record),
+        record=format_markdown(record),
         verdicts=_collect_verdicts(history),
         impossible=state.debate.impossible if state.debate else (),
         ratings=_collect_ratings(history),

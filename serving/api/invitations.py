@@ -23,7 +23,7 @@ from serving.api.people import remove_from_project
 from serving.api.projects import refuse_sample
 from serving.api.schema import Schema, ShownLink, Uid
 from serving.api.submissions.ballots import VoteIn, predict_verdicts
-from serving.api.submissions.seats import JoinOut, end_guest_consent, seat_in_open_rooms, take_seat, vacate_seat
+from serving.api.submissions.seats import JoinOut, end_guest_consent, seat_members, take_seat, vacate_seat
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, is_invited, is_member, is_self, manages_room, owns_project
 from serving.auth.tokens import LOCAL_ISSUER
@@ -90,11 +90,6 @@ class JoinIn(Schema):
     vote: VoteIn | None = Field(None, description="With a room's link: cast in the same step as taking the seat.")
     agree: str | None = Field(
         None, max_length=128, description="Instead of a vote: the invitation's `proposal.id`. If it has changed: 409."
-    )
-    takes_seats: bool = Field(
-        True,
-        description="Whether a member also takes seats in the open rooms. Send false to choose first what your twin "
-        "may say, and then call this again. A link for guests ignores it.",
     )
 
     @model_validator(mode="after")
@@ -288,7 +283,7 @@ async def join_project(services: Services, access: Access, id: Uid, uid: Uid, bo
     """Accept an invitation. Safe to repeat.
 
     One to the project makes you a member: members and planners can then ask your twin and include it in rooms.
-    You get a seat in the open rooms that were put to all members.
+    You get a seat at once in the open rooms that were put to all members. Your twin only votes until you let it speak.
     A link for guests only gives you a seat in the rooms to which it leads.
     """
     refuse_sample(id, uid)
@@ -304,8 +299,7 @@ async def join_project(services: Services, access: Access, id: Uid, uid: Uid, bo
         raise RequestError("This invitation is not for a room.", 422, "Leave `room`, `vote` and `agree` out.")
     await end_guest_consent(uid, id, services)
     await services.memberships.join(id, uid, link.id if link else None, needs_invitation=not access.caller.owner)
-    if body.takes_seats:
-        await seat_in_open_rooms(uid, id, services)
+    await seat_members(id, services)
     return JoinOut(role="member", vote_counts=False)
 
 

@@ -14,7 +14,7 @@ from serving.api.notifications import EmailSettingsOut, load_email_settings
 from serving.api.operation import operation, route
 from serving.api.projects import ProjectIn, ProjectOut, describe_project, refuse_sample
 from serving.api.schema import Schema, Uid, convert_validation_error
-from serving.api.submissions.seats import end_consent, has_place, vacate_seat
+from serving.api.submissions.seats import end_consent, has_place, seat_members, vacate_seat
 from serving.auth.access import Access
 from serving.auth.rules import ANY_PERSON, is_self, owns_project
 from serving.services import Services
@@ -123,6 +123,7 @@ async def put_project(services: Services, access: Access, id: Uid, body: Project
     for person in members:
         if person not in wanted:
             await remove_from_project(id, Removed(person=person), services)
+    await seat_members(id, services)
     kept = [person for person in members if person in wanted]
     return ProjectOut(id=id, title=body.title, members=kept, invited=sorted({*body.members} - {*members}))
 

@@ -34,9 +34,9 @@ _MAX_DECISIONS = 20
 
 _NO_ANSWER = "Their twin could not answer. Try again."
 _MODES = {
-    "only_vote": "Chose “Only vote”. Their twin says nothing, but reviews every plan.",
+    "only_vote": "Their twin only votes here. It says nothing, but reviews every plan.",
 }
-_HOW_TO_SPEAK = "Members can write in the project's conversation, or tell their twin and choose “Speak for me”."
+_HOW_TO_SPEAK = "Members can choose “Speak for me”, and tell their twin or write in the project's conversation."
 
 
 class BriefIn(Schema):

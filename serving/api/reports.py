@@ -67,12 +67,13 @@ class ReportedBallot(Public):
 class OwnReport(Public):
     """Your part in a room. Nobody else sees it."""
 
-    response: PersonResponse = Field(description="Your own answer to the room as it stands.")
+    response: PersonResponse = Field(description="Your own answer. An objection holds until you answer again.")
     is_asked_again: bool = Field(description="You have answered an earlier version, but not this one.")
     for_you: tuple[str, ...] = Field(description="What you get and give, and your tasks, times and costs.")
     twin: TwinView | None = Field(default=None, description="What your twin makes of the proposal.")
     reasons: tuple[str, ...] = Field(default=(), description="Your entries that speak against it.")
     objection: str = Field(default="", description="A draft for you to edit and send.")
+    notice: str = Field(default="", description="Why the mediator has not read your words, if so.")
     questions: tuple[ReportedQuestion, ...] = ()
     ballot: ReportedBallot | None = None
 
@@ -154,7 +155,8 @@ def _report_room(state: RoomState) -> RoomReport:
         )
     if state.poll and result and result.winner:
         names = state.people.names
-        facts = result.winner.facts.describe(lambda uid: names.get(uid, uid), ZoneInfo(state.config.question.timezone))
+        held = result.winner.facts.release_tasks(state.people.participants)
+        facts = held.describe(lambda uid: names.get(uid, uid), ZoneInfo(state.config.question.timezone))
         report = report.replace(facts=facts)
     if debate := state.debate:
         report = report.replace(
@@ -186,8 +188,8 @@ def _report_own_part(state: RoomState) -> OwnReport:
     own = OwnReport(response=you.response, is_asked_again=you.is_asked_again, for_you=tuple(you.for_you))
     if state.debate and state.debate.you:
         answer = state.debate.you
-        questions = ReportedQuestion.pick_each(answer.questions)
-        return own.replace(twin=answer.twin, reasons=answer.reasons, objection=answer.objection, questions=questions)
+        own = own.replace(twin=answer.twin, reasons=answer.reasons, objection=answer.objection, notice=answer.notice)
+        return own.replace(questions=ReportedQuestion.pick_each(answer.questions))
 
     asked = state.result.questions if state.result and state.status == "open" else ()
     placed = [question.place_in(state.room_id, state.title) for question in asked]

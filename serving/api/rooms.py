@@ -31,7 +31,7 @@ from parley.journal import NewEvent, StoredEvent
 from parley.llm.cause import bind_cause, current_cause
 from parley.rooms.config import MAX_PARTICIPANTS, MAX_TITLE_CHARS, Mode, RoomConfig, RoomStatus, RoomTerms
 from parley.rooms.outcomes import Outcome, Turnout
-from parley.rooms.public_debate import OwnAnswer
+from parley.rooms.public_debate import OwnAnswer, ShownProposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.requests import MAX_LISTS, ListRequest
 from parley.rooms.results import Rule
@@ -41,6 +41,7 @@ from parley.system.log import bind_scope
 from serving.api.operation import operation, route
 from serving.api.room_setup import configure_room, require_group
 from serving.api.schema import FreeText, Offset, PageSize, Schema, StreamEvent, Uid
+from serving.api.submissions.seats import seat_latecomers
 from serving.auth.access import Access
 from serving.auth.rules import (
     SIGNED_IN,
@@ -362,9 +363,12 @@ async def create_room(
             config = config.replace(opener=identify_caller(access.caller))
 
         if follows:
-            return await _open_follow_up(config, follows, services, access, transaction)
-        commit = partial(services.adapters.journal.append, transaction_id=transaction)
-        return await services.rooms.open(config, plan=plan, commit=commit)
+            config = await _open_follow_up(config, follows, services, access, transaction)
+        else:
+            commit = partial(services.adapters.journal.append, transaction_id=transaction)
+            config = await services.rooms.open(config, plan=plan, commit=commit)
+        await seat_latecomers(room, services)  # Somebody may have joined while the question was read.
+        return config
 
 
 async def _open_follow_up(
@@ -434,6 +438,8 @@ async def get_room_details(
     if state.debate and state.debate.you and view.reader.person:
         own = await _explain_verdict(state.debate.you, view.reader.person, services)
         state.debate = state.debate.replace(you=own)
+    if state.debate and state.debate.proposal:
+        state.debate = state.debate.replace(proposal=await name_ended(state.debate.proposal, state.project, services))
     if state.status == "closed":
         state.follow_up.superseded = await services.adapters.decisions.describe_sequel(
             view.config.question, with_quotes=not state.you.is_guest
@@ -444,6 +450,16 @@ async def get_room_details(
         activity = "The twins are debating" if state.debate else _PROGRESS.get(state.phase, "Counting")
         state.progress.text = ("The room is closing" if view.is_closing else activity) + ending
     return state
+
+
+async def name_ended(proposal: ShownProposal, project: str, services: Services) -> ShownProposal:
+    """Put into words the decisions that a proposal ends. A room stores only their IDs, and shows a guest none."""
+    if not (proposal.ends and proposal.replaces):
+        return proposal
+    log = await services.adapters.decisions.open(project)
+    ended = [found.resolve() for found in await log.find(proposal.replaces)]
+    standing = [decision for decision in ended if decision.invalid_at is None]
+    return proposal.replace(ends=[f"{decision.result} (on “{decision.question}”)" for decision in standing])
 
 
 async def _explain_verdict(own: OwnAnswer, person: str, services: Services) -> OwnAnswer:

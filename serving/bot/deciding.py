@@ -8,16 +8,16 @@ from parley.rooms.public_poll import Answer
 from serving.api.messages import MessageIn, post_room_message, request_pass, withdraw_room_message
 from serving.api.participants import AcceptIn, accept_ballot, get_ballot
 from serving.api.questions import answer_question
-from serving.api.rooms import RoomIn, open_room, view_room
+from serving.api.rooms import RoomIn, get_room_details, open_room, view_room
 from serving.api.submissions import votes
 from serving.api.submissions.ballots import VoteIn
-from serving.api.submissions.changes import cancel_room, close_room, reopen_room
+from serving.api.submissions.changes import CloseIn, cancel_room, close_room, reopen_room
 from serving.bot.context import OUTDATED, BotMember
 from serving.bot.messenger import Incoming
 from serving.bot.room_cards import MARKS
 from serving.bot.screen import BotAction, Card
 
-ROOM_COMMANDS = {"close": close_room, "cancel": cancel_room, "reopen": reopen_room, "retry": request_pass}
+ROOM_COMMANDS = {"cancel": cancel_room, "reopen": reopen_room, "retry": request_pass}
 
 _HOW_TO_OBJECT = (
     "What should change? Your next message is your objection. Only the mediator, an AI, reads it.\n"
@@ -43,6 +43,15 @@ async def decide(member: BotMember, update: Incoming) -> str:
         secret=update.command == "secret",
     )
     await member.call(open_room, body, update.id)
+    return ""
+
+
+async def close(member: BotMember, _: Incoming, room: str, proposal: str = "") -> str:
+    """Close a room on the `proposal` in the message that is replied to."""
+    state = await member.call(get_room_details, room)
+    if state.you.may_manage and state.status == "open" and state.debate and state.debate.proposal and not proposal:
+        return member.bot.spell("The room is still open. Reply with /close to the proposal that it would adopt.")
+    await member.call(close_room, room, CloseIn(proposal=proposal if state.debate else None))
     return ""
 
 

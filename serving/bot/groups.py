@@ -12,7 +12,7 @@ from parley.people import Project
 from serving.api.people import get_person, leave_project
 from serving.api.privacy import DisclosureIn, change_disclosure
 from serving.api.sessions import make_person
-from serving.api.submissions.seats import end_guest_consent, seat_in_open_rooms
+from serving.api.submissions.seats import end_guest_consent, seat_members
 from serving.auth.rules import owns_project
 from serving.auth.tokens import OWNER
 from serving.bot.context import BotMember, ChatBot
@@ -128,11 +128,12 @@ async def join(bot: ChatBot, update: Incoming, chat: str, mode: str) -> str:
     member = await bot.find_member(user=update.user) or await _register(bot, update, group)
     person = await member.call(get_person, member.uid)
 
-    # Being in the group is their invitation. Their seats come last, so that their twin knows whether it may speak.
+    # Being in the group is their invitation. Their choice comes before their seats, so that their twin speaks at once.
     await end_guest_consent(member.uid, group.project, bot.services)
     await bot.services.memberships.join(group.project, member.uid, needs_invitation=False)
     await bot.store.add_member(group.project, member.uid)
     await member.call(change_disclosure, member.uid, group.project, DisclosureIn.model_validate({"mode": mode}))
+    await seat_members(group.project, bot.services)
     if update.user == group.founder:
         await bot.services.memberships.transfer(group.project, member.uid)
         await bot.store.change_group(group.replace(founder=None))
@@ -140,7 +141,6 @@ async def join(bot: ChatBot, update: Incoming, chat: str, mode: str) -> str:
     advice = bot.spell("Tell your twin what matters to you, or send it files and voice notes. /help has the rest.")
     zone = f"Your time zone is {person.timezone}. To change it: {bot.spell('/timezone')} Europe/Lisbon"
     await member.screen.note(update.id, Card([Titled(f"You have joined “{group.title}”", advice), zone]))
-    await seat_in_open_rooms(member.uid, group.project, bot.services)
     return ""
 
 

@@ -1,6 +1,6 @@
 """How a room looks in the group, and in a participant's direct chat."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
@@ -15,7 +15,7 @@ from serving.api.calendars import get_room_calendar
 from serving.api.participants import OwnBallot, get_ballot, present_ballot
 from serving.api.people import get_person
 from serving.api.reports import describe_votes
-from serving.api.rooms import get_room_details
+from serving.api.rooms import get_room_details, name_ended
 from serving.auth.tokens import OWNER
 from serving.bot.context import BotMember, ChatBot
 from serving.bot.messenger import ChatFile, ChatRefusal
@@ -60,7 +60,9 @@ async def show_room(bot: ChatBot, chat: str, room: str) -> None:
     else:
         told = [said for said in state.conversation if said.voice == "mediator" or said.author in group.joined]
         state = state.model_copy(update={"conversation": told})
-        proposal = {"proposal": _build_group_card(bot, view, state)}
+        card = await _build_group_card(bot, view, state)
+        # A revision is a new message, so that a tap or a /close is about the text that its person read.
+        proposal = {derive_id("proposal", card.on_reply).hex: card}
         cards = await _build_cards(bot, state, withdrawal, proposal, ("comment", room))
     await bot.open_screen(chat).show(room_address(room), cards)
 
@@ -76,6 +78,9 @@ async def show_own_room(member: BotMember, room: str) -> None:
         reasons = state.debate.you.reasons if state.debate and state.debate.you else ()
         proposal = {derive_id("own card", card.on_reply, reasons).hex: card}
         cards = await _build_cards(member.bot, state, withdrawal, proposal, ("remark", room), own_facts)
+        if state.debate and state.debate.you and state.debate.you.notice:
+            notice = Card([Titled(state.title, state.debate.you.notice)], on_reply=("remark", room))
+            cards[f"notice {notice.digest}"] = notice
     await member.screen.show(room_address(room), cards)
 
 
@@ -158,35 +163,41 @@ def _describe_debate(bot: ChatBot, state: RoomState) -> list[Block]:
     return blocks
 
 
-def _build_group_card(bot: ChatBot, view: RoomView, state: RoomState) -> Card:
+async def _build_group_card(bot: ChatBot, view: RoomView, state: RoomState) -> Card:
     """Build the proposal or the poll for a group.
 
     It leaves out whether the room is at work, which would tell bystanders when somebody has answered in private.
     """
+    on_reply: BotAction = ("comment", state.room_id)
     if state.debate is None:
         blocks = _describe_poll(state)
         buttons = {} if view.config.is_secret else _list_option_buttons(state.room_id, present_ballot(view))
         advice = f"{view.config.poll_notice} Your full ballot is in your direct chat with me."
     elif proposal := state.debate.proposal:
-        # People agree here without seeing their own facts, and the words may leave out what gets booked.
-        times_and_costs = proposal.fact_lines[: len(proposal.facts.meetings) + len(proposal.facts.costs)]
-        blocks = [*_describe_proposal(state, state.debate, proposal), "\n".join(times_and_costs)]
+        blocks = _describe_proposal(state, state.debate, await name_ended(proposal, state.project, bot.services))
+        on_reply = ("comment", state.room_id, proposal.id)
         buttons = _list_answer_buttons(state.room_id, proposal)
         advice = _TAPS_ARE_SEEN if bot.messenger.shows_taps else ""
     else:
         return Card([])
-    return Card([state.title, *blocks, advice if state.status == "open" else ""], buttons, ("comment", state.room_id))
+    return Card([state.title, *blocks, advice if state.status == "open" else ""], buttons, on_reply)
 
 
 def _describe_proposal(state: RoomState, debate: PublicDebate, proposal: ShownProposal) -> list[Block]:
-    """Describe a proposal and how it stands."""
+    """Describe all that an agreement names, and how it stands. A planner's words are shown as typed."""
     name = "Proposal" if proposal.version == 1 else f"Proposal {proposal.version}"
     return [
         Titled(f"{name}: {proposal.headline}", debate.notice),
-        Markdown(proposal.decision),
+        Markdown(proposal.decision) if proposal.author == "mediator" else proposal.decision,
+        _list_lines("Facts", proposal.fact_lines),
+        _list_lines("This ends", proposal.ends),
         Markdown(proposal.explanation),
         f"{debate.agreed} of {len(state.people.participants)} have agreed.",
     ]
+
+
+def _list_lines(title: str, lines: Sequence[str]) -> Block:
+    return Titled(title, "\n".join(f"• {line}" for line in lines)) if lines else ""
 
 
 def _list_answer_buttons(room: str, proposal: ShownProposal) -> dict[str, BotAction]:
@@ -252,7 +263,7 @@ async def build_own_card(member: BotMember, state: RoomState, own_facts: Block =
     else:
         return Card([])
 
-    response = _RESPONSES.get(state.you.response, "You have answered.")
+    response = "" if state.you.is_asked_again else _RESPONSES.get(state.you.response, "You have answered.")
     buttons["Leave it to my twin"] = ("delegate", room)
     return Card([state.title, *blocks, own_facts, response], buttons, on_reply)
 
@@ -270,7 +281,8 @@ async def _describe_own_facts(member: BotMember, state: RoomState) -> Block:
 def _describe_own_answer(own: OwnAnswer, proposal: ShownProposal) -> Iterator[Block]:
     """Yield what has changed since the reader answered, and why their twin is against the proposal."""
     if own.is_asked_again:
-        yield Titled("Changed since you answered")
+        holds = "Your objection holds until you answer again." if own.response == "objected" else ""
+        yield Titled("Changed since you answered", holds)
         for heading, lines in (("New", proposal.added), ("Dropped", proposal.removed)):
             if lines:
                 yield list_excerpts(heading, lines)

@@ -59,6 +59,7 @@ _DIRECT_COMMANDS: dict[str, _Handler] = {
 }
 _ROOM_COMMANDS: dict[str, _Handler] = {
     "withdraw": deciding.withdraw_all,
+    "close": deciding.close,
     **dict.fromkeys(deciding.ROOM_COMMANDS, deciding.manage),
 }
 _ROOM_REPLIES = ("comment", "remark", "mark_ballot")  # Their first argument is a room.
@@ -70,7 +71,7 @@ _HELP = """In the group:
 As a reply to one of my messages on a question:
 Your words in the group are a comment. In your direct chat, begin one with /tell.
 /withdraw takes back what you and your twin said. As a reply to your own message, it takes back that one.
-/close, /cancel, /reopen and /retry are for whoever asked.
+/close, /cancel, /reopen and /retry are for whoever asked. In a debate, /close is a reply to the proposal.
 
 In your direct chat with me:
 Talk to your twin, ask it for advice, or send it files and voice notes.
@@ -206,6 +207,8 @@ async def _route_words(member: BotMember, update: Incoming) -> str:
         return ""
 
     match action:
+        case ["remark", room, proposal] if update.command == "close":
+            return await deciding.close(member, update, room, proposal)
         case [name, room, *_] if name in _ROOM_REPLIES and update.command in _ROOM_COMMANDS:
             return await _ROOM_COMMANDS[update.command](member, update, room)
         case [name, *arguments] if update.command in ("", "tell", "veto"):
@@ -233,13 +236,15 @@ async def _route_group(member: BotMember, update: Incoming, group: LinkedGroup) 
         return await _GROUP_COMMANDS[update.command](member, update)
 
     match await _find_action(bot, update.chat, update.reply_to, ON_REPLY):
-        case [_, room] if update.command in _ROOM_COMMANDS:
+        case [_, room, proposal] if update.command == "close":
+            return await deciding.close(member, update, room, proposal)
+        case [_, room, *_] if update.command in _ROOM_COMMANDS:
             return await _ROOM_COMMANDS[update.command](member, update, room)
         case _ if update.command in _ROOM_COMMANDS:
             return "That has done nothing. Send it as a reply to the message that it is about."
         case _ if update.command in (*_DIRECT_COMMANDS, "veto"):
             return "That has done nothing. Send it here instead."
-        case [_, room] if update.words and update.command in ("", "tell"):
+        case [_, room, *_] if update.words and update.command in ("", "tell"):
             await posts.add_comment(member, update, room)
         case _ if group.learns and update.text and not update.command:
             await posts.add_post(member, update, group)

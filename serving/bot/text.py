@@ -11,6 +11,7 @@ from markdown_it.tree import SyntaxTreeNode
 from serving.bot.messenger import Outgoing
 
 _PARSER = MarkdownIt("commonmark", {"html": False, "breaks": True}).enable(["table", "strikethrough"])
+_PARSER.disable("reference")  # A line that looks like a link's definition would not be shown.
 _TAGS = {"strong": "b", "heading": "b", "em": "i", "s": "s"}
 
 

@@ -89,12 +89,24 @@ def propose(room_id: RoomId, url: Url = None, as_json: Json = False) -> None:
 
 
 @command()
-def close(room_id: RoomId, url: Url = None, as_json: Json = False) -> None:
+def close(room_id: RoomId, proposal: ProposalId = None, url: Url = None, as_json: Json = False) -> None:
     """Decide now, with twins standing in for those who have not answered. This also adopts a plan."""
     with open_client(url) as client:
-        client.close_room(room_id)
+        client.close_room(room_id, proposal=proposal or _confirm_closing(client, room_id))
         room = wait_for_count(client, room_id)
     report(as_json, room, *describe_room(room))
+
+
+def _confirm_closing(client: "Client", room_id: str) -> str | None:
+    """Show what an open debate would adopt, and return its ID, or "" for nothing, if the answer is yes."""
+    room = client.get_room_details(room_id)
+    if room.debate is None or room.status != "open":
+        return None
+
+    proposal = room.debate.proposal
+    question = "Close the room on this proposal?" if proposal else "Without a proposal, nothing is decided. Close it?"
+    show_and_confirm(describe_room(room), question)
+    return proposal.id if proposal else ""
 
 
 @command()

@@ -100,6 +100,7 @@ def _describe_debate(room: "models.RoomState") -> Iterator[str]:
 
     if proposal := debate.proposal:
         yield from _write_section("Facts", proposal.fact_lines)
+        yield from _write_section("This ends", proposal.ends)
         changes = [*(f"Gone: {line}" for line in proposal.removed), *(f"New: {line}" for line in proposal.added)]
         yield from _write_section("Changes", changes if room.status == "open" else ())
     for title, is_certain in ("Not possible for somebody", True), ("Perhaps not possible", False):
@@ -111,6 +112,10 @@ def _describe_debate(room: "models.RoomState") -> Iterator[str]:
     if debate.you:
         yield from _write_section("For you", room.you.for_you)
         yield from _write_section("Your twin is against it (only you see this)", debate.you.reasons)
+        if debate.you.is_asked_again and debate.you.response == "objected":
+            yield "\nThis has changed since you objected. Your objection holds until you answer again."
+        if debate.you.notice:
+            yield f"\n{debate.you.notice}"
         for question in debate.you.questions:
             yield ""
             yield from describe_question(question)

@@ -69,7 +69,8 @@ def report_review(room: RoomReport) -> Json:
         "objections",
         "impossible",
     }
-    proposal = room.proposal.model_dump(mode="json", include={"version", "fact_lines", "is_vetoed", "is_provisional"})
+    read = {"id", "version", "fact_lines", "ends", "is_vetoed", "is_provisional"}
+    proposal = room.proposal.model_dump(mode="json", include=read)
     return _drop_empty(room.model_dump(mode="json", include=fields) | {"proposal": proposal})
 
 
@@ -89,7 +90,8 @@ def report_inbox(waiting: Sequence[Question], inbox: Inbox) -> Json:
         offered = question.model_dump(mode="json", include={"sentence", "parts", "answers"})
         questions.append(_drop_empty(fields | offered))
 
-    unread = [notice for notice in inbox.notifications if not notice.read and notice.kind != "question"]
+    about_projects = [notice for notice in inbox.notifications if notice.project]  # An agent's token causes the others.
+    unread = [notice for notice in about_projects if not notice.read and notice.kind != "question"]
     news = [_drop_empty({"room_id": notice.room_id, "about": notice.title, "text": notice.text}) for notice in unread]
     return {"questions": questions, "news": news}
 

@@ -78,9 +78,9 @@ async def _read_room(services: Services, access: Access, id: Uid, person: Person
     return reports.shorten_room(room)
 
 
-async def _close_room(services: Services, access: Access, id: Uid) -> Json:
+async def _close_room(services: Services, access: Access, id: Uid, body: changes.CloseIn) -> Json:
     """Close a room, wait briefly for its count, and report it."""
-    await changes.close_room(services, access, id)
+    await changes.close_room(services, access, id, body)
     return reports.report_review(await get_room(services, access, id, wait_s=WAIT_S))
 
 
@@ -216,7 +216,8 @@ COMMON_TOOLS = {
         "replaces",
         "Decide now, with twins standing in for people. This adopts a proposal that has a majority and no veto, "
         "and books its times.",
-        ["room_id"],
+        ["room_id", "proposal"],
+        hints={"proposal": "In a debate, give the `id` of the one that you read."},
     ),
     "cancel_room": AgentTool(
         changes.cancel_room,
@@ -290,7 +291,8 @@ ASSISTANT_TOOLS = {
     "agree": AgentTool(
         votes.agree,
         "replaces",
-        "Pass on your person's own yes to a debate's proposal. The room counts it. Never agree in their place.",
+        "Pass on your person's own yes to a proposal, after showing them all of its `headline`, `decision`, "
+        "`fact_lines` and `ends`. Never agree in their place.",
         ["room_id", "proposal", "person"],
         hints={"proposal": "Its `id` in get_room."},
     ),

@@ -22,6 +22,7 @@ DIARY = "I love karaoke. I love figs. I love plums. I love pears. I love tea. I 
 SECRETS = ("tinnitus", "your van", "repossessed", "stage fright", "for you alone")
 PRICES = "| Lane | Price |\n|---|---|\n| Small | $$ (<€12) |"
 EVENING = {"meetings": [{"label": "Bowling", "start": "2026-06-12T19:00", "end": "2026-06-12T21:00"}]}
+EVENING |= {"tasks": [{"label": "Book a lane", "owner": "Ben", "hours": 1}]}
 STORY = Scenario(
     sentences={"My tinnitus has come back.": entry("fact", "tinnitus", "self")},
     moves=[
@@ -158,13 +159,19 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None
     see(ben, direct[ben.id], "You have objected. Only the mediator")
     assert see(ana, group, "Is there a *bus* back?").text.count("bus") == 1
     ana.say(group, "/retry", first.id)  # The fixed clock ends no pause.
-    assert "19:00" in see(cleo, group, "Lane · Price\n• Small · $$ (<€12)", "Agree to proposal 2").text
-    cleo.tap(first, "Agree")
-    be_told(cleo, direct[cleo.id], "out of date")
+    for chat in (group, direct[cleo.id]):
+        revised = see(cleo, chat, "Lane · Price\n• Small · $$ (<€12)", "Agree to proposal 2")
+        assert "19:00" in revised.text
+        assert "• Book a lane: Ben, 1 h" in revised.text
+    assert first.id not in [seen.id for seen in cleo.read(group)]
+    ana.say(group, "/close", see(ana, group, "Asked by Ana").id)
+    be_told(ana, direct[ana.id], "to the proposal that it would adopt")
+    see(ben, direct[ben.id], "Your objection holds until you answer again.", "Leave it to my twin")
     tap(ana, group, "Agree to proposal 2")
     tap(ben, direct[ben.id], "Agree to proposal 2")
-    see(ana, group, "2 of 3 have agreed")
-    tap(cleo, group, "Agree to proposal 2")
+    ben.say(group, "And bring socks.", see(ben, group, "2 of 3 have agreed").id)
+    ana.say(group, "/close", see(ana, group, "2 of 3 have agreed").id)
+    see(ben, direct[ben.id], "The room closed before the mediator")
 
     assert b"DTSTART:20260612T170000Z" in see(ben, group, "Decided: Bowling").file[1]
     decision = see(ben, direct[ben.id], "Decided: Bowling\n\nWe go bowling.")
@@ -172,7 +179,7 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None
     assert b"DTSTART:20260612T170000Z" in decision.file[1]
     assert not see(ben, direct[ben.id], "Proposal 2: Bowling").buttons
     see(ben, direct[ben.id], "Ana's twin\nI love karaoke.")
-    assert club.network.count_sent(group) - sent_before == 3
+    assert club.network.count_sent(group) - sent_before == 4
     assert len(club.api.list_rooms(project=club.find_project())) == 1
     assert club.llm.list_prompts("MediatorText", "repossessed")
     assert not club.llm.has_seen("Small talk")

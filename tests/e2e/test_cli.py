@@ -83,7 +83,9 @@ def test_a_debate_is_shown_and_answered(
     assert "no open proposal" in parley(f"agree {finn} {room}", 2)
 
 
-def test_a_plan_is_revised_and_adopted(parley: Parley, client: ApiClient, tmp_path: Path) -> None:
+def test_a_plan_is_revised_and_adopted(
+    parley: Parley, client: ApiClient, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     client.create_group("snacks", {"fay": {"a.md": "I am allergic to peanuts."}, "gil": {}})
     review = parley("plan submit snacks 'Friday snacks' --item Peanuts --item Crisps", with_notes=True)
     assert "Not possible for somebody\n- Peanuts" in review
@@ -92,6 +94,9 @@ def test_a_plan_is_revised_and_adopted(parley: Parley, client: ApiClient, tmp_pa
     (tmp_path / "plan.md").write_text("- Crisps")
     assert "Not possible" not in parley(f"plan revise {room} 'Friday snacks' {tmp_path / 'plan.md'}")
     assert "The room is open until" in parley(f"plan put {room}")
+    monkeypatch.setattr("sys.stdin", StringIO("n\ny\n"))
+    assert "- Crisps" in parley(f"close {room}", 1)
+    assert "The proposal has changed" in parley(f"close {room} --proposal another", 2)
     assert "AI twins stood in for all 2" in parley(f"close {room}")
 
 

@@ -16,6 +16,7 @@ from tests.e2e.server import ApiClient, RunningServer, wait_for
 from tests.fakes.gemini_endpoint import CallReply, GeminiEndpoint, RawReply
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint
 from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
+from tests.patience import PATIENCE_S
 
 ALLERGY = "Is there anything you cannot eat?"
 
@@ -170,7 +171,7 @@ async def test_pydantic_ai_tells_a_twin_and_votes_from_the_inbox(
 
     with ModelEndpoint(script()) as llm:
         model = OpenAIChatModel("scripted", provider=OpenAIProvider(base_url=llm.base_url, api_key="scripted"))
-        tools = MCPToolset(load_mcp(server), auth=team.tokens["ana"], init_timeout=90)
+        tools = MCPToolset(load_mcp(server), auth=team.tokens["ana"], init_timeout=PATIENCE_S)
         assert (await Agent(model, toolsets=[tools]).run("Vote for karaoke.")).output == "Done."
 
     assert {tool["function"]["name"] for tool in llm.requests[0].body["tools"]} == TOOLS.keys() - PLANNER_TOOLS.keys()
@@ -223,6 +224,18 @@ async def test_agents_answer_a_debate_until_it_closes(
         client.api.request_pass(room["room_id"])  # in place of the pause
         closed = await call_tool(ben, "get_room", **room)
     assert (closed["status"], closed["outcome"], closed["winner"]) == ("closed", "decided", "The owl")
+
+
+async def test_an_agent_closes_on_what_it_read_and_learns_of_unread_words(server: RunningServer, team: Team) -> None:
+    async with connect_mcp(server, team.tokens["ana"]) as ana:
+        asked = {"project": team.id, "question": "Which logo: owl or fox?", "wait_for_people": True}
+        room = {"room_id": (await call_tool(ana, "open_room", **asked))["room_id"]}
+        read = await call_tool(ana, "get_room", **room)
+        await call_tool(ana, "post_room_message", **room, text="Or a badger?")
+        assert (await ana.call_tool("close_room", room | {"proposal": "another"})).is_error
+        await call_tool(ana, "close_room", **room, proposal=read["proposal"]["id"])
+        closed = await call_tool(ana, "get_room", **room)
+    assert "closed before the mediator" in closed["you"]["notice"]
 
 
 async def test_agents_state_a_position_and_confirm_a_guess(

@@ -68,16 +68,17 @@ async def test_a_hidden_room_is_named_only_if_its_asker_has_joined(
     assert bool(card.blocks) == is_named
 
 
-async def test_a_proposal_opens_with_its_revision_and_its_changes_and_repeats_no_facts() -> None:
-    proposal = Mock(version=2, headline="Grill", decision="At noon.", explanation="", fact_lines=["Lamb"])
+async def test_a_proposal_opens_with_its_revision_and_its_changes_and_has_all_that_an_agreement_names() -> None:
+    proposal = Mock(version=2, headline="Grill", decision="[Ben]: pays", explanation="", fact_lines=["Lamb"])
+    proposal.configure_mock(author="mediator", ends=["No meat"])
     proposal.configure_mock(added=["|---|:-:|", "| Lamb | **Ben** |"], removed=["- Nuts"])
-    debate = Mock(proposal=proposal, notice="Provisional.", agreed=1)
-    state = Mock(title="Lunch", debate=debate, people=Mock(participants=["ana", "ben"]), you=Mock(response="none"))
+    debate = Mock(proposal=proposal, notice="Provisional.", agreed=1, you=Mock(response="objected"))
+    state = Mock(title="Lunch", debate=debate, people=Mock(participants=["ana", "ben"]), you=debate.you)
     [message] = format_messages((await room_cards.build_own_card(Mock(), state)).blocks, 4000)
     assert message.text.replace("\n\n", "\n") == (
         "Lunch\nThe twins are taking another look, so this proposal may change.\n"
-        "Changed since you answered\nNew\n• Lamb · Ben\nDropped\n• Nuts\n"
-        "Proposal 2: Grill\nProvisional.\nAt noon.\n1 of 2 have agreed."
+        "Changed since you answered\nYour objection holds until you answer again.\nNew\n• Lamb · Ben\nDropped\n• Nuts\n"
+        "Proposal 2: Grill\nProvisional.\n[Ben]: pays\nFacts\n• Lamb\nThis ends\n• No meat\n1 of 2 have agreed."
     )
 
 

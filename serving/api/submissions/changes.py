@@ -18,8 +18,9 @@ from parley.rooms.submissions import (
     RoomCancelled,
 )
 from serving.api.operation import operation, route
-from serving.api.rooms import SubmissionOut, identify_role
+from serving.api.rooms import SubmissionOut, identify_reader, identify_role
 from serving.api.schema import Schema, Uid
+from serving.api.submissions.seats import seat_latecomers
 from serving.auth.access import Access
 from serving.auth.rules import in_room, manages_room
 from serving.services import Services
@@ -55,6 +56,11 @@ class CloseIn(Schema):
     accept: str | None = Field(
         default=None, max_length=128, description="If no time suits everybody: the ID of a best attended option."
     )
+    proposal: str | None = Field(
+        default=None,
+        max_length=128,
+        description='In a debate: the ID of the one that you have read, or "" if there was none. Default: any.',
+    )
 
 
 class ReopenIn(Schema):
@@ -83,6 +89,7 @@ async def change_room(services: Services, access: Access, id: Uid, body: RoomCha
         await access.spend("rooms")
         lists = await read_correction(config, body.lists, services.parser) if body.lists else ()
         await services.rooms.submit(id, ListsReviewed(lists=lists), reopen_as="organiser" if body.reopen else None)
+        await seat_latecomers(id, services)
         return describe_understanding(config.apply_review(lists))
 
     if body.cancelled:
@@ -109,9 +116,13 @@ async def cancel_room(services: Services, access: Access, id: Uid) -> Submission
 async def close_room(services: Services, access: Access, id: Uid, body: CloseIn = _PLAIN_CLOSING) -> SubmissionOut:
     """Stop waiting: twins stand in for those who have not answered, and the time is booked.
 
-    Closing a closed room again has no effect.
+    If another `proposal` stands by now: 409. Closing a closed room again has no effect.
     """
-    receipt = await services.rooms.submit(id, CloseRequested(accept=body.accept))
+    proposal = body.proposal
+    if proposal == "":
+        reader = await identify_reader((await services.rooms.view(id)).config, access)
+        proposal = "" if reader.insider else None  # An owner who takes no part is never shown one.
+    receipt = await services.rooms.submit(id, CloseRequested(accept=body.accept, proposal=proposal))
     return SubmissionOut(id=receipt.id)
 
 
@@ -133,4 +144,5 @@ async def reopen_room(services: Services, access: Access, id: Uid, body: ReopenI
     waits = view.config.wait_for_people or body.closes_at is not None
     reopening = Reopened(person=access.caller.person, closes_at=body.closes_at, stays_open=is_organiser and waits)
     receipt = await services.rooms.submit(id, reopening, reopen_as=role)
+    await seat_latecomers(id, services)
     return SubmissionOut(id=receipt.id)

@@ -104,13 +104,22 @@ async def seat_member(person: str, room: str, services: Services, *, is_approved
     await services.rooms.submit(room, TakeSeat(join, "given" if is_approved else "not_needed"))
 
 
-async def seat_in_open_rooms(person: str, project: str, services: Services) -> None:
-    """Seat a new member in the open rooms that were put to the whole project, except those that they have left."""
+async def seat_members(project: str, services: Services) -> None:
+    """Give a project's new members their seats in its open rooms. Safe to repeat."""
     for stream in await services.adapters.journal.find_rooms("open_rooms", projects=[project], person=None):
-        view = await services.rooms.find(parse_owner(stream))
-        if view and view.config.admits(person):
-            with suppress(RequestError):  # A room that is full or has just been cancelled must not fail their joining.
-                await seat_member(person, view.id, services, is_approved=False)
+        await seat_latecomers(parse_owner(stream), services)
+
+
+async def seat_latecomers(room: str, services: Services) -> None:
+    """Seat the members who never had a seat in the room with this ID, if it was put to the whole project."""
+    view = await services.rooms.find(room)
+    if view is None or view.status != "open":
+        return
+
+    project = await services.adapters.registry.get_project(view.config.question.project)
+    for member in filter(view.config.admits, project.members):
+        with suppress(RequestError):  # A room that is full or has just been cancelled must not fail the request.
+            await seat_member(member, room, services, is_approved=False)
 
 
 async def _request_seat(join: Joined, vote: VoteIn | None, view: RoomView, services: Services) -> None:

@@ -109,7 +109,7 @@ function renderJoinForm(me, token, invitation) {
   const show = (current) => {
     const { ballot: sections, notice, secret, timezone } = current;
     proposal = current.proposal;
-    fill(proposed, proposal && [h("p.kicker", "Proposal"), renderProposal(proposal, [], true)]);
+    fill(proposed, proposal && [h("p.kicker", "Proposal"), renderProposal(proposal)]);
     ballot.show({ sections, notice, secret }, timezone);
   };
   /** @param {string} name */
@@ -134,7 +134,7 @@ function renderJoinForm(me, token, invitation) {
     const joined = await put("/projects/{id}/members/{uid}", {
       id: invitation.project,
       uid,
-      body: { token, room: invitation.room, vote, agree, takes_seats: false },
+      body: { token, room: invitation.room, vote, agree },
     }).catch(async (error) => {
       // The options may have been edited, or the proposal revised.
       if ((vote || agree) && error.status === 409) show(await loadInvitation(me, token, invitation.room));

@@ -6,7 +6,7 @@ import { formatTime, joinParts } from "../lib/format.js";
 import { createUnreadBadge } from "../lib/tabs.js";
 import { actions, button, fold, tag } from "../lib/widgets.js";
 import { renderProposal } from "../room/proposal.js";
-import { mayAnswer, renderCautions, renderResponse } from "../room/response.js";
+import { isAwaited, mayAnswer, renderCautions, renderOwnNotice, renderResponse } from "../room/response.js";
 import { renderEmailSettings } from "./email.js";
 import { renderQuestion } from "./questions.js";
 
@@ -17,7 +17,7 @@ const ANNOUNCEMENTS = ["question", "conflict", "seat"];
 /** The kinds of notification and of question that ask for an answer to a room. */
 const REQUESTS = ["proposed", "invited", "ballot"];
 /** The kinds of question about files. An import can bring dozens and no group waits for them, so they come last. */
-const ABOUT_FILES = ["speaker"];
+const ABOUT_FILES = ["speaker", "replacement"];
 
 /** @param {Session} me @param {Api.MarkReadIn} which */
 export const markRead = (me, which) => post("/people/{uid}/notifications/read", { uid: me.uid, body: which });
@@ -84,7 +84,7 @@ async function loadProposed(me, notifications) {
   // One that cannot be loaded stays in the list of notifications.
   const loads = await Promise.allSettled(ids.map((id) => get("/rooms/{id}/details", { id, person })));
   const rooms = loads.flatMap((load) => (load.status === "fulfilled" ? [load.value] : []));
-  return rooms.filter((room) => mayAnswer(room) && room.debate.you.response === "none");
+  return rooms.filter((room) => mayAnswer(room) && isAwaited(room.debate.you));
 }
 
 /**
@@ -102,6 +102,7 @@ function renderProposed(me, room) {
     renderCautions(debate),
     renderProposal(debate.proposal, room.you.for_you),
     renderResponse(room, me.uid, reload),
+    renderOwnNotice(debate.you),
   );
 }
 

@@ -2,7 +2,6 @@
 
 import { get, patch, path, put } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
-import { isSample } from "../lib/people.js";
 import { checkbox, form, openDialog, quietButton, submitButton, tag, toast } from "../lib/widgets.js";
 import { createReleases, loadReleases, renderEffect, saveReleases } from "./releases.js";
 
@@ -91,25 +90,17 @@ async function needsConsent(me, id) {
   return !has_chosen && releases.some(({ entries, released_to }) => entries > 0 && !released_to.includes(id));
 }
 
-/** Seat a member in the open rooms, where their twin starts at once. @param {{ uid?: string }} me @param {string} id */
-const takeSeats = ({ uid }, id) => put("/projects/{id}/members/{uid}", { id, uid, body: {} });
-
 /**
- * Return the address that follows joining or creating a project. If that is the choice, seats are taken after it.
+ * Return the address that follows joining or creating a project.
  * @param {{ uid?: string }} me @param {string} id
  */
-export async function finishJoining(me, id) {
-  if (await needsConsent(me, id)) return path`#/sharing/${id}`;
-  await takeSeats(me, id);
-  return path`#/projects/${id}`;
-}
+export const finishJoining = async (me, id) =>
+  (await needsConsent(me, id)) ? path`#/sharing/${id}` : path`#/projects/${id}`;
 
 /** The choice for a project. @param {ViewContext} context */
 export async function sharingView(context) {
-  const { me } = context;
-  const { id, title, members } = await get("/projects/{id}", { id: context.id });
-  const maySit = members.includes(me.uid) && !isSample(id);
-  return renderStep(context, { id, title }, path`#/projects/${id}`, () => maySit && takeSeats(me, id));
+  const { id, title } = await get("/projects/{id}", { id: context.id });
+  return renderStep(context, { id, title }, path`#/projects/${id}`);
 }
 
 /** The same step from a room, such as after a guest's vote. @param {ViewContext} context */
@@ -120,12 +111,9 @@ export async function roomSharingView(context) {
   return renderStep(context, place, path`#/rooms/${room}`);
 }
 
-/** @param {ViewContext} context @param {Place} place @param {string} next @param {Action} [onDone] */
-async function renderStep({ me, signal }, place, next, onDone) {
-  const goOn = async () => {
-    await onDone?.();
-    if (!signal.aborted) location.replace(next);
-  };
+/** @param {ViewContext} context @param {Place} place @param {string} next */
+async function renderStep({ me, signal }, place, next) {
+  const goOn = () => signal.aborted || location.replace(next);
   return h(
     ".first-run",
     h("h1", `Your twin in ${place.title}`),
@@ -165,17 +153,24 @@ export function renderModes(me, places, reload) {
   );
 }
 
-/**
- * A card that appears once a twin has something to say, until its person has chosen.
- * @param {Session} me @param {string} project
- */
-export function renderChoiceOffer(me, project) {
+/** A card that leads to the choice once `isNeeded` is true. @param {string} href @param {Promise<boolean>} isNeeded */
+function renderOffer(href, isNeeded) {
   const card = h(
     ".card.notice.spread.choice-offer",
     { hidden: true },
     h("div", h("b", QUESTION), h("small", "With “Speak for me”, your reasons are heard.")),
-    h("a.button", { href: path`#/sharing/${project}` }, "See the choices"),
+    h("a.button", { href }, "See the choices"),
   );
-  needsConsent(me, project).then((isNeeded) => (card.hidden = !isNeeded));
+  isNeeded.then((isShown) => (card.hidden = !isShown));
   return card;
+}
+
+/** In a project, it appears once a twin has something to say. @param {Session} me @param {string} project */
+export const renderChoiceOffer = (me, project) => renderOffer(path`#/sharing/${project}`, needsConsent(me, project));
+
+/** In a debate, it appears if the twin is silent only because its person has not chosen. @param {Room} state */
+export function renderRoomChoiceOffer({ me, project, room_id }) {
+  const choice = get("/people/{uid}/projects/{id}/disclosure", { uid: me.uid, id: project });
+  const isSilent = choice.then(({ mode, has_chosen }) => mode === "only_vote" && !has_chosen);
+  return renderOffer(path`#/room-sharing/${room_id}`, isSilent);
 }

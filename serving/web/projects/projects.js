@@ -89,7 +89,7 @@ function renderInvitation(me, { id, title }) {
     button(
       "Join",
       async () => {
-        await put("/projects/{id}/members/{uid}", { id, uid: me.uid, body: { takes_seats: false } });
+        await put("/projects/{id}/members/{uid}", { id, uid: me.uid, body: {} });
         navigate(await finishJoining(me, id));
       },
       { class: "primary" },

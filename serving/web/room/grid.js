@@ -45,11 +45,13 @@ export function renderGrid(state) {
  * The mark of a row that is part of the result. That of a task is who gets it.
  * @param {Api.PollList} listed @param {Api.PollRow} row @param {Room} state
  */
-function describeOutcome(listed, { option, is_picked }, { result, status, name }) {
+function describeOutcome(listed, { option, is_picked }, { result, status, name, participants }) {
   if (!is_picked || (status === "open" && listed.outcome === "tied")) return "";
   if (listed.kind !== "tasks") return status === "closed" ? "Chosen" : "Leads";
   const adopted = result?.adopted.find((other) => getLabel(other) === getLabel(option));
-  return adopted ? name(adopted.facts.tasks[0].owner) : "";
+  if (!adopted) return "";
+  const { owner } = adopted.facts.tasks[0];
+  return participants.includes(owner) ? name(owner) : "No owner";
 }
 
 /** @param {Api.PollRow} row @param {Api.GridCell["answer"]} value */

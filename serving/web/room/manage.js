@@ -1,10 +1,11 @@
 // What an organiser does with a room: confirm, correct, steer, close, reopen, cancel and delete it.
 
-import { del, patch, path, post } from "../lib/api.js";
-import { h, navigate } from "../lib/dom.js";
+import { del, get, patch, path, post } from "../lib/api.js";
+import { fill, h, navigate } from "../lib/dom.js";
 import { actions, button, form, openFormDialog, quietButton, section, submitButton, toast } from "../lib/widgets.js";
 import { createListEditor } from "../question/lists.js";
 import { deadlineField, expectedField, readDeadline, readExpected } from "../question/terms.js";
+import { renderProposal } from "./proposal.js";
 import { announceChange, isActive, isBusy } from "./status.js";
 
 /** @param {Room} state @param {Api.RoomChangeIn} body */
@@ -122,19 +123,36 @@ function openCorrectionDialog(state) {
   );
 }
 
-/** @param {Room} state */
-const openCloseDialog = (state) =>
-  openFormDialog(
-    "Close the room?",
-    () => closeRoom(state, {}),
-    h(
-      "p",
-      "Twins stand in for those who have not answered. ",
-      state.debate && "The proposal is adopted if it is possible for all, and more are for it than against it. ",
-      "Everybody is told the result, and a chosen time is booked.",
-    ),
-    submitButton("Close it now"),
-  );
+/** It shows what would be adopted, and closes on nothing else. @param {Room} state */
+function openCloseDialog(state) {
+  const { room_id: id, me } = state;
+  let { debate } = state;
+  const consequence = h(".stack", describeClosing(debate));
+  const close = () =>
+    closeRoom(state, debate ? { proposal: debate.proposal?.id ?? "" } : {}).catch(async (error) => {
+      if (error.status === 409) {
+        ({ debate } = await get("/rooms/{id}/details", { id, person: me.owner ? me.uid : null }));
+        fill(consequence, describeClosing(debate));
+      }
+      throw error;
+    });
+  openFormDialog("Close the room?", close, consequence, submitButton("Close it now"));
+}
+
+/** @param {Api.PublicDebate} debate That of the room, unless it is a poll. */
+function describeClosing(debate) {
+  const standIn = "Twins stand in for those who have not answered.";
+  const told = "Everybody is told the result, and a chosen time is booked.";
+  if (!debate) return h("p", `${standIn} ${told}`);
+  const { proposal, notice } = debate;
+  if (!proposal) return h("p", `${notice} Closing starts no debate: without a proposal, nothing is decided.`);
+  const rule = "This is adopted as it stands if it is possible for all, and more are for it than against it.";
+  return [
+    h(".stack.inset", renderProposal(proposal)),
+    notice && h("p.standing.fair", notice),
+    h("p", `${rule} ${standIn} ${told}`),
+  ];
+}
 
 /** @param {Room} state */
 function openReopenDialog({ room_id, may_manage, config }) {

@@ -19,21 +19,24 @@ const LIMITS = {
 const renderItem = (text) => h("li", { dir: "auto" }, text);
 
 /**
- * All that an agreement names: the headline, the decision and its facts. A planner's words are shown as typed.
- * The facts repeat the decision, so only the reader's own are unfolded.
+ * All that an agreement names, with nothing folded: the headline, the decision, its facts and the decisions that it ends.
+ * A planner's words are shown as typed.
  * @param {Api.ShownProposal} proposal @param {string[]} forYou The facts that ask something of the reader.
- * @param {boolean} unfoldsAll For a newcomer, who has no facts of their own yet.
  */
-export function renderProposal({ author, headline, decision, fact_lines }, forYou = [], unfoldsAll = false) {
+export function renderProposal({ author, headline, decision, fact_lines, ends }, forYou = []) {
   const otherFacts = fact_lines.filter((line) => !forYou.includes(line));
   return [
     h("h2.headline", { dir: "auto" }, headline),
     renderForYou(forYou),
     author === "mediator" ? renderMarkdown(decision) : renderTypedText(decision),
-    otherFacts.length > 0 &&
-      h("details", { open: unfoldsAll }, h("summary", "What was checked"), h("ul.facts", otherFacts.map(renderItem))),
+    renderList(otherFacts.length < fact_lines.length ? "Other facts" : "Facts", otherFacts),
+    renderList("This ends", ends),
   ];
 }
+
+/** @param {string} title @param {string[]} lines */
+const renderList = (title, lines) =>
+  lines.length > 0 && h("div", h("p.kicker", title), h("ul.facts", { "aria-label": title }, lines.map(renderItem)));
 
 /** @param {string[]} lines What a proposal or a result means for the reader. */
 export const renderForYou = (lines) =>
@@ -62,9 +65,9 @@ export const isAgainst = (twin) => twin === "against" || twin === "impossible";
  * What the reader's twin has against the proposal.
  * @param {Api.OwnAnswer} own
  */
-export function renderTwinView({ twin, reasons, objection, response }) {
+export function renderTwinView({ twin, reasons, objection, response, is_asked_again }) {
   const isOverruled = twin === "against" && response === "agreed";
-  if (!isAgainst(twin) || isOverruled || response === "objected") return null;
+  if (!isAgainst(twin) || isOverruled || (response === "objected" && !is_asked_again)) return null;
   const title = twin === "against" ? "Your twin is against this" : "Your twin finds this not possible for you";
   return h(
     ".twin-view",

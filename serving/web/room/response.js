@@ -3,11 +3,22 @@
 import { textBox } from "../conversation/conversation.js";
 import { put } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { actions, button, checkbox, field, openFormDialog, quietButton, submitButton, toast } from "../lib/widgets.js";
+import {
+  actions,
+  button,
+  checkbox,
+  field,
+  openFormDialog,
+  quietButton,
+  submitButton,
+  tag,
+  toast,
+} from "../lib/widgets.js";
 import { renderDelegation } from "./ballot.js";
 import { isAgainst, renderChanges, renderTwinView } from "./proposal.js";
 
 export const ASKED_AGAIN = "This has changed since you answered, so you are asked again.";
+const OBJECTION_HOLDS = "This has changed since you objected. Your objection holds until you answer again.";
 export const AGREEMENT_IS_COUNTED = "Everybody in the room sees how many agree.";
 
 const RECEIPTS = {
@@ -23,17 +34,29 @@ const drafts = new Map();
 export const mayAnswer = ({ status, debate }) =>
   status === "open" && Boolean(debate?.proposal && debate.you) && !debate.is_under_review;
 
+/** Whether the reader has yet to answer this version. @param {Api.OwnAnswer} own */
+export const isAwaited = ({ response, is_asked_again }) => response === "none" || is_asked_again;
+
+/** Why the mediator has not read the reader's words. @param {Api.OwnAnswer} [own] */
+export const renderOwnNotice = (own) =>
+  own?.notice && h("p.standing.fair.own-notice", { role: "status" }, own.notice, " ", tag("Only you see this"));
+
 /**
  * What the reader should know before the proposal: what their twin has against it, and what changed since they answered.
  * @param {Api.PublicDebate} debate
  */
 export const renderCautions = ({ proposal, you }) => [
   renderTwinView(you),
-  you.is_asked_again && h(".stack.asked-again", h("p", ASKED_AGAIN), renderChanges(proposal)),
+  you.is_asked_again &&
+    h(
+      ".stack.asked-again",
+      h("p", you.response === "objected" ? OBJECTION_HOLDS : ASKED_AGAIN),
+      renderChanges(proposal),
+    ),
 ];
 
 /**
- * The parts belong directly in the proposal's card, where the buttons stay in view while it is read.
+ * It follows the whole proposal, so that nobody agrees to a part that they have not had on their screen.
  * @param {Api.RoomState} state @param {string} uid The reader's. @param {Action} reload
  */
 export function renderResponse({ room_id: id, debate: { proposal, you }, conversation }, uid, reload) {
@@ -53,11 +76,11 @@ export function renderResponse({ room_id: id, debate: { proposal, you }, convers
       submitButton("Send my objection"),
     );
   };
-  if (you.response !== "none")
+  if (!isAwaited(you))
     return actions(
       h("p.answered", { role: "status" }, RECEIPTS[you.response]),
       you.response !== "agreed" && quietButton("Agree", agree),
-      you.response !== "objected" && quietButton("Object", object),
+      you.response === "objected" ? renderDelegation(id, uid, reload) : quietButton("Object", object),
     );
 
   return [
@@ -79,7 +102,7 @@ export function renderObjectionFields(room, suggested = "", isPrivate = false) {
   return [
     field("What should change?", box, "Everybody in this room sees it with your name, unless you tick:"),
     tick("private", "Only to the mediator", "The mediator, an AI, reads these words. No other member does.", isPrivate),
-    tick("veto", "Not possible for me", "Then it cannot be adopted as it stands."),
+    tick("veto", "Not possible for me", "Then neither this nor a revision is adopted until you answer again."),
   ];
 }
 

@@ -5,6 +5,7 @@ import { renderPersonSwitcher } from "../account/welcome.js";
 import { get, path } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import { actions, toast } from "../lib/widgets.js";
+import { renderRoomChoiceOffer } from "../privacy/choice.js";
 import { renderNotices } from "../privacy/notices.js";
 import { renderUsage } from "../settings/rereading.js";
 import { renderQuestion } from "../notifications/questions.js";
@@ -19,7 +20,7 @@ import { renderOrigin } from "../projects/messages.js";
 import { createOwnPosition } from "./position.js";
 import { renderHeadline, renderOutcome } from "./record.js";
 import { createReleaseOffers } from "./release-offers.js";
-import { mayAnswer, renderResponse } from "./response.js";
+import { mayAnswer, renderOwnNotice, renderResponse } from "./response.js";
 import { announceChange, isActive, renderStatus } from "./status.js";
 import { renderTitle } from "./title.js";
 
@@ -81,7 +82,7 @@ export function createScreen(first, remove) {
     h(
       ".stack.cards",
       [shared.draft, top, participation.seatOffer],
-      [beforeResult, record, offers.element, belowResult, seatRequests],
+      [beforeResult, record, shared.choice, offers.element, belowResult, seatRequests],
       [shared.grid, afterResult, nextSteps.element],
     ),
     debate.element,
@@ -139,6 +140,7 @@ function createSharedParts(remove) {
     headline: h(".stack.headlines", { "aria-live": "polite" }),
     response: h(".response"),
     outcome: h(".stack"),
+    choice: h(".stack"),
     grid: h("div"),
     controls: actions(),
     cost: h("div"),
@@ -156,9 +158,14 @@ function createSharedParts(remove) {
     );
     redraw(parts.headline, [record, result, state.for_you, debate], () => renderHeadline(state));
     const answer = mayAnswer(state) && [debate.proposal.id, debate.you];
-    redraw(parts.response, answer, () => answer && renderResponse(state, state.me.uid, announceChange));
+    redraw(parts.response, [answer, debate?.you?.notice], () => [
+      answer && renderResponse(state, state.me.uid, announceChange),
+      renderOwnNotice(debate?.you),
+    ]);
     const progress = [state.actions, state.closed_by, state.next_pass_at, state.waiting_for, isDebating(state)];
     redraw(parts.outcome, [record, result, debate, progress], () => renderOutcome(state));
+    const maySpeak = status === "open" && Boolean(debate?.you) && !state.is_guest;
+    redraw(parts.choice, maySpeak, () => maySpeak && renderRoomChoiceOffer(state));
     redraw(parts.grid, [poll, status, result], () => poll && renderGrid(state));
     const terms = [status, state.may_reopen, state.closes_at, state.config, state.voted.length > 0];
     redraw(parts.controls, [terms, understanding, state.turnout, debate], () => renderControls(state));

@@ -25,7 +25,7 @@ export function renderTimeline({ result, participants, name }) {
       h(
         "small",
         joinParts(
-          name(owner),
+          participants.includes(owner) ? name(owner) : "No owner",
           formatDays({ start, end }),
           hours && `${formatNumber(hours)} h`,
           after.length && `after ${formatList(after)}`,

@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 from tests.e2e.page.tab import PHONE, Tab
 from tests.e2e.server import ApiClient, RunningServer, wait_for
 from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint, entry
+from tests.patience import PATIENCE_S
 
 QUESTION = "How do we stop fake profiles in our dating app?"
 SAFETY = "Fake profiles are why my friends left other apps, so I want every member checked."
@@ -62,7 +63,7 @@ def test_a_whole_negotiation_on_a_phone(
             lists=[{"name": "policy"}],
             open_questions=["Who could clear a review queue?"],
             moves=[FIRST, SECOND, THIRD],
-            answers={"MediatorText": lambda _: None if may_propose.wait(120) else ""},
+            answers={"MediatorText": lambda _: None if may_propose.wait(PATIENCE_S) else ""},
         )
     )
     ana, ben, chloe = people = create_team(client, "page-talks")
@@ -91,7 +92,7 @@ def test_a_whole_negotiation_on_a_phone(
     expect(messages.last).to_contain_text(PERMISSION)
     client.api.wait_for_room(room)
     tab.check_layout("proposed")
-    tab.tap("Agree")
+    tab.press("Agree")
     expect(tab.record).to_contain_text("You have agreed.")
 
     client.wait_for_jobs()
@@ -211,6 +212,60 @@ def test_a_twin_against_offers_its_objection_in_private(
     tab.check_layout("followed")
 
 
+def test_agree_and_close_follow_the_whole_resolution_that_they_name(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    llm.play(Scenario(moves=[Move("Nobody is checked")]))
+    ana, ben, _ = people = create_team(client, "page-whole")
+    client.decide("page-whole", "Do we check members?", people, mode="debate")
+    client.wait_for_projections()
+    [earlier] = client.api.list_decisions("page-whole")
+    facts = FACTS | {"costs": [{"label": "Licence", "amount": 300, "currency": "EUR", "people": ["Chloe"]}]}
+    llm.play(Scenario(moves=[Move(FIRST.headline, facts=facts), Move(SECOND.headline, facts=facts, when="too slow")]))
+    room = client.decide("page-whole", QUESTION, people, wait_for_people=True, supersedes=[earlier.id])["room_id"]
+
+    tab.page.set_viewport_size(PHONE)
+    tab.open_as(ben, f"{server.url}/#/rooms/{room}")
+    expect(tab.record.get_by_role("list", name="Facts")).to_contain_text("Build the check: Ana, 12 h")
+    ends = tab.record.get_by_role("list", name="This ends")
+    expect(ends).to_have_text("Nobody is checked (on “Do we check members?”)")
+    assert tab.record.get_by_role("button", name="Agree").bounding_box()["y"] > ends.bounding_box()["y"]
+    tab.check_layout("whole")
+
+    tab.press("Close the room")
+    dialog = tab.page.get_by_role("dialog")
+    expect(dialog).to_contain_text("Licence: 300 EUR")
+    tab.check_layout("closing")
+    client.api.object_to_proposal(room, ben, text="That is too slow.")
+    client.api.request_pass(room)
+    expect(tab.page.locator(".record .headline")).to_have_text(SECOND.headline)
+    expect(dialog).to_contain_text(FIRST.headline)
+    tab.press("Close it now")
+    expect(dialog).to_contain_text(SECOND.headline)
+    expect(dialog.get_by_role("alert")).to_contain_text("changed")
+    assert "409" in tab.errors.pop()
+    tab.check_layout("closing-changed")
+    tab.press("Close", dialog)
+
+    client.wait_for_jobs()
+    tab.continue_as(ben, "inbox")
+    card = tab.page.get_by_role("group", name="Proposal:")
+    expect(card).to_contain_text("Your objection holds until you answer again.")
+    expect(card.get_by_role("button")).to_have_text(["Agree", "Object", "Leave it to my twin"])
+    tab.check_layout("objection-holds")
+    tab.press("Agree")
+    expect(card).to_have_count(0)
+
+    client.api.agree(room, ana, proposal=client.room(room)["debate"]["proposal"]["id"])
+    client.api.post_room_message(room, text="One more thing.", person=ben)
+    tab.continue_as(ben, f"rooms/{room}")
+    tab.press("Close the room")
+    tab.press("Close it now")
+    expect(tab.decision).to_have_text(SECOND.headline)
+    expect(tab.record.locator(".own-notice")).to_contain_text("mediator")
+    tab.check_layout("unread-words")
+
+
 def test_the_organiser_steers_a_debate_without_a_proposal(
     server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
 ) -> None:
@@ -227,6 +282,9 @@ def test_the_organiser_steers_a_debate_without_a_proposal(
     expect(tab.record).to_contain_text("No proposal is ready yet.")
     room = tab.last_segment
     tab.check_layout("no-proposal")
+    tab.press("Close the room")
+    tab.expect_text("without a proposal, nothing is decided")
+    tab.check_layout("closing-undecided")
 
     tab.continue_as(gil, f"rooms/{room}")
     tab.type("Your answer", "Anything Japanese.")
@@ -294,7 +352,7 @@ def test_a_newcomer_agrees_or_objects_from_the_link(
     expect(tab.page.get_by_role("log")).to_contain_text("Is the oven fixed?")
 
 
-def test_a_late_member_chooses_before_their_twin_takes_part(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+def test_a_late_member_has_a_seat_before_they_choose(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     people = client.create_group("page-late", {"lea": {}, "max": {}})
     room = client.decide("page-late", "Dinner: sushi or pizza?", people, wait_for_people=True)["room_id"]
     [nils] = client.create_group("page-elsewhere", {"nils": {"notes.md": "I love sushi."}})
@@ -303,11 +361,12 @@ def test_a_late_member_chooses_before_their_twin_takes_part(server: RunningServe
     tab.press("Join")
     tab.expect_text("How should your twin speak for you?")
     tab.check_layout("late-choice")
-    assert nils not in client.room(room)["people"]["participants"]
+    assert nils in client.room(room)["people"]["participants"]
 
     tab.page.get_by_role("group", name="notes.md").get_by_role("checkbox").check()
     tab.press("Continue")
     expect(tab.page.get_by_label("What shall we decide?")).to_be_visible()
+    client.api.request_pass(room)  # in place of the pause
     tab.page.goto(f"{server.url}/#/rooms/{room}")
     expect(tab.page.get_by_role("log", name="Conversation")).to_contain_text("I love sushi")
 

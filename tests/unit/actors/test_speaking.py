@@ -172,7 +172,7 @@ async def test_a_limit_that_is_dated_outside_the_period_stays_out_of_the_note() 
 async def make_traveller() -> tuple[TwinWorld, Twin, str]:
     """Return a twin with a calendar and a booking, and the ID of its one certain absence in that calendar."""
     world = TwinWorld({"ana": "Ana"})
-    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(make_writer()))
+    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(make_writer()), default_mode="speak_for_me")
     trip = await world.append(make_appointment("event:1:", title="SECRET clinic", all_day=True, **span_december(3, 5)))
     await world.append(make_appointment("event:2:", title="Maybe", all_day=True, unsure=True, **span_december(8, 9)))
     noon = datetime(2026, 12, 12, 12, tzinfo=UTC)

@@ -137,6 +137,7 @@ async def state_view(*, audience: str = "group", is_private: bool = False) -> Gr
     group = await Group.create(ana="", ben="I like pizza.")
     llm = await group.connect_llm(group.world.llm)
     llm.play(Scenario(sentences={VIEW: entry("disagree", "the app should cost money", audience, wording=WORDING)}))
+    await group.allow("ana", mode="speak_for_me")
     room = await group.decide(question=CHARGING, mode="debate", wait_for_people=True)
     await Rooms(group.world.journal, group.world.clock).submit(room, StatePosition("ana", VIEW, is_private))
     assert await group.list_quotes("ana") == [VIEW]

@@ -94,6 +94,7 @@ async def test_a_message_ends_no_allergy() -> None:
 
 async def test_no_post_is_left_out_for_its_wording() -> None:
     group = await Group.create(ana="")
+    await group.allow("ana", mode="speak_for_me")
     texts = ["# No stairs", "No pets", "The gate sticks when it rains.", "门在下雨时会卡住。"]
     for text in texts:
         await post(group, "ana", text)

@@ -7,9 +7,14 @@ import pytest
 
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
+from negotiation.debate.schedule import find_next_pass
+from negotiation.debate.state import Debate
 from parley.events.project import MessagePosted
 from parley.posts import build_message_events
+from parley.profile.sources import TOLD
 from parley.rooms.debate import Message, SpeakingMode
+from parley.rooms.submissions import Joined, PauseEnded, ProfileChanged
+from tests.fakes.scripted import Move, Scenario
 from tests.unit.actors.world import PROJECT
 from tests.unit.parsers.builders import NOW
 from tests.unit.privacy.group import Group
@@ -26,7 +31,9 @@ async def load_policy(group: Group, project: str = PROJECT, **arguments: Any) ->
 
 
 @pytest.mark.parametrize("default", ["speak_for_me", None])
-async def test_a_member_speaks_and_a_guest_only_votes_until_they_choose(default: SpeakingMode | None) -> None:
+async def test_a_twin_only_votes_until_its_person_chooses_unless_the_server_has_a_default(
+    default: SpeakingMode | None,
+) -> None:
     group = await Group.create(ana="")
     group.world.dependencies = replace(group.world.dependencies, default_mode=default)
     ana = group.twins["ana"] = await group.world.twin("ana")
@@ -34,11 +41,37 @@ async def test_a_member_speaks_and_a_guest_only_votes_until_they_choose(default:
     await group.allow("ana", mode="speak_for_me")
     after = await ana.editor.get_disclosure(PROJECT)
     assert [(disclosure.mode, disclosure.has_chosen) for disclosure in (before, after)] == [
-        ("speak_for_me", False),
+        (default or "only_vote", False),
         ("speak_for_me", True),
     ]
     assert (await ana.editor.get_disclosure("as-a-guest")).mode == "only_vote"
     assert (await load_policy(group, is_guest=True)).mode == "speak_for_me"
+
+
+async def test_a_newcomers_twin_votes_at_once_and_is_heard_once_they_choose() -> None:
+    group = await Group.create(ana="", ben="", cem="I love sushi. I am allergic to peanuts.")
+    llm = await group.connect_llm(group.world.llm)
+    llm.play(Scenario(moves=[Move("Pizza")]))
+    room = await group.decide(mode="debate", wait_for_people=True, participants=("ana", "ben"))
+    await group.submit(room, Joined(person="cem", name="Cem"))
+    assert "cem" in Debate(await group.get_history(room)).verdicts
+    await group.submit(room, PauseEnded())
+    assert not llm.list_prompts("MediatorText", "peanut")
+
+    await group.allow("cem", mode="speak_for_me")
+    await group.submit(room, ProfileChanged(person="cem"))
+    assert find_next_pass(Debate(await group.get_history(room)))
+    await group.submit(room, PauseEnded())
+    assert llm.list_prompts("MediatorText", "peanut")
+
+
+async def test_to_release_a_source_is_to_let_the_twin_speak_in_that_project() -> None:
+    group = await Group.create(ana="")
+    await group.world.chat("ana", "I love sushi.")
+    group.twins["ana"] = await group.world.twin("ana")
+    await group.release("ana", TOLD)
+    assert [entry.wording for entry in (await load_policy(group)).list_sayable()] == ["I love sushi."]
+    assert (await load_policy(group, "another")).mode == "only_vote"
 
 
 async def test_with_sign_in_a_twin_says_nothing_that_it_was_told_before_its_person_chooses() -> None:
@@ -62,6 +95,7 @@ async def test_releases_and_the_mode_end_with_the_consent() -> None:
 
 async def test_a_post_is_said_only_to_its_projects_members_and_counts_everywhere() -> None:
     group = await Group.create(ana="", ben="")
+    await group.allow("ana", mode="speak_for_me")
     await group.world.journal.append(build_message_events(PROJECT, POST, NOW), "t")
     question = (await group.get_history(await group.decide("Tacos", "Pizza"))).get_config().question
 

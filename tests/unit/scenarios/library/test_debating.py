@@ -32,6 +32,18 @@ def test_a_decision_has_the_proposal_and_the_verdicts(llm: ScriptedLlm, twins: l
     assert not llm.has_seen("Really?")
 
 
+def test_a_room_prints_all_facts_and_closes_only_on_what_you_could_read(llm: ScriptedLlm, twins: list[Twin]):
+    pizza = Move("Pizza", facts={"tasks": [{"label": "Fetch it", "owner": "Ben", "hours": 1}]})
+    llm.play(Scenario(moves=[pizza, Move("Sushi", when="gluten")]))
+    room = Room(QUESTION, twins)
+    assert "Fetch it: Ben, 1 h" in repr(room)
+
+    twins[0].ask("I am allergic to gluten.")
+    with pytest.raises(ValueError, match="proposal has changed"):
+        room.close()
+    assert room.close().winner == "Sushi"
+
+
 def test_a_poll_has_no_mediator_and_a_debate_needs_an_llm(
     llm: ScriptedLlm, twins: list[Twin], monkeypatch: pytest.MonkeyPatch
 ):
