@@ -6,13 +6,14 @@ from decimal import Decimal
 from zoneinfo import ZoneInfo
 
 from parley.options import Option
-from parley.text.locale import WEEKDAY, WEEKDAYS
+from parley.text.locale import WEEKDAY, WEEKDAYS, join_locales
 
 _HOUR = r"\b(\d\d?)(?:[:.h](\d\d))?"
 _CLOCK_TIME = re.compile(rf"(?:{_HOUR}(?: ?[-\u2013] ?| \w+ ))?{_HOUR}(?: ?([ap])\.?m\b| uhr\b|(?<=[:h]\d\d))")
 """A time, with the one before it in a range such as "from 7 to 11 pm"."""
 _NUMBER = re.compile(r"\d+(?:[.,]\d+|\s\d{3}\b)*")
-_PRICE = re.compile(r"(?:[€$£¥]|eur|usd|gbp|chf)\s?\d|\d\s?(?:[€$£¥]|eur|usd|gbp|chf|dollar|pound)")
+_CURRENCY = join_locales(lambda locale: locale.currencies)
+_PRICE = re.compile(rf"(?<![a-z]){_CURRENCY}\s?\d|\d\s?{_CURRENCY}(?![a-z])")
 _WEEKDAY = re.compile(rf"\b({WEEKDAY})")
 
 
