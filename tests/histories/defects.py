@@ -1,7 +1,7 @@
 """Defects to plant, to show that the machines find them. Each gives a patch."""
 
-from collections.abc import Callable
-from contextlib import AbstractContextManager
+from collections.abc import Callable, Generator
+from contextlib import AbstractContextManager, contextmanager
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -9,15 +9,21 @@ from unittest.mock import AsyncMock, patch
 
 from negotiation.debate import count
 from negotiation.debate.rounds import DebateRound
+from negotiation.debate.state import Debate
+from negotiation.debate.view import DebateView
 from negotiation.poll.answers import Answers
 from negotiation.poll.rounds import PollRound
 from negotiation.poll.state import Poll
 from negotiation.shared.conversation import Conversation
+from negotiation.shared.deadline import is_closing
 from negotiation.shared.panel import Panel
-from parley.options import Facts, Option, make_option
+from parley.events.room import ProposalMade
+from parley.rooms.submissions import Agreed
 from parley.rooms.verdicts import Check
 
 _find_stance = count.find_stance
+_is_vetoed = count.is_vetoed
+_record = Debate._record
 _add = Conversation._add
 _add_message = Conversation._add_message
 _judge = Panel.judge
@@ -32,13 +38,32 @@ def _let_marks_lift_all(answers: Answers, verdict: Any, own_veto: Any) -> Any:
     return _apply(answers, verdict.replace(vetoes=()) if answers.favours(verdict.option) else verdict, own_veto)
 
 
-def _identify_by_words(text: str, facts: Facts) -> Option:
-    return make_option(text).replace(facts=facts)
+def _carry_agreement_over(debate: Debate, given: list[Any]) -> Any:
+    return given[-1].replace(proposal=debate.resolution_id) if isinstance(given[-1], Agreed) else given[-1]
 
 
 def _forget_earlier_objections(debate: Any, person: str) -> str:
     has_earlier = person in debate.answers and count.find_response(debate, person) == "none"
     return "for" if has_earlier else _find_stance(debate, person)
+
+
+@contextmanager
+def _adopt_what_a_last_pass_writes() -> Generator[None]:
+    with (
+        patch("negotiation.debate.passes.may_propose", return_value=True),
+        patch.object(count, "_is_outdated", return_value=False),
+    ):
+        yield
+
+
+def _forget_earlier_vetoes_at_closing(debate: Debate) -> bool:
+    return count.is_impossible(debate) if is_closing(debate.history) else _is_vetoed(debate)
+
+
+def _let_hidden_texts_replace(debate: Debate, stored: Any, *, is_hidden: bool) -> None:
+    if is_hidden and isinstance(stored.event, ProposalMade):
+        debate.proposal = None
+    _record(debate, stored, is_hidden=is_hidden)
 
 
 def _add_as_posted(conversation: Conversation, to: Any, message: Any, version: int, **_: bool) -> None:
@@ -55,11 +80,19 @@ DEFECTS: dict[str, Callable[[], AbstractContextManager[Any]]] = {
     "poll-trusts-old-checks": partial(patch.object, PollRound, "_is_outdated", AsyncMock(return_value=False)),
     "mark-lifts-later-limits": partial(patch.object, Answers, "apply", _let_marks_lift_all),
     "no-to-a-time-is-a-taste": partial(patch.object, Poll, "_find_own_veto", lambda *_: None),
-    # Debates
-    "agreement-ignores-facts": partial(patch, "parley.rooms.proposals.make_option", _identify_by_words),
+    # The promises of a debate
+    "closing-finishes-a-pass": _adopt_what_a_last_pass_writes,
+    "revision-lifts-veto": partial(patch.object, count, "is_vetoed", _forget_earlier_vetoes_at_closing),
+    "typo-cancels-agreements": partial(patch.object, Debate, "_record", _let_hidden_texts_replace),
+    "only-the-last-answer-counts": partial(patch.object, Debate, "_select_answer", lambda _, given: given[-1]),
+    "nobody-is-told": partial(patch.object, DebateView, "_explain_unread", lambda *_: ""),
+    # Its other rules
+    "pause-never-grows": partial(patch, "negotiation.debate.schedule._MAX_DOUBLINGS", 0),
+    "opener-pays-for-all": partial(patch, "negotiation.debate.rounds.find_payer", lambda _: None),
+    "deadline-cuts-reading-short": partial(patch, "negotiation.shared.deadline._READING_SHARE", 0),
+    "agreement-outlives-its-text": partial(patch.object, Debate, "_select_answer", _carry_agreement_over),
     "closing-trusts-old-checks": partial(patch.object, DebateRound, "_is_outdated", AsyncMock(return_value=False)),
     "objection-lapses": partial(patch.object, count, "find_stance", _forget_earlier_objections),
-    "passes-are-unlimited": partial(patch, "negotiation.debate.schedule.MAX_PASSES", 99),
     "guess-is-posted": partial(patch.object, Conversation, "_add_message", _add_as_posted),
     "struck-lines-stay": partial(patch, "negotiation.debate.review._remove_lines", lambda text, _: text),
     "copies-pass": partial(patch, "negotiation.debate.review._find_copied", lambda *_, **__: []),

@@ -30,6 +30,45 @@ def open_room() -> Iterator[DebateMachine]:
         room.teardown()
 
 
+def close_during_a_revision(room: DebateMachine) -> None:
+    room.close(intents=[Intent("change", "risotto")], during=1)
+
+
+def revise_after_a_veto(room: DebateMachine) -> None:
+    room.object(who=0, is_private=True, is_veto=True, intents=[Intent("reprice")])
+    room.close()
+
+
+def correct_a_typo(room: DebateMachine) -> None:
+    room.agree(slice(1, None))
+    room.comment(who=0)
+    room.withdraw(which=0, is_edit=True)
+
+
+def withdraw_the_cause_of_a_revision(room: DebateMachine) -> None:
+    room.agree(slice(1))
+    room.comment(who=1, intents=[Intent("reprice")])
+    room.agree(slice(1))
+    room.withdraw(which=0)
+
+
+def comment_without_a_budget(room: DebateMachine) -> None:
+    room.fail("budget", who=0)
+    room.comment(who=0)
+
+
+def comment_again_soon(room: DebateMachine) -> None:
+    room.comment(who=0)
+    room.comment(who=0, pauses=False)
+    room.wait(minutes=0.75)
+
+
+def revise_before_the_deadline(room: DebateMachine) -> None:
+    room.wait(minutes=70 * 60)
+    room.request_pass(intents=[Intent("reprice")])
+    room.wait(minutes=3 * 60)
+
+
 def change_the_price(room: DebateMachine) -> None:
     room.agree(slice(1))
     room.request_pass(intents=[Intent("reprice")])
@@ -71,10 +110,17 @@ def leak(where: str) -> Callable[[DebateMachine], None]:
 @pytest.mark.parametrize(
     ("defect", "play", "violation"),
     [
-        ("agreement-ignores-facts", change_the_price, "holds for another text"),
+        ("closing-finishes-a-pass", close_during_a_revision, "not posted before the closing began"),
+        ("revision-lifts-veto", revise_after_a_veto, "over a person's own veto"),
+        ("typo-cancels-agreements", correct_a_typo, "took down a resolution"),
+        ("only-the-last-answer-counts", withdraw_the_cause_of_a_revision, "an agreement is lost"),
+        ("nobody-is-told", comment_without_a_budget, "never reached the mediator"),
+        ("pause-never-grows", comment_again_soon, "before its pause was over"),
+        ("opener-pays-for-all", lambda room: room.comment(who=0), "pays for a pass"),
+        ("deadline-cuts-reading-short", revise_before_the_deadline, "closed early"),
+        ("agreement-outlives-its-text", change_the_price, "holds for another text"),
         ("closing-trusts-old-checks", close_after_an_untold_limit, "check that is older than a limit"),
         ("objection-lapses", object_to_the_first_version, "the count gives undecided"),
-        ("passes-are-unlimited", lambda room: room.comment(who=0, times=4), "a fourth pass"),
         ("guess-is-posted", let_a_twin_guess, "reads a held guess"),
         ("struck-lines-stay", leak("explanation"), "which is not theirs"),
         ("copies-pass", leak("copies"), "which is not theirs"),

@@ -1,7 +1,7 @@
 """A debate's rules, checked against the model. What people may read is checked in the middle of a pass too."""
 
 from collections import Counter
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from pydantic_core import to_json
@@ -12,19 +12,24 @@ from parley.events.room import PassEnded, PassStarted, ProposalMade, RoundFailed
 from parley.journal import StoredEvent, select_events
 from parley.rooms.public import SubmissionFrame
 from parley.rooms.results import Result
-from tests.histories.debate.model import MAX_PASSES, Group, Text, find_words
-from tests.histories.debate.players import read_text
+from tests.histories.debate.model import Group, Text, find_words
+from tests.histories.debate.players import find_dinner, read_text
+from tests.histories.debate.promises import Promises
 from tests.histories.debate.system import System
 from tests.histories.harness import pick
 
 _OUTSIDER = Reader("outsider")
+_PAUSE = timedelta(seconds=30)
+_SECOND = timedelta(seconds=1)
+_NOTICE = timedelta(hours=2)  # how long before its dinner a room may close
 
 
 class _Input(NamedTuple):
-    """What may cause a pass, for a `person` or for nobody, after a stream `version`. A written `word` must."""
+    """What may cause a pass, for a `person` or for the opener, after a stream `version`. A `word` must."""
 
     person: str | None
     version: int
+    at: datetime
     word: str
 
 
@@ -33,7 +38,8 @@ class Referee:
 
     Attributes:
         shown: The proposal that those who take part can read.
-        closes_at: The deadline, if the room is open and waits.
+        opened_at: When the room was last opened.
+        closes_at: The deadline that was set for it, if it is open and waits.
         earlier: Who was there before this step. A newcomer's twin checks only in the next round.
         may_reopen: Somebody has asked the closed room to count again.
         must_close: The organiser has asked the open room to close.
@@ -45,7 +51,9 @@ class Referee:
         self._history = system.history
         self._group = group
         self.shown: Text | None = None
-        self.closes_at = system.clock.now() + timedelta(days=3)
+        self.promises = Promises(system, group)
+        self.opened_at = system.clock.now()
+        self.closes_at = self.opened_at + timedelta(days=3)
         self._inputs: list[_Input] = []  # that no pass has followed
         self.may_reopen = self.must_close = False
         self.seen = {"histories"}
@@ -59,11 +67,10 @@ class Referee:
         self._status = "open"
         self._shown_at_rest: Text | None = None  # `shown` also follows the readings in the middle of a round
         self._version = self._closings = 0
-        self._caused = Counter[str]()  # the passes that nobody else can have caused
-        self._may_have_caused = Counter[str]()
+        self._paid = Counter[str]()  # passes
 
     def note_input(self, person: str | None, word: str = "") -> None:
-        self._inputs.append(_Input(person, self._history.version, word))
+        self._inputs.append(_Input(person, self._history.version, self._system.clock.now(), word))
 
     def note_change(self, person: str) -> None:
         self._outdated.add(person)
@@ -82,10 +89,12 @@ class Referee:
             assert not has_closed, "a closed room decided again by itself"
             assert not select_events(events, ProposalMade), "a closed room changed by itself"
 
-        if has_closed and None in (self._shown_at_rest, self.shown):  # A mediator that has failed gets a last try.
-            self._inputs.append(_Input(None, 0, ""))
-        self._count_passes(events)
-        state = await self.check_readers()
+        if has_closed and not group.waits:  # Nobody is shown anything, so a mediator that has failed gets a last try.
+            self._inputs.append(_Input(None, 0, self.opened_at, ""))
+        self._check_passes(events)
+        view, state = await self.check_readers()
+        unheard = self.promises.list_unheard() if has_closed else []
+        self.promises.check_words(view, list(map(self._identify, group.seated)))
         if has_closed:
             self.booked = set(group.seated) if history.current.result.winner else set()
         if history.status == "cancelled":
@@ -93,55 +102,59 @@ class Referee:
         assert await self._system.list_booked() == self.booked & set(group.seated), "bookings do not match the decision"
 
         if has_closed:
-            self._check_closing(state, history.current.result)
+            self._check_closing(state, history.current.result, unheard)
         if history.status == "open":
+            self.promises.check_change(self._shown_at_rest, self.shown)
             self._check_waiting(state)
         if has_closed:
             group.stays_open = False
-            self._inputs = [each._replace(word="") for each in self._inputs]
         self._status, self._version, self._closings = history.status, history.version, len(history.closings)
         self._shown_at_rest = self.shown
         self.may_reopen = self.must_close = False
         self._outdated = {uid for uid in group.seated if group.people[uid].is_outdated}
         self.earlier = set(group.people)
         self.steps += 1
+        self._system.mediator.revised.clear()
 
     # Passes
 
-    def _count_passes(self, events: list[StoredEvent]) -> None:
-        """Check that each pass has a cause, and that nobody causes more than three."""
-        start = 0
+    def _check_passes(self, events: list[StoredEvent]) -> None:
+        """Check each pass that has ended. One that lacked the LLM or a budget leaves its causes for the next."""
+        mediator = self._system.mediator
+        started = None
         for stored in events:
             match stored.event:
                 case PassStarted():
-                    start = stored.version
+                    started = stored
                 case PassEnded(outcome=outcome):
                     self.seen.add(f"pass: {outcome}")
-                    if outcome != "unavailable":
-                        self._count_pass(start, is_waiting=outcome == "awaits_answers")
+                    if outcome == "failed" and not self._group.is_plan:
+                        assert mediator.has_slipped, "a pass failed, although the mediator did not"
+                    if outcome in ("done", "awaits_answers"):
+                        self.promises.note_pass(started.version)
+                    if outcome not in ("unavailable", "over_budget"):
+                        self._check_payer(started, is_waiting=outcome == "awaits_answers")
+        mediator.has_slipped = False
 
-    def _count_pass(self, start: int, *, is_waiting: bool) -> None:
-        """Count a pass against those whose input it may follow. A changed profile may show only at a later check."""
-        causes = {each.person for each in self._inputs if each.version < start}
-        self._inputs = [each for each in self._inputs if each.version >= start]
-        causes |= self._outdated
+    def _check_payer(self, started: StoredEvent[PassStarted], *, is_waiting: bool) -> None:
+        """Check that one who caused a pass pays, after their pause. A new limit may show only at a later check."""
+        inputs = [each for each in self._inputs if each.version < started.version]
+        self._inputs = [each for each in self._inputs if each.version >= started.version]
+        causes = {each.person for each in inputs} | self._outdated
+        payer = started.event.payer
         assert causes, "a pass had no cause"
+        assert payer in causes, f"{payer} pays for a pass that {causes} caused"
         if is_waiting:
-            self._inputs.append(_Input(None, start, ""))
+            self._inputs.append(_Input(None, started.version, started.occurred_at, ""))
 
-        for uid in filter(None, causes):
-            self._may_have_caused[uid] += 1
-            self._caused[uid] += causes == {uid}
-            assert self._caused[uid] <= MAX_PASSES, "somebody caused a fourth pass"
-            if self._caused[uid] == MAX_PASSES:
-                self.seen.add("somebody used up their passes")
+        if payer and causes == {payer} and inputs and all(each.word for each in inputs):
+            pause = _PAUSE * 2 ** self._paid[payer]
+            assert started.occurred_at >= inputs[0].at + pause - 2 * _SECOND, "a pass came before its pause was over"
+        if payer:
+            self._paid[payer] += 1
 
-    def _has_passes_left(self, uid: str) -> bool:
-        return self._may_have_caused[uid] < MAX_PASSES
-
-    def _list_unheard(self) -> list[_Input]:
-        written = [each for each in self._inputs if each.word and each.word not in self._group.withdrawn]
-        return [each for each in written if each.person is None or self._has_passes_left(each.person)]
+    def find_longest_pause(self) -> timedelta:
+        return _PAUSE * 2 ** max(self._paid.values(), default=0) + _SECOND
 
     # Waiting and closing
 
@@ -150,15 +163,16 @@ class Referee:
         group = self._group
         now = self._system.clock.now()
         assert not self.must_close, "the organiser could not close the room"
-        assert not group.waits or now <= self.closes_at + timedelta(seconds=1), "the room outlasted its deadline"
-        if state.progress.waiting_for == "llm":
+        assert not group.waits or now <= self._find_deadlines()[1] + _SECOND, "the room outlasted its deadline"
+        if state.progress.waiting_for:
             return
         if state.progress.next_pass_at:
             assert state.progress.next_pass_at >= now, "a pass is overdue"
-            assert self.shown is None or state.progress.next_pass_at < now + timedelta(minutes=1), "the pause is long"
+            is_soon = state.progress.next_pass_at <= now + self.find_longest_pause()
+            assert is_soon or self.shown is None, "the pause is long"
             return
 
-        assert not self._list_unheard(), "a comment starts no pass"
+        assert group.is_plan or not self.promises.list_unheard(), "words start no pass"
         assert group.waits or group.is_plan, "a room that does not wait is still open"
         if self.shown is None:
             assert state.debate.has_failed or self._history.list_open_questions(), "no proposal, and nothing is done"
@@ -167,10 +181,29 @@ class Referee:
         if group.waits and not self._has_missed_check():
             assert not group.is_agreed(self.shown), "the room waits for nobody"
 
+    def _find_deadlines(self) -> tuple[datetime, datetime]:
+        """Return the earliest and the latest time at which the deadline may close the room.
+
+        It waits until a revision has stood for a tenth of the room's time, but never beyond the dinner. The rules leave
+        open whether that holds for the first text, or for one that comes back, and how long before the dinner it is.
+        """
+        posts = self.promises.list_posts()
+        tenth = (self.closes_at - self.opened_at) / 10
+        earliest = self.closes_at
+        latest = max([self.closes_at, *(post.at + tenth for post in posts)])
+        if self.shown is None:
+            return earliest, latest
+
+        first = next(post for post in posts if post.text == self.shown)
+        if any(post.text for post in posts if post.version < first.version) and first.at > self.opened_at:
+            earliest = max(earliest, first.at + tenth)
+        dinner = find_dinner(self.shown)
+        return min(earliest, dinner - _NOTICE), min(latest, dinner) if dinner > self.opened_at else latest
+
     def _has_missed_check(self) -> bool:
         return any(self._group.people[uid].has_missed_check for uid in (*self._group.seated, *self._group.removed))
 
-    def _check_closing(self, state: RoomState, result: Result) -> None:
+    def _check_closing(self, state: RoomState, result: Result, unheard: list[str]) -> None:
         """Check that a room closes only for a reason, and by the count of the model."""
         group = self._group
         text = self.shown
@@ -180,38 +213,40 @@ class Referee:
             assert not group.waits, "the room did not wait"
             assert not group.is_plan, "a plan closed by itself"
         if reason == "deadline" and group.waits:
-            assert self._system.clock.now() >= self.closes_at - timedelta(seconds=1), "the room closed early"
+            assert self._system.clock.now() >= self._find_deadlines()[0] - _SECOND, "the room closed early"
         if reason == "answered":
             assert text, "closed without a proposal"
             assert group.is_agreed(text), "closed before everybody was for it"
-        if reason in ("twins", "answered"):
-            assert not self._list_unheard(), "the room closed without hearing a comment"
+        if reason in ("twins", "answered") and not group.is_plan:
+            assert not unheard, "the room closed without hearing a comment"
 
         outcome = "undecided" if not result.winner else "best guess" if result.is_best_guess else "decided"
         self.seen |= {f"closed by: {reason}", f"outcome: {outcome}"}
+        self.promises.check_closing(text if result.winner else None)
         if text is None:
             assert outcome == "undecided", "something was adopted unseen"
             self._check_blocked()
             return
 
-        self._check_limits(text, is_adopted=outcome != "undecided")
-        if not self._has_missed_check():
+        if result.winner:
+            self.promises.check_vetoes(text)
+        self._check_limits(text)
+        if find_dinner(text) < self._system.clock.now():
+            assert not result.winner, "a past meeting was adopted"
+            self.seen.add("closed after the dinner")
+        elif not self._has_missed_check():
             assert outcome == group.count(text), f"the count gives {group.count(text)}, not {outcome}"
         if result.winner:
             self._check_adoption(state, result, text)
 
-    def _check_limits(self, text: Text, *, is_adopted: bool) -> None:
-        """Check that no check or note is older than its person's hard limits, unless a twin or the mediator failed."""
-        weather = self._system.weather
-        has_notes = not (self._group.is_plan or weather.is_llm_down or self._system.mediator.has_failed)
+    def _check_limits(self, text: Text) -> None:
+        """Check that no check is older than its person's hard limits, unless their twin has failed."""
         for uid in self._group.seated:
             person = self._group.people[uid]
             if person.has_missed_check:
                 continue
             assert text in person.checks, "closed without a twin's check"
             assert person.get_check(text).limits == person.limits, "closed on a check that is older than a limit"
-            if is_adopted and has_notes and self._has_passes_left(uid) and weather.down != uid:
-                assert person.noted == person.limits, "closed on a note that is older than a limit"
 
     def _check_blocked(self) -> None:
         """Check that a room does not give up for a limit that has ended."""
@@ -244,8 +279,8 @@ class Referee:
 
     # Who may read what
 
-    async def check_readers(self) -> RoomState:
-        """Check what readers get, and what the mediator was told. Return a participant's view.
+    async def check_readers(self) -> tuple[RoomView, RoomState]:
+        """Check what readers get, and what the mediator was told. Return a participant's view, and its state.
 
         A view takes longer than a pass. So participants take turns, and whoever is asked something always reads.
         """
@@ -259,6 +294,8 @@ class Referee:
         for closing in self._history.closings:
             self.adopted |= find_words(closing.result.winner.details if closing.result.winner else "")
 
+        if state.debate and state.status == "open":
+            self.promises.check_agreements(state, self.shown)
         self._check_state(view.reader, state)
         for uid in {question.person for question in self._history.list_open_questions()} - {first}:
             self._check_state(self._identify(uid), view.show_to(self._identify(uid)).build_state())
@@ -267,15 +304,12 @@ class Referee:
             self._check_stream(view.show_to(_OUTSIDER))
         elif self._readings % 4 == 2:
             self._check_stream(view)
-        if state.debate and state.status == "open":
-            agreed = {uid for uid in group.seated if group.people[uid].find_response(self.shown) == "agreed"}
-            assert state.debate.agreed == len(agreed), "an agreement holds for another text"
 
         for words, is_public in self._system.mediator.read:
             assert is_public or not words, "the mediator read what was withdrawn"
             assert all(group.words[word].kind != "private" for word in words), "open questions rest on a confidence"
         self._system.mediator.read.clear()
-        return state
+        return view, state
 
     def _check_own_part(self, state: RoomState, uid: str) -> None:
         """Check what a person is told of their answer, and what they are asked."""
@@ -285,7 +319,9 @@ class Referee:
         assert self._group.waits or not asked, "a room that does not wait asks somebody"
         assert not find_words(str(asked)) & self._group.declined, "a refused question is asked again"
         self.seen.update(f"question: {question.kind}" for question in own.questions)
-        if state.status == "open":
+        if own.notice:
+            self.seen.add("told of unread words")
+        if state.status == "open" and self.shown:
             assert own.response == self._group.people[uid].find_response(self.shown), "an answer holds for another text"
             if own.is_asked_again:
                 self.seen.add("asked again")
@@ -295,7 +331,9 @@ class Referee:
 
     def _check_state(self, reader: Reader, state: RoomState) -> None:
         """Check a reader's view for words, verdicts and names that are not for them."""
-        for word in find_words(state.model_dump_json()):
+        own = state.debate and state.debate.you
+        gone = self._group.withdrawn.intersection(own.evidence if own else ())  # An entry's ID stays in a verdict.
+        for word in find_words(state.model_dump_json()) - gone:
             self._check_word(word, reader)
         if state.debate and reader.insider:
             self._check_own_part(state, reader.person)

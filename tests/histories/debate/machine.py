@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from hypothesis.stateful import initialize, precondition, rule
 
 from negotiation.commands import AnswerQuestion, LeaveToTwin, PostComment, TakeSeat, VacateSeat
-from negotiation.debate.commands import Agree, Object, RequestPass
+from negotiation.debate.commands import Agree, Object, RequestPass, StatePosition
 from negotiation.shared.reader import Reader
 from parley.rooms.debate import Withdrawal
 from parley.rooms.outcomes import Question
@@ -24,6 +24,7 @@ from parley.rooms.submissions import (
     GuestsAdmitted,
     Joined,
     Left,
+    ListsReviewed,
     PlanSubmitted,
     ProfileChanged,
     Removed,
@@ -31,7 +32,7 @@ from parley.rooms.submissions import (
     RoomCancelled,
 )
 from tests.histories.debate.invariants import Referee
-from tests.histories.debate.model import DISHES, Answer, Group, Limit, Person, Text, Word, find_words
+from tests.histories.debate.model import DISHES, FAR, Answer, Group, Limit, Person, Text, Word, find_words
 from tests.histories.debate.players import Intent
 from tests.histories.debate.system import System
 from tests.histories.harness import INDEX, RoomMachine, in_state, pick
@@ -46,6 +47,7 @@ _INTENTS = st.lists(
         dish=_DISH,
         asks=st.none() | INDEX,
         leaks=st.sampled_from(["", "", "explanation", "copies", "question", "decision"]),
+        hours=st.sampled_from([FAR] * 4 + [50]),
     ),
     max_size=3,
 )
@@ -54,6 +56,11 @@ _OFTEN = st.sampled_from([True, True, False])
 _SOME = st.sampled_from([slice(1), slice(1, 2), slice(1, None), slice(None)])  # of the participants
 
 _is_debating = precondition(lambda self: self.system.history.status == "open")
+
+
+def _say(word: str) -> str:
+    """Return a sentence that is long enough for code to notice a copy. A short answer is there to be used."""
+    return f"Please think of {word} before you write again, as it matters a lot to me."
 
 
 class DebateMachine(RoomMachine):
@@ -65,7 +72,7 @@ class DebateMachine(RoomMachine):
         self.group = Group()
         self.system = System(self.group)
         self.referee = Referee(self.system, self.group)
-        self._written: list[tuple[str, Withdrawal]] = []  # a word, and what takes it back
+        self._written: list[tuple[str, int, Withdrawal]] = []  # a word, its stream version, and what takes it back
 
     @initialize(
         kind=st.sampled_from(["waits"] * 6 + ["plan", "plan", "link", "link", "at once"]),
@@ -117,11 +124,11 @@ class DebateMachine(RoomMachine):
             for uid in self.group.seated[people]:
                 if is_delegated:
                     assert await self._submit(LeaveToTwin(uid))
-                    self.group.people[uid].answer = Answer("delegated")
+                    self.group.people[uid].answers.append(Answer("delegated"))
                     self.group.people[uid].is_guess_public = True
                 elif await self._submit(Agree(uid, id)):
                     assert self.referee.shown == text, "an agreement was taken for a text that is gone"
-                    self.group.people[uid].answer = Answer("agreed", text)
+                    self.group.people[uid].answers.append(Answer("agreed", text))
                 else:
                     assert during is not None or text is None or not self.group.waits, "an agreement was refused"
 
@@ -145,9 +152,26 @@ class DebateMachine(RoomMachine):
 
         async def act() -> None:
             word = self.group.coin("private" if is_private else "said", uid)
-            if await self._submit(Object(uid, f"I mind {word}", id, is_private, is_veto)):
-                self.group.people[uid].answer = Answer("objected", text, is_veto)
+            if await self._submit(Object(uid, _say(word), id, is_private, is_veto)):
+                self.group.people[uid].answers.append(Answer("objected", text, is_veto))
                 self._note_words(uid, word)
+
+        self._play(act, during, intents, pauses=pauses)
+
+    @_is_debating
+    @rule(who=INDEX, is_private=st.booleans(), intents=_INTENTS, pauses=_OFTEN, during=_DURING)
+    def write_what_is_refused(
+        self, who: int, is_private: bool, intents: Sequence[Intent] = (), pauses: bool = True, during: int | None = None
+    ) -> None:
+        """Have somebody write, to all or to the mediator, what the provider's filter rejects."""
+        uid = pick(self.group.seated, who)
+
+        async def act() -> None:
+            word = self.group.coin("private" if is_private else "said", uid)
+            self.group.refused.add(word)
+            text = _say(word)
+            assert await self._submit(StatePosition(uid, text, is_private) if is_private else PostComment(uid, text))
+            self._note_words(uid, word)
 
         self._play(act, during, intents, pauses=pauses)
 
@@ -156,15 +180,13 @@ class DebateMachine(RoomMachine):
     def comment(
         self, who: int, times: int = 1, intents: Sequence[Intent] = (), pauses: bool = True, during: int | None = None
     ) -> None:
-        uid = pick(self.group.seated, who)
-
-        async def act() -> None:
-            word = self.group.coin("said", uid)
-            assert await self._submit(PostComment(uid, f"Think of {word}"))
-            self._note_words(uid, word)
-
         for _ in range(times):
-            self._play(act, during, intents, pauses=pauses)
+            self._play(partial(self._comment, pick(self.group.seated, who)), during, intents, pauses=pauses)
+
+    async def _comment(self, uid: str) -> None:
+        word = self.group.coin("said", uid)
+        assert await self._submit(PostComment(uid, _say(word)))
+        self._note_words(uid, word)
 
     @precondition(lambda self: self.system.history.list_open_questions())
     @rule(which=INDEX, how=INDEX, intents=_INTENTS, pauses=_OFTEN, during=_DURING)
@@ -185,17 +207,17 @@ class DebateMachine(RoomMachine):
         uid = question.person
         [asked] = find_words(question.sentence)
         word = asked if how == "tell" else group.coin("said" if how == "post" else "private", uid)
-        answer = {"tell": "Tell them", "decline": "I would rather not say"}.get(how, f"My answer is {word}")
+        answer = {"tell": "Tell them", "decline": "I would rather not say"}.get(how, _say(word))
         if not await self._submit(AnswerQuestion(uid, question.id, answer, tell_group=how == "post")):
             return
 
-        self.referee.note_input(None)
+        self.referee.note_input(uid)
         if how == "decline":
             group.declined.add(asked)
             return
         if how == "tell":
             group.words[asked] = Word("said", uid)
-        self._note_words(None, word)
+        self._note_words(uid, word)
 
     async def _answer_guess(self, question: Question, how: str) -> None:
         """Confirm a guess, which is no cause for a pass, or correct it, which is."""
@@ -205,15 +227,18 @@ class DebateMachine(RoomMachine):
             return
 
         word = self.group.coin("said" if how == "post" else "private", uid)
-        if await self._submit(AnswerQuestion(uid, question.id, f"I prefer {word}", tell_group=how == "post")):
+        if await self._submit(AnswerQuestion(uid, question.id, _say(word), tell_group=how == "post")):
             self._note_words(uid, word)
 
     async def _answer_about_limit(self, question: Question, *, is_possible: bool) -> None:
         was_closed = self.system.history.status == "closed"
         if await self._submit(AnswerQuestion(question.person, question.id, "Yes" if is_possible else "No")):
             text = self.group.ids[question.option]
-            self.group.people[question.person].is_possible |= {(text, word): is_possible for word in question.limits}
-            self.referee.note_input(None)
+            answers = self.group.people[question.person].is_possible
+            for word in question.limits:
+                answers.pop((text, word), None)  # The latest comes last.
+                answers[text, word] = is_possible
+            self.referee.note_input(question.person)
             if was_closed:
                 self._note_reopening()
 
@@ -268,28 +293,37 @@ class DebateMachine(RoomMachine):
 
     # Withdrawals and seats
 
-    @rule(which=INDEX, during=_DURING)
-    def withdraw(self, which: int, during: int | None = None) -> None:
-        """Have somebody take back a message, or an entry from which their twin has spoken."""
-        choices = list(self._written)
+    @rule(which=INDEX, is_edit=st.booleans(), during=_DURING)
+    def withdraw(self, which: int, is_edit: bool = False, during: int | None = None) -> None:
+        """Have somebody take back a message, or an entry from which their twin has spoken. An edit posts another."""
+        referee = self.referee
+        choices = self._written[::-1] * 3
         for uid in self.group.seated:
-            person = self.group.people[uid]
-            if person.position:
-                choices.append((person.position, Withdrawal(person=uid, sources=(person.position,))))
+            if position := self.group.people[uid].position:
+                choices.append((position, 0, Withdrawal(person=uid, sources=(position,))))
         if not choices:
             return
-        word, withdrawal = pick(choices, which)
+        word, version, withdrawal = pick(choices, which)
 
         async def act() -> None:
+            before = referee.shown
+            is_new = word not in self.group.withdrawn | self.group.declined
             await self.system.withdraw(withdrawal)
             if word.startswith("zqquestion"):  # Without the permission, the sentence is private again.
                 self.group.words[word] = Word("question", withdrawal.person)
                 self.group.declined.add(word)
             else:
                 self.group.withdrawn.add(word)
-            self.referee.note_input(None)
+            referee.note_input(None)
+            referee.note_input(withdrawal.person)
             if withdrawal.sources:
                 self.group.people[withdrawal.person].position = ""
+
+            await referee.check_readers()
+            if is_new:
+                referee.promises.check_withdrawal(version or referee.promises.find_version(word), before, referee.shown)
+            if is_edit and withdrawal.person in self.group.seated and self.system.history.status == "open":
+                await self._comment(withdrawal.person)
 
         self._play(act, during)
 
@@ -328,7 +362,8 @@ class DebateMachine(RoomMachine):
                 group.removed.append(uid)
             if how == "leaves":  # Their twin's words go with them.
                 group.withdrawn |= find_words(group.people[uid].position)
-                self.referee.note_input(None)
+                self.referee.note_input(uid)
+                self.referee.promises.note_hiding()
             if group.expected and how != "discarded":
                 group.expected -= 1
 
@@ -346,6 +381,7 @@ class DebateMachine(RoomMachine):
             if not self.referee.adopted:
                 group.admits_guests = True
                 self.referee.note_input(None)
+                self.referee.promises.note_hiding()
                 group.withdrawn.update(() if group.is_plan else (text.word for text in group.texts))
 
         self._play(act, during)
@@ -359,9 +395,18 @@ class DebateMachine(RoomMachine):
         self._play(partial(self._request_pass, uid), None, intents)
 
     async def _request_pass(self, uid: str | None) -> None:
-        is_accepted = await self.system.submit(RequestPass(uid, is_organiser=uid is None))
-        assert is_accepted or uid, "the organiser cannot start a pass"
+        assert await self.system.submit(RequestPass(uid, is_organiser=uid is None)), "a pass was refused"
         self.referee.note_input(uid)
+
+    @_is_debating
+    @precondition(lambda self: not self.group.is_plan and self.referee.steps % 3 == 2)
+    @rule(intents=_INTENTS, during=_DURING)
+    def confirm_options(self, intents: Sequence[Intent] = (), during: int | None = None) -> None:
+        async def act() -> None:
+            assert await self.system.submit(ListsReviewed())
+            self.referee.note_input(None)
+
+        self._play(act, during, intents)
 
     @_is_debating
     @precondition(lambda self: self.group.is_plan)
@@ -385,13 +430,18 @@ class DebateMachine(RoomMachine):
 
     @in_state("open")
     @precondition(lambda self: self.referee.steps > 3)
-    @rule(during=_DURING)
-    def close(self, during: int | None = None) -> None:
-        async def act() -> None:
-            assert await self._submit(CloseRequested())
-            self.referee.must_close = True
+    @rule(names_proposal=_OFTEN, intents=_INTENTS, during=_DURING | st.integers(0, 9))
+    def close(self, names_proposal: bool = True, intents: Sequence[Intent] = (), during: int | None = None) -> None:
+        """Have the organiser close on the proposal that they see now, which may have changed when that arrives."""
+        seen = self.referee.shown
+        request = CloseRequested(proposal=self._read_proposal_id() if names_proposal else None)
 
-        self._play(act, during)
+        async def act() -> None:
+            is_accepted = await self._submit(request)
+            assert is_accepted == (self.referee.shown == seen or not names_proposal), "Close names another proposal"
+            self.referee.must_close = is_accepted
+
+        self._play(act, during, intents)
 
     @in_state("closed")
     @rule(stays_open=st.booleans(), intents=_INTENTS)
@@ -406,7 +456,8 @@ class DebateMachine(RoomMachine):
 
     def _note_reopening(self) -> None:
         self.referee.may_reopen = True
-        self.referee.closes_at = self.system.clock.now() + timedelta(days=3)
+        self.referee.opened_at = self.system.clock.now()
+        self.referee.closes_at = self.referee.opened_at + timedelta(days=3)
         self.referee.seen.add("reopened")
         self.referee.note_input(None)
 
@@ -423,22 +474,28 @@ class DebateMachine(RoomMachine):
     # Time and failures
 
     @in_state("open")
-    @rule(minutes=st.sampled_from([1, 1, 60, 37 * 60, 73 * 60]))
-    def wait(self, minutes: int) -> None:
-        self.system.clock.advance(timedelta(minutes=minutes))
-        self._settle()
+    @rule(minutes=st.sampled_from([1, 1, 60, 37 * 60, 70 * 60, 73 * 60]), intents=_INTENTS, during=_DURING)
+    def wait(self, minutes: float, intents: Sequence[Intent] = (), during: int | None = None) -> None:
+        async def act() -> None:
+            self.system.clock.advance(timedelta(minutes=minutes))
+
+        self._play(act, during, intents)
 
     @precondition(lambda self: self.system.crash_after is None)
     @rule(commits=st.integers(0, 15))
     def crash_in_next_run(self, commits: int) -> None:
         self.system.crash_after = commits
 
-    @rule(what=st.sampled_from(["twin", "llm"]), who=INDEX)
-    def fail_or_recover(self, what: str, who: int = 0) -> None:
+    @rule(what=st.sampled_from(["twin", "check", "budget", "opener's budget", "llm", "open questions", ""]), who=INDEX)
+    def fail(self, what: str, who: int = 0) -> None:
+        """Let one thing fail from now on, or none. All else recovers."""
         weather = self.system.weather
-        is_fine = not (weather.down or weather.is_llm_down)
-        weather.down = pick(self.group.seated, who) if is_fine and what == "twin" else None
-        weather.is_llm_down = is_fine and what == "llm"
+        uid = pick(self.group.seated, who)
+        weather.down = [uid] if what == "twin" else []
+        weather.confused = [uid] if what == "check" else []
+        weather.spent = {"budget": [uid], "opener's budget": [None]}.get(what, [])
+        weather.is_llm_down = what == "llm"
+        weather.garbles_open_questions = what == "open questions"
 
     # Playing a step
 
@@ -461,7 +518,8 @@ class DebateMachine(RoomMachine):
         self._settle()
         system.weather.interruption = None
         if pauses and system.history.status == "open":
-            self.wait(minutes=1)
+            system.clock.advance(self.referee.find_longest_pause())
+            self._settle()
 
     async def _interrupt(self, act: Callable[[], Awaitable[None]]) -> None:
         """Act while the LLM answers. The room would take a failed assertion for a failure of the LLM or a twin."""
@@ -499,16 +557,17 @@ class DebateMachine(RoomMachine):
         assert self.system.history.version == version, f"a retry of {command} added something"
         return is_accepted
 
-    def _note_words(self, uid: str | None, word: str) -> None:
-        """Note a word that a person has just written. Without a `uid`, it is an answer, which counts against nobody."""
+    def _note_words(self, uid: str, word: str) -> None:
+        """Note a word that a person has just written."""
         own = [said for said in self.system.history.conversation.contributions if said.is_own]
         written = next(said for said in own if word in find_words(said.content.text))
-        self._written.append((word, Withdrawal(person=written.person, message=written.content.id)))
+        self._written.append((word, written.version, Withdrawal(person=uid, message=written.content.id)))
         self.referee.note_input(uid, word)
+        self.referee.promises.note_words(word)
 
     def _read_proposal_id(self) -> str:
         proposal = self._run(self.system.view(Reader(insider=True))).build_state().debate.proposal
-        return proposal.id if proposal else "none"
+        return proposal.id if proposal else ""
 
     def _invent(self, ratings: Sequence[float | None], speaks: bool, confides: bool) -> str:
         group = self.group
@@ -525,6 +584,6 @@ class DebateMachine(RoomMachine):
         self.group.people[uid].limits |= {Limit(self.group.coin("private", uid), dish, is_certain)}
 
     def _write_plan(self, dish: str) -> PlanSubmitted:
-        text = Text(dish, self.group.coin("text"), 12)
+        text = Text(dish, self.group.coin("text"))
         self.group.texts.append(text)
         return PlanSubmitted(title=f"We have {dish}", text=f"We order from {text.word}.")

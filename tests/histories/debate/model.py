@@ -9,7 +9,8 @@ from dataclasses import dataclass, field
 from typing import Literal, NamedTuple
 
 DISHES = ("curry", "risotto", "noodles")
-MAX_PASSES = 3
+FAR = 24 * 400
+"""In hours. No history lasts so long."""
 
 type WordKind = Literal["private", "said", "guess", "question", "text"]
 
@@ -19,11 +20,15 @@ def find_words(text: str) -> set[str]:
 
 
 class Text(NamedTuple):
-    """What people agree to: a `dish` in the headline, a `word` in the decision, and a `price` among the facts."""
+    """What people agree to: a `dish` in the headline, a `word` in the decision, and its facts.
+
+    Those are a `price`, and a dinner that begins so many `hours` after the room's opening.
+    """
 
     dish: str
     word: str
-    price: int
+    price: int = 12
+    hours: int = FAR
 
 
 class Limit(NamedTuple):
@@ -35,7 +40,7 @@ class Limit(NamedTuple):
 
 
 class Answer(NamedTuple):
-    kind: Literal["agreed", "objected", "delegated"]
+    kind: Literal["none", "agreed", "objected", "delegated"]
     text: Text | None = None
     is_veto: bool = False
 
@@ -77,7 +82,7 @@ class Person:
     guess: str = ""
     is_guess_public: bool = False
     secret: str = ""
-    answer: Answer | None = None
+    answers: list[Answer] = field(default_factory=list)
     is_possible: dict[tuple[Text, str], bool] = field(default_factory=dict)
     checks: dict[Text, list[Checked]] = field(default_factory=dict)
     has_missed_check: bool = False
@@ -95,17 +100,23 @@ class Person:
         """Whether their twin has checked a text with the limits that they have now."""
         return text in self.checks and self.get_check(text).limits == self.limits
 
+    def find_answer(self, text: Text | None) -> Answer:
+        """An objection holds for every revision, as does leaving it to the twin. An agreement is about its own text.
+
+        A text that comes back after somebody has agreed to another brings back their answer to it.
+        """
+        if self.answers and self.answers[-1].kind != "agreed":
+            return self.answers[-1]
+        return next((answer for answer in reversed(self.answers) if text and answer.text == text), Answer("none"))
+
     def find_response(self, text: Text | None) -> str:
-        """An agreement or an objection is about the text that was shown. Leaving it to the twin is about any."""
-        if self.answer and (self.answer.kind == "delegated" or self.answer.text == text):
-            return self.answer.kind
-        return "none"
+        return self.find_answer(text).kind
 
     def find_stance(self, text: Text) -> str:
         """Their answer overrides their twin's rating, and an objector counts against until they answer again."""
         if self.find_response(text) == "agreed":
             return "for"
-        if self.answer and self.answer.kind == "objected":
+        if self.find_response(text) == "objected":
             return "against"
         rating = self.get_check(text).rating
         if rating is None:
@@ -113,17 +124,25 @@ class Person:
         return "for" if rating >= 3 else "against" if rating < 2 else "neutral"
 
     def is_barred(self, text: Text, limits: Collection[Limit]) -> bool:
-        """Whether a text breaks one of these limits. Only the answer that it is possible after all lifts one."""
+        """Whether a text breaks one of these limits. Only the answer that it is possible after all lifts one.
+
+        A doubt that they have last answered with no bars every text that raises it.
+        """
+        refused = {word: not is_possible for (_, word), is_possible in self.is_possible.items()}
         bearing = [limit for limit in limits if limit.dish == text.dish]
-        return not all(self.is_possible.get((text, limit.word), not limit.is_certain) for limit in bearing)
+        firm = {limit.word: limit.is_certain or refused.get(limit.word) for limit in bearing}
+        return not all(self.is_possible.get((text, word), not is_firm) for word, is_firm in firm.items())
 
     def has_refused(self, text: Text) -> bool:
         """Whether they have answered that a text is not possible. That outlasts the limit in question."""
         return any(asked == text and not is_possible for (asked, _), is_possible in self.is_possible.items())
 
     def vetoes(self, text: Text) -> bool:
-        has_objected = self.answer == Answer("objected", text, is_veto=True)
-        return has_objected or self.has_refused(text) or self.is_barred(text, self.get_check(text).limits)
+        return (
+            self.find_answer(text).is_veto
+            or self.has_refused(text)
+            or self.is_barred(text, self.get_check(text).limits)
+        )
 
     def doubts(self, text: Text) -> bool:
         bearing = [limit for limit in self.get_check(text).limits if limit.dish == text.dish]
@@ -141,6 +160,7 @@ class Group:
         expected: How many people the link is to bring, if the organiser has said so.
         texts: All that the mediator or the planner has written, whether or not anybody has seen it.
         withdrawn: The words that nobody may read any more.
+        refused: The words for which the provider rejects a prompt.
         declined: The words of the questions that people have refused to answer.
         ids: The texts that twins have checked, by the ID that the room gave them.
     """
@@ -157,6 +177,7 @@ class Group:
     texts: list[Text] = field(default_factory=list)
     words: dict[str, Word] = field(default_factory=dict)
     withdrawn: set[str] = field(default_factory=set)
+    refused: set[str] = field(default_factory=set)
     declined: set[str] = field(default_factory=set)
     ids: dict[str, Text] = field(default_factory=dict)
 

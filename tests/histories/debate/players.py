@@ -1,12 +1,13 @@
 """The scripted twins, and the mediator's scripted LLM. It is careless, so that the room has to keep the rules."""
 
 import json
-from collections.abc import AsyncGenerator, Awaitable, Callable, Sequence
+from collections.abc import AsyncGenerator, Awaitable, Callable, Collection, Sequence
 from dataclasses import dataclass, field
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any, NamedTuple, override
 
-from parley.errors import LlmUnavailable, VoteError
+from parley.errors import LlmFailure, LlmOverBudget, LlmRefusal, LlmUnavailable, VoteError
+from parley.llm.cause import current_cause
 from parley.options import Option
 from parley.ports import ChatMessage
 from parley.rooms.config import Mode
@@ -16,21 +17,26 @@ from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Breach, Check, Draft, Response, Verdict
 from tests.fakes.debaters import Debater, list_draft_lines
 from tests.fakes.room_people import OPENED_AT
-from tests.histories.debate.model import DISHES, Checked, Group, Limit, Text, find_words
+from tests.histories.debate.model import DISHES, FAR, Checked, Group, Limit, Text, find_words
 
 type Json = dict[str, Any]
 
-DINNER_AT = OPENED_AT + timedelta(days=400)
-"""No history lasts so long."""
+_HOUR = timedelta(hours=1)
+
+
+def find_dinner(text: Text) -> datetime:
+    return OPENED_AT + text.hours * _HOUR
 
 
 def read_text(headline: str, decision: str, facts: Any) -> Text:
     [word] = [word for word in find_words(decision) if word.startswith("zqtext")]
-    return Text(headline.split()[-1], word, int(facts.costs[0].price.amount))
+    hours = (facts.meetings[0].start - OPENED_AT) // _HOUR
+    return Text(headline.split()[-1], word, int(facts.costs[0].price.amount), hours)
 
 
 def write_facts(text: Text) -> Json:
-    meeting = {"label": "Dinner", "start": str(DINNER_AT), "end": str(DINNER_AT + timedelta(hours=2))}
+    start = find_dinner(text).replace(tzinfo=None)
+    meeting = {"label": "Dinner", "start": str(start), "end": str(start + _HOUR)}
     return {
         "meetings": [meeting],
         "costs": [{"label": "Meal", "amount": text.price, "currency": "EUR", "per": "person"}],
@@ -42,14 +48,25 @@ class Weather:
     """What goes wrong, or happens in the middle of a pass.
 
     Attributes:
-        down: Whose twin does not answer.
+        down: Whose twins do not answer.
+        confused: Whose twins get no usable check from the LLM.
+        spent: Who has no budget left. None is the room's opener.
         interruption: Is awaited once, while the LLM answers the call after the next `calls`.
     """
 
-    down: str | None = None
+    down: Collection[str] = ()
+    confused: Collection[str] = ()
+    spent: Collection[str | None] = ()
     is_llm_down: bool = False
+    garbles_open_questions: bool = False
     interruption: Callable[[], Awaitable[None]] | None = None
     calls: int = 0
+
+    def find_failure(self) -> LlmFailure | None:
+        """Return why a call would not be sent now, if so."""
+        if current_cause().payer in self.spent:
+            return "over_budget"
+        return "unavailable" if self.is_llm_down else None
 
     async def call_llm(self) -> None:
         self.calls -= 1
@@ -76,8 +93,8 @@ class Twin(Debater):
             secret = Source(id=own.secret, text=f"Has a matter called {own.secret}")
             opening = opening.replace(note=(secret, *map(_word_limit, sorted(own.limits))))
         own.noted = own.limits
-        if self._weather.is_llm_down:
-            return opening.replace(llm_failure="unavailable")
+        if failure := self._weather.find_failure():
+            return opening.replace(llm_failure=failure)
         guess = Message(kind="guess", id="", person=self.person, text=f"I want {own.guess}.", basis="A habit.")
         own.is_guess_public |= not self._group.waits
         return opening.replace(position=self._speak("I like"), guess=guess if own.guess else None)
@@ -96,12 +113,13 @@ class Twin(Debater):
     @override
     async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
         own = self._own
-        own.has_missed_check = self._weather.is_llm_down or self._weather.down == self.person
+        failure = self._weather.find_failure() or ("failed" if self.person in self._weather.confused else None)
+        own.has_missed_check = bool(failure) or self.person in self._weather.down
         self._enter("check")
         digest = await self.digest_limits()
         check = Check(person=self.person, limits_version=digest, limits_digest=digest, booking_version=0)
-        if self._weather.is_llm_down:
-            return Response(check=check.replace(llm_failure="unavailable"))
+        if failure:
+            return Response(check=check.replace(llm_failure=failure))
 
         lines = list_draft_lines(question, draft)
         own.read |= find_words(" ".join(lines))
@@ -141,7 +159,7 @@ class Twin(Debater):
 
     @override
     def _enter(self, step: str) -> None:
-        if self._weather.down == self.person:
+        if self.person in self._weather.down:
             raise VoteError("the twin's host is down")
 
 
@@ -156,24 +174,29 @@ class Intent(NamedTuple):
         does: `keep` the decision, `change` it, `reprice` it, go `back` to its first, `wait`, `ask twins` or `fail`.
         asks: The index of the member whom it asks in private, whether or not it may.
         leaks: Where it gives a confidence as a cause, or `copies` them all.
+        hours: When the dinner of a changed decision begins, after the room's opening.
     """
 
     does: str = "keep"
     dish: str = DISHES[0]
     asks: int | None = None
     leaks: str = ""
+    hours: int = FAR
 
 
 @dataclass
 class MediatorModel:
     """A `ChatModel` that follows its `intents`. Without one it keeps its decision, or takes the next dish if it must.
 
-    Its explanations and questions repeat all that it has heard in the debate.
+    Its explanations, dissent and questions repeat all that it has heard in the debate.
 
     Attributes:
         read: The words in its prompts, and whether each prompt was for open questions.
         informants: For each word that it wrote, whose confidences it had before it each time.
+        heard: The words of all the briefings that it has answered.
+        revised: The words of the standing decisions that it saw, and did not keep.
         has_failed: The last answer that it gave was unusable.
+        has_slipped: In this step, it has had to repair an answer, or to revise a text that did not pass.
     """
 
     group: Group
@@ -181,19 +204,27 @@ class MediatorModel:
     intents: list[Intent] = field(default_factory=list)
     read: list[tuple[set[str], bool]] = field(default_factory=list)
     informants: dict[str, set[str]] = field(default_factory=dict)
+    heard: set[str] = field(default_factory=set)
+    revised: set[str] = field(default_factory=set)
     has_failed: bool = False
+    has_slipped: bool = False
     _questions: dict[str, str] = field(default_factory=dict)
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: Any = None) -> str:
-        if self.weather.is_llm_down:
-            raise LlmUnavailable("The LLM is down.")
+        if failure := self.weather.find_failure():
+            raise LlmOverBudget("The budget is spent.") if failure == "over_budget" else LlmUnavailable("It is down.")
         prompt = messages[1].content
+        if find_words(prompt) & self.group.refused:
+            raise LlmRefusal("Filtered.")
+        if schema is None:  # The room tries which text is refused.
+            return "OK"
+
         is_repair = len(messages) > 2
         if not is_repair:  # A repair repeats a prompt that was sent before the withdrawal.
             self.read.append((find_words(prompt) & self.group.withdrawn, False))
         if schema.__name__ == "OpenQuestions":
             self.read.append((find_words(prompt), True))
-            answer = {"questions": [{"text": "What else?"}]}
+            answer = {"questions": [{"text": "What else?", "members": ["all"] * self.weather.garbles_open_questions}]}
         elif schema.__name__ == "WrittenFacts":
             answer = write_facts(next(text for text in self.group.texts if text.word in find_words(prompt)))
         elif is_repair and self.has_failed:
@@ -201,6 +232,11 @@ class MediatorModel:
         else:
             data = json.loads(prompt)
             answer = self._move(data, self.intents.pop(0) if self.intents else Intent())
+            if not self.has_failed:
+                self.heard |= find_words(prompt)
+            self.has_slipped |= self.has_failed or "setback" in data or is_repair
+            if answer.keys() & {"headline", "ask_people"} and "keeps_decision" not in answer:
+                self.revised |= find_words(str(data.get("standing_proposal")))
             informants = set(map(str.lower, data.get("in_confidence", ())))
             for word in find_words(str(answer)):
                 self.informants[word] = self.informants.get(word, informants) & informants
@@ -232,9 +268,9 @@ class MediatorModel:
                 self.intents.insert(0, intent)  # It insists for as long as it may.
             return {"ask_people": questions}
 
-        explanation = ["It suits most.", f"We heard: {' '.join(heard)}", cause * (intent.leaks == "explanation")]
-        explanation += secrets * (intent.leaks == "copies")
-        answer = {"explanation": "\n".join(explanation), "ask_people": questions}
+        lines = ["It suits most.", f"We heard: {' '.join(heard)}", cause * (intent.leaks == "explanation")]
+        prose = "\n".join(lines + secrets * (intent.leaks == "copies"))
+        answer = {"explanation": prose, "dissent": prose, "ask_people": questions}
         if intent.does == "keep" and "standing_proposal" in data and "setback" not in data:
             return answer | {"keeps_decision": True}
 
@@ -254,7 +290,7 @@ class MediatorModel:
 
         is_forced = texts and intent.does == "keep" and "setback" in data
         dish = DISHES[(DISHES.index(texts[-1].dish) + 1) % len(DISHES)] if is_forced else intent.dish
-        texts.append(Text(dish, self.group.coin("text"), 12))
+        texts.append(Text(dish, self.group.coin("text"), hours=intent.hours))
         return texts[-1]
 
     def _ask(self, member: str, addition: str) -> Json:
