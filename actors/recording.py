@@ -22,9 +22,11 @@ from parley.identity import derive_event_id, new_transaction, twin_address
 from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, Extraction, ProfileUpdate, SourceText
+from parley.profile.money import PriceLimit
 from parley.profile.plain_views import widen_plain_view
 from parley.profile.sources import COMMENT, CONVERSATION
 from parley.profile.withheld import remove_withheld
+from parley.profile.work import Capacity
 from parley.records import Fence
 from parley.text.quotation import split_quotable
 
@@ -152,9 +154,13 @@ class Recorder:
 
         Others write a post's context and may read the result, so a post is extracted with only these.
         Words that are never spoken from may also correct earlier ones of their kind, and what the mediator has of them.
+        A confidence may correct any limit of price or capacity that the mediator has: a figure gives away no cause.
         """
         policy = DisclosurePolicy(self._fold, post.project or "", default_mode=self._dependencies.default_mode)
         ids = {entry.id for entry in policy.list_sayable() if not entry.private}
+        if post.about is not None:
+            heard = policy.list_entries("mediator")
+            ids.update(entry.id for entry in heard if isinstance(entry.value, PriceLimit | Capacity))
         for entry in entries:
             is_own = entry.source_file in (CONVERSATION, post.source_file)
             is_known = not entry.private or (post.about is not None and entry.audience == "mediator")

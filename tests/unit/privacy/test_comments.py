@@ -1,6 +1,7 @@
 """A comment teaches its author's twin, changes an open room by itself, and reveals conflicts in a closed one."""
 
 import json
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import timedelta
@@ -19,11 +20,15 @@ from parley.identity import twin_address
 from parley.journal import select_events
 from parley.options import Facts, Meeting, Task
 from parley.ports import ChatMessage
+from parley.profile.food import Allergy
+from parley.profile.money import PriceLimit
 from parley.rooms.debate import Message
 from parley.rooms.requests import OptionRequest
 from parley.rooms.submissions import Reopened
 from serving.jobs import build_extractor
-from tests.fakes.scripted import Scenario, entry
+from tests.fakes.extraction import claim
+from tests.fakes.scripted import Call, Scenario, entry
+from tests.profiles import make_entry
 from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group, list_ruled_out
 from tests.unit.privacy.posts import post
@@ -179,6 +184,30 @@ async def test_a_confided_view_stays_with_its_projects_mediator(audience: str, a
     await post(group, "ana", "As I said, no.")
     await group.list_quotes("ana")
     assert "cost money" not in group.world.llm.list_prompts("ExtractionResponse", "As I said")[0]
+
+
+async def test_a_confidence_can_raise_a_secret_price_limit_for_its_project() -> None:
+    """The words name no unit, so the scripted LLM needs the earlier limit. No other secret is in its prompt."""
+    secret = {"private": True, "audience": "mediator"}
+    rent = make_entry(PriceLimit(amount=500, currency="EUR", per="month"), **secret)
+    group = await Group.create(ana=[rent, make_entry(Allergy(allergen="kiwi"), **secret)], ben="")
+    llm = await group.connect_llm(group.world.llm)
+    words = "Actually 700 is fine now."
+
+    def read(call: Call) -> dict[str, Any]:
+        assert "kiwi" not in call.prompt
+        raised = claim("price", words, amount=700, currency="EUR", per="month", more={"replaces": [1]})
+        heard = {"audience": "mediator", "wording": "I can pay €700 a month."}
+        return {"statements": [raised | heard] if "500 EUR per month" in call.prompt else []}
+
+    room = await group.decide(question=CHARGING, mode="debate", wait_for_people=True)
+    llm.play(Scenario(answers={"ExtractionResponse": read}))
+    await Rooms(group.world.journal, group.world.clock).submit(room, StatePosition("ana", words, is_private=True))
+    await group.list_quotes("ana")
+
+    for project, amounts in ((PROJECT, ["700"]), ("elsewhere", ["500"])):
+        heard = (await group.twins["ana"].editor.get_disclosure(project)).mediator
+        assert re.findall(r"\d00", " ".join(source.text for source in heard)) == amounts
 
 
 async def test_a_public_view_outlasts_its_repetition_to_the_mediator() -> None:
