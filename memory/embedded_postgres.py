@@ -10,6 +10,7 @@ import shutil
 import signal
 import subprocess
 from pathlib import Path
+from typing import IO
 
 import psutil
 import psycopg
@@ -68,18 +69,22 @@ def is_alive(folder: Path) -> bool:
     return processes.is_alive(_describe_server(folder.resolve()))
 
 
-def run_client(folder: Path, program: str, *arguments: str) -> None:
+def run_client(folder: Path, program: str, *arguments: str, output: IO[bytes] | None = None) -> None:
     """Run a client such as `pg_dump` against the server, starting it temporarily if necessary.
+
+    Args:
+        output: An open file for its standard output.
 
     Raises:
         ServerFailed: The server or the client failed.
     """
     was_up = is_alive(folder)
-    result = _run([str(install_postgres() / program), f"--dbname={start_or_join(folder)}", *arguments])
+    result = _run([str(install_postgres() / program), f"--dbname={start_or_join(folder)}", *arguments], output=output)
     if not was_up:
         stop(folder)
     if result.returncode:
-        raise ServerFailed(f"{program} failed: {result.stdout.decode(errors='replace').strip()}")
+        message = result.stderr if output else result.stdout
+        raise ServerFailed(f"{program} failed: {message.decode(errors='replace').strip()}")
 
 
 def runs_as_other_user(folder: Path) -> bool:
@@ -219,13 +224,18 @@ def _get_owner(path: Path) -> int | None:
     return path.stat().st_uid if path.exists() else None
 
 
-def _run(command: list[str], uid: int | None = None) -> subprocess.CompletedProcess[bytes]:
-    """Run a command, as the user `uid` if given, and capture all its output. A failure is not raised."""
+def _run(
+    command: list[str], uid: int | None = None, output: IO[bytes] | None = None
+) -> subprocess.CompletedProcess[bytes]:
+    """Run a command, as the user `uid` if given, and capture all its output as `stdout`. A failure is not raised.
+
+    With `output`, its standard output goes there, and the rest is captured as `stderr`.
+    """
     return subprocess.run(
         command,
         stdin=subprocess.DEVNULL,
-        stdout=subprocess.PIPE,
-        stderr=subprocess.STDOUT,
+        stdout=output or subprocess.PIPE,
+        stderr=subprocess.PIPE if output else subprocess.STDOUT,
         cwd="/",
         env=copy_environment(),
         check=False,

@@ -10,16 +10,18 @@ import shutil
 import tarfile
 import tempfile
 import zlib
-from collections.abc import Generator
-from contextlib import contextmanager, suppress
+from collections.abc import Generator, Sequence
+from contextlib import contextmanager, nullcontext, suppress
 from io import BytesIO
 from pathlib import Path
+from typing import IO
 
 from memory import embedded_postgres
 from memory.files.originals import iter_originals
 from parley.errors import SyncError
 from parley.settings import Settings
 from parley.system.processes import ServerFailed, make_private
+from serving import age
 from serving.auth.tokens import KEY_FILE
 from serving.composition import build_object_store, move_originals
 from serving.runtime import lifecycle
@@ -28,32 +30,44 @@ from serving.runtime.embedded_servers import postgres_folder
 _DUMP = "postgres.dump"
 
 
-def create_backup(settings: Settings, file: Path) -> None:
+def create_backup(settings: Settings, file: Path, recipients: Sequence[str] = ()) -> None:
     """Write a consistent backup, even while the server runs. The file appears atomically, with mode 0600.
+
+    Args:
+        recipients: Public keys of age. With any, the backup is encrypted, and no plain byte is written beside it.
 
     Raises:
         ServerFailed: There is no embedded database, or the file cannot be written.
+        ValueError: A recipient is not a public key.
     """
     _require_embedded_postgres(settings)
     if not (postgres_folder(settings) / "data").exists():
         raise ServerFailed(f"There is no data in {settings.folder}. Set PARLEY_STATE to the state folder.")
 
     with _translate_file_errors(file), tempfile.TemporaryDirectory(dir=file.parent) as scratch:
-        dump = Path(scratch, _DUMP)
         partial = Path(scratch, "backup")
-        embedded_postgres.run_client(postgres_folder(settings), "pg_dump", "--format=custom", f"--file={dump}")
-
         partial.touch(mode=0o600)
         with partial.open("wb") as output:
-            with tarfile.open(fileobj=output, mode="w:gz", compresslevel=1) as archive:
-                with suppress(FileNotFoundError):
-                    archive.add(settings.folder / KEY_FILE, KEY_FILE)
-                _add_originals(archive, settings)  # after the dump: an original is stored before its row is
-                archive.add(dump, _DUMP)
+            with age.encrypt_into(output, recipients) if recipients else nullcontext(output) as stream:
+                _write_archive(stream, settings)
             output.flush()
             os.fsync(output.fileno())
 
         partial.replace(file)
+
+
+def _write_archive(stream: IO[bytes], settings: Settings) -> None:
+    """Write the key, the uploaded files and a dump of Postgres to a stream, as a compressed tar archive."""
+    # tar needs the dump's size first. The file has no name, and is on the disk that has the same data anyway.
+    with tempfile.TemporaryFile(dir=settings.folder) as dump:
+        embedded_postgres.run_client(postgres_folder(settings), "pg_dump", "--format=custom", output=dump)
+        dump.seek(0)
+
+        with tarfile.open(fileobj=stream, mode="w|gz", compresslevel=1) as archive:
+            with suppress(FileNotFoundError):
+                archive.add(settings.folder / KEY_FILE, KEY_FILE)
+            _add_originals(archive, settings)  # after the dump: an original is stored before its row is
+            archive.addfile(archive.gettarinfo(arcname=_DUMP, fileobj=dump), dump)
 
 
 def _add_originals(archive: tarfile.TarFile, settings: Settings) -> None:
@@ -65,14 +79,18 @@ def _add_originals(archive: tarfile.TarFile, settings: Settings) -> None:
         archive.addfile(member, BytesIO(data))
 
 
-def restore_backup(settings: Settings, file: Path) -> int:
+def restore_backup(settings: Settings, file: Path, identity: Path | None = None) -> int:
     """Restore a backup into an empty state folder. A failed restore leaves nothing behind.
+
+    Args:
+        identity: The file with the secret key of an encrypted backup.
 
     Returns:
         The number of journal events that were queued for projection.
 
     Raises:
         ServerFailed: The folder is not empty, Postgres is external, or the archive is invalid.
+        ValueError: The backup is encrypted, and the key is missing or wrong.
     """
     _require_embedded_postgres(settings)
     folder = settings.folder
@@ -84,7 +102,7 @@ def restore_backup(settings: Settings, file: Path) -> int:
     try:
         with _translate_file_errors(file):
             make_private(folder)
-            _unpack(file, folder)
+            _unpack(file, folder, identity)
         embedded_postgres.run_client(
             postgres_folder(settings), "pg_restore", "--single-transaction", f"{folder / _DUMP}"
         )
@@ -101,9 +119,26 @@ def restore_backup(settings: Settings, file: Path) -> int:
     return events
 
 
-def _unpack(file: Path, folder: Path) -> None:
+@contextmanager
+def _open_backup(file: Path, identity: Path | None) -> Generator[IO[bytes]]:
+    """Yield a backup's bytes, decrypted if necessary. Raises ValueError if its key is missing or wrong."""
+    with file.open("rb") as stored:
+        if not age.is_encrypted(stored):
+            yield stored
+        elif identity is None:
+            raise ValueError(f"{file} is encrypted. Name the file with its secret key: --identity FILE.")
+        else:
+            with age.decrypt_from(stored, identity) as plain:
+                yield plain
+
+
+def _unpack(file: Path, folder: Path, identity: Path | None) -> None:
     """Extract a backup's dump, key and uploaded files into `folder`. Raises ServerFailed if it has no dump."""
-    with gzip.open(file) as compressed, tarfile.open(fileobj=compressed, mode="r|") as archive:
+    with (
+        _open_backup(file, identity) as stream,
+        gzip.open(stream) as compressed,
+        tarfile.open(fileobj=compressed, mode="r|") as archive,
+    ):
         expected = (_DUMP, KEY_FILE, "originals")
         members = (member for member in archive if member.name.partition("/")[0] in expected)
         archive.extractall(folder, members, filter="data")

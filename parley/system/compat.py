@@ -4,7 +4,8 @@ This is the only product module that may rely on a vendor's internals. Each work
 test in `tests/unit/test_compat.py` that fails once it is unnecessary. Vendors are imported inside the functions.
 """
 
-from typing import Any
+from io import BufferedIOBase
+from typing import IO, Any, override
 
 RAY_LOOPBACK_ENVIRONMENT = {"RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER": "0"}
 """Makes Ray bind to 127.0.0.1. It must be set before Ray is imported.
@@ -43,3 +44,28 @@ def disable_mem0_history(client: Any) -> None:
     Erased text would stay there. The Python SDK can neither turn the history off nor delete from it.
     """
     client.db.connection.execute("CREATE TRIGGER discard BEFORE INSERT ON history BEGIN SELECT RAISE(IGNORE); END")
+
+
+class WatchedWriter(BufferedIOBase):
+    """A writer for `pyrage.encrypt_io`. Leaving its `with` block raises the error of any write that has failed.
+
+    pyrage ignores a failure of its last writes, so a full disk would leave a file that is cut off, without an error.
+    """
+
+    def __init__(self, output: IO[bytes]) -> None:
+        self._output = output
+        self._error: OSError | None = None
+
+    @override
+    def write(self, data: Any, /) -> int:
+        """Write to the output, and return the number of bytes. Raises OSError."""
+        try:
+            return self._output.write(data)
+        except OSError as error:
+            self._error = error
+            raise
+
+    @override
+    def __exit__(self, exc_type: object, exc_val: object, exc_tb: object) -> None:
+        if self._error:
+            raise self._error

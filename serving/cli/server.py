@@ -105,7 +105,7 @@ def sign_in(
     person: Annotated[str | None, Argument(help="A name or an ID. Default: pick a twin, and become operator.")] = None,
     as_json: Json = False,
 ) -> None:
-    """Print a link that signs one browser in, within 15 minutes."""
+    """Print a link that signs one browser in, within 15 minutes. Its person is notified when it is used."""
     from serving.auth.sessions import issue_sign_in_link
     from serving.runtime.links import write_link_notice
     from serving.runtime.record import find_base_url
@@ -183,7 +183,7 @@ def token(
     hours: Annotated[float, Option(help="How long the token is valid.")] = 24,
     as_json: Json = False,
 ) -> None:
-    """Create an access token, for a server with built-in sign-in."""
+    """Create an access token, for a server with built-in sign-in. Its person is notified when it is used."""
     from serving.auth.tokens import LOCAL_ISSUER, issue_local_token
 
     settings = read_settings()
@@ -204,24 +204,34 @@ def token(
 @command()
 def backup(
     file: Annotated[Path, Argument(dir_okay=False, help="The archive to write, such as parley.tar.gz.")],
+    recipient: Annotated[
+        list[str] | None, Option(metavar="KEY", help="Encrypt it for this public key of age (age1...). Repeatable.")
+    ] = None,
     as_json: Json = False,
 ) -> None:
     """Write all data to one archive. The server can keep running."""
     from serving.backup import create_backup
 
-    create_backup(read_settings(), file.resolve())
+    create_backup(read_settings(), file.resolve(), recipient or ())
     size = file.stat().st_size
-    message = f"Wrote {file} ({size / 1e6:.1f} MB). It contains everyone's data and credentials, unencrypted."
+    protection = "encrypted with age" if recipient else "unencrypted. To encrypt it, use --recipient"
+    message = f"Wrote {file} ({size / 1e6:.1f} MB). It contains everyone's data and credentials, {protection}."
     report(as_json, {"file": file, "bytes": size}, message)
 
 
 @command()
-def restore(file: Annotated[Path, Argument(help="An archive from `parley backup`.")], as_json: Json = False) -> None:
+def restore(
+    file: Annotated[Path, Argument(help="An archive from `parley backup`.")],
+    identity: Annotated[
+        Path | None, Option(metavar="FILE", help="The secret key of an encrypted archive, from `age-keygen`.")
+    ] = None,
+    as_json: Json = False,
+) -> None:
     """Restore a backup into an empty state folder (PARLEY_STATE)."""
     from serving.backup import restore_backup
 
     settings = read_settings()
-    events = restore_backup(settings, file)
+    events = restore_backup(settings, file, identity)
     message = f"Restored {events} events into {settings.folder}. Start the server with `parley serve`."
     report(as_json, {"events": events, "state": settings.folder}, message)
 

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from pyrage import x25519
 
 from parley.settings import REPOSITORY
 from serving.auth.tokens import issue_local_token
@@ -319,12 +320,17 @@ def test_live_backup_restores_into_an_empty_folder(owner: ApiClient, isolated: R
     ]
     owner.api.change_project("trip", planners={"bot": True})
     paths.append("/projects/trip")
-    file = str(tmp_path / "parley.tar.gz")
+    file = str(tmp_path / "parley.tar.gz.age")
     state = tmp_path / "restored"
+    key = x25519.Identity.generate()
+    (tmp_path / "key.txt").write_text(str(key))
 
-    assert serving(isolated.state, "backup", file).returncode == 0
+    assert serving(isolated.state, "backup", file, "--recipient", str(key.to_public())).returncode == 0
+    assert sorted(path.name for path in tmp_path.iterdir()) == ["key.txt", "parley.tar.gz.age"]
     assert "is not empty" in serving(isolated.state, "restore", file).stderr
-    assert "Restored" in (restored := serving(state, "restore", file)).stdout, restored.stderr
+    assert "is encrypted" in serving(state, "restore", file).stderr
+    restored = serving(state, "restore", file, "--identity", str(tmp_path / "key.txt"))
+    assert "Restored" in restored.stdout, restored.stderr
 
     assert search_files(state / "originals", "attic")
     with running_server(state, **SINGLE_PROCESS, **NO_ENTITIES) as again, (client := ApiClient.at(again.url)).http:

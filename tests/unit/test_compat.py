@@ -1,7 +1,10 @@
 """Each test fails once its workaround in `parley.system.compat` is unnecessary. Delete both when that happens."""
 
 import inspect
+from io import BytesIO
+from unittest.mock import Mock
 
+import pyrage
 import pytest
 
 from parley.system import compat
@@ -19,6 +22,12 @@ def test_serve_replicas_still_bind_all_interfaces() -> None:
     from ray.serve._private import replica
 
     assert 'add_port_to_grpc_server(self._server, "[::]:0")' in inspect.getsource(replica)
+
+
+def test_pyrage_still_ignores_a_failed_last_write() -> None:
+    full = Mock(write=Mock(side_effect=OSError))
+    pyrage.encrypt_io(BytesIO(b"short"), full, [pyrage.x25519.Identity.generate().to_public()])
+    assert full.write.called
 
 
 def test_mem0_still_downloads_a_spacy_model(monkeypatch: pytest.MonkeyPatch) -> None:
