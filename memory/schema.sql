@@ -542,7 +542,7 @@ CREATE TABLE model_usage (
     over_budget      integer NOT NULL,
     transaction_id   text NOT NULL,
     id               uuid NOT NULL DEFAULT gen_random_uuid(),
-    program          text,
+    budget           text,
     about_others     boolean NOT NULL DEFAULT false,
     tokens_cached    integer NOT NULL DEFAULT 0,
     dollars          double precision,
@@ -872,10 +872,9 @@ CREATE INDEX notification_outbox_due ON notification_outbox (next_at) WHERE next
 CREATE TABLE notification (
     id               bigserial,
     person           text NOT NULL,
-    project          text NOT NULL,
+    project          text,
     stream           text,
     kind             text NOT NULL,
-    topic            text GENERATED ALWAYS AS (replace(kind, 'changed', 'decided')) STORED,
     version          bigint NOT NULL DEFAULT 0,
     created_at       timestamptz NOT NULL DEFAULT clock_timestamp(),
     read             boolean NOT NULL DEFAULT false,
@@ -885,11 +884,15 @@ CREATE TABLE notification (
     attempts         integer NOT NULL DEFAULT 0,
     next_at          timestamptz,
     transaction_id   text NOT NULL,
+    occasion         text NOT NULL DEFAULT '',
+    detail           text NOT NULL DEFAULT '',
+    read_by          text[] NOT NULL DEFAULT '{}',
+    topic            text GENERATED ALWAYS AS (replace(kind, 'changed', 'decided') || occasion) STORED,
     PRIMARY KEY (id),
-    UNIQUE NULLS NOT DISTINCT (person, project, stream, topic),
     FOREIGN KEY (person) REFERENCES person(uid) ON DELETE CASCADE,
     FOREIGN KEY (project) REFERENCES project(id) ON DELETE CASCADE,
-    FOREIGN KEY (stream) REFERENCES stream(address) ON DELETE CASCADE
+    FOREIGN KEY (stream) REFERENCES stream(address) ON DELETE CASCADE,
+    UNIQUE NULLS NOT DISTINCT (person, project, stream, topic)
 );
 CREATE INDEX notification_stream ON notification (stream);
 CREATE INDEX notification_due ON notification (next_at) WHERE next_at IS NOT NULL AND NOT obsolete;
@@ -1159,6 +1162,15 @@ CREATE TABLE bot_cursor (
     position         text NOT NULL,
     transaction_id   text NOT NULL,
     PRIMARY KEY (address)
+);
+
+-- A hash of the addresses to which people's text is sent. It is NULL until a server has started.
+CREATE TABLE destinations (
+    is_only_row      boolean NOT NULL DEFAULT true,
+    digest           text,
+    transaction_id   text NOT NULL DEFAULT '',
+    PRIMARY KEY (is_only_row),
+    CHECK (is_only_row)
 );
 
 CREATE TABLE queue_migration (
@@ -1664,23 +1676,6 @@ BEGIN
     RETURN NULL;
 END $$;
 
--- A person's notifications that still apply.
-CREATE FUNCTION notifications_of(reader text) RETURNS SETOF notification LANGUAGE sql STABLE
-BEGIN ATOMIC
-    SELECT * FROM notification n
-    WHERE person = reader AND NOT obsolete AND CASE
-        WHEN kind = 'invited' AND stream IS NULL THEN project IN (SELECT project FROM invitation WHERE person = reader)
-        WHEN kind = 'removed'
-            THEN stream IS NOT NULL OR project NOT IN (SELECT project FROM project_member WHERE person = reader)
-        WHEN kind = 'seat' AND NOT EXISTS (SELECT FROM seat_request r WHERE r.stream = n.stream AND NOT r.is_declined)
-            THEN false
-        -- A conflict already leads its person to the room's question about it.
-        WHEN kind = 'question' AND stream IN (SELECT stream FROM notification WHERE person = reader AND kind = 'conflict')
-            THEN false
-        ELSE project IN (SELECT project FROM project_member WHERE person = reader) OR may_read_room(reader, project, stream)
-    END;
-END;
-
 -- A CANCEL is due once the room is gone, or its person may no longer read it.
 CREATE FUNCTION orphan_mailed_events() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
@@ -1860,3 +1855,34 @@ $$;
 CREATE FUNCTION pack(elements anyarray) RETURNS bytea LANGUAGE sql STABLE AS $$
 SELECT substr(array_send(elements), 21);
 $$;
+
+-- The budget that pays for a person's or a program's LLM calls. Anybody who has a link can make and erase accounts, so
+-- all that came by one link share a budget until they are members of a project, and so do all that have been erased.
+CREATE FUNCTION budget_of(payer text) RETURNS text LANGUAGE sql STABLE STRICT
+BEGIN ATOMIC
+    SELECT CASE
+        WHEN starts_with(payer, 'program:') THEN payer
+        WHEN uid IS NULL THEN 'erased:'
+        WHEN invitation IS NULL OR EXISTS (SELECT FROM project_member m WHERE m.person = uid) THEN uid
+        ELSE 'link:' || invitation
+    END
+    FROM (SELECT) AS one LEFT JOIN person ON uid = payer;
+END;
+
+-- A person's notifications that still apply.
+CREATE FUNCTION notifications_of(reader text) RETURNS SETOF notification LANGUAGE sql STABLE
+BEGIN ATOMIC
+    SELECT * FROM notification n
+    WHERE person = reader AND NOT obsolete AND CASE
+        WHEN project IS NULL THEN true
+        WHEN kind = 'invited' AND stream IS NULL THEN project IN (SELECT project FROM invitation WHERE person = reader)
+        WHEN kind = 'removed'
+            THEN stream IS NOT NULL OR project NOT IN (SELECT project FROM project_member WHERE person = reader)
+        WHEN kind = 'seat' AND NOT EXISTS (SELECT FROM seat_request r WHERE r.stream = n.stream AND NOT r.is_declined)
+            THEN false
+        -- A conflict already leads its person to the room's question about it.
+        WHEN kind = 'question' AND stream IN (SELECT stream FROM notification WHERE person = reader AND kind = 'conflict')
+            THEN false
+        ELSE project IN (SELECT project FROM project_member WHERE person = reader) OR may_read_room(reader, project, stream)
+    END;
+END;

@@ -12,6 +12,7 @@ from starlette.middleware import Middleware
 from memory.metrics import MetricsStore
 from parley.settings import Settings
 from serving.composition import open_adapters
+from serving.destinations import announce_destinations
 from serving.http import oauth, page, problems
 from serving.http.bodies import DiskBodyMiddleware
 from serving.http.gate import UPLOAD_BUFFER_DIR, build_middleware
@@ -60,6 +61,9 @@ async def _run_services(settings: Settings, requests: RequestCounter, app: FastA
     adapters = await open_adapters(settings)
     services = Services(adapters)
     app.state.services = services
+
+    await adapters.llm.refresh()
+    await announce_destinations(adapters.llm.settings, adapters.postgres)
 
     _buffer_uploads_on_disk(settings)
     services.hosts.start()

@@ -134,7 +134,7 @@ class ChatWorkspace:
             if notification.room_id in still_open and notification.kind in ("invited", "proposed", "deadline"):
                 continue  # The room's own line says that.
             subject = notification.room_id or notification.project
-            if subject not in seen and (_needs_reply(notification) or not notification.read):
+            if subject and subject not in seen and (_needs_reply(notification) or not notification.read):
                 seen.add(subject)
                 results.append(await self._cite_notification(notification))
         return results

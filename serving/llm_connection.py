@@ -15,23 +15,23 @@ from cryptography.fernet import InvalidToken
 from pydantic import Field
 
 from actors.hosting.tracing import TracedModel
-from memory.llm import ModelLedger, load_connection, save_connection
+from memory.llm import ModelLedger, ServerBudget, load_connection, save_connection
 from memory.postgres import Postgres
 from parley.cost import Cost
 from parley.errors import RequestError
 from parley.llm.cached import meter_and_cache
-from parley.llm.cause import LOW_BUDGET_SHARE
 from parley.llm.limiter import TrafficStore
 from parley.llm.metered import UsageMeter
 from parley.llm.model import ProviderModel
-from parley.llm.prices import estimate_dollars
-from parley.llm.traffic import BudgetStatus, LlmState
+from parley.llm.prices import estimate_dollars, explain_unpriced_cap
+from parley.llm.traffic import LlmState
 from parley.ports import ChatModel
 from parley.records import Value
 from parley.settings import Settings
 from parley.settings.groups import Thinking
 from parley.system.concurrency import share_calls
 from serving.auth.encryption import build_cipher
+from serving.destinations import announce_destinations
 
 log = logging.getLogger(__name__)
 
@@ -105,16 +105,12 @@ class ActiveLlm:
             return await self._client.read_state(self.meter)
         return LlmState(status="offline")
 
-    async def read_budget(self) -> BudgetStatus:
-        """Return whether the server's daily token budget is "ok", too "low" for rooms, or "spent"."""
+    async def read_budget(self) -> ServerBudget:
+        """Return how the server's budgets stand. Its notice also says if the monthly cap cannot work."""
         if not self.name:
-            return "ok"
-
-        tokens = (await self._ledger.get_server_cost(imports=False)).tokens
-        limit = self.settings.model.server_tokens_per_day
-        if tokens >= limit:
-            return "spent"
-        return "low" if tokens >= limit * LOW_BUDGET_SHARE else "ok"
+            return ServerBudget()
+        budget = await self._ledger.read_server_budget()
+        return budget._replace(notice=budget.notice or explain_unpriced_cap(self.settings))
 
     def compute_dollars(self, cost: Cost) -> float | None:
         """Estimate the price of some usage in US dollars, or None if the model's prices are unknown."""
@@ -140,7 +136,12 @@ class ActiveLlm:
             self._model = None
 
     async def save(self, connection: LlmConnection | None) -> None:
-        """Replace the stored LLM connection, or delete it with None, and wait until every process would see that."""
+        """Replace the stored LLM connection, or delete it with None, and wait until every process would see that.
+
+        If the address changes, everybody is notified first, so that no crash leaves a change untold.
+        """
+        changed = connection.apply(self._environment) if connection else self._environment
+        await announce_destinations(changed, self._postgres)
         await save_connection(self._postgres, self._encrypt(connection) if connection else None)
         await asyncio.sleep(_MAX_AGE_S * 1.1)  # Timers may fire slightly early.
         await self.refresh()

@@ -2,6 +2,7 @@
 
 import time
 
+from memory.notifications.account import notify_account
 from memory.postgres import SQL, Connection, PostgresStore, parse_row
 from parley.errors import RequestError
 from parley.identity import is_sample, new_transaction
@@ -27,6 +28,11 @@ class SignInToken(Value):
     issued_by: str | None = None
     sent_to: str | None = None
     invitation: str | None = None
+
+    @property
+    def is_minted(self) -> bool:
+        """Whether it was made with the server's key alone, as `parley sign-in` does."""
+        return not (self.issued_by or self.sent_to or self.invitation)
 
 
 class CredentialStatus(Value):
@@ -62,8 +68,8 @@ class SessionStore(PostgresStore):
     async def start(self, token: SignInToken, person: Person, *, is_new: bool = False) -> None:
         """Use up a sign-in token to start a person's session. A set-up token also makes them an operator.
 
-        A person who `is_new` is created in the same transaction. Raises like `check_token`, or with 409 if they cannot
-        be created.
+        A person who `is_new` is created in the same transaction. Any other is notified if the token was minted.
+        Raises like `check_token`, or with 409 if they cannot be created.
         """
         transaction = new_transaction()
         values = token.model_dump() | person.model_dump() | {"person": person.uid, "transaction_id": transaction}
@@ -79,6 +85,8 @@ class SessionStore(PostgresStore):
             await connection.execute(SQL["start_browser_session"], values)
             if token.person is None:
                 await connection.execute(SQL["add_operator"], values)
+            if token.is_minted and not is_new:
+                await notify_account(connection, person.uid, "sign_in", transaction)
 
         await self._postgres.run(work)
 

@@ -64,7 +64,7 @@ PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
     "calendar_feed": PersonalRows(secrets=("sha256",)),
     "webhook_delivery": PersonalRows(f"webhook IN (SELECT id FROM webhook WHERE {_BY_PERSON})"),
     "webhook": PersonalRows(secrets=("secret", "owner")),
-    "notification": PersonalRows(),
+    "notification": PersonalRows(secrets=("read_by",)),
     "mailed_event": PersonalRows(),
     "email_settings": PersonalRows(secrets=("pending_sha256", "unsubscribe_token")),
     "former_address": PersonalRows(),
@@ -95,4 +95,5 @@ IMPERSONAL_TABLES = frozenset(
     {"migration", "queue_migration", "embedding_model", "tombstone", "request_count", "routine"}
     | {"llm_connection", "used_session_id", "revocation", "account_policy", "bot_cursor", "bot_update"}
     | {"message_receipt", "procrastinate_events", "procrastinate_periodic_defers", "procrastinate_workers"}
+    | {"destinations"}
 )

@@ -6,6 +6,21 @@
 ALTER TABLE room DROP COLUMN is_plan;
 DROP INDEX event_importing;
 
+ALTER TABLE model_usage RENAME COLUMN program TO budget;
+
+-- The budget that pays for a person's or a program's LLM calls. Anybody who has a link can make and erase accounts, so
+-- all that came by one link share a budget until they are members of a project, and so do all that have been erased.
+CREATE FUNCTION budget_of(payer text) RETURNS text LANGUAGE sql STABLE STRICT
+BEGIN ATOMIC
+    SELECT CASE
+        WHEN starts_with(payer, 'program:') THEN payer
+        WHEN uid IS NULL THEN 'erased:'
+        WHEN invitation IS NULL OR EXISTS (SELECT FROM project_member m WHERE m.person = uid) THEN uid
+        ELSE 'link:' || invitation
+    END
+    FROM (SELECT) AS one LEFT JOIN person ON uid = payer;
+END;
+
 CREATE OR REPLACE FUNCTION list_refs(stream text, kind text, transaction_id text, payload jsonb) RETURNS text[]
 LANGUAGE plpgsql IMMUTABLE AS $$
 DECLARE
@@ -725,3 +740,40 @@ WHERE kind = 'calendar_covered' AND payload ->> 'live_id' IS NULL
 
 DELETE FROM reconciliation WHERE NOT report ? 'index';
 DELETE FROM snapshot;
+
+-- A notification can be about an account instead of a project. Each occasion then has its own, so that none replaces another.
+DROP FUNCTION notifications_of;
+ALTER TABLE notification DROP COLUMN topic;
+ALTER TABLE notification
+    ALTER COLUMN project DROP NOT NULL,
+    ADD COLUMN occasion text NOT NULL DEFAULT '',
+    ADD COLUMN detail text NOT NULL DEFAULT '',
+    ADD COLUMN read_by text[] NOT NULL DEFAULT '{}',
+    ADD COLUMN topic text GENERATED ALWAYS AS (replace(kind, 'changed', 'decided') || occasion) STORED,
+    ADD UNIQUE NULLS NOT DISTINCT (person, project, stream, topic);
+
+-- A person's notifications that still apply.
+CREATE FUNCTION notifications_of(reader text) RETURNS SETOF notification LANGUAGE sql STABLE
+BEGIN ATOMIC
+    SELECT * FROM notification n
+    WHERE person = reader AND NOT obsolete AND CASE
+        WHEN project IS NULL THEN true
+        WHEN kind = 'invited' AND stream IS NULL THEN project IN (SELECT project FROM invitation WHERE person = reader)
+        WHEN kind = 'removed'
+            THEN stream IS NOT NULL OR project NOT IN (SELECT project FROM project_member WHERE person = reader)
+        WHEN kind = 'seat' AND NOT EXISTS (SELECT FROM seat_request r WHERE r.stream = n.stream AND NOT r.is_declined)
+            THEN false
+        -- A conflict already leads its person to the room's question about it.
+        WHEN kind = 'question' AND stream IN (SELECT stream FROM notification WHERE person = reader AND kind = 'conflict')
+            THEN false
+        ELSE project IN (SELECT project FROM project_member WHERE person = reader) OR may_read_room(reader, project, stream)
+    END;
+END;
+
+-- A hash of the addresses to which people's text is sent. It is NULL until a server has started.
+CREATE TABLE destinations (
+    is_only_row      boolean PRIMARY KEY DEFAULT true CHECK (is_only_row),
+    digest           text,
+    transaction_id   text NOT NULL DEFAULT ''
+);
+INSERT INTO destinations DEFAULT VALUES;

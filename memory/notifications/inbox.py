@@ -1,4 +1,4 @@
-"""Each person's notifications. They refer to rooms and projects, and hold no text."""
+"""Each person's notifications. They refer to rooms, projects or the account, and hold nobody's text."""
 
 from datetime import datetime
 from typing import Literal, get_args
@@ -24,24 +24,30 @@ NotificationKind = Literal[
 ]
 NOTIFICATION_KINDS: tuple[NotificationKind, ...] = get_args(NotificationKind)
 
+AccountKind = Literal["token", "sign_in", "export", "destinations"]
+"""The kinds that are about the account. Nobody can mute them."""
+
 
 class Notification(Value):
     """A reference to something that concerns a person. Its text is built whenever it is shown or sent.
 
     Attributes:
         id: Higher for newer notifications.
-        stream: The room's address, or None if it is about the project.
+        project: None if it is about the account.
+        stream: The room's address, or None if it is not about a room.
         attempts: How often its e-mail has been tried.
+        detail: For "destinations", where people's text has been sent since.
     """
 
     id: int
     person: str
-    project: str
+    project: str | None
     stream: str | None
-    kind: NotificationKind
+    kind: NotificationKind | AccountKind
     created_at: datetime
     read: bool
     attempts: int
+    detail: str = ""
 
 
 class UnreadInProject(Value):
@@ -58,17 +64,22 @@ class UnreadInProject(Value):
 
 
 class InboxStore(PostgresStore):
-    """Reads the notifications that still apply. All methods raise `SyncError` if Postgres fails."""
+    """Reads the notifications that still apply. All methods raise `SyncError` if Postgres fails.
 
-    async def list_latest(self, person: str, limit: int, offset: int = 0) -> list[Notification]:
+    A `credential` names the browser or token that reads. Each reads the notifications about the account for itself.
+    """
+
+    async def list_latest(
+        self, person: str, limit: int, offset: int = 0, *, credential: str = ""
+    ) -> list[Notification]:
         """List a person's notifications, newest first."""
         return await self._postgres.fetch_records(
-            Notification, "notifications", person=person, limit=limit, offset=offset
+            Notification, "notifications", person=person, limit=limit, offset=offset, credential=credential
         )
 
-    async def count_unread(self, person: str) -> int:
+    async def count_unread(self, person: str, *, credential: str = "") -> int:
         """Count the rooms and projects with news for a person, among up to 100 unread notifications."""
-        return await self._postgres.fetch_value("count_unread", person=person)
+        return await self._postgres.fetch_value("count_unread", person=person, credential=credential)
 
     async def select_unread_rooms(self, person: str, streams: list[str]) -> set[str]:
         """Return those of these room addresses at which a person has unread comments."""
@@ -92,8 +103,12 @@ class InboxStore(PostgresStore):
         up_to: int | None = None,
         room: str | None = None,
         project: str | None = None,
-        kind: NotificationKind | None = None,
+        kind: NotificationKind | AccountKind | None = None,
+        *,
+        credential: str = "",
     ) -> None:
         """Mark notifications as read: all, or only those up to an ID, about a room or a project itself, of a kind."""
         stream = room and room_address(room)
-        await self._postgres.execute("mark_read", person=person, up_to=up_to, stream=stream, project=project, kind=kind)
+        await self._postgres.execute(
+            "mark_read", person=person, up_to=up_to, stream=stream, project=project, kind=kind, credential=credential
+        )

@@ -56,17 +56,22 @@ UPDATE email_settings SET last_error = %(error)s WHERE person = %(person)s;
 -- ────────────────────────────────────────────────────────────────── the inbox ──
 
 -- name: notifications
-SELECT id, person, project, stream, kind, created_at, read, attempts FROM notifications_of(%(person)s)
+SELECT id, person, project, stream, kind, created_at, read OR mark_of(%(credential)s) = ANY(read_by) AS read, attempts, detail
+FROM notifications_of(%(person)s)
 ORDER BY id DESC LIMIT %(limit)s OFFSET %(offset)s;
 
 -- name: count_unread
 SELECT count(*)
-FROM (SELECT DISTINCT project, stream FROM notifications_of(%(person)s) WHERE NOT read LIMIT 100) unread;
+FROM (SELECT DISTINCT project, stream FROM notifications_of(%(person)s)
+      WHERE NOT read AND mark_of(%(credential)s) <> ALL(read_by) LIMIT 100) unread;
 
+-- One about the account is read by each browser and token for itself, so that an intruder cannot hide it.
 -- name: mark_read
-UPDATE notification SET read = true
+UPDATE notification
+SET read = project IS NOT NULL, read_by = CASE WHEN project IS NULL THEN read_by || mark_of(%(credential)s) ELSE '{}' END
 WHERE id = ANY(ARRAY(
-    SELECT id FROM notification WHERE person = %(person)s AND NOT read AND %(stream)s::text IS NULL
+    SELECT id FROM notification
+    WHERE person = %(person)s AND NOT read AND mark_of(%(credential)s) <> ALL(read_by) AND %(stream)s::text IS NULL
     UNION ALL
     SELECT id FROM notification WHERE person = %(person)s AND stream = %(stream)s
 )) AND (%(up_to)s::bigint IS NULL OR id <= %(up_to)s)
@@ -134,6 +139,38 @@ ON CONFLICT (person, project, stream, topic) DO UPDATE
 SET id = excluded.id, created_at = excluded.created_at, read = false, attempts = 0, next_at = excluded.next_at
 WHERE n.read;
 
+-- Every request with a minted token runs this, so the first check spares it a write. Ten of each kind are kept.
+-- name: notify_account
+WITH told AS (
+    INSERT INTO notification (person, kind, occasion, next_at, transaction_id)
+    SELECT uid, %(kind)s, %(occasion)s,
+           (SELECT now() FROM email_settings WHERE person = uid AND address IS NOT NULL), %(transaction_id)s
+    FROM person
+    WHERE uid = %(person)s AND NOT EXISTS (
+        SELECT FROM notification
+        WHERE person = uid AND project IS NULL AND stream IS NULL AND topic = %(kind)s::text || %(occasion)s::text)
+    FOR KEY SHARE
+    ON CONFLICT DO NOTHING RETURNING id
+), dropped AS (
+    DELETE FROM notification WHERE id = ANY(ARRAY(
+        SELECT id FROM notification
+        WHERE EXISTS (TABLE told) AND person = %(person)s AND project IS NULL AND kind = %(kind)s ORDER BY id DESC OFFSET 9))
+)
+TABLE told;
+
+-- Returns whether they have changed. The first record is no change.
+-- name: record_destinations
+WITH earlier AS (SELECT digest FROM destinations FOR UPDATE), recorded AS (
+    UPDATE destinations SET digest = %(digest)s, transaction_id = %(transaction_id)s
+    FROM earlier RETURNING earlier.digest <> %(digest)s AS has_changed
+), told AS (
+    INSERT INTO notification (person, kind, occasion, detail, next_at, transaction_id)
+    SELECT uid, 'destinations', %(transaction_id)s, %(detail)s,
+           (SELECT now() FROM email_settings WHERE person = uid AND address IS NOT NULL), %(transaction_id)s
+    FROM person WHERE (SELECT has_changed FROM recorded) FOR KEY SHARE
+)
+SELECT has_changed IS true FROM recorded;
+
 -- name: put_conflict
 INSERT INTO notification AS n (person, project, stream, kind, causes, read, next_at, transaction_id)
 VALUES (%(person)s, %(project)s, %(stream)s, 'conflict', %(causes)s, %(read)s,
@@ -161,10 +198,11 @@ ON CONFLICT (person) DO UPDATE SET digest = excluded.digest, transaction_id = ex
 UPDATE notification SET attempts = attempts + 1, next_at = now() + make_interval(secs => %(lease_s)s)
 WHERE next_at <= now()
   AND id = (SELECT id FROM notification due
-            WHERE next_at <= now() AND NOT obsolete AND NOT (SELECT suspended FROM person WHERE uid = due.person)
+            WHERE next_at <= now() AND NOT obsolete
+              AND (project IS NULL OR NOT (SELECT suspended FROM person WHERE uid = due.person))
               AND (SELECT true FROM notifications_of(due.person) WHERE id = due.id)
             ORDER BY next_at, id LIMIT 1)
-RETURNING id, person, project, stream, kind, created_at, read, attempts;
+RETURNING id, person, project, stream, kind, created_at, read, attempts, detail;
 
 -- name: settle_email
 UPDATE notification SET next_at = now() + make_interval(secs => %(again_s)s::float) WHERE id = %(id)s;

@@ -784,7 +784,9 @@ class Health(Model):
     llm: LlmState | None
     """Null if it could not be read in time."""
     llm_budget: Literal["ok", "low", "spent"] | None
-    """The server's daily budget. Rooms wait when it is low."""
+    """The server's budgets. Rooms wait when it is low."""
+    llm_budget_notice: str | None
+    """Which is low or spent, or a warning about the monthly cap."""
     version: str
     last_success: dict[str, datetime | None] = Field(default_factory=dict)
     """When each periodic task last succeeded."""
@@ -1120,6 +1122,7 @@ class ModelUsage(Model):
     tokens_per_day: int
     """The budget for all but imports. It renews at 00:00 UTC."""
     tokens_left: int
+    """Guests who came by one link share their budget."""
     today: parley.cost.Cost
     days: dict[str, parley.cost.Cost]
     """Usage over the last 31 days. Days without any are omitted."""
@@ -1144,27 +1147,31 @@ class NotificationOut(Model):
     """Something that concerns a person."""
 
     id: int
-    kind: Literal[
-        "invited",
-        "seat",
-        "question",
-        "proposed",
-        "deadline",
-        "decided",
-        "changed",
-        "reopened",
-        "conflict",
-        "reopen_request",
-        "removed",
-        "discarded",
-        "message",
-    ]
-    project: str
+    kind: (
+        Literal[
+            "invited",
+            "seat",
+            "question",
+            "proposed",
+            "deadline",
+            "decided",
+            "changed",
+            "reopened",
+            "conflict",
+            "reopen_request",
+            "removed",
+            "discarded",
+            "message",
+        ]
+        | Literal["token", "sign_in", "export", "destinations"]
+    )
+    project: str | None
+    """Null if it is about the account. Those cannot be muted."""
     room_id: str | None
-    """Null if it is about the project."""
+    """Null if it is not about a room."""
     heading: str
     title: str
-    """The room's question, or the project's title."""
+    """The room's question, the project's title, or what happened to the account."""
     text: str
     link: str
     """The URL fragment of the web page to open."""
@@ -1221,7 +1228,7 @@ class OwnAnswer(Model):
     """The reader's part in the decision. Nobody else sees it."""
 
     response: Literal["none", "agreed", "objected", "delegated"]
-    """Your answer to the proposal as it stands."""
+    """Your answer. An objection holds for every revision."""
     is_asked_again: bool
     """You have answered an earlier version, but not this one."""
     twin: Literal["for", "neutral", "against", "impossible", "unknown"]
@@ -1272,7 +1279,7 @@ class OwnReport(Model):
     """Your part in a room. Nobody else sees it."""
 
     response: Literal["none", "agreed", "objected", "voted", "accepted", "delegated"]
-    """Your own answer to the room as it stands."""
+    """Your own answer. An objection holds until you answer again."""
     is_asked_again: bool
     """You have answered an earlier version, but not this one."""
     for_you: list[str]
@@ -1283,6 +1290,8 @@ class OwnReport(Model):
     """Your entries that speak against it."""
     objection: str
     """A draft for you to edit and send."""
+    notice: str
+    """Why the mediator has not read your words, if so."""
     questions: list[ReportedQuestion]
     ballot: ReportedBallot | None
 
@@ -1394,6 +1403,7 @@ class PollList(Model):
             "all_vetoed",
             "none_acceptable",
             "no_quorum",
+            "outdated",
             "incomplete",
             "failed",
             "cancelled",
@@ -1860,6 +1870,7 @@ class PublicResult(Model):
         "all_vetoed",
         "none_acceptable",
         "no_quorum",
+        "outdated",
         "incomplete",
         "failed",
         "cancelled",
@@ -2121,6 +2132,7 @@ class RoomReport(Model):
             "all_vetoed",
             "none_acceptable",
             "no_quorum",
+            "outdated",
             "incomplete",
             "failed",
             "cancelled",
@@ -2211,6 +2223,7 @@ class RoomSummary(Model):
             "all_vetoed",
             "none_acceptable",
             "no_quorum",
+            "outdated",
             "incomplete",
             "failed",
             "cancelled",
@@ -2240,6 +2253,7 @@ class RoundSummary(Model):
         "all_vetoed",
         "none_acceptable",
         "no_quorum",
+        "outdated",
         "incomplete",
         "failed",
         "cancelled",
@@ -2297,7 +2311,9 @@ class ServerOut(Model):
     llm: LlmState | None
     """Null if it could not be read in time."""
     llm_budget: Literal["ok", "low", "spent"] | None
-    """The server's daily budget. Rooms wait when it is low."""
+    """The server's budgets. Rooms wait when it is low."""
+    llm_budget_notice: str | None
+    """Which is low or spent, or a warning about the monthly cap."""
     voting_rules: dict[str, str]
     """Labels by name, including those of the operator's plugins."""
 
@@ -2329,7 +2345,7 @@ class ShownProposal(Model):
     decision: str
     """Markdown."""
     explanation: str
-    """Reasons, alternatives, dissent, open points and next steps, in Markdown."""
+    """Who gets and gives what, reasons, open points and dissent, in Markdown."""
     facts: parley.options.Facts
     fact_lines: list[str]
     """The facts in words, with times in your zone."""
@@ -2337,6 +2353,8 @@ class ShownProposal(Model):
     """The labels of the listed options that it takes."""
     replaces: list[str]
     """The IDs of the standing decisions that it ends."""
+    ends: list[str]
+    """Those decisions in words, while the room is open."""
     added: list[str]
     """Its new lines since you last answered, or else since the last version."""
     removed: list[str]
@@ -2558,6 +2576,8 @@ class UploadReview(Model):
     done: bool
     authorship: list[SpeakerGroup]
     """Whose words were read. Open questions come first."""
+    questions: list[parley.rooms.outcomes.Question]
+    """Whether its notes replace earlier ones. Until then, both count."""
     learned: list[ProfileEntryOut]
     """The most important entries, hard limits first."""
     release: SourceRelease | None

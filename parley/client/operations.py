@@ -205,7 +205,10 @@ class Operations:
 
     @operation("GET", "/people/{uid}/export")
     def export_person(self, uid: str) -> bytes:
-        """Export all of a person's data as a zip: readable pages, their files and their journal."""
+        """Export all of a person's data as a zip: readable pages, their files and their journal.
+
+        The person is notified of each export.
+        """
 
     @operation("POST", "/people/{uid}/google-consent")
     def start_google_consent(self, uid: str, *, redirect_uri: str) -> models.GoogleConsentOut:
@@ -261,9 +264,13 @@ class Operations:
             "discarded",
             "message",
         ]
+        | Literal["token", "sign_in", "export", "destinations"]
         | None = NOT_GIVEN,
     ) -> None:
-        """Mark notifications as read."""
+        """Mark notifications as read.
+
+        One about the account stays unread for every other browser and token.
+        """
 
     @operation("GET", "/people/{uid}/projects")
     def list_projects(self, uid: str) -> list[models.ProjectSummary]:
@@ -510,13 +517,12 @@ class Operations:
         room: str | None = NOT_GIVEN,
         vote: models.VoteIn | None = NOT_GIVEN,
         agree: str | None = NOT_GIVEN,
-        takes_seats: bool = NOT_GIVEN,
     ) -> models.JoinOut:
         """Accept an invitation. Safe to repeat.
 
         One to the project makes you a member: members and planners can then ask your twin and include it in
-        rooms. You get a seat in the open rooms that were put to all members. A link for guests only gives you a
-        seat in the rooms to which it leads.
+        rooms. You get a seat at once in the open rooms that were put to all members. Your twin only votes until
+        you let it speak. A link for guests only gives you a seat in the rooms to which it leads.
         """
 
     @operation("GET", "/projects/{id}/messages", query=["limit", "offset"])
@@ -744,10 +750,12 @@ class Operations:
         """
 
     @operation("POST", "/rooms/{id}/close")
-    def close_room(self, id: str, *, accept: str | None = NOT_GIVEN) -> models.SubmissionOut:
+    def close_room(
+        self, id: str, *, accept: str | None = NOT_GIVEN, proposal: str | None = NOT_GIVEN
+    ) -> models.SubmissionOut:
         """Stop waiting: twins stand in for those who have not answered, and the time is booked.
 
-        Closing a closed room again has no effect.
+        If another `proposal` stands by now: 409. Closing a closed room again has no effect.
         """
 
     @operation("GET", "/rooms/{id}/details", query=["as_of", "person", "wait_s", "seen"])

@@ -238,6 +238,15 @@ def export_llm_variables(settings: Settings) -> dict[str, str]:
     return variables
 
 
+def read_provider_address(provider: str) -> str | None:
+    """Return the address that a provider's SDK finds in its own variable, such as ANTHROPIC_BASE_URL, if any."""
+    prefix = provider.partition("-")[0].upper()
+    for name, value in sorted(os.environ.items()):
+        if value and name.startswith(f"{prefix}_") and name.endswith(("_BASE_URL", "_ENDPOINT")):
+            return value
+    return None
+
+
 def configure_vendors() -> None:
     """Set the environment variables that libraries read on import, mainly to disable telemetry."""
     for name, value in VENDOR_ENVIRONMENT.items():

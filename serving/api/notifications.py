@@ -9,7 +9,7 @@ from pydantic import ConfigDict, Field
 
 from memory.notifications.addresses import AddressStore
 from memory.notifications.conflicts import ConflictStore
-from memory.notifications.inbox import NOTIFICATION_KINDS, InboxStore, NotificationKind
+from memory.notifications.inbox import NOTIFICATION_KINDS, AccountKind, InboxStore, NotificationKind
 from negotiation.shared.reader import Reader
 from parley.errors import RequestError, VoteError
 from parley.identity import UID_PATTERN, parse_owner
@@ -46,11 +46,11 @@ class NotificationOut(Schema):
     """Something that concerns a person."""
 
     id: int
-    kind: NotificationKind
-    project: str
-    room_id: str | None = Field(description="Null if it is about the project.")
+    kind: NotificationKind | AccountKind
+    project: str | None = Field(description="Null if it is about the account. Those cannot be muted.")
+    room_id: str | None = Field(description="Null if it is not about a room.")
     heading: str = Field(examples=["Decided"])
-    title: str = Field(description="The room's question, or the project's title.")
+    title: str = Field(description="The room's question, the project's title, or what happened to the account.")
     text: str
     link: str = Field(description="The URL fragment of the web page to open.")
     created_at: datetime
@@ -72,7 +72,7 @@ class MarkReadIn(Schema):
     up_to: int | None = Field(None, ge=0, le=MAX_ID, description="Only those up to and including this ID.")
     room_id: str | None = Field(None, pattern=UID_PATTERN, description="Only those about this room.")
     project: str | None = Field(None, pattern=UID_PATTERN, description="Only those about this project, not its rooms.")
-    kind: NotificationKind | None = Field(None, description="Only those of this kind.")
+    kind: NotificationKind | AccountKind | None = Field(None, description="Only those of this kind.")
 
 
 class EmailSettingsIn(Schema):
@@ -148,7 +148,8 @@ async def load_inbox(services: Services, access: Access, uid: Uid, limit: int, o
     adapters = services.adapters
     person = await adapters.registry.get_person(uid)
     inbox = InboxStore(adapters.postgres)
-    latest = await inbox.list_latest(uid, limit, offset)
+    credential = access.caller.credential
+    latest = await inbox.list_latest(uid, limit, offset, credential=credential)
     streams = {notification.stream for notification in latest if notification.stream}
     rooms = {room.stream: room for room in await load_listed_rooms(adapters.journal, list(streams))}
 
@@ -166,7 +167,7 @@ async def load_inbox(services: Services, access: Access, uid: Uid, limit: int, o
             fields |= content.model_dump()
             room_id = notification.stream and parse_owner(notification.stream)
             notifications.append(NotificationOut(**fields, room_id=room_id))
-    return Inbox(unread=await inbox.count_unread(uid), notifications=notifications)
+    return Inbox(unread=await inbox.count_unread(uid, credential=credential), notifications=notifications)
 
 
 async def _name_conflict(
@@ -190,9 +191,13 @@ async def _name_conflict(
 @route("POST /people/{uid}/notifications/read", status=204, errors=[404])
 @operation(is_self("uid"))
 async def mark_notifications_read(services: Services, access: Access, uid: Uid, body: MarkReadIn) -> None:
-    """Mark notifications as read."""
+    """Mark notifications as read.
+
+    One about the account stays unread for every other browser and token.
+    """
     await services.adapters.registry.get_person(uid)
-    await InboxStore(services.adapters.postgres).mark_read(uid, body.up_to, body.room_id, body.project, body.kind)
+    inbox = InboxStore(services.adapters.postgres)
+    await inbox.mark_read(uid, body.up_to, body.room_id, body.project, body.kind, credential=access.caller.credential)
 
 
 async def load_email_settings(services: Services, uid: str) -> EmailSettingsOut:

@@ -10,8 +10,9 @@ from pydantic import Field
 from actors.profile.memories import cite_memory, list_profile_memory_ids
 from actors.twin_memory import TwinMemory
 from memory.accounts.accounts import AccountChange
+from memory.notifications.account import AccountNotifier
 from parley.errors import SyncError, translate_errors
-from parley.identity import twin_address
+from parley.identity import new_transaction, twin_address
 from parley.records import Evidence
 from serving.api.operation import operation, route
 from serving.api.schema import Offset, Schema, Uid
@@ -92,8 +93,12 @@ async def erase_memory(services: Services, access: Access, uid: Uid, id: MemoryI
 @route("GET /people/{uid}/export", errors=[404])
 @operation(is_self("uid"), limit="uploads")
 async def export_person(services: Services, access: Access, uid: Uid) -> IO[bytes]:
-    """Export all of a person's data as a zip: readable pages, their files and their journal."""
+    """Export all of a person's data as a zip: readable pages, their files and their journal.
+
+    The person is notified of each export.
+    """
     await services.adapters.registry.get_person(uid)
+    await AccountNotifier(services.adapters.postgres).notify(uid, "export", new_transaction())
     with (
         ExitStack() as cleanup,
         translate_errors(SyncError, "The export cannot be written", OSError, retryable=True),

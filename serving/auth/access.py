@@ -9,7 +9,9 @@ from memory.accounts.sessions import SessionStore, build_suspension_error
 from memory.journal.membership import MembershipStore, ResourceType
 from memory.journal.planners import PlannerStore
 from memory.journal.registry import Registry
+from memory.notifications.account import AccountNotifier
 from memory.postgres import Postgres
+from parley.clock import SystemClock
 from parley.errors import RequestError
 from parley.people import Person, Project
 from serving.auth.rate_limits import RateLimiter, RateName
@@ -67,9 +69,17 @@ class Access:
         return self.caller.person or f"planner:{identify_caller(self.caller)}"
 
     async def admit_request(self) -> None:
-        """Check the caller's sign-in, and count one request or WebSocket frame. Raises RequestError (401, 429)."""
+        """Check the caller's sign-in, and count one request or WebSocket frame. Raises RequestError (401, 429).
+
+        Every protocol passes here, so this is where a person is told, once a day, that a minted token acts as them.
+        """
         await self._require_signed_in()
         await self.spend("requests")
+
+        caller = self.caller
+        if caller.is_minted and caller.person:
+            occasion = f"{caller.issued_at} {SystemClock().now().date()}"
+            await AccountNotifier(self._postgres).notify(caller.person, "token", occasion)
 
     async def require(self, rule: AccessRule, /, **arguments: object) -> None:
         """Check that the caller is signed in, and that `rule` allows a call with these arguments.

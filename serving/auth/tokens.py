@@ -9,7 +9,7 @@ import tempfile
 import time
 from collections.abc import Callable, Collection, Iterable, Mapping
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
@@ -49,6 +49,7 @@ class Caller:
         expires: Seconds since 1970.
         issued_at: Seconds since 1970, for a token. A later revocation ends it.
         session: The ID of their browser session, if they sent a cookie instead of a token.
+        is_minted: Their token was made with the server's own key, which only an operator has.
     """
 
     subject: str
@@ -60,6 +61,12 @@ class Caller:
     expires: float = float("inf")
     issued_at: float | None = None
     session: str = ""
+    is_minted: bool = False
+
+    @property
+    def credential(self) -> str:
+        """What tells a person's browser sessions and minted tokens apart. It is empty for any other caller."""
+        return f"token {self.issued_at}" if self.is_minted else self.session
 
     @property
     def succeeds_owner(self) -> bool:
@@ -207,7 +214,7 @@ class TokenVerifier:
             secret = OctKey.import_key(self._cluster_key or load_local_key(self._folder))
             claims = _verify_signature(token, secret, ["HS256"])
             _check_claims(claims, LOCAL_ISSUER, LOCAL_ISSUER)
-            return _read_caller(claims, "sub")
+            return replace(_read_caller(claims, "sub"), is_minted=True)
 
         key = await self._keys.get_key(_read_key_id(token))
         claims = _verify_signature(token, key, _ASYMMETRIC_ALGORITHMS)

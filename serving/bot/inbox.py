@@ -47,7 +47,7 @@ async def _show_notices(member: BotMember) -> None:
                     Titled(f"{notice.heading}: {notice.title}", notice.text),
                     zone if notice.kind in ("decided", "changed") else "",
                 ],
-                {"Join": ("accept_invitation", notice.project)} if is_invitation else {},
+                {"Join": ("accept_invitation", notice.project or "")} if is_invitation else {},
                 is_past=notice.read or notice.created_at < member.account.linked_at,
             )
             cards[f"{notice.id} {card.digest}"] = card

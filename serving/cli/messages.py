@@ -96,8 +96,8 @@ def inbox(person: Person, url: Url = None, as_json: Json = False) -> None:
         unread = [notice for notice in client.list_notifications(person).notifications if not notice.read]
         news = [notice for notice in unread if notice.kind not in ("question", "conflict", "seat")]
         page = client.get_me().page
-        for notice in news:
-            lines += [f"{notice.heading}: {notice.title}", f"  {notice.text}", f"  {page.url}{notice.link}"]
+        blocks = [f"{notice.heading}: {notice.title}\n  {notice.text}\n  {page.url}{notice.link}" for notice in news]
+        lines += dict.fromkeys(blocks)  # A token's use is reported on each day.
         if news and page.notice:
             lines.append(page.notice)
     report(as_json, {"questions": questions, "news": news}, "\n".join(lines) or "Nothing is waiting.")

@@ -35,6 +35,20 @@ _PROJECT_WORDS = {
     "removed": ("Removed", _REMOVED_FROM_PROJECT),
     "message": ("New messages", "Somebody has written in this project's conversation."),
 }
+_IF_UNEXPECTED = "If it was not you, ask the operator, and choose “Sign out everywhere else” on your account page."
+_ACCOUNT_WORDS = {
+    "token": (
+        "A token from the operator was used in your name",
+        "Whoever has it can read all that your twin knows, and act as you. "
+        "You are told on each day that it is used, also if that is by you or your own agent.",
+    ),
+    "sign_in": (
+        "A link from the operator signed a browser in as you",
+        "That browser can read all that your twin knows, and act as you, until it is signed out.",
+    ),
+    "export": ("Your data was exported", "The export has your files, your chats and all that your twin knows."),
+    "destinations": ("The operator has changed where your text is sent", "This concerns all that your twin knows."),
+}
 _ACCEPT = "No time suits everybody. You can accept the best attended one, or offer others."
 _WITHOUT_YOU = "It goes ahead without you, as you or your twin said no to it. Nothing is booked for you."
 _GUESS = (
@@ -55,6 +69,10 @@ _FIXED_WORDS = {
         "Count again?",
         "This result counted somebody whose answers have since been discarded. It stands unless you reopen it.",
     ),
+}
+_WAITS = {
+    "llm": "The LLM is unavailable, so nothing is final. The room counts again when it is back.",
+    "budget": "An LLM budget is spent, so nothing is final. The room counts again when it renews.",
 }
 
 
@@ -78,6 +96,11 @@ async def describe_notification(
 
     Times are given in the IANA zone `timezone`.
     """
+    if notification.project is None:
+        title, text = _ACCOUNT_WORDS[notification.kind]
+        lines = [text, notification.detail or _IF_UNEXPECTED]
+        return NotificationContent(heading="Your account", title=title, text="\n".join(lines), link="#/account")
+
     if notification.stream is None:
         title = sanitize_title((await registry.get_project(notification.project)).title, "A project")
         heading, text = _PROJECT_WORDS[notification.kind]
@@ -94,8 +117,8 @@ async def describe_notification(
             if (words := describe_debate(notification.kind, notification.person, history, timezone)) is None:
                 return None
             heading, text = words
-    if room.summary.waiting_for == "llm" and notification.kind in ("invited", "question", "deadline", "reopened"):
-        text += " The LLM is unavailable, so nothing is final. The room counts again when it is back."
+    if room.summary.waiting_for in _WAITS and notification.kind in ("invited", "question", "deadline", "reopened"):
+        text += f" {_WAITS[room.summary.waiting_for]}"
 
     link = "#/projects" if notification.kind == "removed" else f"#/rooms/{room.asked.room}"
     return NotificationContent(heading=heading, title=room.title, text=text, link=link)

@@ -15,14 +15,16 @@ _BODY = """{content.title}
 
 Open it in Parley:
 {base_url}/{content.link}
-
+"""
+_FOOTER = """
 Choose what you receive: {base_url}/#/inbox
 Unsubscribe: {unsubscribe_url}
 """
 _ADDRESS_CHANGE = """The e-mail address of your Parley account ({person}) was {change}.
 This address gets no more notifications, and can no longer be used to sign in.
 
-If that was not you, choose "Sign out everywhere else" on your account page, and enter your address again:
+If that was not you, somebody else can read your twin.
+Choose "Sign out everywhere else" on your account page, and enter your address again:
 {base_url}/#/account
 
 If you cannot sign in, ask the operator of that server.
@@ -36,6 +38,13 @@ def compose_address_change(mailer: Mailer, former: FormerAddress, base_url: str)
     return mailer.compose(former.address, f"Your e-mail address for Parley was {change}", body)
 
 
+def compose_account_notification(
+    mailer: Mailer, content: NotificationContent, address: str, base_url: str
+) -> EmailMessage:
+    """Build a message about the account. It cannot be muted, so it offers no unsubscription."""
+    return mailer.compose(address, f"Parley: {content.title}", _BODY.format(content=content, base_url=base_url))
+
+
 def compose_notification(
     mailer: Mailer, content: NotificationContent, recipient: EmailSettings, base_url: str
 ) -> EmailMessage:
@@ -45,7 +54,7 @@ def compose_notification(
     subject = f"{content.heading}: {content.title}"
     if len(subject) > _MAX_SUBJECT_LENGTH:
         subject = f"{subject[:_MAX_SUBJECT_LENGTH]}..."
-    body = _BODY.format(content=content, base_url=base_url, unsubscribe_url=unsubscribe_url)
+    body = (_BODY + _FOOTER).format(content=content, base_url=base_url, unsubscribe_url=unsubscribe_url)
 
     message = mailer.compose(recipient.address, subject, body)
     message.set_raw("List-Unsubscribe", f"<{unsubscribe_url}>")  # Folding would turn a long URL into encoded words.

@@ -16,7 +16,12 @@ from parley.settings import Settings
 from parley.system.concurrency import Backoff
 from serving.notifications.calendar_events import FeedEvent, RoomCalendar
 from serving.notifications.content import NotificationContent, describe_notification
-from serving.notifications.emails import attach_invitation, compose_address_change, compose_notification
+from serving.notifications.emails import (
+    attach_invitation,
+    compose_account_notification,
+    compose_address_change,
+    compose_notification,
+)
 from serving.notifications.mailer import Mailer, MailError
 from serving.notifications.rules import derive_notifications
 from serving.room_index import ListedRoom, load_listed_rooms, read_listed_room
@@ -162,6 +167,9 @@ class NotificationWorker:
         room = next(iter(rooms), None)
         content = await describe_notification(notification, room, self._registry, self._journal, person.timezone)
         if content is None:
+            return
+        if notification.project is None and recipient.address:
+            await self._mailer.deliver(compose_account_notification(self._mailer, content, recipient.address, base_url))
             return
 
         events = await self._list_unsent_events(notification, room)

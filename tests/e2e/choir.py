@@ -66,7 +66,9 @@ class Choir:
         return self[name].http.get(path).raise_for_status()
 
     def list_inbox(self, name: str) -> list[str]:
-        return [notification["kind"] for notification in self.get_own(name, "notifications").json()["notifications"]]
+        """List the kinds of a person's notifications, except those about the account, which their token causes."""
+        notifications = self.get_own(name, "notifications").json()["notifications"]
+        return [notification["kind"] for notification in notifications if notification["project"]]
 
     def read_notice(self, name: str, kind: str) -> str:
         wait_for(lambda: kind in self.list_inbox(name), f"{name} is told")

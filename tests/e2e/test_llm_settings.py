@@ -1,6 +1,7 @@
 """Connecting an LLM to a running server. Its answers are scripted."""
 
 from collections.abc import Iterator
+from urllib.parse import urlsplit
 
 import pytest
 
@@ -35,6 +36,8 @@ def test_every_process_follows_the_connection(client: ApiClient, endpoint: Model
 
     body = {"base_url": endpoint.base_url, "name": "openai-chat:gpt-6-luna"}
     client.http.patch("/settings", json={"llm": body}).raise_for_status()
+    [told] = client.api.list_notifications(bo).notifications
+    assert f"The LLM: {urlsplit(endpoint.base_url).netloc}" in told.text
     rereading = client.api.get_ingestion_status(ada).rereading
     estimate = rereading.estimate.periods[0]
     assert rereading.files == 1

@@ -15,7 +15,9 @@ from memory.files.references import StorageFull
 from memory.journal.connections import ConnectionKey, ConnectionStore
 from memory.journal.documents import DocumentStore
 from memory.journal.uploads import NewFile, NewUpload
+from memory.notifications.account import AccountNotifier
 from memory.notifications.addresses import AddressStore
+from memory.notifications.inbox import InboxStore
 from memory.postgres import Postgres
 from parley.clock import SystemClock
 from parley.errors import RequestError
@@ -92,6 +94,28 @@ async def test_own_address_stays_and_its_links_end_when_it_changes(ana: User) ->
     await ana.sessions.check_token(mailed)
     await ana.set_address(laptop, "new@example.org")
     await ana.assert_revoked(mailed)
+
+
+async def test_a_person_is_told_of_each_minted_link_and_its_browser_cannot_hide_that(
+    ana: User, postgres: Postgres
+) -> None:
+    inbox = InboxStore(postgres)
+    own = await ana.sign_in(ana.issue(invitation="link"))
+    await ana.set_address(own, "own@example.org")
+    await ana.sign_in(ana.issue(issued_by=own))
+    await ana.sign_in(ana.issue(sent_to="own@example.org"))
+    assert await inbox.list_latest(ana.uid, 50) == []
+
+    await ana.sign_in(ana.issue(person=None))
+    intruder = await ana.sign_in()
+    await inbox.mark_read(ana.uid, credential=intruder)
+    told = await inbox.list_latest(ana.uid, 50, credential=own)
+    assert [(notification.kind, notification.read) for notification in told] == [("sign_in", False)] * 2
+
+    for occasion in range(12):
+        await AccountNotifier(postgres).notify(ana.uid, "token", str(occasion))
+    kinds = [notification.kind for notification in await inbox.list_latest(ana.uid, 50)]
+    assert kinds == ["token"] * 10 + ["sign_in"] * 2
 
 
 async def test_link_works_once_even_concurrently(ana: User) -> None:
