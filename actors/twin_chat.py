@@ -44,7 +44,8 @@ from actors.profile.visibility import VisibleText
 from actors.twin_memory import TwinMemory
 from parley.chat import Answer, ChatToken, PageLink, Receipt, ReceiptKind
 from parley.commands import Command
-from parley.errors import LlmUnavailable, RetrievalError
+from parley.cost import Cost, collect_costs
+from parley.errors import LlmOverBudget, LlmUnavailable, RetrievalError
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.twin import Forgotten
 from parley.identity import derive_event_id, make_chat_key, make_message_key, new_transaction, parse_planner_projects
@@ -304,9 +305,13 @@ class TwinChat:
         found = await self._retrieve(search, ())
         request = build_request(search, found, fold, self._dependencies.clock.now())
 
-        reply = await self._dependencies.answerer.answer(request, discard_text)
+        costs: list[Cost] = []
+        with collect_costs(costs):
+            reply = await self._dependencies.answerer.answer(request, discard_text)
         if reply.kind == "unanswered":
-            raise LlmUnavailable("The LLM did not answer, or its budget is spent, so nothing was measured.")
+            error = LlmOverBudget if any(cost.over_budget for cost in costs) else LlmUnavailable
+            reasons = [receipt.text for receipt in reply.receipts if receipt.kind == "failure"]
+            raise error(" ".join(["Nothing was measured.", *reasons]))
 
         passages = [evidence.quote for evidence in found.evidence if fact.from_form or evidence.source != "preference"]
         said = [reply.text, *(evidence.quote for evidence in reply.evidence)]

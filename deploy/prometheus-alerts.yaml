@@ -70,3 +70,9 @@ groups:
           summary: >-
             {{ $value | humanizePercentage }} of today's LLM budget is spent. Rooms stop using the LLM at 90%
             and chats at 100%. Wait until 00:00 UTC, or raise PARLEY_MODEL__SERVER_TOKENS_PER_DAY.
+      - alert: ParleyLlmMonthlyBudgetLow
+        expr: parley_model_cost_month / parley_model_budget_dollars >= 0.8
+        annotations:
+          summary: >-
+            {{ $value | humanizePercentage }} of this month's LLM budget is spent. All use of the LLM stops at 100%,
+            until the month ends or you raise PARLEY_MODEL__DOLLARS_PER_MONTH.

@@ -1,9 +1,10 @@
 """What processes share about the LLM: its encrypted connection, its queue, budgets, usage and cached responses."""
 
 import asyncio
+import logging
 from collections.abc import Callable, Sequence
 from datetime import UTC, date, timedelta
-from typing import Any, Literal
+from typing import Any, Literal, NamedTuple
 from uuid import UUID, uuid4
 
 from memory.postgres import Postgres
@@ -11,13 +12,16 @@ from memory.redis_streams import RedisStreams
 from parley.cost import Cost, PricedCost
 from parley.errors import LlmOverBudget
 from parley.identity import new_transaction
-from parley.llm.cause import PROGRAM_PREFIX, Cause, current_cause
+from parley.llm.cause import LOW_BUDGET_SHARE, Cause, Priority, current_cause
+from parley.llm.traffic import BudgetStatus
 from parley.ports import Clock
 from parley.settings import ModelSettings
 from parley.system.log import current_scope
 
-type _SpentBudget = Literal["server", "payer", "room"]
+log = logging.getLogger(__name__)
 
+_WARNING_SHARE = 0.8  # of the monthly cap
+_HELD_POLL_S = 0.25
 _IDLE_TTL_S = 3600
 _RESUBSCRIBE_S = 2.0
 _LOAD = "return {redis.call('get', KEYS[1]) or '', unpack(redis.call('time'))}"
@@ -30,28 +34,83 @@ return 1
 """
 
 
+class ServerBudget(NamedTuple):
+    """Whether the server's budgets hold work up, and a `notice` that says which. One may also warn while all is ok."""
+
+    status: BudgetStatus = "ok"
+    notice: str | None = None
+
+
+class _Standing(NamedTuple):
+    """How the budgets stood when a call asked for tokens.
+
+    Attributes:
+        budget: The name of the payer's budget, which is not theirs if they share it.
+        dollars: What the month has cost.
+        reached: Whose limit stops the call: the month's, or the day's of the server or the payer.
+        is_held: Calls in progress have reserved what is left of a daily budget.
+    """
+
+    budget: str | None
+    dollars: float
+    reached: Literal["month", "server", "payer"] | None
+    is_held: bool
+
+
 class ModelLedger:
     """The LLM ledger in Postgres. Days are in UTC. All methods raise `SyncError` if Postgres fails.
 
     Imports have a daily allowance, and all other calls a daily budget. Neither draws on the other. Where a method takes
-    `imports`, True counts only the former, False only the latter, and None both.
+    `imports`, True counts only the former, False only the latter, and None both. The monthly cap covers both.
+    People who came by one link share a budget and an allowance until they are members of a project.
     """
 
     def __init__(self, postgres: Postgres, clock: Clock, limits: ModelSettings) -> None:
         self._postgres = postgres
         self._clock = clock
         self._limits = limits
+        self._warned_month: date | None = None
 
     async def reserve(self, call: UUID, tokens: int) -> None:
-        """Hold tokens of the current cause's budgets until the call is recorded, or raise `LlmOverBudget`."""
+        """Hold tokens of the current cause's budgets until the call is recorded, or raise `LlmOverBudget`.
+
+        While calls in progress hold what is left, it waits for them, since they may cost less than they reserved.
+        """
         cause = current_cause()
-        budget = await self._reserve(cause, call, tokens)
-        if budget:
-            raise LlmOverBudget(_describe_spent(budget, cause))
+        standing = await self._reserve(cause, call, tokens)
+        while standing.is_held and not standing.reached:
+            await asyncio.sleep(_HELD_POLL_S)
+            standing = await self._reserve(cause, call, tokens)
+
+        month = self._describe_month(standing.dollars)
+        if month.notice and self._warned_month != self._get_month():
+            self._warned_month = self._get_month()
+            log.warning(month.notice)
+
+        if standing.reached == "month":
+            raise LlmOverBudget(str(month.notice))
+        if standing.reached == "server":
+            raise LlmOverBudget(_describe_day("server", cause))
+        if standing.reached == "payer":
+            raise LlmOverBudget(_describe_day("own" if standing.budget == cause.payer else "shared", cause))
 
     async def has_budget(self, cause: Cause) -> bool:
-        """Return whether the daily token budgets of the server, the payer and any room allow a call with this cause."""
-        return await self._reserve(cause, uuid4(), 0) is None
+        """Return whether the budgets of the server and the payer allow a call with this cause."""
+        return (await self._reserve(cause, uuid4(), 0)).reached is None
+
+    async def read_server_budget(self) -> ServerBudget:
+        """Return how the server's monthly cap and daily budget stand."""
+        month = self._describe_month(await self.get_month_dollars())
+        if month.status == "spent":
+            return month
+
+        tokens = (await self.get_server_cost(imports=False)).tokens
+        limit = self._limits.server_tokens_per_day
+        if tokens >= limit:
+            return ServerBudget("spent", _describe_day("server", Cause(priority=Priority.INTERACTIVE)))
+        if tokens >= limit * LOW_BUDGET_SHARE:
+            return ServerBudget("low", _describe_day("server", Cause(priority=Priority.ROOM)))
+        return month
 
     async def record(self, cost: Cost, dollars: float | None = None, call: UUID | None = None) -> None:
         """Charge an LLM call's usage to the current payer and room and to the server, in place of its reservation.
@@ -69,11 +128,18 @@ class ModelLedger:
         """Return a person's total cost for the current day."""
         return sum((await self.get_daily_costs(person, 1, imports=imports)).values(), Cost())
 
+    async def get_month_dollars(self) -> float:
+        """Return the whole server's cost in the current month, in US dollars, without calls whose price is unknown."""
+        return await self._postgres.fetch_value("dollars_of_month", month=self._get_month(), day=self._get_today())
+
+    async def get_budget_left(self, person: str) -> int:
+        """Return how many tokens are left today of the budget that a person has or shares."""
+        return max(0, self._limits.tokens_per_day - await self._count_tokens_used(person, imports=False))
+
     async def get_allowance_left(self, person: str) -> int:
         """Return how many tokens a person's imports may still use today, by their allowance and the server's."""
-        own = await self.get_cost_today(person, imports=True)
         server = await self.get_server_cost(imports=True)
-        own_left = self._limits.import_tokens_per_day - own.tokens
+        own_left = self._limits.import_tokens_per_day - await self._count_tokens_used(person, imports=True)
         server_left = self._limits.server_import_tokens_per_day - server.tokens
         return max(0, min(own_left, server_left))
 
@@ -112,8 +178,14 @@ class ModelLedger:
         """Cache a response, unless an erasure has cleared the cache since `expect_response`."""
         await self._postgres.execute("keep_model_answer", person=person, request=request, answer=answer)
 
-    async def _reserve(self, cause: Cause, call: UUID, tokens: int) -> _SpentBudget | None:
-        """Reserve tokens for a call. Return None on success, or else the budget that is spent."""
+    async def _count_tokens_used(self, person: str, *, imports: bool) -> int:
+        """Return today's use of a person's budget or allowance. That of a shared one is rounded up."""
+        budget = await self._postgres.fetch_value("budget_of", person=person)
+        cost = await self.get_cost_today(budget, imports=imports)
+        return (cost if budget == person else cost.round_up()).tokens
+
+    async def _reserve(self, cause: Cause, call: UUID, tokens: int) -> _Standing:
+        """Reserve tokens for a call, unless a limit is reached or what is left is held."""
         if cause.is_import:
             server_limit = self._limits.server_import_tokens_per_day
             payer_limit = self._limits.import_tokens_per_day
@@ -121,15 +193,16 @@ class ModelLedger:
             server_limit = self._limits.server_tokens_per_day * cause.budget_share
             payer_limit = self._limits.tokens_per_day * cause.budget_share
 
-        [(budget,)] = await self._postgres.fetch_all(
+        [row] = await self._postgres.fetch_all(
             "reserve_tokens",
             **self._attribute(cause, call),
             tokens=tokens,
             server_limit=server_limit,
             payer_limit=payer_limit,
-            room_limit=self._limits.tokens_per_day * cause.room_share,
+            month=self._get_month(),
+            dollar_limit=self._limits.dollars_per_month,
         )
-        return budget
+        return _Standing(*row)
 
     def _attribute(self, cause: Cause, call: UUID) -> dict[str, object]:
         """Return the SQL parameters that charge a call to its payer, room, day and transaction."""
@@ -137,7 +210,6 @@ class ModelLedger:
         return {
             "id": call,
             "payer": cause.payer,
-            "program": cause.payer if cause.payer and cause.payer.startswith(PROGRAM_PREFIX) else None,
             "room": cause.room,
             "about_others": not cause.is_import and (cause.room is not None or scope.twin != cause.payer),
             "is_import": cause.is_import,
@@ -147,6 +219,21 @@ class ModelLedger:
 
     def _get_today(self) -> date:
         return self._clock.now().astimezone(UTC).date()
+
+    def _get_month(self) -> date:
+        return self._get_today().replace(day=1)
+
+    def _describe_month(self, dollars: float) -> ServerBudget:
+        """Return how the monthly cap stands after these costs."""
+        cap = self._limits.dollars_per_month
+        if cap is None or dollars < cap * _WARNING_SHARE:
+            return ServerBudget()
+
+        next_month = self._get_month() + timedelta(days=31)
+        advice = f"It renews on 1 {next_month:%B} (UTC), or the operator can raise PARLEY_MODEL__DOLLARS_PER_MONTH."
+        if dollars >= cap:
+            return ServerBudget("spent", f"The server's monthly LLM budget is spent. {advice}")
+        return ServerBudget("ok", f"Over {_WARNING_SHARE:.0%} of the server's monthly LLM budget is spent. {advice}")
 
 
 def _parse_cost(sums: Sequence[int | None]) -> Cost:
@@ -160,16 +247,18 @@ def _parse_priced(row: Sequence[Any]) -> PricedCost:
     return PricedCost(**_parse_cost(sums).model_dump(), dollars=dollars)
 
 
-def _describe_spent(budget: _SpentBudget, cause: Cause) -> str:
-    """Tell the user whose daily budget or allowance is spent, and how it can be raised."""
-    whose = {"server": "The server's", "room": "This room's", "payer": "The organiser's" if cause.room else "Your"}
-    trouble = "allowance for imports is used up" if cause.is_import else "LLM budget is too low"
-    scope = "SERVER_" if budget == "server" else ""
-    setting = "IMPORT_TOKENS_PER_DAY" if cause.is_import else "TOKENS_PER_DAY"
-    return (
-        f"{whose[budget]} daily {trouble}. It renews at 00:00 UTC, "
-        f"or the operator can raise PARLEY_MODEL__{scope}{setting}."
-    )
+def _describe_day(whose: Literal["server", "own", "shared"], cause: Cause) -> str:
+    """Say which daily budget or allowance stops work with this cause, when it renews, and how it can be raised."""
+    what = "allowance for imports" if cause.is_import else "LLM budget"
+    subject = {
+        "server": f"The server's daily {what}",
+        "own": f"Your daily {what}",
+        "shared": f"The daily {what} that you share with the other guests of your link",
+    }
+    is_whole = cause.is_import or cause.budget_share == 1
+    state = "is spent" if is_whole else "is too low for anything but chats"
+    setting = ("SERVER_" if whose == "server" else "") + ("IMPORT_" if cause.is_import else "") + "TOKENS_PER_DAY"
+    return f"{subject[whose]} {state}. It renews at 00:00 UTC, or the operator can raise PARLEY_MODEL__{setting}."
 
 
 async def load_connection(postgres: Postgres) -> str | None:

@@ -2,40 +2,48 @@
 
 -- ──────────────────────────────────────────────────────────────── LLM ledger ──
 
--- Returns the budget that is spent, or else reserves the tokens, if any. It takes no lock, so a budget can be
--- exceeded by one call for each connection that runs this at the same instant.
+-- Returns the payer's budget, the month's dollars, which limit is reached if any, and whether calls in progress hold
+-- what is left. Unless either is so, it reserves the tokens. It takes no lock, so a budget can be exceeded by one call
+-- for each connection that runs this at the same instant.
 -- name: reserve_tokens
-WITH used AS (
-    SELECT payer, tokens_read + tokens_written AS tokens FROM model_usage_total
-    WHERE payer IN ('', %(payer)s) AND day = %(day)s AND is_import = %(is_import)s
+WITH own AS (
+    SELECT budget_of(%(payer)s) AS name
+), used AS (
+    SELECT payer, tokens_read + tokens_written AS spent, 0 AS held FROM model_usage_total
+    WHERE payer IN ('', (SELECT name FROM own)) AND day = %(day)s AND is_import = %(is_import)s
     UNION ALL
-    SELECT unnest(ARRAY['', coalesce(person, program)]), reserved FROM model_usage
+    SELECT unnest(ARRAY['', budget]), 0, reserved FROM model_usage
     WHERE reserved_until > now() AND is_import = %(is_import)s
-), spent AS (
-    SELECT CASE
-        WHEN (SELECT coalesce(sum(tokens), 0) FROM used WHERE payer = '') >= %(server_limit)s THEN 'server'
-        WHEN %(payer)s::text IS NULL THEN NULL
-        WHEN (SELECT coalesce(sum(tokens), 0) FROM used WHERE payer = %(payer)s) >= %(payer_limit)s THEN 'payer'
-        WHEN (SELECT sum(CASE WHEN reserved_until > now() THEN reserved ELSE tokens_read + tokens_written END)
-              FROM model_usage WHERE room = %(room)s AND day = %(day)s) >= %(room_limit)s THEN 'room'
-    END AS budget
+), daily AS (
+    SELECT scope, coalesce(sum(spent), 0) >= tokens AS is_spent, coalesce(sum(spent + held), 0) >= tokens AS is_held
+    FROM own, LATERAL (VALUES ('server', '', %(server_limit)s), ('payer', name, %(payer_limit)s)) AS l (scope, payer, tokens)
+    LEFT JOIN used USING (payer)
+    WHERE l.payer IS NOT NULL GROUP BY scope, tokens
+), state AS (
+    SELECT dollars, EXISTS (SELECT FROM daily WHERE is_held) AS is_held, CASE
+        WHEN dollars >= %(dollar_limit)s::float THEN 'month'
+        ELSE (SELECT scope FROM daily WHERE is_spent ORDER BY scope = 'payer' LIMIT 1)
+    END AS reached
+    FROM (SELECT coalesce(sum(dollars), 0) AS dollars FROM model_usage_total
+          WHERE payer = '' AND day BETWEEN %(month)s AND %(day)s) AS month
 ), reservation AS (
-    INSERT INTO model_usage (id, person, program, room, about_others, is_import, day, transaction_id, reserved, reserved_until,
+    INSERT INTO model_usage (id, person, budget, room, about_others, is_import, day, transaction_id, reserved, reserved_until,
                              calls, tokens_read, tokens_written, cached, over_budget)
-    SELECT %(id)s, (SELECT uid FROM person WHERE uid = %(payer)s FOR KEY SHARE), %(program)s, %(room)s, %(about_others)s,
+    SELECT %(id)s, (SELECT uid FROM person WHERE uid = %(payer)s FOR KEY SHARE), name, %(room)s, %(about_others)s,
            %(is_import)s, %(day)s, %(transaction_id)s, %(tokens)s, now() + interval '1 hour', 0, 0, 0, 0, 0
-    FROM spent WHERE budget IS NULL AND %(tokens)s > 0
+    FROM state, own WHERE reached IS NULL AND NOT is_held AND %(tokens)s > 0
     ON CONFLICT DO NOTHING
 )
-SELECT budget FROM spent;
+-- A retry finds its own reservation, and must not wait for that.
+SELECT name, dollars, reached, is_held AND NOT EXISTS (SELECT FROM model_usage WHERE id = %(id)s) FROM state, own;
 
 -- A retry finds the call settled, and adds nothing.
 -- name: record_usage
 WITH settled AS (
-    INSERT INTO model_usage (id, person, program, room, about_others, is_import, day, transaction_id,
+    INSERT INTO model_usage (id, person, budget, room, about_others, is_import, day, transaction_id,
                              calls, tokens_read, tokens_cached, tokens_written, cached, over_budget, dollars)
-    VALUES (%(id)s, (SELECT uid FROM person WHERE uid = %(payer)s FOR KEY SHARE), %(program)s, %(room)s, %(about_others)s,
-            %(is_import)s, %(day)s, %(transaction_id)s,
+    VALUES (%(id)s, (SELECT uid FROM person WHERE uid = %(payer)s FOR KEY SHARE), budget_of(%(payer)s), %(room)s,
+            %(about_others)s, %(is_import)s, %(day)s, %(transaction_id)s,
             %(calls)s, %(tokens_read)s, %(tokens_cached)s, %(tokens_written)s, %(cached)s, %(over_budget)s, %(dollars)s)
     ON CONFLICT (id) DO UPDATE
     SET calls = excluded.calls, tokens_read = excluded.tokens_read, tokens_cached = excluded.tokens_cached,
@@ -46,7 +54,7 @@ WITH settled AS (
 INSERT INTO model_usage_total AS total
 SELECT payer, CASE WHEN payer = person THEN person END, about_others AND payer <> '', day,
        calls, tokens_read, tokens_cached, tokens_written, cached, over_budget, coalesce(dollars, 0), transaction_id, is_import
-FROM settled, unnest(ARRAY['', coalesce(person, program)]) AS payer WHERE payer IS NOT NULL
+FROM settled, unnest(ARRAY['', person, nullif(budget, person)]) AS payer WHERE payer IS NOT NULL
 ON CONFLICT (payer, day, about_others, is_import) DO UPDATE
 SET calls = total.calls + excluded.calls, tokens_read = total.tokens_read + excluded.tokens_read,
     tokens_cached = total.tokens_cached + excluded.tokens_cached, tokens_written = total.tokens_written + excluded.tokens_written,
@@ -63,6 +71,12 @@ FROM model_usage_total WHERE payer = '' AND day = %(day)s AND is_import = coales
 SELECT day, about_others, calls, tokens_read, tokens_cached, tokens_written, cached, over_budget FROM model_usage_total
 WHERE payer = %(person)s AND day <= %(day)s AND day > %(day)s - %(span)s AND is_import = coalesce(%(imports)s, is_import)
 ORDER BY day DESC;
+
+-- name: budget_of
+SELECT budget_of(%(person)s);
+
+-- name: dollars_of_month
+SELECT coalesce(sum(dollars), 0) FROM model_usage_total WHERE payer = '' AND day BETWEEN %(month)s AND %(day)s;
 
 -- name: usage_of_upload
 SELECT CASE WHEN every(dollars IS NOT NULL OR calls = 0) THEN sum(dollars) END,
@@ -1003,7 +1017,7 @@ WITH own AS (
     SELECT id, payload FROM event
     WHERE stream = %(stream)s AND file_of(payload) = ANY((SELECT %(files)s::text[])::text[])
       AND kind IN ('document_imported', 'chunk_imported', 'entities_found', 'preference_stated', 'calendar_covered',
-                   'appointment_imported')
+                   'appointment_imported', 'files_repeated')
       AND (kind = 'appointment_imported' OR item_of(payload) IS NULL))
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM event e
@@ -1019,7 +1033,8 @@ FROM with_marks(ARRAY(SELECT %(stream)s || '/link/' || unnest(%(files)s::text[])
 
 -- name: rulings_on_events
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
-FROM with_marks(ARRAY(SELECT 'ruling/' || unnest(%(ids)s::text[]))) e;
+FROM with_marks(ARRAY(SELECT 'ruling/' || unnest(%(ids)s::text[]))) e
+ORDER BY e.version;
 
 -- name: current_calendars
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload

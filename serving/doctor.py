@@ -205,8 +205,10 @@ def _check_server(settings: Settings) -> Iterator[DoctorFinding]:
     detail = f"{found.url}, {health['status']}, {health['lag']['rows']} events to project"
     yield DoctorFinding("ok" if health["status"] == "ok" else "failed", "server", detail)
     status = health["llm"]["status"] if health.get("llm") else None
-    for trouble in describe_trouble(status, health.get("llm_budget")):
+    for trouble in describe_trouble(status):
         yield DoctorFinding("weak", "server's LLM", trouble)
+    if notice := health.get("llm_budget_notice"):
+        yield DoctorFinding("weak", "server's budget", notice)
 
 
 def _list_tests(settings: Settings) -> dict[str, AbilityTest]:

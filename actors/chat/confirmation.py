@@ -141,7 +141,7 @@ def _quote_wordings(entries: Iterable[ProfileEntry]) -> str:
 def describe_failure(error: LlmError) -> str:
     """Say that the LLM gave no answer, and what may help."""
     if isinstance(error, LlmOverBudget):
-        return f"The LLM is unavailable. {error}"
+        return str(error)
     if isinstance(error, LlmTooLarge):
         return f"The LLM could not answer this. {error}"
     if isinstance(error, LlmUnavailable):

@@ -19,7 +19,7 @@ from ingestion.ports import ReadingTwin
 from ingestion.reading.files import BAD_PASSAGE, Batch, FileReader, ListKnown, write_dead_letters
 from ingestion.steps.stores import IngestionStores
 from memory.journal.text_queue import QueuedFile, QueuedText, TextState
-from parley.errors import LlmError, LlmUnavailable, is_outage
+from parley.errors import LlmError, LlmOverBudget, LlmUnavailable, is_outage
 from parley.profile.extraction import PreferenceExtractor
 from parley.system.concurrency import finish_all
 from parley.system.log import bind_scope
@@ -190,7 +190,8 @@ class QueueReader:
         try:
             return await work
         except LlmUnavailable as error:
-            await self._queue.report_delay(f"Waiting for the LLM. {error} The file can already be searched.")
+            wait = "Reading is paused." if isinstance(error, LlmOverBudget) else "Waiting for the LLM."
+            await self._queue.report_delay(f"{wait} {error} The file can already be searched.")
             raise
 
     async def _wait_for_further_files(self) -> None:

@@ -110,7 +110,7 @@ def _describe_wait(history: RoomHistory) -> str:
     if history.waiting_for == "llm":
         return "Waiting for the LLM, which is unavailable."
     if history.waiting_for == "budget":
-        return "Waiting for a spent LLM budget to renew."
+        return "Waiting for the organiser's or the server's LLM budget to renew."
     if history.waiting_for == "text" and (turnout is None or turnout.is_complete):
         return "Waiting until everybody's files and messages have been read."
 

@@ -41,7 +41,7 @@ _SET_ASIDE: dict[SetAsideReason, str] = {
 }
 _LLM_FAILURES: dict[LlmFailure, str] = {
     "unavailable": "The LLM was unavailable for this count.",
-    "over_budget": "An LLM budget was spent, so a part of this count is missing.",
+    "over_budget": "The organiser's or the server's LLM budget was spent before this count was complete.",
     "failed": "The LLM refused a part of this count, or its answer was unusable.",
 }
 _PENDING: dict[PendingReason, str] = {
@@ -326,7 +326,9 @@ class _Writer:
         if result.llm_failure == "unavailable" and self._is_open:
             return "People can vote meanwhile. The room counts again by itself when the LLM is back."
         if result.llm_failure == "over_budget" and self._is_open:
-            return "People can vote meanwhile. The room counts again by itself when the budget renews."
+            return (
+                "People can vote meanwhile. The room counts again when that renews, as a daily one does at 00:00 UTC."
+            )
         is_absent = any(check.kind == "absent" for check in result.pending)
         if (result.llm_failure or result.awaits_text or is_absent) and not self._is_open:
             return "The organiser can reopen the room to count again."

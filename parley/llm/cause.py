@@ -43,7 +43,6 @@ class Cause:
         payer: Whose budget is charged: a person's UID, or `PROGRAM_PREFIX` and a program's hash. None for the server
             and its owner without sign-in, who have only the server's budget.
         room: The room whose cost includes the work. What a member privately does about a room is not part of it.
-        room_share: The fraction of the payer's daily budget that this room may use.
         max_share: The fraction of a daily budget at which the work stops, if that is below its priority's.
         is_import: The work is charged to the allowance for imports, instead of the daily budgets.
     """
@@ -51,7 +50,6 @@ class Cause:
     payer: str | None = None
     priority: Priority = Priority.BACKGROUND
     room: str | None = None
-    room_share: float = 1.0
     max_share: float = 1.0
     is_import: bool = False
 

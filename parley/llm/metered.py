@@ -1,4 +1,4 @@
-"""A `ChatModel` wrapper for usage metering and daily budgets.
+"""A `ChatModel` wrapper for usage metering and budgets.
 
 A request is attributed to the cause set by `parley.llm.cause.bind_cause`.
 """
@@ -52,7 +52,7 @@ class UsageMeter:
         """Reserve an estimate for one request, and afterwards replace it with the costs put in the yielded list.
 
         Raises:
-            LlmOverBudget: A budget is spent, or reserved by requests in progress.
+            LlmOverBudget: A budget is spent.
         """
         call = uuid4()
         costs: list[Cost] = []
@@ -86,7 +86,7 @@ class UsageMeter:
 
 
 class MeteredModel:
-    """A `ChatModel` that records its usage, and raises `LlmOverBudget` once a daily budget is spent."""
+    """A `ChatModel` that records its usage, and raises `LlmOverBudget` once a budget is spent."""
 
     def __init__(self, model: ChatModel, meter: UsageMeter) -> None:
         self._model = model

@@ -3,7 +3,8 @@
 from typing import TYPE_CHECKING
 
 from parley.cost import Cost
-from parley.settings.model_choice import ModelChoice
+from parley.settings import Settings
+from parley.settings.model_choice import ModelChoice, choose_beside
 
 if TYPE_CHECKING:
     from genai_prices import Usage
@@ -33,3 +34,20 @@ def estimate_dollars(model: ModelChoice, cost: Cost) -> float | None:
     if read is None or written is None:
         return None
     return (cost.tokens_read * read + cost.tokens_written * written) / _USUAL_TOKENS
+
+
+def explain_unpriced_cap(settings: Settings) -> str | None:
+    """Return a warning if a monthly cap is set, but cannot count the calls of a model whose price is unknown."""
+    if settings.model.dollars_per_month is None or settings.llm is None:
+        return None
+
+    models = [settings.llm]
+    if settings.model.smaller:
+        models.append(choose_beside(settings.llm, settings.model.smaller, settings.provider_accounts))
+    for model in models:
+        if estimate_dollars(model, Cost()) is None:
+            return (
+                f"PARLEY_MODEL__DOLLARS_PER_MONTH cannot limit {model.name}, because its price is unknown. "
+                "Set a limit at your provider, or lower the daily budgets in tokens."
+            )
+    return None

@@ -15,7 +15,7 @@ from parley.records import Value
 from parley.system.concurrency import Backoff
 
 BudgetStatus = Literal["ok", "low", "spent"]
-"""The server's daily token budget. While it is low, rooms and scheduled work leave the rest to chats."""
+"""The server's budgets. While the daily one is low, rooms and scheduled work leave the rest to chats."""
 
 _DOWN_AFTER = 3  # failures in a row; from then on, one trial call runs at a time
 _GIVE_UP_AFTER = 5  # failures in a row; from then on, the waiting calls fail with the trial call
@@ -37,15 +37,12 @@ class LlmState(Value):
     retry_in_s: float = Field(default=0, description="Seconds until calls resume after a rate limit or an outage")
 
 
-def describe_trouble(status: str | None, budget: BudgetStatus | None) -> Iterator[str]:
+def describe_trouble(status: str | None) -> Iterator[str]:
     """Yield a sentence for each thing that holds the LLM's work up, given the `status` of its `LlmState`."""
     if status == "down":
         yield "The LLM is not answering. Imports and rooms wait for it, and chats only search."
     if status == "limited":
         yield "The LLM is busy, so calls wait for their turn."
-    if budget in ("low", "spent"):
-        advice = "It renews at 00:00 UTC, or the operator can raise PARLEY_MODEL__SERVER_TOKENS_PER_DAY."
-        yield f"The server's daily LLM budget is {budget}. {advice}"
 
 
 class QueuePlace(NamedTuple):
@@ -63,6 +60,7 @@ class ProcessLoad(BaseModel):
     waiting: int
     first: QueuePlace | None
     expires_at: float
+    is_alone: bool = False  # Its call runs with none beside it.
 
 
 class MinuteBucket(BaseModel):
@@ -118,7 +116,8 @@ class EndpointTraffic(BaseModel):
     Attributes:
         buckets: By unit: "tokens" and "requests".
         served_at: When each payer's latest call started, since the queue was last empty.
-        concurrency: How many calls may run at once. It adapts to the endpoint's speed.
+        concurrency: How many calls may run at once. It adapts to the endpoint's speed and capacity.
+        steady_until: Before this time, the concurrency does not rise.
         answered: The number of successful calls.
         throttles: Rises with each 429 and falls with each success.
         gap_s: The least time between the starts of two calls.
@@ -130,6 +129,7 @@ class EndpointTraffic(BaseModel):
     buckets: dict[str, MinuteBucket] = {"tokens": MinuteBucket(), "requests": MinuteBucket()}
     served_at: dict[str, float] = Field(default_factory=dict)
     concurrency: int = 32
+    steady_until: float = 0
     answered: int = 0
     started_at: float = 0
     paused_until: float = 0
@@ -172,7 +172,9 @@ class EndpointTraffic(BaseModel):
         """Return whether a trial call has confirmed an outage after this time."""
         return self.failures >= _GIVE_UP_AFTER and self.failed_at > time
 
-    def compute_wait(self, place: QueuePlace, units: dict[str, int], cooldown_s: float, now: float) -> float:
+    def compute_wait(
+        self, place: QueuePlace, units: dict[str, int], cooldown_s: float, now: float, *, is_alone: bool
+    ) -> float:
         """Return the seconds until a call may start, or infinity if another call has to start or end first.
 
         No call overtakes one that waits for tokens, so large calls get their turn.
@@ -180,9 +182,11 @@ class EndpointTraffic(BaseModel):
         Args:
             units: What the call takes from each bucket.
             cooldown_s: The pause before a trial call. An interactive call does not wait for it.
+            is_alone: The call must run with none beside it.
         """
         is_behind = any(load.first and self.rank(load.first) < self.rank(place) for load in self.processes.values())
-        if is_behind or self.running >= (1 if self.is_down else self.concurrency):
+        is_one_at_a_time = self.is_down or is_alone or any(load.is_alone for load in self.processes.values())
+        if is_behind or self.running >= (1 if is_one_at_a_time else self.concurrency):
             return math.inf
 
         waits = [bucket.compute_wait(units[unit], place.priority, now) for unit, bucket in self.buckets.items()]

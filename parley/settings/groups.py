@@ -102,7 +102,7 @@ class ModelSettings(SettingsGroup):
         description="Tokens of evidence per answer; the context window should be half as large again",
     )
     tokens_per_day: int = Field(
-        2_000_000, ge=0, description="Token budget per UTC day for what one person or program asks and opens"
+        2_000_000, ge=0, description="Token budget per UTC day of a person, a program, or all guests of one link"
     )
     server_tokens_per_day: int = Field(20_000_000, ge=0, description="Token budget per UTC day for the whole server")
     import_tokens_per_day: int = Field(
@@ -112,6 +112,9 @@ class ModelSettings(SettingsGroup):
     )
     server_import_tokens_per_day: int = Field(
         100_000_000, ge=1, description="Tokens per UTC day for everybody's imports"
+    )
+    dollars_per_month: float | None = Field(
+        None, gt=0, description="Cap on all LLM calls per UTC month, in US dollars at list prices; empty: none"
     )
 
 

@@ -17,6 +17,7 @@ from pydantic import ConfigDict, Field
 
 from memory.jobs import NewJob, count_jobs
 from memory.journal.uploads import DeadLetter
+from memory.llm import ServerBudget
 from memory.metrics import EvaluationMetric, MetricsStore, ReconciliationReport, RequestCount, SelftestResult
 from parley.errors import ErrorCode, RequestError, ServerError, SyncError
 from parley.identity import UID_PATTERN
@@ -58,7 +59,8 @@ class Health(Schema):
     stores: dict[str, bool]
     model: str = Field(description="The LLM's name, or `composed` in offline mode.")
     llm: LlmState | None = Field(description="Null if it could not be read in time.")
-    llm_budget: BudgetStatus | None = Field(description="The server's daily budget. Rooms wait when it is low.")
+    llm_budget: BudgetStatus | None = Field(description="The server's budgets. Rooms wait when it is low.")
+    llm_budget_notice: str | None = Field(description="Which is low or spent, or a warning about the monthly cap.")
     version: str
     last_success: dict[str, datetime | None] = Field({}, description="When each periodic task last succeeded.")
 
@@ -139,20 +141,21 @@ async def get_health(services: Services, access: Access) -> Health:
 
     model = adapters.llm.name or "composed"
     is_lagging = lag.attempts > 0 or lag.oldest_s > _MAX_LAG_S
-    lacks_llm = budget == "spent" or (llm is not None and llm.status == "down")
+    lacks_llm = (budget is not None and budget.status == "spent") or (llm is not None and llm.status == "down")
     return Health(
         status="ok" if all(available.values()) and not is_lagging and not lacks_llm else "degraded",
         lag=ProjectionLag(rows=lag.rows, oldest_s=lag.oldest_s, attempts=lag.attempts, error=lag.error_code),
         stores=available,
         model=model,
         llm=llm,
-        llm_budget=budget,
+        llm_budget=budget.status if budget else None,
+        llm_budget_notice=budget.notice if budget else None,
         version=_VERSION,
         last_success={task: (succeeded or {}).get(task) for task in PERIODIC_TASKS},
     )
 
 
-async def probe_llm(services: Services) -> tuple[LlmState | None, BudgetStatus | None]:
+async def probe_llm(services: Services) -> tuple[LlmState | None, ServerBudget | None]:
     """Return the LLM's state and that of the server's budget, each None if its store does not answer."""
     llm = services.adapters.llm
     return await asyncio.gather(_probe(llm.read_state()), _probe(llm.read_budget()))
@@ -342,6 +345,9 @@ async def _collect_llm(services: Services) -> AsyncIterator[Metric]:
         "model_budget_tokens", "The server's daily budget", services.settings.model.server_tokens_per_day
     )
     yield _build_gauge("model_cost_today", "US dollars since midnight UTC, where prices are known", cost.dollars or 0)
+    dollars = await services.adapters.ledger.get_month_dollars()
+    yield _build_gauge("model_cost_month", "US dollars in this UTC month, where prices are known", dollars)
+    yield _build_gauge("model_budget_dollars", "The monthly cap", services.settings.model.dollars_per_month or math.inf)
 
 
 async def _collect_quality(services: Services, store: MetricsStore) -> AsyncIterator[Metric]:

@@ -48,7 +48,7 @@ class ModelUsage(Schema):
     """The LLM usage that a person caused. The part for rooms and other people's twins is rounded up."""
 
     tokens_per_day: int = Field(description="The budget for all but imports. It renews at 00:00 UTC.")
-    tokens_left: int
+    tokens_left: int = Field(description="Guests who came by one link share their budget.")
     today: Cost
     days: dict[date, Cost] = Field(description="Usage over the last 31 days. Days without any are omitted.")
 
@@ -92,9 +92,9 @@ async def _load_usage(services: Services, uid: str) -> ModelUsage:
     ledger = services.adapters.ledger
     budget = services.settings.model.tokens_per_day
     today = await ledger.get_cost_today(uid)
-    spent = await ledger.get_cost_today(uid, imports=False)
+    left = await ledger.get_budget_left(uid)
     days = await ledger.get_daily_costs(uid, 31)
-    return ModelUsage(tokens_per_day=budget, tokens_left=max(0, budget - spent.tokens), today=today, days=days)
+    return ModelUsage(tokens_per_day=budget, tokens_left=left, today=today, days=days)
 
 
 @route("PUT /projects/{id}", errors=[404, 409], core=True)

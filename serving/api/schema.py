@@ -7,7 +7,7 @@ from typing import Annotated, Any, Self
 
 from pydantic import BaseModel, BeforeValidator, ConfigDict, Field
 
-from parley.errors import ErrorCode, LlmError, LlmUnavailable, RequestError, ServerError
+from parley.errors import ErrorCode, LlmError, LlmOverBudget, LlmUnavailable, RequestError, ServerError
 from parley.identity import UID_PATTERN
 from parley.invalid_input import InvalidInput, describe_failure, describe_invalid_input
 
@@ -111,6 +111,9 @@ class Problem(BaseModel):
         if isinstance(error, RequestError):
             status = error.status
             advice = error.what_to_do
+        elif isinstance(error, LlmOverBudget):
+            status = 429
+            advice = "Try again then. A vote on options that you list works without the LLM."
         elif isinstance(error, LlmUnavailable):
             status = 503
             advice = "Try again when the LLM is back. A vote on options that you list works without it."

@@ -104,7 +104,8 @@ class ServerOut(Schema):
     auth: AuthSettingsOut
     model: str | None = Field(description="The LLM in use. Null in offline mode.")
     llm: LlmState | None = Field(description="Null if it could not be read in time.")
-    llm_budget: BudgetStatus | None = Field(description="The server's daily budget. Rooms wait when it is low.")
+    llm_budget: BudgetStatus | None = Field(description="The server's budgets. Rooms wait when it is low.")
+    llm_budget_notice: str | None = Field(description="Which is low or spent, or a warning about the monthly cap.")
     voting_rules: dict[str, str] = Field(description="Labels by name, including those of the operator's plugins.")
 
 
@@ -124,7 +125,8 @@ async def get_server(services: Services, access: Access) -> ServerOut:
         auth=await _describe_sign_in(services, access),
         model=services.adapters.llm.name,
         llm=llm,
-        llm_budget=budget,
+        llm_budget=budget.status if budget else None,
+        llm_budget_notice=budget.notice if budget else None,
         voting_rules=list_rules(),
     )
 

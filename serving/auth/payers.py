@@ -4,9 +4,6 @@ from parley.llm.cause import PROGRAM_PREFIX, Cause, Priority
 from parley.rooms.config import RoomConfig
 from serving.auth.tokens import OWNER, Caller, identify_caller
 
-_ROOM_SHARE = 0.5
-"""Any participant can cause recounts, which must not use up the budget for the opener's other rooms."""
-
 
 def build_request_cause(caller: Caller, acts_as: str | None = None) -> Cause:
     """Return the `Cause` that charges a request's LLM calls to its caller, at interactive priority.
@@ -20,8 +17,11 @@ def build_request_cause(caller: Caller, acts_as: str | None = None) -> Cause:
 
 
 def build_room_cause(config: RoomConfig) -> Cause:
-    """Return the `Cause` that charges a room's LLM calls, its twins' too, to the person or program that opened it."""
+    """Return the `Cause` that charges a room's LLM calls to the person or program that opened it.
+
+    The room passes on, with `charge_to`, those that somebody else has caused.
+    """
     payer = config.opened_by
     if config.opener and config.opener != identify_caller(OWNER):
         payer = PROGRAM_PREFIX + config.opener
-    return Cause(payer, Priority.ROOM, config.question.room, _ROOM_SHARE)
+    return Cause(payer, Priority.ROOM, config.question.room)

@@ -56,8 +56,7 @@ from parley.profile.unread import ReadingStatus
 from parley.rooms.submissions import Joined, Left, ProfileChanged, Removed, Reopened
 from parley.rooms.verdicts import Check, Draft, Verdict
 from parley.system.concurrency import BATCH_SIZE, Batcher, share_calls
-from serving.auth.payers import build_room_cause
-from serving.room_index import ListedRoom, load_listed_rooms, query_rooms, read_config, read_listed_room
+from serving.room_index import ListedRoom, load_listed_rooms, query_rooms, read_listed_room
 
 log = logging.getLogger(__name__)
 
@@ -104,15 +103,13 @@ class ConflictNotifier:
         submissions = [event.submission for event in select_events(events, Submitted)]
         people.update(submission.person for submission in submissions if isinstance(submission, Joined))
         has_closed = any(event.closed_by for event in select_events(events, ResultReached))
-        config = await read_config(self.journal, events[0].stream) if people or has_closed else None
-        if config is None:
+        if not (people or has_closed):
             return
 
         for room in await load_listed_rooms(self.journal, [events[0].stream]):
             if has_closed:
                 people.update(room.summary.participants)
-            with bind_cause(build_room_cause(config)):
-                await self.check([room.stream], people)
+            await self.check([room.stream], people)
 
     async def follow_twin(self, person: str, events: Sequence[Event], informed: str | None) -> None:
         """Update a person's notifications of conflicts after new limits, answers or calendar changes in their twin.
@@ -160,6 +157,8 @@ class ConflictNotifier:
     async def _notify(self, room: ListedRoom, person: str, told: Collection[str]) -> None:
         """Ask a person's twin about one room, and add or remove their notification of a conflict.
 
+        The person pays, since only a limit that they have added since the count needs the LLM.
+
         Args:
             told: The causes of which they have already been notified.
         """
@@ -168,7 +167,7 @@ class ConflictNotifier:
         conflict = None
         try:
             if room.is_current(now):
-                with limit_llm_time(_CHECK_S):
+                with bind_cause(Cause(person, Priority.ROOM)), limit_llm_time(_CHECK_S):
                     conflict = await room.find_conflict(person, ask_twin, self.journal, now)
         except (VoteError, RequestError) as error:
             if isinstance(error, VoteError) and error.retryable:
@@ -247,7 +246,7 @@ class RecountScheduler:
             for room in await self.journal.find_rooms("open_rooms", projects=[], person=person):
                 if room != informed:
                     await self._review(room, person, relevant, learned[-1])
-            await self.conflicts.follow_twin(person, relevant, informed)
+        await self.conflicts.follow_twin(person, relevant, informed)
 
         if any(isinstance(event, LimitsConfirmed) for event in relevant):
             current = await query_rooms(self.journal, "current_rooms", person=person, now=self.clock.now(), limit=None)
@@ -280,8 +279,7 @@ class RecountScheduler:
                 await self._request_recount(room, person, given[-1].id.hex)
 
         if not reading.is_long:
-            with bind_cause(Cause(person, Priority.ROOM)):
-                await self.conflicts.follow_twin(person, (), None)
+            await self.conflicts.follow_twin(person, (), None)
 
     async def _has_other_text(
         self, history: RoomHistory, check: Check, reading: ReadingStatus, *, has_unread: bool

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from typing import Any
 
+import httpx
 import pytest
 
 from serving.auth.tokens import issue_local_token
@@ -12,18 +13,23 @@ from tests.e2e.food_diary import ALLERGIC
 from tests.e2e.server import SINGLE_PROCESS, ApiClient, running_server
 from tests.fakes.scripted import Call, Scenario, ScriptedEndpoint
 
-SERVER_BUDGET = 100_000
+OWN_BUDGET = 60_000
+SERVER_BUDGET = 200_000
 type Clients = dict[str, ApiClient]
 
 
 def waste_tokens(call: Call) -> object:
-    return {"statements": [], "waste": "word" * SERVER_BUDGET} if "I ramble." in call.texts else None
+    for words, tokens in ("I ramble.", SERVER_BUDGET), ("I go on and on.", OWN_BUDGET // 3):
+        if words in call.texts:
+            return {"statements": [], "waste": "word" * tokens}
+    return None
 
 
 @pytest.fixture(scope="module")
 def people(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Clients]:
     settings = {"PARLEY_AUTH__ISSUER": "local", "PARLEY_MODEL__SERVER_TOKENS_PER_DAY": str(SERVER_BUDGET)}
     settings |= {"PARLEY_INGESTION__VALUES_DELAY_S": "3600", **SINGLE_PROCESS, **NO_ENTITIES}
+    settings["PARLEY_MODEL__TOKENS_PER_DAY"] = str(OWN_BUDGET)
     settings["PARLEY_MODEL__NAME"] = "openai-chat:gpt-6-luna"  # which has a price
     with (
         ScriptedEndpoint(Scenario(answers={"ExtractionResponse": waste_tokens})) as llm,
@@ -64,12 +70,43 @@ def test_the_opener_pays_for_a_room_and_sees_only_a_rounded_cost(people: Clients
     assert people["ana"].room(room)["you"]["cost"] is None
 
 
+def test_one_guest_link_does_not_spend_the_servers_budget(people: Clients) -> None:
+    ben = people["ben"]
+    room = ben.api.open_room(project="lunch", question="Pizza or sushi?", admits_guests=True, expected=3).room_id
+    token = ben.api.create_link("lunch", room=room).url.rpartition("/")[2]
+
+    for number in range(12):
+        headers = {"X-Requested-With": "test"}
+        with httpx.Client(base_url=ben.http.base_url, headers=headers, timeout=90, trust_env=False) as guest:
+            sign_in = {"link": "invitation", "token": token, "name": f"V{number}"}
+            uid = guest.post("/auth/session", json=sign_in).raise_for_status().json()["uid"]
+            body = {"session_id": "s", "message": "I go on and on."}
+            answer = guest.post(f"/twin/{uid}/chat", params={"stream": "false"}, json=body).json()
+            usage = guest.get(f"/people/{uid}").json()["usage"]
+
+    assert ben.api.get_server().llm_budget == "ok"
+    assert usage["tokens_left"] == 0
+    assert answer["receipts"][0]["text"].startswith("The daily LLM budget that you share with the other guests")
+    assert "unavailable" not in str(answer)
+    assert ben.ask("ben", "What do I like?")["kind"] != "unanswered"
+
+
 def test_a_spent_server_budget_degrades_but_still_answers(people: Clients) -> None:
     assert people["ben"].api.get_health().llm_budget == "ok"
     people["ben"].ask("ben", "I ramble.")
     people["ben"].http.delete("/people/ben").raise_for_status()
     health = people["ana"].api.get_health()
     assert (health.status, health.llm_budget) == ("degraded", "spent")
+    assert str(health.llm_budget_notice).startswith("The server's daily LLM budget is spent. It renews at 00:00 UTC")
     answer = people["ana"].ask("ana", "Is there anything you can't eat?")
     assert answer["kind"] == "unanswered"
     assert "The server's daily" in answer["receipts"][0]["text"]
+
+    question = {"project": "lunch", "question": "Where shall we go?", "admits_guests": True}
+    refusal = people["ana"].http.post("/rooms", json=question)
+    assert (refusal.status_code, refusal.json()["detail"]) == (429, health.llm_budget_notice)
+    selftest = people["ana"].http.post("/twin/ana/selftest", json={})
+    assert (selftest.status_code, selftest.json()["detail"]) == (
+        429,
+        f"Nothing was measured. {health.llm_budget_notice}",
+    )

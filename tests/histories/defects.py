@@ -77,7 +77,7 @@ def _add_as_underived(conversation: Conversation, to: Any, contribution: Any) ->
 DEFECTS: dict[str, Callable[[], AbstractContextManager[Any]]] = {
     # Polls
     "absence-lifts-veto": partial(patch.object, Panel, "judge", _judge_without_memory),
-    "poll-trusts-old-checks": partial(patch.object, PollRound, "_is_outdated", AsyncMock(return_value=False)),
+    "poll-trusts-old-checks": partial(patch.object, PollRound, "_renew_checks", AsyncMock(return_value=False)),
     "mark-lifts-later-limits": partial(patch.object, Answers, "apply", _let_marks_lift_all),
     "no-to-a-time-is-a-taste": partial(patch.object, Poll, "_find_own_veto", lambda *_: None),
     # The promises of a debate

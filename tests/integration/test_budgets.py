@@ -1,21 +1,24 @@
-"""Daily LLM budgets, on Postgres."""
+"""LLM budgets, on Postgres."""
 
 import asyncio
+import logging
 from datetime import UTC, datetime, timedelta
 from itertools import count
+from types import SimpleNamespace
 from uuid import uuid4
 
 import pytest
 
+from memory import llm
 from memory.journal.registry import Registry
 from memory.llm import ModelLedger
-from memory.postgres import Postgres
+from memory.postgres import Connection, Postgres
 from parley.clock import FixedClock
 from parley.cost import Cost, PricedCost
 from parley.errors import LlmOverBudget
 from parley.llm.cause import Cause, Priority, bind_cause
 from parley.llm.metered import UsageMeter
-from parley.people import Person
+from parley.people import Person, Project
 from parley.settings import ModelSettings
 
 LIMITS = ModelSettings.model_validate(
@@ -81,43 +84,122 @@ async def test_the_servers_allowance_limits_everybody(ledger: ModelLedger) -> No
         await spend(ledger, IMPORT, 1)
 
 
-async def test_one_room_leaves_budget_for_the_next(ledger: ModelLedger) -> None:
-    await spend(ledger, busy := Cause("payer", Priority.ROOM, "busy", 0.5), 5_000)
-    with pytest.raises(LlmOverBudget, match="This room's"):
-        await spend(ledger, busy, 1)
-    assert await ledger.has_budget(Cause("payer", Priority.ROOM, "next", 0.5))
+async def invite(postgres: Postgres, link: str, *people: str) -> None:
+    statement = "INSERT INTO person (uid, name, timezone, invitation, transaction_id) VALUES (%s, 'V', 'UTC', %s, 't')"
+    for uid in people:
+        await postgres.run(lambda connection, uid=uid: connection.execute(statement, (uid, link)))
+
+
+async def erase(postgres: Postgres, uid: str) -> None:
+    await postgres.run(lambda connection: connection.execute("DELETE FROM person WHERE uid = %s", (uid,)))
+
+
+@pytest.mark.parametrize(("is_import", "limit"), [(False, 10_000), (True, 50_000)])
+async def test_the_accounts_of_a_link_share_one_budget_until_they_are_members(
+    ledger: ModelLedger, postgres: Postgres, is_import: bool, limit: int
+) -> None:
+    first, second, third, other = (f"guest{limit}-{number}" for number in range(4))
+    await invite(postgres, "shared", first, second, third)
+    await invite(postgres, "other", other)
+    causes = {uid: Cause(uid, Priority.INTERACTIVE, is_import=is_import) for uid in (first, second, third, other)}
+    get_left = ledger.get_allowance_left if is_import else ledger.get_budget_left
+
+    await spend(ledger, causes[first], limit - 1)
+    await erase(postgres, first)
+    await spend(ledger, causes[second], 1)
+    with pytest.raises(LlmOverBudget, match=r"that you share with the other guests of your link is spent.*00:00 UTC"):
+        await spend(ledger, causes[third], 1)
+    assert await get_left(third) == 0
+    assert (await ledger.get_cost_today(second)).tokens <= 5_000  # only their own, rounded up
+    assert await ledger.has_budget(causes[other])
+
+    await Registry(postgres).put_project(Project(id=f"club{limit}", title="Club", members=(third,)), "t")
+    assert await ledger.has_budget(causes[third])
+
+
+async def test_the_calls_of_erased_people_have_a_budget_too(ledger: ModelLedger) -> None:
+    await spend(ledger, Cause("gone-1", Priority.ROOM), 9_000)
+    assert not await ledger.has_budget(Cause("gone-2", Priority.ROOM))
+
+
+async def test_a_month_is_capped_in_money_after_a_warning(postgres: Postgres, caplog: pytest.LogCaptureFixture) -> None:
+    def open_on(month: int, day: int) -> ModelLedger:
+        clock = FixedClock(datetime(2039, month, day, tzinfo=UTC))
+        return ModelLedger(postgres, clock, LIMITS.replace(dollars_per_month=10))
+
+    owner = Cause(None, Priority.INTERACTIVE)
+    await spend(open_on(1, 1), owner, 1, dollars=7.5)
+    ledger = open_on(1, 31)
+    assert await ledger.read_server_budget() == ("ok", None)
+
+    await spend(ledger, Cause(is_import=True), 1, dollars=0.5)
+    status, notice = await ledger.read_server_budget()
+    assert status == "ok"
+    assert str(notice).startswith("Over 80% of the server's monthly LLM budget is spent.")
+    with caplog.at_level(logging.WARNING, llm.__name__):
+        await spend(ledger, Cause(priority=Priority.ROOM), 1, dollars=1.5)
+        await spend(ledger, Cause(priority=Priority.ROOM), 1, dollars=0.5)
+    assert caplog.messages == [notice]
+
+    for cause in (owner, Cause(is_import=True)):
+        with pytest.raises(LlmOverBudget, match=r"monthly LLM budget is spent. It renews on 1 February"):
+            await spend(ledger, cause, 1)
+    assert (await ledger.read_server_budget()).status == "spent"
+    assert await open_on(2, 1).has_budget(owner)
 
 
 async def test_erasure_does_not_refund_the_server(ledger: ModelLedger, postgres: Postgres) -> None:
     await spend(ledger, CHAT, 30_000)
-    await postgres.run(lambda connection: connection.execute("DELETE FROM person WHERE uid = 'payer'"))
+    await erase(postgres, "payer")
     assert await ledger.get_cost_today("payer") == Cost()
-    with pytest.raises(LlmOverBudget, match=r"budget is too low.*SERVER_TOKENS_PER_DAY"):
+    with pytest.raises(LlmOverBudget, match=r"server's daily LLM budget is spent.*00:00 UTC.*SERVER_TOKENS_PER_DAY"):
         await spend(ledger, Cause(None, Priority.INTERACTIVE), 1)
 
 
 @pytest.mark.parametrize(("cause", "fit"), [(CHAT, 10), (Cause(None, Priority.INTERACTIVE), 30)])
-async def test_parallel_calls_hold_the_budget(ledger: ModelLedger, postgres: Postgres, cause: Cause, fit: int) -> None:
-    with bind_cause(cause):
-        results = await asyncio.gather(*(ledger.reserve(uuid4(), 1_000) for _ in range(200)), return_exceptions=True)
+async def test_parallel_calls_hold_the_budget(ledger: ModelLedger, cause: Cause, fit: int) -> None:
+    results = await asyncio.gather(*(spend(ledger, cause, 1_000) for _ in range(200)), return_exceptions=True)
     assert fit <= results.count(None) <= fit + 20  # one more for each connection, at worst
-    # Those of a process that died lapse.
-    await postgres.run(
-        lambda connection: connection.execute("UPDATE model_usage SET reserved_until = now() WHERE reserved > 0")
-    )
-    assert await ledger.has_budget(cause)
+    assert {type(result) for result in results if result} == {LlmOverBudget}
 
 
-async def test_a_cancelled_call_frees_its_reservation(ledger: ModelLedger) -> None:
+@pytest.mark.parametrize("ending", ["settled", "lapsed"])
+async def test_a_call_waits_for_those_that_only_hold_the_budget(
+    ledger: ModelLedger, postgres: Postgres, monkeypatch: pytest.MonkeyPatch, ending: str
+) -> None:
+    waits = []
+
+    async def end_first_call(seconds: float) -> None:
+        waits.append(seconds)
+        if ending == "settled":
+            await ledger.record(Cost(calls=1, tokens_read=100), None, first)
+        else:  # as those of a process that died
+            lapse = "UPDATE model_usage SET reserved_until = now() WHERE reserved > 0"
+            await postgres.run(lambda connection: connection.execute(lapse))
+
+    with bind_cause(CHAT):
+        await ledger.reserve(first := uuid4(), 10_000)
+        monkeypatch.setattr(llm, "asyncio", SimpleNamespace(sleep=end_first_call))
+        await spend(ledger, CHAT, 1)
+    assert len(waits) == 1
+
+
+async def test_a_cancelled_call_frees_its_reservation(ledger: ModelLedger, postgres: Postgres) -> None:
+    async def count_reservations(connection: Connection) -> int:
+        return (await connection.execute("SELECT FROM model_usage WHERE reserved > 0")).rowcount
+
+    before = await postgres.run(count_reservations)
     with bind_cause(CHAT), pytest.raises(asyncio.CancelledError):
         async with UsageMeter(ledger).charge(["word" * 10_000]):
-            assert not await ledger.has_budget(CHAT)
+            assert await postgres.run(count_reservations) == before + 1
             raise asyncio.CancelledError
-    assert await ledger.has_budget(CHAT)
+    assert await postgres.run(count_reservations) == before
 
 
-async def test_a_repeated_record_counts_once(ledger: ModelLedger) -> None:
-    await ledger.reserve(call := uuid4(), 100)
+async def test_a_repeated_reservation_or_record_counts_once(ledger: ModelLedger) -> None:
+    call = uuid4()
+    for _ in range(2):
+        await ledger.reserve(call, 100_000)
     for _ in range(2):
         await ledger.record(Cost(calls=1, tokens_read=7), None, call)
     assert (await ledger.get_server_cost()).tokens == 7

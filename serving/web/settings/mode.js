@@ -1,17 +1,20 @@
 // The line that says whether an LLM is in use. The operator sees it above every view, and others in the chat.
-// Everybody sees it while the LLM holds work up.
+// Everybody sees it while the LLM holds work up. Only the operator is warned about the monthly cap.
 
 import { get, poll } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
+
+let isAlwaysShown = false;
+let isOperator = false;
 
 /** @param {Api.ServerOut} server */
 const summarise = ({ model }) => (model ? `LLM: ${model}` : "Offline mode: no LLM is connected");
 
 /** @param {Api.ServerOut} server */
-function describeTrouble({ llm, llm_budget }) {
-  if (llm_budget === "spent") return "The server’s LLM budget is spent. Rooms wait until 00:00 UTC";
+function describeTrouble({ llm, llm_budget, llm_budget_notice }) {
+  if (llm_budget === "spent") return llm_budget_notice;
   if (llm?.status === "down") return "The LLM is not answering. Imports and rooms wait until it is back";
-  if (llm_budget === "low") return "The server’s LLM budget is low. Rooms wait until 00:00 UTC";
+  if (llm_budget_notice && (llm_budget === "low" || isOperator)) return llm_budget_notice;
   return llm?.status === "limited" ? "The LLM is busy, so results take longer" : null;
 }
 
@@ -35,8 +38,6 @@ export const renderLlmStep = (me, { model }) =>
     h(".actions", h("a.button.primary", { href: "#/settings" }, "Connect an LLM")),
   );
 
-let isAlwaysShown = false;
-
 export async function refreshMode() {
   const line = document.getElementById("mode");
   const server = await get("/server");
@@ -55,7 +56,8 @@ export async function refreshMode() {
  * @param {Session} me @param {string} view @param {AbortSignal} signal
  */
 export function watchMode(me, view, signal) {
-  isAlwaysShown = me.owner || me.operator || (me.uid && view === "chat");
+  isOperator = me.owner || me.operator;
+  isAlwaysShown = isOperator || (me.uid && view === "chat");
   document.getElementById("mode").hidden = !isAlwaysShown;
   if (!isAlwaysShown && !me.uid) return;
   refreshMode();

@@ -104,3 +104,9 @@ def test_an_llm_outage_and_costs_are_shown(server: RunningServer, client: ApiCli
     tab.unfold("Cost")
     tab.expect_text("at most 16,000 tokens, roughly US$0.04")
     tab.check_layout("llm-down")
+
+    notice = "The server's monthly LLM budget is spent. It renews on 1 May (UTC), or the operator can raise "
+    outage |= {"llm_budget": "spent", "llm_budget_notice": notice + "PARLEY_MODEL__DOLLARS_PER_MONTH."}
+    tab.page.reload()
+    tab.expect_text(notice)
+    tab.check_layout("budget-spent")
