@@ -18,6 +18,7 @@ from actors.profile.disclosure import DisclosureOut, DisclosurePolicy
 from actors.profile.forms import Form, plan_form
 from actors.profile.link_review import ask_about_links, read_answer
 from actors.profile.releases import MAX_EXAMPLES, ReleaseOverview, SourceRelease, Topics, plan_release
+from actors.profile.replacement_questions import ask_about_replacements
 from actors.profile.unread_questions import ask_about_unread
 from actors.twin_memory import TwinMemory
 from actors.value_summary import ValueSummaryWriter
@@ -103,19 +104,25 @@ class ProfileEditor:
             await self._memory.commit(events, transaction)
 
     async def list_questions(self, closed_at: datetime | None = None) -> list[Question]:
-        """List what the twin asks its person about unread text and, once no import is running, about links.
+        """List what the twin asks its person about unread text and, once no import is running, about changes.
 
         Args:
             closed_at: When the latest room closed whose result is provisional because of the person's unread text.
         """
         profile = await self._memory.profile()
         reading = await self._memory.check_reading()
-        about_links = ask_about_links(profile)
-        if about_links and await self._dependencies.is_importing(self._uid):
-            about_links = []
+        changes = [*ask_about_replacements(profile, self._fold.state.sources.unsettled), *ask_about_links(profile)]
+        if changes and await self._dependencies.is_importing(self._uid):
+            changes = []
 
         holds_up_decision = closed_at is not None and not self._fold.state.unread.is_answered_since(closed_at)
-        return [*ask_about_unread(profile, reading.unread, holds_up_decision=holds_up_decision), *about_links]
+        return [*ask_about_unread(profile, reading.unread, holds_up_decision=holds_up_decision), *changes]
+
+    async def list_replacement_questions(self, files: Collection[str]) -> list[Question]:
+        """List the open questions on whether these files, given by SHA-256, replace earlier notes."""
+        profile = await self._memory.profile()
+        unsettled = self._fold.state.sources.unsettled
+        return ask_about_replacements(profile, {id: link for id, link in unsettled.items() if link.sha256 in files})
 
     async def answer_changes(self, question: str, answer: str) -> None:
         """Settle all links that wait. Raises RequestError (409, 422): see `read_answer`."""

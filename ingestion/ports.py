@@ -38,4 +38,4 @@ class KnownEntries(Protocol):
         """Compare a text's `found` statements with its `old` ones. Return those to add, and the IDs to retract."""
 
     def hide_successors(self, found: Sequence[Statement], now: datetime) -> Iterator[NewEvent]:
-        """Yield the events that make known entries private if they give away an older secret in `found`."""
+        """Yield the events that make known entries private if they give away a secret in `found`."""

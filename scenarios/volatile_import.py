@@ -1,7 +1,7 @@
 """Runs the server's import on stores in memory: unpacking, the pipeline, and the reading of the queue."""
 
 import asyncio
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
 from functools import cache
@@ -11,18 +11,20 @@ from typing import Any, NamedTuple, cast
 
 from actors.profile.rereading import FoldedEntries
 from ingestion.events.upload import build_event
+from ingestion.events.versions import collect_retracted_ids
 from ingestion.parsers.archives import MAX_BYTES
 from ingestion.parsers.base import RejectedInputError, UnpackedFile
 from ingestion.pipeline import run_import
 from ingestion.reading.queue import QueueReader
+from ingestion.steps.replacing import answer_replacement
 from ingestion.steps.stores import IngestionStores
 from ingestion.unpacking import Unpacker, merge_mail_folders
 from memory.encoders.tokenizer import WordPieceTokenizer
 from memory.journal.file_queries import ALL_MINE
 from memory.journal.uploads import FileJob
 from parley.clock import FixedClock
-from parley.events.imports import DocumentImported, FileUnread
-from parley.identity import twin_address
+from parley.events.imports import DocumentImported, FilesLinked, FileUnread
+from parley.identity import derive_event_id, new_transaction, twin_address
 from parley.journal import NewEvent, select
 from parley.ports import Clock
 from parley.profile.entries import ProfileEntry
@@ -82,6 +84,14 @@ class VolatileImporter:
             await self._report_unknown_authors(upload)
         return ImportReport(upload.warnings, frozenset(upload.cautions))
 
+    async def answer_replacements(self, links: Collection[str], *, replaces: bool) -> None:
+        """Answer the questions of the `FilesLinked` with these journal IDs: replace the earlier notes, or keep them."""
+        stores = self._build_stores(VolatileUpload(self._person))
+        async with self._lock:
+            for link in select(self._journal.events, FilesLinked):
+                if str(link.id) in links:
+                    await answer_replacement(stores, link, replaces=replaces)
+
     def _build_stores(self, upload: Any) -> IngestionStores:
         """Return the pipeline's dependencies, with a `VolatileUpload` for most of them."""
         return IngestionStores(
@@ -117,10 +127,15 @@ class VolatileImporter:
         upload.warnings += [f"Skipped a file: {error.describe()}" for error in errors]
 
     def _build_job(self, file: UnpackedFile, typed_at: datetime | None) -> FileJob:
-        """Return a file's job. Its IDs come from its content, so importing it again is a retry, which adds nothing."""
+        """Return a file's job. Its IDs come from its content, so importing it again is a retry, which adds nothing.
+
+        Only a file that has been replaced is a new upload, which brings it back.
+        """
         digest = sha256(file.data).hexdigest()
+        document = derive_event_id(twin_address(self._person.uid), f"document:{digest}")
+        id = new_transaction() if str(document) in collect_retracted_ids(self._journal.events) else digest[:32]
         return FileJob(
-            upload=digest[:32],
+            upload=id,
             place=0,
             person=self._person.uid,
             project=None,
@@ -131,7 +146,7 @@ class VolatileImporter:
             own=None,
             attempts=1,
             uploaded_at=typed_at or self._clock.now(),
-            transaction_id=digest[:32],
+            transaction_id=id,
             is_description=typed_at is not None,
         )
 

@@ -14,6 +14,7 @@ from parley.events.imports import (
     ChunkImported,
     DocumentImported,
     FilesLinked,
+    FilesRepeated,
     ItemImported,
 )
 from parley.events.twin import PreferenceStated, Retracted
@@ -72,6 +73,7 @@ class VolatileFileJournal:
             case "events_of_files":
                 parts = select(events, DocumentImported, ChunkImported, PreferenceStated, CalendarCovered)
                 own = [part for part in parts if get_file_hash(part.event) in given["files"]]
+                own += [again for again in select(events, FilesRepeated) if again.event.sha256 in given["files"]]
                 return [*(part for part in own if not get_item_id(part.event)), *select(events, AppointmentImported)]
             case "current_calendars":
                 calendars = {calendar.sha256 for calendar in select_events(events, CalendarCovered)}

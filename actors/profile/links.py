@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from pydantic import BaseModel, Field
 
-from parley.events.twin import Corrected, EntriesLinked, LinkAnswered, PreferenceStated
+from parley.events.twin import Corrected, EntriesLinked, LinkAnswered, PreferenceStated, Retracted
 from parley.journal import StoredEvent
 from parley.profile.claims import Claim, identify_claim
 from parley.profile.entries import Correction, ProfileEntry, Statement
@@ -63,6 +63,11 @@ class LinkState(BaseModel):
             case EntriesLinked(relation="drops"):
                 self.drops[event.earlier] = Drop(event.later, stored.occurred_at)
                 return (event.earlier,)
+            case Retracted(restores=[_, *_]):
+                returned = [id for id in event.restores if id in self.drops and self.drops[id].cause not in statements]
+                for id in returned:  # Only a newer text is undone, and no edit by the person.
+                    del self.drops[id]
+                return tuple(returned)
             case EntriesLinked():
                 self.found.append(event)
                 return event.earlier, event.later

@@ -11,6 +11,11 @@ from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted
 from parley.journal import NewEvent, StoredEvent, select
 from parley.profile.entries import Statement
 from parley.profile.extraction import Author
+from parley.profile.plain_views import widen_plain_view
+from parley.profile.withheld import fingerprint_statements
+from parley.text.words import split_words
+
+_MIN_WORDS = 3  # A shorter line, such as "Yes", means something else in another text.
 
 
 class FoldedEntries:
@@ -30,20 +35,21 @@ class FoldedEntries:
         new = []
         for statement in found:
             overlapping = (entry for entry in entries if spans_overlap(entry.span, statement.span))
-            new.append(statement.inherit_privacy(overlapping))
+            new.append(widen_plain_view(statement.inherit_privacy(overlapping)))  # as the old ones were stored
 
         added = [statement for statement in new if not any(_is_same(statement, entry) for entry in entries)]
         return added, [id for id in old if id not in self._fold.state.corrected and _is_replaced(old[id], entries, new)]
 
     def hide_successors(self, found: Sequence[Statement], now: datetime) -> Iterator[NewEvent]:
-        """Yield the events that make known entries private if they give away an older secret in `found`.
+        """Yield the events that make known entries private if they give away a secret in `found`.
 
         Entries that the person has entered or corrected themselves are left alone.
         """
         secrets = [statement for statement in found if statement.private]
+        sentences = _list_secret_sentences(found)
         for id, known in self.statements.items():
             is_settled = known.private or known.origin == "form" or id in self._fold.state.corrected
-            if not is_settled and any(_reveals(known, secret) for secret in secrets):
+            if not is_settled and (_repeats(known, sentences) or any(_reveals(known, secret) for secret in secrets)):
                 yield from build_correction(self._fold, [id], "private", f"inherited:{id}", now)
 
 
@@ -71,6 +77,17 @@ def _is_replaced(entry: Statement, old: Iterable[Statement], new: Sequence[State
         return False
     successors = list_similar(new)
     return not entry.value.is_hard or entry.value.key in successors or len(successors) >= len(list_similar(old))
+
+
+def _list_secret_sentences(found: Sequence[Statement]) -> frozenset[str]:
+    """Return the fingerprints of the sentences in which an LLM has found a secret, and nothing that is open."""
+    secrets = [statement for statement in found if statement.is_secret and statement.origin == "llm"]
+    return fingerprint_statements(secrets) - fingerprint_statements(other for other in found if not other.is_secret)
+
+
+def _repeats(known: Statement, sentences: frozenset[str]) -> bool:
+    """Return whether an imported entry rests on one of these sentences. An LLM may have read another claim from it."""
+    return len(split_words(known.quote)) >= _MIN_WORDS and not sentences.isdisjoint(known.sentences)
 
 
 def _reveals(later: Statement, secret: Statement) -> bool:

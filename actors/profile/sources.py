@@ -5,7 +5,8 @@ from collections.abc import Iterable
 from pydantic import BaseModel, Field
 
 from parley.events.imports import FilesLinked, FilesRepeated
-from parley.events.twin import PreferenceStated, ReleaseChanged
+from parley.events.twin import PreferenceStated, ReleaseChanged, Retracted
+from parley.identity import derive_event_id
 from parley.journal import StoredEvent
 from parley.profile.entries import Statement
 from parley.profile.sources import TOLD, identify_source
@@ -35,6 +36,7 @@ class SourceState(BaseModel):
         shared_sources: The uploads that were shared with a project.
         choices: By what they cover, and then by project. That is a source, or a file that was taken back as a copy.
             A source is missing until its person has answered for it.
+        unsettled: The links to earlier notes about whose replacement the person is asked, by journal ID.
     """
 
     holders: dict[str, set[str]] = Field(default_factory=dict)
@@ -42,6 +44,7 @@ class SourceState(BaseModel):
     shared_files: dict[str, set[str]] = Field(default_factory=dict)
     shared_sources: set[str] = Field(default_factory=set)
     choices: dict[str, dict[str, ReleaseChoice]] = Field(default_factory=dict)
+    unsettled: dict[str, FilesLinked] = Field(default_factory=dict)
 
     def find_choices(self, file: str | None) -> dict[str, ReleaseChoice]:
         """Return the choice that holds for an entry in each project that has one. `file` is the one that states it."""
@@ -84,12 +87,25 @@ class SourceState(BaseModel):
                 self._add_file(source, file, event.project)
             case FilesRepeated():
                 self._add_file(identify_source(stored.transaction_id), event.sha256, event.project)
+                self._stop_asking(event.sha256)  # It is now the newer one.
                 if event.project:
                     self.shared_files.setdefault(event.sha256, set()).add(event.project)
             case FilesLinked():
                 self._add_version(event.sha256, event.earlier)
+                if event.lacks:
+                    self._stop_asking(event.earlier)
+                    self.unsettled[str(stored.id)] = event
+            case Retracted():
+                for id, link in list(self.unsettled.items()):
+                    document = derive_event_id(stored.stream, f"document:{link.earlier}")
+                    if id in event.ids or str(document) in event.ids:
+                        del self.unsettled[id]
             case ReleaseChanged():
                 self._change_release(event, stored.version)
+
+    def _stop_asking(self, file: str) -> None:
+        """Drop the question whether to replace this file."""
+        self.unsettled = {id: link for id, link in self.unsettled.items() if link.earlier != file}
 
     def _find_latest(self, covered: Iterable[str]) -> dict[str, ReleaseChoice]:
         """Return by project the latest choice about any of these sources and files."""

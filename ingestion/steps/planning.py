@@ -62,7 +62,7 @@ async def plan_import(stores: IngestionStores, file: ParsedFile, progress: Progr
     if stored_document and stored_document.transaction_id != file.job.transaction_id:
         earlier_files.add(file.job.sha256)
         rulings = await stores.open_history(file.job.person).read_rulings([stored_document])
-        if str(stored_document.id) in collect_retracted_ids(rulings):  # Its events exist, so none is written again.
+        if file.document.calendar and str(stored_document.id) in collect_retracted_ids(rulings):
             await stores.documents.report_cautions(file.job, frozenset({"replaced"}))
     return ImportPlan(
         known_items=known_items,

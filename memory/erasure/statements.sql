@@ -320,10 +320,11 @@ UPDATE document d SET (name, project) = (
 WHERE person = %(person)s AND sha256 = ANY(%(files)s);
 
 -- A remaining upload of the same file takes over its events, so that their corrections last. That needs the same
--- project and claim of authorship.
+-- project and claim of authorship. An earlier upload does not take over what bringing the file back has replaced.
 -- name: hand_over_files
 WITH heir AS (
-    SELECT DISTINCT ON (f.sha256, f.transaction_id) f.sha256, f.transaction_id AS erased, copy.transaction_id
+    SELECT DISTINCT ON (f.sha256, f.transaction_id) f.sha256, f.transaction_id AS erased, copy.transaction_id,
+           copy.number > f.number AS is_later
     FROM upload_file f JOIN upload u ON u.id = f.upload
     JOIN upload_file copy ON copy.sha256 = f.sha256 AND copy.upload <> ALL(%(uploads)s) AND copy.state <> 'failed'
     JOIN upload other ON other.id = copy.upload AND other.person = u.person
@@ -340,6 +341,7 @@ WITH heir AS (
 )
 UPDATE event e SET transaction_id = heir.transaction_id FROM heir, referring_to('file/' || heir.sha256) AS own
 WHERE e.id = own.id AND own.transaction_id = heir.erased
+  AND (heir.is_later OR e.kind NOT IN ('files_repeated', 'files_linked', 'retracted', 'passages_replaced'))
 RETURNING heir.sha256;
 
 -- Files that a remaining upload was the first to import.

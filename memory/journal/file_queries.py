@@ -67,7 +67,7 @@ class FileQueries:
         return await self._query("links_of_files", stream=self._stream, files=list(files))
 
     async def read_rulings(self, events: Iterable[StoredEvent]) -> list[StoredEvent]:
-        """Return what retracts, restores, forgets or corrects these events."""
+        """Return what retracts, restores, forgets or corrects these events, oldest first."""
         return await self._query("rulings_on_events", ids=[str(stored.id) for stored in events])
 
     async def read_files(self, files: Collection[str]) -> list[StoredEvent]:
@@ -78,22 +78,22 @@ class FileQueries:
         """Return the events of all versions of the items with these IDs."""
         return await self._query("events_of_items", stream=self._stream, items=list(items)) if items else []
 
-    async def list_calendars(self) -> set[str]:
-        """Return the hashes of the calendar files that are current."""
+    async def list_calendars(self) -> dict[str, DocumentImported]:
+        """Return the calendar files that are current."""
         return await self._find_files("current_calendars")
 
-    async def find_notes(self, name: str) -> set[str]:
-        """Return the hashes of the current files among the latest that have this name."""
+    async def find_notes(self, name: str) -> dict[str, DocumentImported]:
+        """Return the current files among the latest that have this name."""
         return await self._find_files("files_by_name", file=name, limit=_MAX_NAMESAKES)
 
     async def find_messages(self, digests: Collection[str], since: datetime, until: datetime) -> list[StoredEvent]:
         """Return the imported items of a period whose revisions have these digests."""
         return await self._query("items_by_text", stream=self._stream, digests=list(digests), since=since, until=until)
 
-    async def _find_files(self, statement: str, **parameters: object) -> set[str]:
-        """Run a named statement that selects imported documents, and return their hashes."""
+    async def _find_files(self, statement: str, **parameters: object) -> dict[str, DocumentImported]:
+        """Run a named statement that selects imported documents, and return them by their hashes."""
         found = await self._query(statement, stream=self._stream, **parameters)
-        return {document.sha256 for document in select_events(found, DocumentImported)}
+        return {document.sha256: document for document in select_events(found, DocumentImported)}
 
     async def find_shared_copies(self, keys: Collection[str]) -> list[StoredEvent]:
         """Return the passages of the texts that were shared under these keys, in any project."""

@@ -34,8 +34,8 @@ _CAUTIONS: dict[Caution, str] = {
         "Undo the import, and add the date of writing as its first line."
     ),
     "replaced": (
-        "A newer file has replaced this one, and uploading it again does not bring it back. "
-        "Undo the import of the newer file, or tell your twin what counts again."
+        "A newer calendar has replaced this one, and uploading it again does not bring it back. "
+        "Undo the import of the newer calendar."
     ),
     "not_compared": (
         "During this import, the LLM could not compare some entries with the rest of your profile. "

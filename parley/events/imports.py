@@ -293,11 +293,19 @@ class CalendarCovered(ProjectScoped):
 
 
 class FilesLinked(Event):
-    """The file `sha256` is a newer version of the file `earlier`: it has replaced it, or repeats its messages."""
+    """The file `sha256` may be a newer version of the file `earlier`: it has its name, or repeats its messages.
+
+    Attributes:
+        lacks: The fingerprints of the sentences that only the earlier note has. If there are any, the person is asked
+            whether to replace it. Either answer retracts this event.
+        name: The name of those two notes.
+    """
 
     kind: Literal["files_linked"] = "files_linked"
     sha256: str
     earlier: str
+    lacks: tuple[str, ...] = ()
+    name: str = ""
 
 
 class FilesRepeated(ProjectScoped):

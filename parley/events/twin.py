@@ -190,7 +190,7 @@ class Retracted(Event):
     Attributes:
         item: Set if they were a revision of this imported item.
         sha256: Set if this file replaced them. Erasing it brings them back.
-        restores: Events that a file had replaced, and that count again.
+        restores: Events that a file had replaced, and entries whose words it had dropped. They count again.
     """
 
     kind: Literal["retracted"] = "retracted"

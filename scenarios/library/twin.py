@@ -6,11 +6,13 @@ import warnings
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
+from textwrap import indent
 from typing import TYPE_CHECKING, Self, override
 
 from actors.chat.confirmation import USE_THE_FORM, USE_THE_PAGE
 from actors.faithfulness import Faithfulness, measure_faithfulness
 from actors.profile.link_review import EntryLink, list_links
+from actors.profile.replacement_questions import ask_about_replacements
 from ingestion.folders import list_files, name_file
 from negotiation.shared.names import quote_unsafe_name
 from parley.chat import Receipt, append_receipts
@@ -45,6 +47,7 @@ _HOW_TO_CONFIRM = (
     'as in `twin.learn("I am vegan.")`. Then call `twin.confirm_limits()`. '
     "Until then, decisions about food or a place are provisional."
 )
+_HOW_TO_REPLACE = "Answer with `twin.replace_earlier({name!r})` or `twin.keep_both({name!r})`."
 _HOW_TO_RETRY = "`twin.retry_set_aside()` gives the LLM another try."
 _WITHOUT_THE_PAGE = {
     USE_THE_PAGE: _OFFLINE,
@@ -57,7 +60,7 @@ _CAUTIONS: dict[Caution, str] = {
     "kept_strict": "An intolerance counts as a hard limit.",
     "unclear_author": "Statements that may be somebody else's were left out.",
     "unknown_date": "A text has no date, so times such as “next week” were not worked out. Begin it with its date.",
-    "replaced": "A newer file has replaced one of these, which stays replaced. Tell the twin what counts again.",
+    "replaced": "A newer calendar has replaced one of these, which stays replaced.",
 }
 _AUDIENCES = {"group": "The group may hear", "mediator": "Only the mediator may hear", "self": "Kept private"}
 
@@ -174,10 +177,28 @@ class Twin:
         with explain_bad_input():
             self._warn_of_import(run_blocking(self._import_files(files)))
 
+        for question in self._ask_about_replacements():
+            warn(question)
         if self._has_unread_text():
             self._warn_of_unread()
         elif files and not (self.core.model or self.profile.current or self.profile.busy):
             warn(f"{self.name}'s twin found no view or limit. {_OFFLINE}")
+
+    def replace_earlier(self, name: str) -> None:
+        """Let the newer file of this name replace the earlier one. A hard limit that it lacks then waits in `links`.
+
+        Raises:
+            ValueError: No such question is open.
+        """
+        run_blocking(self._answer_replacement(name, replaces=True))
+
+    def keep_both(self, name: str) -> None:
+        """Keep the earlier file of this name beside the newer one.
+
+        Raises:
+            ValueError: No such question is open.
+        """
+        run_blocking(self._answer_replacement(name, replaces=False))
 
     def ask(self, message: str) -> Answer:
         """Chat with the twin as its person. It remembers the conversation, and records what a message states.
@@ -298,6 +319,7 @@ class Twin:
     @override
     def __repr__(self) -> str:
         lines = [*_describe_profile(self.profile), *self._describe_unread(), *self._describe_waiting()]
+        lines += [indent(question, "  ") for question in self._ask_about_replacements()]
         if not lines:
             return f"{self.name}'s twin has no entries."
         return "\n".join([f"{self.name}'s twin", *lines])
@@ -362,6 +384,20 @@ class Twin:
         await self.core.twin.editor.refresh_values()
         await self.core.twin.memory.observe([])
         return report
+
+    def _ask_about_replacements(self) -> list[str]:
+        """Return the open questions on whether a file replaces an earlier one, each with how to answer it."""
+        questions = ask_about_replacements(self.profile, self.core.twin.memory.fold.state.sources.unsettled)
+        return [f"{question.text}\n{_HOW_TO_REPLACE.format(name=question.title)}" for question in questions]
+
+    async def _answer_replacement(self, name: str, *, replaces: bool) -> None:
+        """Answer the open questions about the files of this name. Raises `ValueError` if there is none."""
+        memory = self.core.twin.memory
+        links = [id for id, link in memory.fold.state.sources.unsettled.items() if link.name == name]
+        if not links:
+            raise ValueError(f"No question about {name!r} is open. Print the twin to see those that are.")
+        await self.core.importer.answer_replacements(links, replaces=replaces)
+        await memory.observe([])
 
     def _has_unread_text(self) -> bool:
         """Return whether the person has yet to confirm their limits for some text."""

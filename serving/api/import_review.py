@@ -12,20 +12,22 @@ from pydantic import Field
 from actors.profile.releases import SourceRelease
 from actors.profile_editor import ProfileEditor
 from actors.twin_memory import TwinMemory
+from ingestion.events.versions import collect_retracted_ids
 from ingestion.replacements.files import ImportedFile, group_by_file
 from memory.journal.file_queries import ALL_MINE, SELF, UNNAMED, FileAuthors, FileQueries
 from memory.journal.uploads import FileRecord, StoredUpload
 from parley.description import join_phrases
 from parley.events.imports import ChunkImported, FilesLinked, ItemImported
 from parley.events.twin import EntriesLinked, PreferenceStated, Retracted
-from parley.identity import PersonId, derive_event_id, twin_address
+from parley.identity import PersonId, twin_address
 from parley.iterables import take_turns
-from parley.journal import select, select_events
+from parley.journal import StoredEvent, select, select_events
 from parley.profile.access import AccessNeed
 from parley.profile.categories import describe_counts
 from parley.profile.claims import identify_view
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Allergy, Diet
+from parley.rooms.outcomes import Question
 from serving.api.profile_view import ProfileEntryOut, present_entry
 from serving.api.releases import load_topics
 from serving.api.schema import Schema
@@ -85,6 +87,7 @@ class UploadReview(Schema):
     person: PersonId
     done: bool
     authorship: list[SpeakerGroup] = Field(description="Whose words were read. Open questions come first.")
+    questions: list[Question] = Field(description="Whether its notes replace earlier ones. Until then, both count.")
     learned: list[ProfileEntryOut] = Field(description="The most important entries, hard limits first.")
     release: SourceRelease | None = Field(description="What could be said from it, and where. Null if it is shared.")
     asks_for_limits: bool = Field(description="Some text was not understood. Answer your question of kind `limits`.")
@@ -121,7 +124,9 @@ async def build_review(services: Services, upload: StoredUpload, *, is_all_read:
     files = {file.sha256: file for file in upload.files if file.is_journaled and file.state != "failed"}
     authored = [(file, await describe_authorship(services, person, file.sha256)) for file in files.values()]
     replaced = await describe_replaced(services, person, files.keys())
-    others = [file for file in files.values() if is_all_read and file.sha256 not in replaced]
+    questions = await twin.call(ProfileEditor.list_replacement_questions, set(files))
+    asked = {question.title for question in questions}
+    others = [file for file in files.values() if is_all_read and not (file.sha256 in replaced or file.name in asked)]
 
     new = files.keys() & await services.adapters.documents.list_contributing_files(upload.id)
     before, profile = await twin.call(TwinMemory.compare_files, set(files), new)
@@ -138,6 +143,7 @@ async def build_review(services: Services, upload: StoredUpload, *, is_all_read:
         person=person,
         done=upload.is_done,
         authorship=group_speakers(authored),
+        questions=questions,
         learned=[present_entry(entry, profile) for entry in difference.learned],
         release=None if upload.project else await twin.call(ProfileEditor.get_release, upload.source, topics),
         asks_for_limits=any(source.id == upload.source and source.cause != "awaited" for source in reading.unread),
@@ -153,32 +159,33 @@ async def build_review(services: Services, upload: StoredUpload, *, is_all_read:
 async def describe_replaced(services: Services, person: str, files: Set[str]) -> dict[str, list[str]]:
     """Say which earlier files each of a person's files has replaced, and what it lacks of them. Keys are hashes."""
     history = FileQueries(services.adapters.journal.query_events, person)
-    links = [link for link in select_events(await history.read_links(files), FilesLinked) if link.sha256 in files]
-    stored = await history.read_files({link.earlier for link in links})
-    retractions = select_events(await history.read_rulings(stored), Retracted)
+    links = [link for link in select(await history.read_links(files), FilesLinked) if link.event.sha256 in files]
+    stored = await history.read_files({link.event.earlier for link in links})
+    rulings = await history.read_rulings(stored)
+    hidden = collect_retracted_ids(rulings)
     earlier_files = group_by_file(stored)
 
     lines: defaultdict[str, list[str]] = defaultdict(list)
-    for link in links:
-        removed = {id for retraction in retractions if retraction.sha256 == link.sha256 for id in retraction.ids}
-        earlier = earlier_files.get(link.earlier)
+    for newer, sha256 in dict.fromkeys((link.event.sha256, link.event.earlier) for link in links):
+        retractions = [ruling for ruling in select(rulings, Retracted) if ruling.event.sha256 == newer]
+        removed = {id: retraction for retraction in retractions for id in retraction.event.ids if id in hidden}
+        earlier = earlier_files.get(sha256)
         if earlier is None:
             continue
-        if str(earlier.document.id) in removed:
-            lines[link.sha256].append(f"It replaced the earlier {earlier.name}.")
-            for entry in await _list_dropped(history, earlier, link.sha256):
-                lines[link.sha256].append(f"No longer in {earlier.name}: {entry.statement.describe()}.")
+        if retraction := removed.get(str(earlier.document.id)):
+            lines[newer].append(f"It replaced the earlier {earlier.name}.")
+            for entry in await _list_dropped(history, earlier, retraction):
+                lines[newer].append(f"No longer in {earlier.name}: {entry.statement.describe()}.")
         gone = [appointment.busy for id, appointment in earlier.appointments.items() if id in removed]
         for busy in sorted(gone, key=lambda busy: busy.start):
             day = f"{busy.start.day} {busy.start:%B %Y}"
-            lines[link.sha256].append(f"No longer in {earlier.name}: {busy.title}, {day}.")
+            lines[newer].append(f"No longer in {earlier.name}: {busy.title}, {day}.")
     return lines
 
 
-async def _list_dropped(history: FileQueries, earlier: ImportedFile, newer: str) -> list[PreferenceStated]:
-    """List the entries of a file whose words its newer version, given by SHA-256, lacks."""
-    document = derive_event_id(earlier.document.stream, f"document:{newer}")
-    links = await history.read_keys([f"link:{entry.id}:{document}" for entry in earlier.entries])
+async def _list_dropped(history: FileQueries, earlier: ImportedFile, retraction: StoredEvent) -> list[PreferenceStated]:
+    """List the entries of a file whose words were dropped with its `retraction`."""
+    links = await history.read_keys([f"link:{entry.id}:{retraction.id}" for entry in earlier.entries])
     dropped = {link.earlier for link in select_events(links, EntriesLinked)}
     return [entry.event for entry in select(earlier.entries, PreferenceStated) if str(entry.id) in dropped]
 

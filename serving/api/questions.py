@@ -10,11 +10,13 @@ from collections.abc import AsyncIterator, Iterator, Sequence
 from textwrap import shorten
 from typing import get_args
 
+from actors.profile.replacement_questions import REPLACE
 from actors.profile.unread_questions import CONFIRM, TRY_AGAIN
 from actors.profile_editor import ProfileEditor
 from memory.journal.file_queries import ALL_MINE, FileAuthors
 from memory.journal.text_queue import READ_TEXT_TASK
 from parley.errors import RequestError, VoteError
+from parley.events.imports import FilesLinked
 from parley.rooms.outcomes import Question, QuestionKind
 from parley.text.quotation import join_sentences
 from serving.api.conflicts import ASK_TO_REOPEN, ask_about_conflict, ask_to_reopen, check_room
@@ -56,7 +58,7 @@ async def list_questions(
         questions = await _ask_in_rooms([listed], [listed.stream], uid, services, access)
         if uid in listed.summary.unconfirmed:
             of_twin = await list_twin_questions(services, uid)
-            questions += [question for question in of_twin if question.kind != "changes"]
+            questions += [question for question in of_twin if question.kind == "limits"]
         return questions
 
     now = services.adapters.clock.now()
@@ -104,6 +106,16 @@ async def _read_again(person: str, services: Services) -> None:
     for letter in await documents.list_dead_letters(person, limit=None):
         if letter.task == READ_TEXT_TASK:
             await documents.redrive(letter.id)
+
+
+async def _answer_replacement(services: Services, link: str, answer: str) -> None:
+    """Replace the earlier note of the `FilesLinked` with this journal ID, or keep both."""
+    from ingestion.steps.replacing import answer_replacement  # A replica starts without the parsers.
+    from serving.ingestion_composition import build_ingestion_stores
+
+    if asked := await services.adapters.journal.find_by_id(link):
+        stores = build_ingestion_stores(services.adapters)
+        await answer_replacement(stores, asked.narrow(FilesLinked), replaces=answer == REPLACE)
 
 
 async def _ask_in_rooms(
@@ -231,6 +243,8 @@ async def _carry_out(question: Question, answer: str, services: Services, access
             await close_room(services, access, room, CloseIn(accept=option))
         case [_, "release", source], _:
             await answer_release(services, person, source, answer)
+        case [_, "replacement", link], _:
+            await _answer_replacement(services, link, answer)
         case [_, "speaker", file], _:
             # An answer about a second mail address must not disown the first.
             speakers = await services.adapters.documents.find_speakers(person, file) or FileAuthors()

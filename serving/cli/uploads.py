@@ -17,6 +17,7 @@ from ingestion.folders import format_path, list_files, name_file
 from parley.client import Client, Problem, models
 from parley.cost import PricedCost
 from parley.iterables import batch_by_size
+from parley.rooms.outcomes import Question
 from serving.cli.console import build_table, describe_costs, report
 from serving.cli.estimates import ask_for_period, describe_estimates
 
@@ -338,10 +339,11 @@ def _describe_unread(review: models.UploadReview) -> list[str]:
 
 
 def _describe_questions(review: models.UploadReview) -> Iterator[str]:
-    """Yield a paragraph for each open question: which speaker is the person."""
+    """Yield a paragraph for each open question: which speaker is the person, and what a note replaces."""
     for group in review.authorship:
         if group.needs_answer:
             yield "\n  ".join([group.description, *_truncate(_list_speakers(group))])
+    yield from (question.text for question in review.questions)
 
 
 def _list_speakers(group: models.SpeakerGroup) -> list[str]:
@@ -372,7 +374,7 @@ def _fetch_review(client: Client, upload: str) -> models.UploadReview:
 
 
 def _ask_questions(client: Client, upload: str) -> None:
-    """Ask on the terminal which speaker the person is, and send the answers."""
+    """Ask on the terminal which speaker the person is and what a note replaces, and send the answers."""
     review = _fetch_review(client, upload)
     while groups := [group for group in review.authorship if group.needs_answer]:
         names = _ask_for_names(groups[0])
@@ -380,6 +382,21 @@ def _ask_questions(client: Client, upload: str) -> None:
             break
         client.change_document(review.person, groups[0].files[0].sha256, speakers=names)
         review = _fetch_review(client, upload)  # One answer can settle other files too.
+
+    for question in review.questions:
+        if answer := _ask_for_answer(question):
+            client.answer_question(review.person, question=question.id, answer=answer)
+
+
+def _ask_for_answer(question: Question) -> str | None:
+    """Ask a question on the terminal. Return the chosen answer, or None to answer later."""
+    answers = {str(number): answer for number, answer in enumerate(question.answers, 1)}
+    report(False, None, question.text, *(f"  {number}. {answer.capitalize()}" for number, answer in answers.items()))
+
+    while typed := prompt("Your number (Enter to answer later)", default="", show_default=False).strip():
+        if typed in answers:
+            return answers[typed]
+    return None
 
 
 def _ask_for_names(group: models.SpeakerGroup) -> list[str] | None:

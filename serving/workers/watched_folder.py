@@ -3,10 +3,12 @@
 import asyncio
 import logging
 import time
+from collections.abc import Sequence
 from pathlib import Path
 
 from ingestion.folders import format_path, list_files
 from memory.files.references import StorageFull
+from memory.journal.file_queries import FileQueries
 from memory.journal.uploads import NewFile, NewUpload
 from parley.errors import SyncError
 from parley.identity import TransactionId, derive_id
@@ -117,10 +119,22 @@ class FolderWatcher:
 
         content = fingerprint or f"{files[0].reason}{name}".encode()
         transaction = TransactionId(derive_id("watched", uid, name, content).hex)
+        if await self._has_returned(uid, files):
+            transaction = TransactionId(derive_id(transaction, path.stat().st_mtime_ns).hex)
         await self._adapters.llm.refresh()
         reading = self._adapters.choose_reading()
         await self._queue(name, NewUpload(uid, None, files, transaction, skipped, reading=reading, is_watched=True))
         return True
+
+    async def _has_returned(self, uid: str, files: Sequence[NewFile]) -> bool:
+        """Return whether a file has been changed back to a version that the folder had replaced."""
+        history = FileQueries(self._adapters.journal.query_events, uid)
+        for file in files:
+            if file.stored and await history.read_keys([f"document:{file.stored[0]}"]):
+                current = await history.find_notes(file.name)
+                if file.stored[0] not in current and any(note.is_watched for note in current.values()):
+                    return True
+        return False
 
     async def _queue(self, name: str, upload: NewUpload) -> None:
         """Create the upload, or else a failed one that says that the storage is full.

@@ -1,8 +1,10 @@
 """What a newer file removes from the real stores, and how that is undone."""
 
 import hashlib
+import os
 from collections.abc import AsyncIterator, Sequence
 from datetime import UTC, datetime, timedelta
+from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
@@ -11,12 +13,16 @@ import pytest_asyncio
 
 from actors.chat.project_context import search_shared_documents
 from ingestion.pipeline import IngestionPipeline
+from ingestion.steps.replacing import answer_replacement
+from memory.journal.listings import Listings
 from memory.journal.uploads import FileKey, NewFile, NewUpload, ReadingChoice
-from parley.events.imports import ItemImported
+from parley.events.imports import FilesLinked, ItemImported
 from parley.identity import new_transaction
+from parley.rooms.outcomes import Question
 from serving.api.import_review import describe_replaced
 from serving.erasure.receipts import ErasureTarget
 from serving.ingestion_composition import build_ingestion_stores
+from serving.workers.watched_folder import FolderWatcher
 from tests.fakes.extraction import CarefulExtraction, ScriptedClaim, claim
 from tests.integration import imports
 from tests.integration.erasure import make_eraser
@@ -99,6 +105,18 @@ class Uploader:
         await imports.drain(self.harness, self.uid, self.model)
         return upload
 
+    async def list_questions(self) -> list[Question]:
+        await self.harness.project_everything()
+        questions = await self.harness.twins[self.uid].editor.list_questions()
+        return [question for question in questions if question.kind == "replacement"]
+
+    async def answer(self, *, replaces: bool = True) -> None:
+        adapters = self.harness.adapters
+        [question, *_] = await self.list_questions()
+        link = await adapters.journal.find_by_id(question.id.rpartition(":")[2])
+        assert link is not None
+        await answer_replacement(build_ingestion_stores(adapters), link.narrow(FilesLinked), replaces=replaces)
+
     async def list_entries(self) -> list[str]:
         return sorted(set((await self.load_knowledge())[0]))
 
@@ -152,6 +170,18 @@ async def test_edited_note_replaces_its_earlier_version(harness: TwinHarness) ->
     await twin.editor.correct(entries["I love jazz."], "private", new_transaction())
     await ida.upload("notes.md", new, "shed")
 
+    [question] = await ida.list_questions()
+    assert question.text.splitlines() == [
+        "Does your new notes.md replace the earlier one? It leaves out 2 sentences. Until you answer, both count.",
+        "Only the earlier one says:",
+        "• Allergic to kiwi",
+        "• Loves sushi",
+        "You will be asked again before a hard limit or a confirmed entry ends.",
+    ]
+    assert "Loves sushi" in await ida.list_entries()
+    assert "sushi" in str(await search_shared_documents(harness.adapters.journal, "shed", "love", 9))
+
+    await ida.answer()
     assert await ida.review(new) == [
         "It replaced the earlier notes.md.",
         "No longer in notes.md: Loves sushi.",
@@ -164,6 +194,7 @@ async def test_edited_note_replaces_its_earlier_version(harness: TwinHarness) ->
     assert [word in shared for word in ("tea", "sushi", "jazz")] == [True, False, False]
 
     await ida.delete(new)
+    await imports.drain(harness, "ida", None)  # The text that comes back is read again.
     assert await ida.list_entries() == ["Allergic to kiwi", "Loves chess", "Loves jazz", "Loves sushi"]
 
 
@@ -184,25 +215,95 @@ async def test_only_the_same_origin_replaces_another_text(
     assert await person.list_entries() == left
 
 
-async def test_a_common_heading_does_not_make_a_newer_version(harness: TwinHarness) -> None:
+def write_note(*things: str) -> bytes:
+    return "".join(f"I love {thing}.\n\n" for thing in things).encode()
+
+
+async def test_both_notes_can_be_kept(harness: TwinHarness) -> None:
     una = Uploader(harness, await harness.person("una"))
-    for thing in ("sailing", "chess"):
-        await una.upload("notes.md", f"# Notes\n\nI love {thing}.".encode())
-    assert await una.list_entries() == ["Loves chess", "Loves sailing"]
+    for things in (["tea", "jazz", "sailing"], ["tea", "jazz"]):
+        await una.upload("notes.md", write_note(*things))
+    await una.answer(replaces=False)
+    await una.upload("notes.md", write_note("tea", "jazz", "golf"))
+
+    assert await una.list_questions() == []
+    assert await una.list_entries() == ["Loves golf", "Loves jazz", "Loves sailing", "Loves tea"]
 
 
-async def test_a_replaced_note_that_is_uploaded_again_says_what_to_do(harness: TwinHarness) -> None:
-    val = Uploader(harness, await harness.person("val"))
-    new = b"I love jazz.\n\nI love chess.\n\n"
-    old = new + b"I love tea."
-    warnings = []
-    for data in (old, old, new, old):
-        upload = await harness.adapters.documents.get_upload(await val.upload("notes.md", data))
-        warnings.append("Undo the import of the newer file" in str(upload.files[0].list_warnings()))
-    assert warnings == [False, False, False, True]
+async def test_an_open_question_passes_to_the_next_version(harness: TwinHarness) -> None:
+    ute = Uploader(harness, await harness.person("ute"))
+    for things in (["tea", "jazz", "chess"], ["tea"], ["tea", "golf"]):
+        await ute.upload("notes.md", write_note(*things))
+    await ute.answer()
+    assert (await ute.list_entries(), await ute.list_questions()) == (["Loves golf", "Loves tea"], [])
 
-    await val.delete(new)
-    assert "Loves tea" in await val.list_entries()
+
+@pytest.mark.parametrize(("uid", "origin"), [("val", {}), ("vic", {"is_watched": True})])
+async def test_an_earlier_version_comes_back_each_time(harness: TwinHarness, uid: str, origin: dict[str, Any]) -> None:
+    person = Uploader(harness, await harness.person(uid))
+    project = f"club-{uid}"
+    await harness.project(project, uid)
+    await person.upload("notes.md", write_note("jazz", "tea"), project, **origin)
+
+    for kept, gone in [("golf", "tea"), ("tea", "golf")] * 2:
+        await person.upload("notes.md", write_note("jazz", kept), project, **origin)
+        if not origin:
+            assert await person.list_entries() == ["Loves golf", "Loves jazz", "Loves tea"]
+            await person.answer()
+        assert await person.list_entries() == sorted(["Loves jazz", f"Loves {kept}"])
+        assert await person.list_questions() == []
+
+        shared = await search_shared_documents(harness.adapters.journal, project, "love", 9)
+        memories = [text for text in (await person.load_knowledge())[1] if "jazz" in text]  # and no ended entry
+        for texts in (str(shared), str(memories)):
+            assert (kept in texts, gone in texts) == (True, False)
+
+
+async def test_a_watched_file_that_is_changed_back_counts_again(harness: TwinHarness, tmp_path: Path) -> None:
+    wil = Uploader(harness, await harness.person("wil"))
+    await harness.activate("wil")
+    path = tmp_path / "wil" / "notes.md"
+    path.parent.mkdir()
+    listings = Listings(harness.adapters.postgres, 9, 0)
+    for day, thing in enumerate(["tea", "golf", "tea"]):
+        path.write_bytes(write_note(thing))
+        os.utime(path, (0, day * 86400))
+        for _ in range(2):  # The second watcher is a restart.
+            await FolderWatcher(harness.adapters, tmp_path).scan()
+            for upload in await listings.list_uploads("wil"):
+                pipeline = IngestionPipeline(build_ingestion_stores(harness.adapters))
+                await pipeline.import_file(FileKey(upload=upload, place=0))
+            await imports.drain(harness, "wil", None)
+        assert (await wil.list_entries(), len(await listings.list_uploads("wil"))) == ([f"Loves {thing}"], day + 1)
+
+
+async def test_a_limit_that_was_agreed_away_comes_back_and_is_asked_about_again(harness: TwinHarness) -> None:
+    vera = Uploader(harness, await harness.person("vera"))
+    new = write_note("jazz")
+    old = new + b"I am allergic to kiwi."
+    for _ in range(2):
+        await vera.upload("notes.md", old)
+        await vera.upload("notes.md", new)
+        await vera.answer()
+        assert await vera.list_entries() == ["Allergic to kiwi", "Loves jazz"]
+
+        editor = harness.twins["vera"].editor
+        [question] = await editor.list_questions()
+        await editor.answer_changes(question.id, question.answers[0])
+        assert await vera.list_entries() == ["Loves jazz"]
+
+
+async def test_undoing_the_return_of_a_note_replaces_it_again(harness: TwinHarness) -> None:
+    vin = Uploader(harness, await harness.person("vin"))
+    await vin.upload("notes.md", write_note("jazz", "tea"))
+    await vin.upload("notes.md", write_note("jazz"))
+    await vin.answer()
+    again = await vin.upload("notes.md", write_note("jazz", "tea"))
+    assert await vin.list_entries() == ["Loves jazz", "Loves tea"]
+
+    await make_eraser(harness, rewrite_after_s=3600).erase(ErasureTarget(what="upload", name=again))
+    await harness.activate("vin")
+    assert await vin.list_entries() == ["Loves jazz"]
 
 
 LEAVING = "I am leaving the firm in March."
@@ -233,6 +334,7 @@ async def test_a_newer_note_does_not_release_what_was_private(
         await twin.editor.correct(secret.id, "group", new_transaction())
     person.model = CarefulExtraction(*second_reading)
     await person.upload("me.md", note.encode(), project)
+    await person.answer()
 
     await harness.project_everything()
     assert {entry.audience for entry in (await twin.memory.profile()).current} == {"group" if is_released else "self"}
@@ -240,10 +342,31 @@ async def test_a_newer_note_does_not_release_what_was_private(
     assert ("boat" in shared, "leaving" in shared) == (True, False)  # A release is for the wording alone.
 
 
+@pytest.mark.parametrize(("uid", "again"), [("xan", "Leaves the firm"), ("xia", "Resigns")], ids=["same", "reworded"])
+@pytest.mark.parametrize("name", ["me.md", "diary.md"])
+async def test_a_newer_file_makes_a_sentence_secret(harness: TwinHarness, uid: str, again: str, name: str) -> None:
+    """Consolidation gives no link, so code must see the repetition."""
+    uid += name[0]
+    person = Uploader(harness, await harness.person(uid))
+    project = f"firm-{uid}"
+    await harness.project(project, uid)
+    person.model = CarefulExtraction(leave())
+    await person.upload("me.md", f"The boat is blue.\n\n{LEAVING}".encode(), project)
+    person.model = CarefulExtraction(leave(again, audience="self"))
+    await person.upload(name, f"The boat is blue.\n\n{LEAVING} Keep that to yourself.".encode())
+
+    await harness.project_everything()
+    assert {entry.audience for entry in (await harness.twins[uid].memory.profile()).entries} == {"self"}
+    woken = await harness.activate(uid)
+    assert {entry.audience for entry in (await woken.memory.profile()).entries} == {"self"}
+    assert "leaving" not in str(await search_shared_documents(harness.adapters.journal, project, "boat firm", 9))
+
+
 async def test_a_sentence_goes_from_every_earlier_version(harness: TwinHarness) -> None:
     lea = Uploader(harness, await harness.person("lea"))
     for things in (["sushi", "tea"], ["sushi", "tea", "golf"], ["tea", "golf"]):
-        await lea.upload("notes.md", "".join(f"I love {thing}.\n\n" for thing in things).encode())
+        await lea.upload("notes.md", write_note(*things))
+    await lea.answer()
     assert await lea.list_entries() == ["Loves golf", "Loves tea"]
 
 

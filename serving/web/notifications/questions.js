@@ -29,6 +29,7 @@ function writeHeading({ kind }) {
   if (kind === "guess") return "Your twin’s guess";
   if (kind === "release") return WHERE;
   if (kind === "changes") return "Has this changed?";
+  if (kind === "replacement") return "Replace the earlier file?";
   if (kind === "limits") return "Are these all your limits?";
   return kind === "ballot" ? "What works for you?" : "Question for you";
 }
@@ -61,7 +62,7 @@ export function renderQuestion(question, onAnswered, room) {
     ".card.stack.question.notice",
     { role: "group", "aria-label": writeHeading(question) },
     h("h2", writeHeading(question)),
-    !room && !["release", "limits", "changes"].includes(kind) && h("a", { href }, title),
+    !room && !["release", "limits", "changes", "replacement"].includes(kind) && h("a", { href }, title),
     renderBody(),
     kind === "conflict" && h("small", "Only you see this. Nobody is told your name or your reason."),
     kind === "limits" && room && h("small", "Only you see this."),

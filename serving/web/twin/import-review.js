@@ -4,6 +4,7 @@ import { patch } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { formatEnd } from "../lib/format.js";
 import { actions, button, checkbox, field, fold, form, openDialog, quietButton, select } from "../lib/widgets.js";
+import { renderQuestion } from "../notifications/questions.js";
 import { renderPrivacyTag } from "../privacy/audiences.js";
 import { WHERE, renderReleaseForm } from "../privacy/releases.js";
 import { renderQuote } from "./evidence.js";
@@ -21,6 +22,7 @@ export function renderReview(me, review, projects, reload) {
     .map((group) => h(".asked.stack", h("p", group.description), renderSpeakerForm(me, group, reload)));
   const speakers = authorship.filter((group) => !group.needs_answer).map((group) => renderSpeakers(me, group, reload));
   return [
+    review.questions.map((question) => renderQuestion(question, reload)),
     renderPart("Please answer", questions, 2),
     review.asks_for_limits &&
       h("p.asked", "Your twin may have missed a limit. Please answer its question at the top of this page."),

@@ -46,7 +46,8 @@ export function renderSummary(me, { summary, entries, questions }, awaitsLlm, re
     limits.length
       ? h("ul.lines", limits.map(find).map(renderLimit))
       : h("small", "None yet. Your twin rules out only what is listed here or taken in your calendar."),
-    questions.map((question) => renderQuestion(question, reload)),
+    // The review of an upload asks what it replaces.
+    questions.filter(({ kind }) => kind !== "replacement").map((question) => renderQuestion(question, reload)),
     h(
       ".spread",
       h("h2", "About you"),

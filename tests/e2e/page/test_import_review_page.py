@@ -1,7 +1,12 @@
 """The review of an import, in a real browser."""
 
+from contextlib import nullcontext
+from pathlib import Path
+
+import pytest
 from playwright.sync_api import expect
 
+from tests.cli import run_cli
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import ApiClient, RunningServer
 
@@ -41,11 +46,30 @@ def test_a_person_answers_corrects_and_undoes(server: RunningServer, client: Api
     assert client.list_preferences(uid) == []
 
 
-def test_the_review_names_the_note_that_was_replaced(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+def test_the_review_asks_before_a_note_is_replaced(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     uid = client.create_person("remy-review")
-    client.upload(uid, {"me.md": "I love golf.\n\nI love tea.\n\nI love jazz.\n"})
-    client.upload(uid, {"me.md": "I love golf.\n\nI love tea.\n\nI love chess.\n"})
+    client.upload(uid, {"me.md": "I love golf.\n\nI am allergic to kiwi.\n\nI love jazz.\n"})
+    client.upload(uid, {"me.md": "I love golf.\n\nI love chess.\n"})
     tab.open_as(uid, f"{server.url}/#/profile/sources")
-    expect(tab.page.get_by_role("group", name="Earlier versions")).to_contain_text("replaced the earlier me.md")
+    question = tab.page.get_by_role("group", name="Replace the earlier file?")
+    expect(question).to_contain_text("Loves jazz")
+    assert "like jazz" in client.list_preferences(uid)
     tab.check_layout("import-replacement")
+
+    tab.press("Replace it", question)
+    expect(tab.page.get_by_role("group", name="Earlier versions")).to_contain_text("replaced the earlier me.md")
+    expect(tab.page.get_by_role("group", name="Has this changed?")).to_contain_text("kiwi")
     assert "like jazz" not in client.list_preferences(uid)
+
+
+def test_the_terminal_asks_too(
+    server: RunningServer, client: ApiClient, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    uid = client.create_person("tess-review")
+    client.upload(uid, {"me.md": "I love golf."})
+    (tmp_path / "me.md").write_text("I love chess.")
+    monkeypatch.setattr("serving.cli.imports.open_client", lambda _: nullcontext(client.api))
+    monkeypatch.setattr("serving.cli.imports._is_terminal", lambda: True)
+    monkeypatch.setattr("serving.cli.uploads.prompt", lambda *_, **__: "1")
+    assert run_cli(["import", "--person", uid, str(tmp_path / "me.md")]) == 0
+    assert client.list_preferences(uid) == ["like chess"]

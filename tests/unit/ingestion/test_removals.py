@@ -48,12 +48,15 @@ class Stream:
             build_document_events(document, upload, lambda text: [x.span() for x in re.finditer(r"\S+", text)])
         )
         replacement = Replacement(cast(FileQueries, self), upload)
-        asyncio.run(replacement.compare_files(is_calendar=True))
+        asyncio.run(replacement.compare_calendars())
         self._append(replacement.events)
 
     async def list_calendars(self) -> set[str]:
         hidden = collect_retracted_ids(self.stored)
         return {file.event.sha256 for file in select(self.stored, DocumentImported) if str(file.id) not in hidden}
+
+    async def find_notes(self, _: str) -> set[str]:
+        return await self.list_calendars()
 
     async def read_files(self, files: Set[str]) -> list[StoredEvent]:
         of_files = [stored for stored in self.stored if get_file_hash(stored.event) in files]

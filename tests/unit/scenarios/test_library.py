@@ -194,14 +194,22 @@ def test_every_member_of_a_zip_is_read_or_named_in_a_warning(tmp_path: Path) -> 
     assert re.search("Left out .*menu.jpg.* Skipped .*broken.pdf", " ".join(str(warning.message) for warning in caught))
 
 
-def test_a_newer_file_replaces_the_earlier_one(tmp_path: Path) -> None:
+def test_a_newer_file_replaces_the_earlier_one_once_that_is_agreed(tmp_path: Path) -> None:
     ana = Twin("Ana")
-    for day, stamp, hobby in ((16, 1, "chess"), (17, 2, "rowing")):
-        (tmp_path / "notes.md").write_text(f"I love pizza. I love jazz. I love tea. I love {hobby}.")
-        (tmp_path / "work.ics").write_text(build_calendar(day, stamp))
-        ana.learn(tmp_path)
+    (tmp_path / "notes.md").write_text("I love pizza. I love chess.")
+    ana.learn(tmp_path)
 
-    assert set(list_quotes(ana)) == {"I love pizza.", "I love jazz.", "I love tea.", "I love rowing."}
+    for day, new, old in ((16, "rowing", "chess"), (17, "chess", "rowing")):
+        (tmp_path / "notes.md").write_text(f"I love pizza. I love {new}.")
+        (tmp_path / "work.ics").write_text(build_calendar(day, day - 15))
+        with pytest.warns(UserWarning, match=f"Loves {old}\nAnswer with `twin.replace_earlier"):
+            ana.learn(tmp_path)
+        assert set(list_quotes(ana)) == {"I love pizza.", "I love chess.", "I love rowing."}
+        ana.replace_earlier("notes.md")
+        assert set(list_quotes(ana)) == {"I love pizza.", f"I love {new}."}
+
+    with pytest.raises(ValueError, match="No question"):
+        ana.keep_both("notes.md")
     assert [appointment.busy.start.day for appointment in ana.profile.busy] == [17]
 
 

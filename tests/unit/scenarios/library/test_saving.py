@@ -75,8 +75,11 @@ def test_a_loaded_twin_keeps_what_was_undone_and_does_not_relearn_what_was_not(f
 
     diary.write_text("I love karaoke. I love rowing.")
     loaded = Twin.load(file)
-    loaded.learn(diary)
+    with pytest.warns(UserWarning, match="replace the earlier one"):
+        loaded.learn(diary)
+    loaded.keep_both("diary.md")
     assert {entry.quote for entry in loaded.profile.current} == {"I love chess.", "I love rowing."}
+    assert "replace" not in repr(loaded)
 
 
 @pytest.mark.parametrize(("words", "asks"), [("I love karaoke.", False), ("I am allergic to peanuts.", True)])
