@@ -326,13 +326,13 @@ def name_answer_slot(proposal_id: str) -> str:
 
 
 def _list_votes(config: RoomConfig, events: Sequence[StoredEvent]) -> list[StoredEvent]:
-    """Return one room's votes, without those in a secret poll or on a proposal that was never posted."""
+    """Return one room's votes, without those in a secret poll, or twins' verdicts on a text that is not posted."""
     votes = []
     is_posted = not config.has_debate
     for stored in sorted(events, key=lambda stored: stored.version):
         if isinstance(stored.event, ProposalMade):
             is_posted = not stored.event.is_blocked
-        elif is_posted and find_voter(stored.event):
+        elif find_voter(stored.event) and (is_posted or isinstance(stored.event, Submitted)):
             votes.append(stored)
     return [] if config.is_secret else votes
 

@@ -100,7 +100,8 @@ class DisclosurePolicy:
         self.booking_version = fold.state.booking_version
         chosen = fold.state.modes.get(project, "only_vote" if is_guest else default_mode)
         has_released = releases_all or self._sources.has_release(project)
-        self.mode: SpeakingMode = chosen or ("speak_for_me" if has_released else "only_vote")
+        may_speak = chosen == "speak_for_me" if chosen else has_released
+        self.mode: SpeakingMode = "speak_for_me" if may_speak else "only_vote"
         self._releases_told = chosen is not None
         self.may_repeat_posts = self.mode != "only_vote" and not self._admits_guests
         self.whole = drop_credential_entries(fold.profile)

@@ -145,7 +145,7 @@ function describeClosing(debate) {
   const told = "Everybody is told the result, and a chosen time is booked.";
   if (!debate) return h("p", `${standIn} ${told}`);
   const { proposal, notice } = debate;
-  if (!proposal) return h("p", `${notice} Closing starts no debate: without a proposal, nothing is decided.`);
+  if (!proposal) return h("p", `${notice} If you close the room without a proposal, nothing is decided.`);
   const rule = "This is adopted as it stands if it is possible for all, and more are for it than against it.";
   return [
     h(".stack.inset", renderProposal(proposal)),

@@ -56,7 +56,7 @@ function nameProposal({ status, debate, result }) {
 function describeAnswers({ status, debate, record, next_pass_at, participants }) {
   if (status !== "open") return record.count.replace(debate.notice, "").trim(); // The notice is shown above.
   const agreed = debate.agreed > 0 && `Agreed so far: ${debate.agreed} of ${participants.length}.`;
-  const caution = next_pass_at && "The twins will take another look in a moment, so this may change.";
+  const caution = next_pass_at && "The twins will take another look, so this may change.";
   return [agreed, caution].filter(Boolean).join(" ");
 }
 

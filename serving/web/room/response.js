@@ -21,6 +21,7 @@ export const ASKED_AGAIN = "This has changed since you answered, so you are aske
 const OBJECTION_HOLDS = "This has changed since you objected. Your objection holds until you answer again.";
 export const AGREEMENT_IS_COUNTED = "Everybody in the room sees how many agree.";
 
+/** @type {Partial<Record<Api.OwnAnswer["response"], string>>} */
 const RECEIPTS = {
   agreed: "You have agreed.",
   objected: "You have objected.",

@@ -220,7 +220,8 @@ def test_agree_and_close_follow_the_whole_resolution_that_they_name(
     client.decide("page-whole", "Do we check members?", people, mode="debate")
     client.wait_for_projections()
     [earlier] = client.api.list_decisions("page-whole")
-    facts = FACTS | {"costs": [{"label": "Licence", "amount": 300, "currency": "EUR", "people": ["Chloe"]}]}
+    licence = {"label": "Licence", "amount": 300, "currency": "EUR", "per": "person", "members": ["Chloe"]}
+    facts = FACTS | {"costs": [licence]}
     llm.play(Scenario(moves=[Move(FIRST.headline, facts=facts), Move(SECOND.headline, facts=facts, when="too slow")]))
     room = client.decide("page-whole", QUESTION, people, wait_for_people=True, supersedes=[earlier.id])["room_id"]
 

@@ -208,10 +208,10 @@ def test_taps_and_terms_up_to_the_first_proposal(
     notes.write_text("I love pizza. I am allergic to peanuts.")
     founder = Newcomer("Founder", open_phone(f"{shared.url}/#token={issue_local_token(shared.state, 'freya')}"))
     founder.tab.press("Sign in")
-    link = found_team(founder, notes)
+    invitation = found_team(founder, notes)
 
     notes.write_text("I love bowling.")
-    member = Newcomer("Member", open_phone(link))
+    member = Newcomer("Member", open_phone(invitation))
     join_team(member, notes)
 
     expect(founder.tab.page.get_by_text("Only you so far")).to_have_count(0)
@@ -239,6 +239,18 @@ def test_taps_and_terms_up_to_the_first_proposal(
         print(person.describe())
         assert len(person.taps) <= max_taps
         assert len(person.terms) <= 8
+
+    late = open_phone(invitation)
+    late.type("What is your name?", "Lena")
+    late.press("Join")
+    late.follow("celebrate")
+    expect(late.record.get_by_role("button", name="Agree")).to_be_visible()
+    late.expect_text("How should your twin speak for you?")
+    late.check_layout("unchosen")
+    late.follow("See the choices")
+    late.press("Continue")
+    expect(late.record).to_be_visible()
+    expect(late.page.get_by_text("How should your twin speak for you?")).to_be_hidden()
 
 
 def found_team(founder: Newcomer, notes: Path) -> str:

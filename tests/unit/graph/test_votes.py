@@ -112,6 +112,13 @@ def test_leaving_it_to_the_twin_ends_an_agreement_but_no_marks() -> None:
     assert len(list_votes(OPENING, mark(sea=5), delegated)) == 1
 
 
+def test_a_persons_answer_is_a_vote_also_after_a_blocked_revision() -> None:
+    blocked = ProposalMade(proposal=None, is_blocked=True)  # A withdrawal has brought the earlier proposal back.
+    agreed = Submitted(submission=Agreed(person="ana", proposal=SEA.id))
+    [own] = list_votes(open_room("sea", "hills", mode="debate"), blocked, agreed)
+    assert (own.attributes["choice"], own.attributes["cast_by"]) == ("for", "person")
+
+
 def test_opening_and_result_set_proposal_status() -> None:
     closing = ResultReached(result=Result(outcome="decided", adopted=(SEA,)), closed_by="twins")
     before, after = build_proposal_nodes(make_room_stream(OPENING, closing))
