@@ -94,7 +94,7 @@ class Referee:
         self._check_passes(events)
         view, state = await self.check_readers()
         unheard = self.promises.list_unheard() if has_closed else []
-        self.promises.check_words(view, list(map(self._identify, group.seated)))
+        self.promises.check_words(view, state)
         if has_closed:
             self.booked = set(group.seated) if history.current.result.winner else set()
         if history.status == "cancelled":

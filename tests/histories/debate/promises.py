@@ -1,6 +1,5 @@
-"""The four promises of a debate to its people. Each method that begins with `check` keeps one of them."""
+"""The four promises of a debate to its people. The referee checks them at every step."""
 
-from collections.abc import Sequence
 from datetime import datetime
 from typing import NamedTuple
 
@@ -103,26 +102,23 @@ class Promises:
         unheard = set(self._list_unread()) - self._excused - self._system.mediator.heard
         return [word for word in unheard if not self._has_excuse(word)]
 
-    def check_words(self, view: RoomView, readers: Sequence[Reader]) -> None:
-        """Check the notices of the one who has the `view`, and of each author whose words are unread."""
+    def check_words(self, view: RoomView, state: RoomState) -> None:
+        """Check that each author of unheard words is told, and that the reader of this `state` is not misled."""
         group = self._group
-        if group.is_plan or self._history.status == "cancelled":
+        if group.is_plan or state.status == "cancelled":
             return
 
-        self._absent.update(self._system.weather.down, self._system.weather.confused)
         unread = self._list_unread()
-        self._excused.update(unread if self._history.status == "closed" else filter(self._has_excuse, unread))
-        for reader in readers:
-            own = {word for word in unread if group.words[word].person == reader.person}
-            if not own and reader != view.reader:
-                continue
+        self._excused.update(unread if state.status == "closed" else filter(self._has_excuse, unread))
+        self._absent.update(self._system.weather.down, self._system.weather.confused)
+        if view.reader.person not in self._absent | {group.words[word].person for word in unread}:
+            assert not state.debate.you.notice, "somebody is told of unread words, but has none"
 
-            state = view.show_to(reader).build_state()
-            is_pass_coming = state.progress.next_pass_at or state.progress.waiting_for
-            if own - self._system.mediator.heard and not is_pass_coming:
-                assert state.debate.you.notice, f"{own} never reached the mediator, and nobody was told"
-            if not own and reader.person not in self._absent:
-                assert not state.debate.you.notice, "somebody is told of unread words, but has none"
+        if state.progress.next_pass_at or state.progress.waiting_for:  # A pass is coming.
+            return
+        for uid in {group.words[word].person for word in unread if word not in self._system.mediator.heard}:
+            own = view.show_to(Reader(uid, insider=True, is_guest=uid in group.guests)).build_state().debate.you
+            assert own.notice, f"words of {uid} never reached the mediator, and nobody was told"
 
     def _list_unread(self) -> list[str]:
         group = self._group
