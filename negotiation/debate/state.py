@@ -265,10 +265,12 @@ class Debate:
                 self.has_news = False
 
     def _record_end(self, started: StoredEvent[PassStarted], ended: PassEnded) -> None:
-        """Take in the end of a pass. One that a person could not pay for leaves all as it was for the others."""
+        """Take in the end of a pass. One that its payer could not afford leaves the causes of the others."""
         payer = started.event.payer
-        if payer and ended.outcome == "over_budget":
+        if ended.outcome == "over_budget":
             self.spent_at[payer] = started.version
+            if payer is None:  # Only the opener's budget is the room's concern.
+                self.outcome = ended.outcome
             return
 
         self.outcome = ended.outcome

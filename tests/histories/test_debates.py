@@ -134,3 +134,13 @@ def test_a_planted_defect_is_found(defect: str, play: Callable[[DebateMachine], 
         play(room)
     with DEFECTS[defect](), open_room() as room, pytest.raises(AssertionError, match=violation):
         play(room)
+
+
+def test_the_openers_spent_budget_leaves_a_member_their_pass() -> None:
+    with open_room() as room:
+        room.fail("opener's budget")
+        room.comment(who=1, pauses=False)
+        room.request_pass()
+        room.wait(minutes=1)
+        assert room.referee.seen >= {"pass: over_budget"}
+        assert not room.referee.promises.list_unheard()

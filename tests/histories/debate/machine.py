@@ -53,6 +53,7 @@ _INTENTS = st.lists(
 )
 _DURING = st.sampled_from([None] * 8 + [0, 1, 1, 2, 3, 5])  # after so many calls of the LLM
 _OFTEN = st.sampled_from([True, True, False])
+_FAILURES = ["twin", "check", "budget", "budget", "opener's budget", "llm", "open questions"]
 _SOME = st.sampled_from([slice(1), slice(1, 2), slice(1, None), slice(None)])  # of the participants
 
 _is_debating = precondition(lambda self: self.system.history.status == "open")
@@ -82,6 +83,7 @@ class DebateMachine(RoomMachine):
         intents=_INTENTS,
         lists_options=st.booleans(),
         crash_after=st.none() | st.integers(0, 15),
+        failure=st.sampled_from([""] * 6 + _FAILURES),
     )
     def open(
         self,
@@ -92,6 +94,7 @@ class DebateMachine(RoomMachine):
         intents: Sequence[Intent] = (),
         lists_options: bool = True,
         crash_after: int | None = None,
+        failure: str = "",
     ) -> None:
         group = self.group
         group.seated += [self._invent(*person) for _, person in zip(range(size), cycle(people))]
@@ -105,6 +108,7 @@ class DebateMachine(RoomMachine):
 
         self.system.mediator.intents += intents
         self.system.crash_after = crash_after
+        self.fail(failure)
         plan = self._write_plan(DISHES[0]) if group.is_plan else None
         self._run(self.system.open(plan, lists_options=lists_options))
         self.referee.seen.add(f"opened: {kind}")
@@ -486,7 +490,7 @@ class DebateMachine(RoomMachine):
     def crash_in_next_run(self, commits: int) -> None:
         self.system.crash_after = commits
 
-    @rule(what=st.sampled_from(["twin", "check", "budget", "opener's budget", "llm", "open questions", ""]), who=INDEX)
+    @rule(what=st.sampled_from([*_FAILURES, ""]), who=INDEX)
     def fail(self, what: str, who: int = 0) -> None:
         """Let one thing fail from now on, or none. All else recovers."""
         weather = self.system.weather
