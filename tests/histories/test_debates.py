@@ -20,11 +20,11 @@ def test_generated_histories_break_no_rule() -> None:
 
 
 @contextmanager
-def open_room() -> Iterator[DebateMachine]:
+def open_room(kind: str = "waits") -> Iterator[DebateMachine]:
     """Yield a room of three with a proposal of curry."""
     room = DebateMachine()
     try:
-        room.open("waits", size=3, people=[FRANK])
+        room.open(kind, size=3, people=[FRANK])
         yield room
     finally:
         room.teardown()
@@ -144,3 +144,11 @@ def test_the_openers_spent_budget_leaves_a_member_their_pass() -> None:
         room.wait(minutes=1)
         assert room.referee.seen >= {"pass: over_budget"}
         assert not room.referee.promises.list_unheard()
+
+
+def test_a_withdrawal_brings_back_no_plan_that_was_replaced() -> None:
+    with open_room("plan") as room:
+        room.comment(who=0)
+        room.revise_plan("risotto")
+        room.withdraw(which=0)
+        assert room.referee.shown.dish == "risotto"

@@ -105,6 +105,8 @@ class Referee:
             self._check_closing(state, history.current.result, unheard)
         if history.status == "open":
             self.promises.check_change(self._shown_at_rest, self.shown)
+            if group.is_plan and self.shown:
+                assert self.shown == group.texts[-1], "a plan stands that its planner has replaced"
             self._check_waiting(state)
         if has_closed:
             group.stays_open = False

@@ -129,8 +129,8 @@ class Promises:
         """Return whether a rule lets the mediator go without a word. Another's failure or budget is no excuse."""
         kind, uid = self._group.words[word]
         is_left_out = word in self._group.refused or (kind == "private" and self._group.people[uid].has_missed_check)
-        is_unpaid = uid in self._system.weather.spent
-        return is_left_out or is_unpaid or self._system.mediator.has_failed
+        weather = self._system.weather
+        return is_left_out or uid in weather.spent or weather.is_llm_down or self._system.mediator.has_failed
 
     def find_version(self, word: str) -> int:
         """Return the stream version at which a word entered the room. If it has not, it is that of the next event."""
