@@ -287,6 +287,19 @@ def test_a_link_goes_and_returns_with_a_replaced_file() -> None:
     assert life.list_used() == ["tea"]
 
 
+@pytest.mark.parametrize("order", [("open", "secret"), ("secret", "open")])
+@pytest.mark.parametrize("in_chat", ["open", "secret", None])
+def test_the_same_claim_is_secret_without_a_link(order: tuple[str, str], in_chat: str | None) -> None:
+    life = Life()
+    for day, name in enumerate(order):
+        add = life.say if name == in_chat else life.read
+        add(name, day, value=like("the firm"), **(SECRET if name == "secret" else {}))
+
+    rebuilt = ProfileFold("ana", "Ana", "UTC")
+    rebuilt.read(life.events)
+    assert {entry.audience for fold in (life.fold, rebuilt) for entry in fold.profile.entries} == {"self"}
+
+
 def test_inherited_secrecy_outlasts_the_secret_and_reaches_a_shared_file() -> None:
     life = Life()
     life.say("secret", **SECRET)
