@@ -294,30 +294,36 @@ def is_alive(server: SharedServer) -> bool:
 def create_socket_folder(server: SharedServer, owner: int | None = None) -> Path:
     """Create the server's socket folder with `create_short_folder`, and record it as `server.sockets`.
 
+    A restarted server gets the folder that it had, whichever process restarts it: clients keep its address.
+
     Args:
         owner: The ID of the only system user who may enter it. None means the current user.
     """
-    sockets = create_short_folder(server.folder, owner)
+    before = _find_own_sockets(server)
+    sockets = create_short_folder(server.folder, owner, within=before.parent if before else None)
     link = server.folder / "sockets"
     link.unlink(missing_ok=True)
     link.symlink_to(sockets)
     return sockets
 
 
-def create_short_folder(folder: Path, owner: int | None = None, *, reserve: int = 20) -> Path:
+def create_short_folder(
+    folder: Path, owner: int | None = None, *, reserve: int = 20, within: Path | None = None
+) -> Path:
     """Create a private temporary folder whose path is short enough for Unix sockets.
 
     Args:
         folder: Determines the name: the same `folder` always gives the same result.
         owner: Id of the only user who may enter it. None means the current user.
         reserve: Bytes to leave for the path of a socket inside it.
+        within: Its parent, in place of this process's temp folder, if this process can write there.
 
     Raises:
         ServerFailed: The path exists, but is not a private folder of that user.
     """
     uid = os.geteuid() if owner is None else owner
     name = f"parley-{uid}-{_hash_path(folder)}"
-    path = Path(tempfile.gettempdir()) / name
+    path = (within if within and os.access(within, os.W_OK) else Path(tempfile.gettempdir())) / name
     if len(os.fsencode(path)) + reserve > _MAX_SOCKET_PATH:
         path = Path("/tmp") / name
 
@@ -353,10 +359,16 @@ def _hash_path(folder: Path) -> str:
     return hashlib.sha256(os.fsencode(folder)).hexdigest()[:12]
 
 
+def _find_own_sockets(server: SharedServer) -> Path | None:
+    """Return the recorded socket folder, unless the server's folder is a copy, which links to the original's."""
+    sockets = server.sockets
+    return sockets if sockets and sockets.name.endswith(_hash_path(server.folder)) else None
+
+
 def _remove_sockets(server: SharedServer) -> None:
     """Delete a stopped server's socket folder, unless it has restarted or the folder belongs to another server."""
-    sockets = server.sockets
-    if sockets is None or not sockets.name.endswith(_hash_path(server.folder)):  # a copy links to the original's
+    sockets = _find_own_sockets(server)
+    if sockets is None:
         return
     with server.lock.open("a") as lock:
         if _try_lock(lock):  # otherwise the server has been restarted

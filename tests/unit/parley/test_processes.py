@@ -197,6 +197,19 @@ def test_socket_folder_is_short_and_private(supervised: Supervised, tmp_path: Pa
     assert SharedServer("deep", deep, _probe).sockets == sockets
 
 
+def test_a_killed_server_returns_at_its_address_whoever_restarts_it(
+    supervised: Supervised, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    sockets = supervised.start()
+    killed = supervised.server.read_process()
+    assert killed
+    assert killed.stop(signal.SIGKILL)
+
+    monkeypatch.setattr(tempfile, "tempdir", tempfile.mkdtemp())  # The API has a temp folder of its own.
+    assert supervised.start() == sockets
+    assert supervised.prepared == 2
+
+
 def test_two_folders_never_share_their_sockets(supervised: Supervised, tmp_path: Path) -> None:
     found = set()
     for name in ("one", "two"):
