@@ -47,7 +47,7 @@ class ReplayingProxy(LocalEndpoint):
             try:
                 answer = asyncio.run(self._forward(request))
             except LlmUnavailable as error:
-                return build_error(502, str(error))
+                return build_error(503, str(error))
             except LlmError as error:
                 return build_error(413 if isinstance(error, LlmTooLarge) else 400, str(error))
 

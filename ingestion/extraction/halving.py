@@ -11,9 +11,9 @@ from typing import NamedTuple
 
 from ingestion.extraction.grounding import GroundedBatch, Segment
 from ingestion.parsers.blocks import split_blocks
-from parley.errors import LlmError, LlmTooLarge, LlmUnavailable
+from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.llm.masking import cut_excerpt
-from parley.llm.provider_errors import is_unanswered
+from parley.llm.provider_errors import may_pass_with_less_text
 from parley.llm.queued import RETRIES_TIMEOUTS
 from parley.system.concurrency import bind_variable
 from parley.text.sentences import split_sentences
@@ -116,11 +116,16 @@ class BatchReader:
 
     async def _rule_out_other_causes(self, error: LlmError) -> None:
         """Raise `LlmError` unless the text of a request may be blamed for this error."""
-        if not self._may_set_aside or (isinstance(error, LlmUnavailable) and not is_unanswered(error)):
+        if not self._may_set_aside or (isinstance(error, LlmUnavailable) and not may_pass_with_less_text(error)):
             raise error
 
-        if is_unanswered(error) or not self._has_probed:  # An outage can begin at any time.
-            await self._probe()
+        if may_pass_with_less_text(error) or not self._has_probed:  # An outage can begin at any time.
+            try:
+                await self._probe()
+            except LlmRefusal as refusal:
+                if refusal.context.get("is_breakdown"):  # on anything longer than the queue's own probe
+                    raise LlmUnavailable("The LLM fails on every text.", retryable=True) from refusal
+                raise
             self._has_probed = True
 
 

@@ -40,7 +40,8 @@ class OpenAIEmbedder:
         # The client requires a key even if the endpoint does not.
         self._client = openai.AsyncOpenAI(base_url=base_url, api_key=api_key or "none", timeout=None, max_retries=0)
         limits = ModelSettings.model_validate({"retries": RETRIES})  # The configured ones are the chat model's.
-        self._queue = RequestQueue((base_url, model, api_key), limits, store)
+        harmless = partial(self._send, ["OK"], BASE_TIMEOUT_S)
+        self._queue = RequestQueue((base_url, model, api_key), limits, store, harmless)
         self._breaker = CircuitBreaker(1, COOLDOWN_S, time.monotonic)
 
     async def embed(self, texts: Sequence[str]) -> list[list[float]]:
@@ -75,14 +76,10 @@ class OpenAIEmbedder:
         await self._client.close()
 
     async def _request(self, texts: Sequence[str], timeout_s: float) -> list[list[float]]:
-        """Embed one batch through the queue. If it is refused, try another encoding or smaller parts."""
-        encoding = self._encoding
+        """Embed one batch through the queue. If it is refused, try smaller parts."""
         try:
             rows = await self._queue.call(partial(self._send, texts, timeout_s), estimate_tokens(texts), timeout_s)
-        except (LlmRefusal, LlmTooLarge) as error:
-            if encoding == "float" and "encoding_format" in read_error_text(error.__cause__):
-                self._encoding = openai.omit  # Voyage takes only base64.
-                return await self._request(texts, timeout_s)
+        except (LlmRefusal, LlmTooLarge):
             if len(texts) > 1:
                 return await self._request_in_halves(texts, timeout_s)
             if len(texts[0]) > MIN_SPLIT_LENGTH:
@@ -95,16 +92,20 @@ class OpenAIEmbedder:
 
         Any failure, including a timeout, is raised as an `LlmError`.
         """
+        encoding = self._encoding
         try:
             async with asyncio.timeout(timeout_s):
                 response = await self._client.embeddings.with_raw_response.create(
                     model=self.model,
                     input=[text or " " for text in texts],  # an empty text is refused
-                    encoding_format=self._encoding,
+                    encoding_format=encoding,
                 )
             permit.reported = parse_limits(response.headers)
             rows = sorted(response.parse().data, key=lambda row: row.index or 0)  # some providers omit an index of 0
         except openai.APIStatusError as cause:
+            if encoding == "float" and "encoding_format" in read_error_text(cause):
+                self._encoding = openai.omit  # Voyage takes only base64.
+                return await self._send(texts, timeout_s, permit)
             raise classify_error(cause.status_code, cause, parse_retry_after(cause.response.headers)) from cause
         except TimeoutError as cause:
             raise LlmError(f"{self.model} took too long.", retryable=True) from cause

@@ -1,18 +1,19 @@
-"""One model behind the shared queue. It tells a request that fails from an endpoint that does."""
+"""One model behind the shared queue."""
 
 import asyncio
 import math
 from collections.abc import AsyncGenerator, Callable, Sequence
 from contextlib import nullcontext, suppress
 from contextvars import Context
+from functools import partial
 from typing import TYPE_CHECKING
 
-from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable, SyncError
+from parley.errors import LlmCutOff, LlmError, LlmTooLarge, LlmUnavailable, SyncError
 from parley.llm.cause import Priority, current_cause
 from parley.llm.limiter import Permit, TrafficStore
 from parley.llm.metered import UsageMeter
 from parley.llm.prompts import PROBE
-from parley.llm.provider_errors import LlmThrottled, parse_limits
+from parley.llm.provider_errors import LlmThrottled, LlmUnexplained, parse_limits
 from parley.llm.queued import RequestQueue, estimate_tokens
 from parley.llm.traffic import LlmState
 from parley.llm.type_notation import describe_schema
@@ -50,7 +51,8 @@ class LlmEndpoint:
 
         base_url, key = choice.account
         identity = (choice.provider, base_url, choice.name, key.get_secret_value() if key else None)
-        self._queue = RequestQueue(identity, settings.model, store, settings.pause_scale)
+        harmless = partial(self._send, messages=_PROBE, on_text=None)
+        self._queue = RequestQueue(identity, settings.model, store, harmless, settings.pause_scale)
         self._limiter = self._queue.limiter
 
         self._client: ProviderClient | None = None
@@ -59,7 +61,7 @@ class LlmEndpoint:
         self._probing: asyncio.Task[None] | None = None
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
-        """Return the whole answer, less the model's thinking. Raises `LlmTooLarge` if it is cut off.
+        """Return the whole answer, less the model's thinking. Raises `LlmCutOff` if it is cut off.
 
         JSON of `schema` is asked for in the prompt, but not checked.
         """
@@ -67,7 +69,7 @@ class LlmEndpoint:
             messages = [describe_schema(schema), *messages]  # Providers cache a prefix that does not change.
         exchange = await self._call(messages)
         if exchange.is_cut_off:
-            raise LlmTooLarge(_CUT_OFF)
+            raise LlmCutOff(_CUT_OFF)
         return exchange.text
 
     async def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
@@ -90,7 +92,7 @@ class LlmEndpoint:
 
     async def probe(self) -> None:
         """Send a request that any working endpoint answers. Raises `LlmUnavailable`."""
-        await self._send_in_turn(_PROBE, None)
+        await self._queue.probe(self._patience_s)
 
     async def connect(self) -> "ProviderClient":
         """Return the provider's client. Raises `LlmUnavailable` if the settings cannot work."""
@@ -128,20 +130,6 @@ class LlmEndpoint:
                 await self.probe()
 
     async def _call(self, messages: Sequence[ChatMessage], on_text: _TextSink = None) -> "Exchange":
-        """Send a request, and try once more after a probe if its rejection is ambiguous.
-
-        HTTP 400 or an endless 429 may be about this request or about all. The probe and the second try tell which.
-        """
-        try:
-            return await self._send_in_turn(messages, on_text)
-        except (LlmRefusal, LlmTooLarge) as error:
-            if not error.context.get("is_ambiguous"):
-                raise
-
-        await self.probe()
-        return await self._send_in_turn(messages, on_text)
-
-    async def _send_in_turn(self, messages: Sequence[ChatMessage], on_text: _TextSink) -> "Exchange":
         """Queue a request, and send it with retries when its turn comes. With `on_text`, it is streamed there."""
         tokens = estimate_tokens(message.content for message in messages) + _USUAL_OUTPUT_TOKENS
         throttled_at = math.inf
@@ -150,23 +138,16 @@ class LlmEndpoint:
             patience_s = min(patience_s, self._settings.model.timeout_s)
 
         async def attempt(permit: Permit) -> "Exchange":
-            """Send the request once, and reinterpret two kinds of failure.
-
-            Long throttling of a request larger than any accepted raises `LlmTooLarge`. A refused probe raises a
-            retryable `LlmError`, since it shows an outage.
-            """
+            """Send the request once. After long throttling, suspect its size if it is larger than any accepted."""
             nonlocal throttled_at
             try:
                 return await self._send(permit, messages, on_text)
             except LlmThrottled as error:  # A request above the whole limit would block the queue for ever.
                 throttled_at = min(throttled_at, self._limiter.now)
-                is_stuck = self._limiter.now - throttled_at > _MAX_THROTTLED_S
-                if is_stuck and tokens > self._largest_accepted and messages is not _PROBE:
-                    raise LlmTooLarge("The request exceeds the LLM's tokens per minute.", is_ambiguous=True) from error
-                raise
-            except (LlmRefusal, LlmTooLarge) as error:
-                if messages is _PROBE:
-                    raise LlmError("The LLM's provider refuses every request.", retryable=True) from error
+                if self._limiter.now - throttled_at > _MAX_THROTTLED_S and tokens > self._largest_accepted:
+                    throttled_at = math.inf
+                    too_large = LlmTooLarge("The request exceeds the LLM's tokens per minute.")
+                    raise LlmUnexplained(str(error), too_large) from error
                 raise
 
         exchange = await self._queue.call(attempt, tokens, patience_s)
@@ -190,7 +171,7 @@ class LlmEndpoint:
             async with self._limiter.limit_time(permit):
                 await client.send(exchange, pass_on if on_text else None)
         except LlmError as error:
-            if exchange.is_shown and (error.retryable or error.context.get("is_ambiguous")):
+            if exchange.is_shown and (error.retryable or isinstance(error, LlmUnexplained)):
                 raise LlmUnavailable("The LLM's answer broke off.", retryable=True) from error
             raise
         finally:

@@ -20,7 +20,7 @@ from uuid import uuid4
 from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.identity import derive_id
 from parley.llm.cause import Priority, current_cause
-from parley.llm.provider_errors import LlmThrottled
+from parley.llm.provider_errors import LlmThrottled, LlmUnexplained
 from parley.llm.traffic import EndpointTraffic, ProcessLoad, QueuePlace
 from parley.settings import ModelSettings
 
@@ -30,6 +30,7 @@ _HEARTBEAT_S = LEASE_S / 3
 _COOLDOWN_S = 5.0  # between trial calls
 _PATIENCE_WHEN_DOWN_S = 10.0
 _RESOLUTION_S = 0.001
+_STEADY_S = 600.0  # without more calls at once, after too many have failed. Finding that limit again aborts them all.
 
 ABANDONED = ContextVar[asyncio.Future[None] | None]("abandoned", default=None)
 """Once this future is done, the current task may finish its running request, but is cancelled if it has to queue."""
@@ -58,6 +59,7 @@ class Permit:
     Attributes:
         units: What it takes from each bucket.
         deadline: When it stops waiting in the queue.
+        crowd: Unless 0, it runs alone, having failed as one of so many requests at once.
         reported: For the holder to set: the limit and the remainder of each unit, as the provider reported them.
         may_time_out: For the holder to set: a timeout is no sign of an outage, as the request may just be too long.
         answered_before: `EndpointTraffic.answered` at its start.
@@ -69,6 +71,7 @@ class Permit:
     place: QueuePlace
     units: dict[str, int]
     deadline: float
+    crowd: int
     granted: asyncio.Future[None] = field(default_factory=asyncio.Future[None])
     reported: dict[str, tuple[int, int]] = field(default_factory=dict)
     may_time_out: bool = False
@@ -113,6 +116,11 @@ class EndpointLimiter:
         """The time on the store's clock."""
         return asyncio.get_running_loop().time() + (self._clock_offset or 0)
 
+    @property
+    def is_down(self) -> bool:
+        """Whether the endpoint kept failing when this process last looked."""
+        return self._traffic.is_down
+
     async def take_place(self) -> QueuePlace:
         """Return a new call's place in the queue: the current priority, payer and time. Its retries keep it."""
         if self._clock_offset is None:
@@ -121,13 +129,13 @@ class EndpointLimiter:
         return QueuePlace(cause.priority, derive_id("payer", cause.payer or "").hex, self.now)
 
     @asynccontextmanager
-    async def admit(self, place: QueuePlace, tokens: int, deadline: float) -> AsyncGenerator[Permit]:
-        """Wait for a request's turn, and learn from how the block ends.
+    async def admit(self, place: QueuePlace, tokens: int, deadline: float, crowd: int) -> AsyncGenerator[Permit]:
+        """Wait for a request's turn, and learn from how the block ends. `crowd` is as in `Permit`.
 
         Raises:
             LlmUnavailable: The endpoint is down, or the request cannot start by `deadline`.
         """
-        permit = Permit(place, {"tokens": tokens, "requests": 1}, deadline)
+        permit = Permit(place, {"tokens": tokens, "requests": 1}, deadline, crowd)
         abandoned = ABANDONED.get() or asyncio.Future[None]()
         self._waiting.append(permit)
         self._wake()
@@ -282,11 +290,13 @@ class EndpointLimiter:
 
         load = traffic.processes.setdefault(self._id, ProcessLoad(running=0, waiting=0, first=None, expires_at=0))
         load.running = len(self._running)
+        load.is_alone = any(permit.crowd for permit in self._running)
         load.first = None
 
         while waiting:
             permit = min(waiting, key=lambda waiter: traffic.rank(waiter.place))
-            if (due_s := traffic.compute_wait(permit.place, permit.units, self._cooldown_s, now)) > _RESOLUTION_S:
+            due_s = traffic.compute_wait(permit.place, permit.units, self._cooldown_s, now, is_alone=permit.crowd > 0)
+            if due_s > _RESOLUTION_S:
                 load.first = permit.place
                 wait_s = due_s
                 break
@@ -298,6 +308,7 @@ class EndpointLimiter:
             waiting.remove(permit)
             starting.append(permit)
             load.running += 1
+            load.is_alone = permit.crowd > 0
 
         load.waiting = len(waiting)
         if load.expires_at - now <= LEASE_S - _HEARTBEAT_S:  # Not every time: each write wakes the other processes.
@@ -322,9 +333,10 @@ class EndpointLimiter:
                 retry_after_s = retry_after_s if isinstance(retry_after_s, float) else None
                 if retry_after_s:
                     traffic.pause(retry_after_s, self.now)
+                is_timeout = error.context.get("is_timeout")
                 if isinstance(error, LlmThrottled):
                     traffic.record_throttle(permit.started_at, retry_after_s, self.now)
-                elif not (permit.may_time_out and error.context.get("is_timeout")):
+                elif not (isinstance(error, LlmUnexplained) or (permit.may_time_out and is_timeout)):
                     traffic.record_failure(permit.started_at, self.now, is_lasting=not error.retryable)
                     traffic.last_failure = str(error)
             case _:  # A cancelled request says nothing about the endpoint.
@@ -333,19 +345,23 @@ class EndpointLimiter:
         self._adapt_concurrency(traffic, permit)
 
     def _adapt_concurrency(self, traffic: EndpointTraffic, permit: Permit) -> None:
-        """Raise or lower the concurrency after a request, to keep the latency below the timeout.
+        """Raise or lower the concurrency after a request, to what the endpoint can hold and answer in time.
 
         By Little's law, concurrency is throughput times latency.
         """
         latency_s = self.now - permit.started_at
         timeout_s = self._settings.timeout_s
+        may_grow = permit.peers + 1 >= traffic.concurrency and self.now >= traffic.steady_until
 
-        if latency_s > timeout_s and permit.error is None and permit.peers:
+        if permit.crowd > 1 and permit.error is None:
+            traffic.concurrency = min(traffic.concurrency, permit.crowd // 2)
+            traffic.steady_until = self.now + _STEADY_S
+        elif latency_s > timeout_s and permit.error is None and permit.peers:
             throughput = (traffic.answered - permit.answered_before) / latency_s
             traffic.concurrency = max(1, min(traffic.concurrency, int(throughput * timeout_s / 2)))
         elif latency_s >= timeout_s and permit.peers and traffic.answered == permit.answered_before:
             traffic.concurrency = max(1, min(traffic.concurrency, permit.peers // 4))
-        elif latency_s < timeout_s / 3 and permit.error is None and permit.peers + 1 >= traffic.concurrency:
+        elif latency_s < timeout_s / 3 and permit.error is None and may_grow:
             traffic.concurrency += 1
 
     def _restart_timers(self, traffic: EndpointTraffic) -> None:

@@ -27,7 +27,14 @@ from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.llm.parser import THINKING_END
 from parley.llm.prices import price_request
 from parley.llm.prompts import OMITTED_MESSAGES
-from parley.llm.provider_errors import NO_CREDIT, PROMPT_CUT, TOO_LARGE, classify_error, parse_retry_after
+from parley.llm.provider_errors import (
+    PROMPT_CUT,
+    LlmUnexplained,
+    classify_error,
+    parse_retry_after,
+    suspect_credit,
+    suspect_size,
+)
 from parley.llm.queued import estimate_tokens
 from parley.llm.truncation import is_prompt_cut
 from parley.ports import ChatMessage
@@ -114,8 +121,8 @@ class ProviderClient:
         optional = self._optional_settings
         try:
             await self._request(exchange, self._settings | optional, on_text)
-        except LlmRefusal as error:
-            if not optional or not error.context.get("is_ambiguous") or exchange.text:
+        except LlmUnexplained as error:
+            if not optional or error.context.get("status") not in (400, 422) or exchange.text:
                 raise
             await self._request(exchange, self._settings, on_text)
             self._optional_settings = {}
@@ -158,7 +165,7 @@ class ProviderClient:
         if reason == "content_filter":
             raise LlmRefusal("The LLM refused to answer.")
         if reason == "error" or response.state == "incomplete":
-            raise LlmError("The LLM's answer broke off.", retryable=True)
+            raise LlmUnexplained("The LLM's answer broke off.", retryable=True)
         if self._choice.provider in _SELF_HOSTED or self._choice.account.base_url:
             _require_whole_prompt(exchange)
 
@@ -331,16 +338,17 @@ def _translate_errors() -> Generator[None]:
     except exceptions.ContentFilterError as cause:
         raise LlmRefusal("The LLM refused to answer.") from cause
     except exceptions.ModelContextWindowExceededError as cause:
-        raise LlmTooLarge(TOO_LARGE) from cause
+        raise suspect_size() from cause
     except exceptions.ModelQuotaExceededError as cause:
-        raise LlmError(NO_CREDIT) from cause
+        raise suspect_credit() from cause
     except exceptions.ModelAuthenticationError as cause:
-        raise LlmError("The LLM's provider refused the API key.") from cause
+        raise LlmUnexplained("The LLM's provider refused the API key.") from cause
     except exceptions.ModelHTTPError as cause:
         retry_after_s = parse_retry_after(cause.headers or {}) or cause.retry_after
         raise classify_error(cause.status_code, cause, retry_after_s) from cause
     except (exceptions.ModelConnectionError, httpx2.HTTPError) as cause:
-        raise LlmError("The LLM cannot be reached.", retryable=True) from cause
+        was_sent = getattr(cause, "phase", None) in ("write", "read")
+        raise (LlmUnexplained if was_sent else LlmError)("The LLM cannot be reached.", retryable=True) from cause
     except (exceptions.AgentRunError, LookupError, TypeError, AttributeError, ValueError) as cause:
         # The SDKs raise the built-in ones for a malformed response.
-        raise LlmError("The LLM's provider sent a response that cannot be read.", retryable=True) from cause
+        raise LlmUnexplained("The LLM's provider sent a response that cannot be read.", retryable=True) from cause

@@ -8,18 +8,24 @@ from contextlib import suppress
 from email.utils import parsedate_to_datetime
 from typing import Any
 
-from parley.errors import LlmError, LlmRefusal, LlmTooLarge
+from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
 
-TOO_LARGE = "The request is too large for the LLM's context window or plan."
+_TOO_LARGE = "The request is too large for the LLM's context window or plan."
 PROMPT_CUT = (
     "The LLM read only a part of the request, because its context window is too small. "
     "The operator can raise it: for Ollama, with OLLAMA_CONTEXT_LENGTH=32768."
 )
-NO_CREDIT = "The LLM's account has no credit or quota left."
+_NO_CREDIT = "The LLM's account has no credit or quota left."
 
-_LASTING_STATUSES = frozenset({401, 402, 403, 404, 405, 410})
-_STATUSES_OF_ONE_REQUEST = (408, 500, 504, 524)  # A gateway has timed out, or a local server has tripped.
-_ECHOED_FIELDS = ("input", "body", "failed_generation")  # of an error; they repeat the request or the output
+_TIMEOUT_STATUSES = (408, 504, 524)
+_LACKING_STATUSES = (402, *_TIMEOUT_STATUSES)
+_OVERLOAD_STATUSES = (498, 503, 529)  # These can spare a short probe, and are still no fault of a text.
+_ECHOED_FIELDS = (
+    "input",
+    "flagged_input",
+    "body",
+    "failed_generation",
+)  # of an error; they repeat the request or the output
 # Pydantic AI recognises only the large providers' wording, and does not serve the embedder.
 _OVERSIZE = re.compile(
     r"""
@@ -41,9 +47,43 @@ class LlmThrottled(LlmError):
     """The provider's rate limit is reached. The same request will succeed later."""
 
 
-def is_unanswered(error: LlmError) -> bool:
-    """Return whether a request got no answer, in a way that its text can cause as well as an outage."""
-    return bool(error.context.get("is_timeout")) or error.context.get("status") in _STATUSES_OF_ONE_REQUEST
+class LlmUnexplained(LlmError):
+    """A failure that one request can cause as well as the endpoint. `RequestQueue` raises what it turns out to be.
+
+    No status settles that: moderation and firewalls answer one text with 400, 403, 451, 500 or a closed connection.
+
+    Args:
+        message: What is wrong if a harmless request fails in this way too.
+        own_fault: What is wrong if only this request keeps failing. By default, it is refused, and
+            `is_breakdown` in the context says that the server failed on it, rather than rejecting it.
+    """
+
+    def __init__(
+        self, message: str, own_fault: LlmError | None = None, *, retryable: bool = False, **context: object
+    ) -> None:
+        super().__init__(message, retryable=retryable, **context)
+        self.own_fault = own_fault or LlmRefusal("The LLM's provider refused the request.", is_breakdown=retryable)
+
+    @property
+    def may_be_crowded_out(self) -> bool:
+        """Whether the requests beside it may have used up something shared: a context window, memory or credit."""
+        return self.retryable or not isinstance(self.own_fault, LlmRefusal)
+
+
+def suspect_size() -> LlmUnexplained:
+    """Return the error for "too large", which llama.cpp tells all requests once their shared window is full."""
+    return LlmUnexplained(_TOO_LARGE, LlmTooLarge(_TOO_LARGE))
+
+
+def suspect_credit() -> LlmUnexplained:
+    """Return the error for "no credit", which OpenRouter also tells a request that costs more than is left."""
+    return LlmUnexplained(_NO_CREDIT, LlmUnavailable(_NO_CREDIT, status=402))
+
+
+def may_pass_with_less_text(error: LlmError) -> bool:
+    """Return whether a request lacked time or credit, or broke down. Its text can cause that, as can an outage."""
+    context = error.context
+    return bool(context.get("is_timeout") or context.get("is_breakdown") or context.get("status") in _LACKING_STATUSES)
 
 
 def read_error_text(cause: BaseException | None) -> str:
@@ -77,24 +117,24 @@ def parse_retry_after(headers: Mapping[str, str]) -> float | None:
 
 
 def classify_error(status: int, cause: Exception, retry_after_s: float | None) -> LlmError:
-    """Return the `LlmError` for an HTTP failure: lasting, too large, refused, throttled or worth a retry.
+    """Return the `LlmError` for an HTTP failure: throttled, worth a retry, or unexplained.
 
     It leaves out the provider's words, which can repeat a prompt or a key.
     """
     text = read_error_text(cause)
     message = f"The LLM's provider answered with HTTP {status}."
 
-    if "insufficient_quota" in text or "credits are depleted" in text:  # OpenAI and Gemini, both with HTTP 429
-        return LlmError(NO_CREDIT, status=status)
-    if status in _LASTING_STATUSES:
-        return LlmError(message, status=status)
+    if status == 402 or "insufficient_quota" in text or "credits are depleted" in text:  # OpenAI's and Gemini's 429
+        return suspect_credit()
     if status == 413 or _OVERSIZE.search(text):
-        return LlmTooLarge(TOO_LARGE, status=status)
-    if status in (400, 422):
-        return LlmRefusal("The LLM's provider refused the request.", status=status, is_ambiguous=True)
-
-    kind = LlmThrottled if status == 429 else LlmError
-    return kind(message, retryable=True, status=status, retry_after=retry_after_s)
+        return suspect_size()
+    if status == 429:
+        return LlmThrottled(message, retryable=True, status=status, retry_after=retry_after_s)
+    if status in _TIMEOUT_STATUSES + _OVERLOAD_STATUSES:
+        return LlmError(message, retryable=True, status=status, retry_after=retry_after_s)
+    if status == 409 or status >= 499:
+        return LlmUnexplained(message, retryable=True, status=status, retry_after=retry_after_s)
+    return LlmUnexplained(message, status=status)
 
 
 def _flatten(body: Any) -> str:

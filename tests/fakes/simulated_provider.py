@@ -90,13 +90,20 @@ def build_error(status: int, message: str = "Error.", headers: dict[str, str] | 
 
 @dataclass
 class SimulatedProvider:
-    """Counts the prompt and 1,000 tokens of output in a sliding window of a minute. `fail` may replace any response."""
+    """Counts the prompt and 1,000 tokens of output in a sliding window of a minute. `fail` may replace any response.
+
+    If more requests than `capacity` run at once, all of them end with the error `overflow`, as on llama.cpp.
+    """
 
     latency_s: float = 5
     tokens_per_minute: int = 10**9
     headers: tuple[str, ...] = ()
     slots: asyncio.Semaphore = field(default_factory=lambda: asyncio.Semaphore(1000))
     fail: Callable[[dict[str, Any]], httpx2.Response | None] = lambda _: None
+    answer: Callable[[dict[str, Any]], str] = lambda _: '{"word":"OK"}'
+    capacity: float = math.inf
+    overflow: tuple[int, str] = (500, "Context size has been exceeded.")
+    is_aborted: dict[object, bool] = field(default_factory=dict)
     requests: list[dict[str, Any]] = field(default_factory=list)
     times: list[float] = field(default_factory=list)
     window: list[tuple[float, int]] = field(default_factory=list)
@@ -114,10 +121,21 @@ class SimulatedProvider:
             return build_error(429, headers=self._build_headers(remaining))
         self.window.append((read_clock(), tokens))
         async with self.slots:
-            await asyncio.sleep(self.latency_s)
-        choice = {"index": 0, "message": {"role": "assistant", "content": '{"word":"OK"}'}, "finish_reason": "stop"}
+            if not await self._generate():
+                return build_error(*self.overflow)
+        choice = {"index": 0, "message": {"role": "assistant", "content": self.answer(body)}, "finish_reason": "stop"}
         answer = {"id": "0", "object": "chat.completion", "created": 1, "model": body["model"], "choices": [choice]}
         return httpx2.Response(200, json=answer, headers=self._build_headers(remaining - tokens))
+
+    async def _generate(self) -> bool:
+        self.is_aborted[key := object()] = False
+        if len(self.is_aborted) > self.capacity:
+            self.is_aborted = dict.fromkeys(self.is_aborted, True)
+        try:
+            await asyncio.sleep(self.latency_s)
+            return not self.is_aborted[key]
+        finally:
+            del self.is_aborted[key]
 
     def _build_headers(self, remaining: int) -> dict[str, str]:
         known = {

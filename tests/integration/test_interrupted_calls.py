@@ -61,7 +61,7 @@ class BlockingScript:
 )
 async def test_cost_of_broken_complete_and_rejected_streams(reply: ChatReply | ErrorReply, cost: list[Cost]) -> None:
     ledger = FakeLedger()
-    with ModelEndpoint([reply]) as endpoint, suppress(LlmError):
+    with ModelEndpoint(lambda _: reply) as endpoint, suppress(LlmError):
         async with connect_model(endpoint, name=HOSTED_MODEL) as model:
             _ = [piece async for piece in MeteredModel(model, UsageMeter(cast(Any, ledger))).stream(MESSAGES)]
     assert ledger.costs == cost

@@ -22,13 +22,14 @@ def build_request() -> dict[str, Any]:
 
 
 def test_proxy_replays_only_complete_answers(tmp_path: Path) -> None:
-    with ModelEndpoint([ErrorReply(401), ChatReply("Hello", "length"), ChatReply("Hello there")]) as provider:
+    replies = [ErrorReply(401), ErrorReply(401), ChatReply("Hello", "length"), ChatReply("Hello there")]
+    with ModelEndpoint(replies) as provider:
         settings = Settings(openai_base_url=provider.base_url)
         with ReplayingProxy(settings, tmp_path) as first:
             responses = [first.respond(build_request()) for _ in range(3)]
         with ReplayingProxy(settings, tmp_path) as resumed:
             assert resumed.respond(build_request()).body == responses[-1].body
-    assert [response.status for response in responses] == [502, 413, 200]
+    assert [response.status for response in responses] == [503, 413, 200]
     assert (first.usage, resumed.usage) == ((2, 2, 3), (0, 0, 0))
 
 

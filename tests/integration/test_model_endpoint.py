@@ -82,15 +82,15 @@ async def test_transient_failure_is_retried(status: int) -> None:
 
 
 async def test_permanent_failure_uses_smaller_model() -> None:
-    replies = script(ErrorReply(404, "The model does not exist"), ChatReply("Corn, says the small one."))
+    replies = script(*[ErrorReply(404, "The model does not exist")] * 2, ChatReply("Corn, says the small one."))
     with ModelEndpoint(replies) as endpoint:
         async with connect_model(endpoint, smaller="small-model") as model:
             assert await model.complete(MESSAGES) == "Corn, says the small one."
-    assert [request.body["model"] for request in endpoint.requests] == ["main-model", "small-model"]
+    assert [request.body["model"] for request in endpoint.requests] == ["main-model", "main-model", "small-model"]
 
 
 async def test_exhausted_quota_is_not_retried() -> None:
-    with ModelEndpoint(script(ErrorReply(429, "You exceeded your quota", code="insufficient_quota"))) as endpoint:
+    with ModelEndpoint([ErrorReply(429, "You exceeded your quota", code="insufficient_quota")] * 2) as endpoint:
         async with connect_model(endpoint) as model:
             with pytest.raises(LlmError, match="quota") as caught:
                 await model.complete(MESSAGES)
@@ -121,5 +121,5 @@ async def test_fake_fails_when_script_is_exhausted() -> None:
     ended = pytest.raises(AssertionError, match=r"the script had ended when it was asked: .*what to eat")
     with ended, ModelEndpoint(script()) as endpoint:
         async with connect_model(endpoint) as model:
-            with pytest.raises(LlmError, match="refuses every request"):
+            with pytest.raises(LlmError, match="HTTP 400"):
                 await model.complete(MESSAGES)

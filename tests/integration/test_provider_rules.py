@@ -292,25 +292,23 @@ async def test_an_error_about_one_prompt_fails_alone(
     with pytest.raises(LlmRefusal if cause == "blocked" else LlmTooLarge):
         await ask(model, streamed)
     assert (await model.read_state()).status == "ok"
-    assert len(server.requests) <= (3 if cause == "blocked" else 1), (
-        "An unexplained HTTP 400 takes a probe and a retry."
-    )
+    assert len(server.requests) <= 3, "It takes a probe and a second try."
 
 
 @plain_and_streamed
 @pytest.mark.parametrize("route", PROTOCOLS, ids=str)
-async def test_a_wrong_key_is_named_and_not_tried_again(connect: Connect, route: Route, streamed: bool) -> None:
+async def test_a_wrong_key_is_named_after_one_probe(connect: Connect, route: Route, streamed: bool) -> None:
     server, model = connect(route, key="wrong")
     with pytest.raises(LlmUnavailable, match="API key"):
         await ask(model, streamed)
-    assert len(server.requests) == 1
+    assert (len(server.requests), (await model.read_state()).status) == (2, "down")
 
 
 @pytest.mark.parametrize(("route", "cause"), list_errors("no credit", "spend limit"), ids=str)
-async def test_lack_of_credit_is_named_and_not_tried_again(connect: Connect, route: Route, cause: str) -> None:
+async def test_lack_of_credit_is_named_after_one_probe(connect: Connect, route: Route, cause: str) -> None:
     server, model = connect(route)
     server.error = cause
-    server.is_affected = lambda _: len(server.requests) == 1
+    server.is_affected = lambda _: len(server.requests) <= 2
     with pytest.raises(LlmUnavailable, match="no credit"):
         await model.complete(QUESTION)
 

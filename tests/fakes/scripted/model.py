@@ -111,9 +111,9 @@ class ScriptedEndpoint(ScriptedLlm, LocalEndpoint):
         try:
             answer = self.write(call)
         except LlmUnavailable:
-            return build_error(500, "The LLM is down.")
+            return build_error(503, "The LLM is down.")
         except LlmRefusal:
-            return build_error(400, "Filtered.")
+            return build_error(403, "Your input was flagged.")
 
         read = len(json.dumps(request["messages"])) // 4
         written = len(answer) // 4

@@ -109,7 +109,8 @@ async def test_nothing_is_halved_if_every_request_fails(error: LlmError, calls: 
 
 
 async def test_batches_that_hang_one_after_another_are_no_outage() -> None:
-    queue = RequestQueue(["local"], ModelSettings(concurrency=1, timeout_s=0.001), None, pause_scale=0)
+    settings = ModelSettings(concurrency=1, timeout_s=0.001)
+    queue = RequestQueue(["local"], settings, None, lambda _: asyncio.sleep(0), pause_scale=0)
 
     class Hanging(Filter):
         async def complete(self, messages: Sequence[ChatMessage], *, schema: Any = None) -> str:

@@ -1,7 +1,9 @@
 """The LLM client against slow, limited and failing providers, in virtual time. Each model stands for a process."""
 
 import asyncio
+import json
 import random
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from itertools import pairwise
 from typing import Any
@@ -10,16 +12,21 @@ import httpx2
 import pytest
 
 from memory.encoders.remote_embedding import OpenAIEmbedder
-from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable
+from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable, RetrievalError
 from parley.llm import answers
 from parley.llm.cached import CachedModel
 from parley.llm.cause import Cause, Priority, bind_cause
 from parley.llm.limiter import LEASE_S
 from parley.llm.model import ProviderModel
+from parley.llm.prompts import PROBE
 from parley.ports import ChatMessage, ChatModel
+from parley.profile.extraction import Author, Extraction, SourceText
 from parley.records import Value
 from parley.settings import ModelSettings, Settings
 from parley.system.log import bind_scope
+from serving.jobs import build_extractor
+from tests.fakes.extraction import claim
+from tests.fakes.scripted.model import read_call
 from tests.fakes.simulated_provider import (
     MemoryTrafficStore,
     SimulatedProvider,
@@ -27,6 +34,10 @@ from tests.fakes.simulated_provider import (
     in_virtual_time,
     read_clock,
 )
+from tests.profiles import NOW
+from tests.unit.privacy.group import Group
+
+SESAME = "Sesame closes my throat."
 
 
 class OneWord(Value):
@@ -183,7 +194,9 @@ async def test_stray_errors_fail_no_call(provider: SimulatedProvider) -> None:
     assert len(provider.requests) > 505
 
 
-@pytest.mark.parametrize("error", [(503, "Unavailable"), (429, "insufficient_quota")])
+@pytest.mark.parametrize(
+    "error", [(500, "Error"), (503, "Unavailable"), (401, "Wrong key"), (429, "insufficient_quota")]
+)
 @pytest.mark.parametrize("has_callers", [True, False])
 @in_virtual_time
 async def test_an_outage_ends_by_itself(provider: SimulatedProvider, error: tuple[int, str], has_callers: bool) -> None:
@@ -233,9 +246,25 @@ async def test_calls_go_on_when_the_store_fails_and_returns(provider: SimulatedP
     await calls
 
 
+def reject(words: str, status: int) -> Callable[[dict[str, Any]], httpx2.Response | None]:
+    """Return a fault for requests with these words. Status 0 closes the connection, and 200 has no answer in it."""
+
+    def fail(body: dict[str, Any]) -> httpx2.Response | None:
+        if words not in str(body):
+            return None
+        if not status:
+            raise httpx2.ReadError("reset")
+        return build_error(status, f"Your input was flagged: {words}")
+
+    return fail
+
+
+@pytest.mark.parametrize("status", [0, 200, 400, 401, 403, 404, 406, 422, 451, 500, 502])
 @in_virtual_time
-async def test_refused_requests_fail_alone_and_without_the_providers_words(provider: SimulatedProvider) -> None:
-    provider.fail = lambda body: build_error(400, "Invalid input: my secret") if "secret" in str(body) else None
+async def test_refused_requests_fail_alone_and_without_the_providers_words(
+    provider: SimulatedProvider, status: int
+) -> None:
+    provider.fail = reject("my secret", status)
     one, other = connect()
     for _ in range(10):
         with pytest.raises(LlmRefusal) as caught:
@@ -243,6 +272,120 @@ async def test_refused_requests_fail_alone_and_without_the_providers_words(provi
         assert "secret" not in str(caught.value)
         assert (await other.read_state()).status == "ok"
     await ask(other)
+
+
+@pytest.mark.parametrize("status", [402, 403, 500])
+@in_virtual_time
+async def test_many_failing_requests_fail_no_other(provider: SimulatedProvider, status: int) -> None:
+    provider.fail = reject("my secret", status)
+    one, other = connect(concurrency=2)
+    failing = asyncio.gather(*(ask(one, "my secret") for _ in range(8)), return_exceptions=True)
+    others = asyncio.create_task(ask_many([one, other], 20))
+    while not failing.done():
+        assert (await other.read_state()).status != "down"
+        await asyncio.sleep(0.5)
+    await others
+    assert {type(error) for error in await failing} == {LlmUnavailable if status == 402 else LlmRefusal}
+
+
+@pytest.mark.parametrize("status", [503, 529])
+@in_virtual_time
+async def test_an_overload_that_spares_short_requests_is_no_refusal(provider: SimulatedProvider, status: int) -> None:
+    provider.fail = reject("my diary", status)
+    with pytest.raises(LlmUnavailable):
+        await ask(connect()[0], "my diary")
+
+
+@pytest.mark.parametrize("status", [401, 402, 403, 404, 413])
+@in_virtual_time
+async def test_one_error_that_sounds_lasting_is_not_believed(provider: SimulatedProvider, status: int) -> None:
+    provider.fail = lambda _: build_error(status) if len(provider.requests) == 1 else None
+    await ask(connect()[0])
+
+
+@pytest.mark.parametrize(
+    "overflow",
+    [(500, "Context size has been exceeded."), (500, "CUDA error: out of memory"), (402, "Credit is held in flight.")],
+    ids=str,
+)
+@pytest.mark.parametrize("capacity", [1, 3])
+@in_virtual_time
+async def test_calls_that_crowd_each_other_out_are_sent_fewer_at_once(
+    provider: SimulatedProvider, capacity: int, overflow: tuple[int, str]
+) -> None:
+    provider.capacity = capacity
+    provider.overflow = overflow
+    models = connect()
+    for _ in range(3):
+        await ask_many(models, 8)
+
+    provider.requests.clear()
+    await ask_many(models, 8)
+    assert len(provider.requests) == 8
+
+    provider.capacity = 100
+    await asyncio.sleep(600)
+    await ask_many(models, 50)
+    began = read_clock()
+    await ask_many(models, 8)
+    assert read_clock() - began < 2 * provider.latency_s
+
+
+@in_virtual_time
+async def test_all_twins_speak_and_check_in_a_window_for_three(provider: SimulatedProvider) -> None:
+    group = await Group.create(**dict.fromkeys(("ben", "cleo", "dan", "eva"), "I love karaoke."))
+    for person in group.twins:
+        await group.allow_everything(person)
+    provider.answer = lambda body: group.world.llm.write(read_call(body))
+    provider.capacity = 3
+    provider.latency_s = 1
+    model: Any = connect()[0]
+    await group.connect_llm(model)
+
+    room = await group.decide("Bowling", "Karaoke", question="Bowling or karaoke?", mode="debate")
+    state = await group.read(room, "ben")
+    assert sum("love karaoke" in message.text for message in state.conversation) == 4
+    assert state.debate.proposal
+    assert not state.result.provisional
+
+
+async def read_diary(provider: SimulatedProvider) -> Extraction:
+    allergy = claim("allergy", SESAME, "sesame")
+    provider.answer = lambda body: json.dumps({"statements": [allergy] if SESAME in read_call(body).prompt else []})
+    diary = SourceText(text=f"It rained.\n\nI could have wrung his neck.\n\n{SESAME}", written_at=NOW).mark_imported(
+        NOW
+    )
+    return await build_extractor(connect()[0]).extract([diary], Author(uid="ana", name="Ana"))
+
+
+@pytest.mark.parametrize("status", [402, 403, 451, 500])
+@in_virtual_time
+async def test_an_allergy_beside_a_flagged_sentence_is_learned(provider: SimulatedProvider, status: int) -> None:
+    provider.fail = reject("wrung his neck", status)
+    extraction = await read_diary(provider)
+    assert (len(extraction.statements), set(extraction.failed)) == (1, {0})
+
+
+@pytest.mark.parametrize("status", [402, 500])
+@in_virtual_time
+async def test_an_import_waits_if_only_the_probe_is_answered(provider: SimulatedProvider, status: int) -> None:
+    provider.fail = lambda body: None if PROBE in str(body) else build_error(status)
+    with pytest.raises(LlmUnavailable):
+        await read_diary(provider)
+
+
+@in_virtual_time
+async def test_a_request_that_is_too_large_even_alone_lowers_no_concurrency(provider: SimulatedProvider) -> None:
+    provider.fail = reject("a novel", 413)
+    models = connect()
+    others = asyncio.create_task(ask_many(models, 20))
+    with pytest.raises(LlmTooLarge):
+        await ask(models[0], "a novel")
+    await others
+
+    began = read_clock()
+    await ask_many(models, 30)
+    assert read_clock() - began < 2 * provider.latency_s
 
 
 @pytest.mark.parametrize(
@@ -260,12 +403,12 @@ async def test_refused_requests_fail_alone_and_without_the_providers_words(provi
     ],
 )
 @in_virtual_time
-async def test_an_oversized_request_is_reported_at_once(provider: SimulatedProvider, error: tuple[int, str]) -> None:
-    provider.fail = lambda _: build_error(*error)
+async def test_an_oversized_request_is_tried_twice(provider: SimulatedProvider, error: tuple[int, str]) -> None:
+    provider.fail = lambda body: build_error(*error) if "a novel" in str(body) else None
     model, _ = connect()
     with pytest.raises(LlmTooLarge, match="too large"):
-        await ask(model)
-    assert len(provider.requests) == 1
+        await ask(model, "a novel")
+    assert list_prompts(provider) == ["a novel", PROBE, "a novel"]
 
 
 @pytest.mark.parametrize("headers", [(), ("retry",), ("x-",)], ids=str)
@@ -345,6 +488,19 @@ async def test_a_waiting_request_is_not_sent_after_an_erasure(provider: Simulate
         await erased
     await asyncio.gather(first, other)
     assert list_prompts(provider) == ["first", "other"]
+
+
+@pytest.mark.parametrize("status", [403, 500])
+@in_virtual_time
+async def test_a_text_that_cannot_be_embedded_pauses_no_other(provider: SimulatedProvider, status: int) -> None:
+    vectors = {"data": [{"index": 0, "embedding": [1, 0]}]}
+    provider.fail = lambda body: reject("<script>", status)(body) or httpx2.Response(200, json=vectors)
+    embedder = OpenAIEmbedder("http://llm", None, "small", 2, MemoryTrafficStore())
+    with pytest.raises(RetrievalError, match="refused"):
+        await embedder.embed(["<script>"])
+    began = read_clock()
+    assert await embedder.embed(["Hi"]) == [[1, 0]]
+    assert read_clock() - began < 1
 
 
 @in_virtual_time
