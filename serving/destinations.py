@@ -8,7 +8,7 @@ from parley.identity import derive_id
 from parley.settings import Settings, read_provider_address
 from parley.settings.model_choice import choose_beside
 
-_NOWHERE = "It is no longer sent to an LLM, or to any service like one."
+_NOWHERE = "No LLM, and no service like one."
 
 
 async def announce_destinations(settings: Settings, postgres: Postgres) -> None:
@@ -29,11 +29,11 @@ def list_destinations(settings: Settings) -> dict[str, str]:
         if (address := _find_address(smaller.provider, smaller.account.base_url)) not in destinations.values():
             destinations["The LLM that stands in for it"] = address
     if settings.embedding.base_url:
-        destinations["The service that indexes it for search"] = settings.embedding.base_url
+        destinations["The service that indexes them for search"] = settings.embedding.base_url
     if settings.has_gemini and settings.ingestion.entities:
-        destinations["The service that finds names in it"] = _find_address("google", settings.gemini.base_url)
+        destinations["The service that finds names in them"] = _find_address("google", settings.gemini.base_url)
     if settings.mem0_api_key:
-        destinations["The service that stores it"] = settings.mem0.base_url
+        destinations["The service that stores them"] = settings.mem0.base_url
     return destinations
 
 

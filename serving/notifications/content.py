@@ -47,7 +47,10 @@ _ACCOUNT_WORDS = {
         "That browser can read all that your twin knows, and act as you, until it is signed out.",
     ),
     "export": ("Your data was exported", "The export has your files, your chats and all that your twin knows."),
-    "destinations": ("The operator has changed where your text is sent", "This concerns all that your twin knows."),
+    "destinations": (
+        "The operator has changed where your text is sent",
+        "This is who now gets your files, your chats and all that your twin knows.",
+    ),
 }
 _ACCEPT = "No time suits everybody. You can accept the best attended one, or offer others."
 _WITHOUT_YOU = "It goes ahead without you, as you or your twin said no to it. Nothing is booked for you."

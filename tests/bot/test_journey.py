@@ -223,6 +223,7 @@ def test_the_talk_teaches_only_with_consent_and_until_it_is_taken_back(club: Clu
     wait_for(lambda: len(club.api.get_project(club.find_project()).members) == 1, "he has left the project")
     ben.say(of_ben, "/export")
     assert zipfile.ZipFile(io.BytesIO(see(ben, of_ben, "all your data").file[1])).namelist()
+    see(ben, of_ben, "Your account: Your data was exported")
     ben.say(of_ben, "/erase everything")
     receipt = see(ben, of_ben, "Your account is erased")
     wait_for(lambda: ben.read(of_ben) == [receipt], "all other messages are deleted")

@@ -43,4 +43,4 @@ async def test_each_change_of_an_address_is_told_once(postgres: Postgres, monkey
     )
     hosts = [line.rpartition(": ")[2] for line in others]
     assert hosts == ["proxy.example:8443", "deepseek", "vectors.example", "names.example", "api.mem0.ai"]
-    assert await restart() == ["It is no longer sent to an LLM, or to any service like one."]
+    assert await restart() == ["No LLM, and no service like one."]
