@@ -167,7 +167,8 @@ async def test_usage_includes_thinking_and_stops_at_the_budget(connect: Connect)
 
 async def test_a_rate_limit_is_waited_out_and_a_cut_off_batch_is_split(connect: Connect) -> None:
     found = EntityReply({0: [("Ana", "PERSON")]})
-    with GeminiEndpoint([ErrorReply(429, retry_delay="0.01s"), RawReply("{", "MAX_TOKENS"), found, found]) as endpoint:
+    cut_off = RawReply("{", "MAX_TOKENS")
+    with GeminiEndpoint([ErrorReply(429, retry_delay="0.01s"), cut_off, cut_off, found, found]) as endpoint:
         assert all(await connect(endpoint).find(["Ana came.", "Ana left."]))
 
 
