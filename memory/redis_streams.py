@@ -7,7 +7,7 @@ import asyncio
 import logging
 import time
 from collections.abc import AsyncGenerator, Callable, Coroutine
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from typing import Any
 
 from redis.asyncio import Redis
@@ -175,7 +175,8 @@ class RedisStreams:
         async with self._connect_lock:
             if self._client is client:
                 self._client = None
-        await client.aclose()
+        with suppress(*_CONNECTION_ERRORS):  # On a busy machine, even closing can time out.
+            await client.aclose()
 
 
 async def _ping(address: str | None) -> None:

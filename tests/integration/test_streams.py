@@ -6,8 +6,10 @@ import signal
 import time
 from collections.abc import AsyncIterator, Iterator
 from pathlib import Path
+from unittest.mock import AsyncMock
 
 import pytest
+import redis.asyncio
 
 from graph import embedded_falkordb
 from memory.redis_streams import RedisStreams
@@ -35,6 +37,22 @@ def kill(folder: Path) -> None:
     os.kill(process.pid, signal.SIGKILL)
     while process.running:
         time.sleep(0.01)
+
+
+async def test_a_connection_that_cannot_even_be_closed_fails_no_caller(
+    streams: RedisStreams, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    assert await streams.is_alive()
+    close = redis.asyncio.Redis.aclose
+
+    async def close_late(client: redis.asyncio.Redis) -> None:
+        await close(client)
+        raise redis.TimeoutError
+
+    with monkeypatch.context() as busy:
+        busy.setattr(redis.asyncio.Redis, "execute_command", AsyncMock(side_effect=[redis.TimeoutError, True, True]))
+        busy.setattr(redis.asyncio.Redis, "aclose", close_late)
+        assert await streams.is_alive()
 
 
 async def test_subscriber_receives_later_messages(streams: RedisStreams) -> None:
