@@ -4,6 +4,7 @@ import time
 from collections.abc import Callable
 from contextlib import ExitStack, suppress
 from datetime import datetime
+from functools import partial
 
 from evals.bench import Bench, print_progress
 from evals.negotiation.scoring import Families, Result
@@ -93,21 +94,19 @@ def _sign_in(server: TemporaryServer, count: int, stack: ExitStack) -> dict[str,
 
 
 def _build_twins(server: TemporaryServer, team: dict[str, Client], entries: int) -> None:
-    """Have everybody join a project and release a diary to it. Raises ValueError if a twin lacks entries."""
+    """Have everybody join a project and release a diary to it. Raises ValueError if its entries never come."""
+
+    def has_entries(uid: str) -> bool:
+        return len(team[uid].get_profile(uid).entries) == entries
+
     owner = next(iter(team))
     team[owner].put_project(PROJECT.id, title=PROJECT.title, members=[owner])
     token = team[owner].create_link(PROJECT.id).url.rpartition("/")[2]
-    uploads = {}
     for uid, client in team.items():
         client.join_project(PROJECT.id, uid, token=token)
         client.change_disclosure(uid, PROJECT.id, mode="speak_for_me")
-        files = [("diary.md", write_diary(uid, entries))]
-        uploads[uid] = client.upload(person=uid, files=[*files], release_to=[PROJECT.id]).upload_id
-
-    for uid, client in team.items():
-        client.wait_for_upload(str(uploads[uid]))
-        if len(client.get_profile(uid).entries) != entries:
-            raise ValueError("the script no longer fits the import's prompt")
+        client.upload(person=uid, files=[("diary.md", write_diary(uid, entries))], release_to=[PROJECT.id])
+        wait_until(partial(has_entries, uid), f"{uid} has {entries} entries", 1)
         print_progress(f"{uid} has a twin")
 
     server.api.http.headers["Authorization"] = f"Bearer {issue_local_token(server.state, 'bench', operator=True)}"
@@ -125,7 +124,6 @@ def _hold_large_room(llm: DebateEndpoint, team: dict[str, Client]) -> Families:
         started = time.monotonic()
         before = team[payer].get_person(payer).usage
         room = begin()
-        wait_until(lambda: llm.counts["calls"] > 2, "the pass begins", 1)
         debate = client.wait_for_result(room).debate
         assert debate is not None
         if debate.notice:
