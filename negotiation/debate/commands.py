@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from typing import override
 from uuid import UUID
 
-from negotiation.debate.count import DECLINE, SAY_THIS, TELL_THEM
+from negotiation.debate.count import DECLINE, SAY_THIS, TELL_THEM, find_response, list_own_vetoers
 from negotiation.debate.state import Debate
 from negotiation.shared.inputs import RoomCommand, RoomInput
 from negotiation.shared.limits import read_limit_answer
@@ -75,7 +75,7 @@ class Object(RoomCommand):
     Attributes:
         proposal: The ID of the one that they read. By default, the one that stands.
         is_private: The words go to the mediator alone.
-        is_veto: The proposal is not possible for them.
+        is_veto: The proposal is not possible for them. A further objection to the same version does not take that back.
     """
 
     person: str
@@ -96,7 +96,10 @@ class Object(RoomCommand):
             words = write_confidence(history, self.person, text, announce(proposal).id)
         else:
             words = write_comment(history, self.person, text, announce(proposal).id)
-        objection = Objected(person=self.person, proposal=proposal.resolution.id, words=words.id, is_veto=self.is_veto)
+        debate = Debate(history)
+        has_vetoed = self.person in list_own_vetoers(debate) and find_response(debate, self.person) == "objected"
+        is_veto = self.is_veto or has_vetoed
+        objection = Objected(person=self.person, proposal=proposal.resolution.id, words=words.id, is_veto=is_veto)
         return RoomInput(objection, comment=words)
 
 
@@ -173,7 +176,8 @@ def _read_correction(history: RoomHistory, guess: Message, answer: str, *, tell_
 
     answered = history.conversation.find_message(guess.replies_to)
     if text == guess.text and answered and answered.kind == "proposal":
-        return Object(person, text, UUID(answered.id).hex, is_private=is_private).read(history)
+        is_veto = person in list_own_vetoers(Debate(history))  # They had no box to tick.
+        return Object(person, text, UUID(answered.id).hex, is_private, is_veto).read(history)
 
     if is_private:
         words = write_confidence(history, person, text, guess.replies_to)

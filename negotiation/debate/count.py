@@ -10,10 +10,11 @@ from negotiation.shared.ending import count_expected
 from negotiation.shared.limits import NO, YES, ask_if_possible, list_pending
 from parley.errors import LlmFailure
 from parley.identity import is_sample
+from parley.options import Option
 from parley.rooms.budgets import find_broken_budget
 from parley.rooms.debate import Message
 from parley.rooms.outcomes import Outcome, PendingCheck, Question, Turnout
-from parley.rooms.proposals import PrivateQuestion, Proposal
+from parley.rooms.proposals import PrivateQuestion, make_resolution
 from parley.rooms.public_debate import DebateResponse
 from parley.rooms.results import Result
 from parley.rooms.submissions import Agreed, LeftToTwin, Objected, Reopened
@@ -88,12 +89,17 @@ def is_vetoed(debate: Debate) -> bool:
     return is_impossible(debate) or bool(list_own_vetoers(debate))
 
 
-def _is_outdated(debate: Debate, proposal: Proposal) -> bool:
-    """Return whether the proposal's time has come, or it is not the one on which the organiser closed the room."""
-    latest = debate.history.last
-    assert latest is not None
-    has_begun = proposal.resolution.has_begun(latest.occurred_at, debate.config.question.zone)
-    return has_begun or debate.closed_on not in (None, proposal.resolution.id)
+def _is_outdated(debate: Debate, resolution: Option) -> bool:
+    """Return whether the resolution is not what the organiser closed on or the planner last wrote, or is too late."""
+    if debate.closed_on not in (None, resolution.id):
+        return True
+    if debate.plan and resolution.text != make_resolution(debate.plan.title, debate.plan.text, resolution.facts).text:
+        return True
+
+    history = debate.history
+    assert history.last is not None
+    is_new = resolution.id not in [option.id for option in history.list_adopted()]  # Reopening undoes no past meeting.
+    return is_new and resolution.has_begun(history.last.occurred_at, debate.config.question.zone)
 
 
 def is_agreed(debate: Debate, members: Collection[str]) -> bool:
@@ -141,7 +147,7 @@ def count_debate(debate: Debate, members: Collection[str]) -> Result:
         outcome = "incomplete" if debate.outcome != "done" else "no_options"
     elif debate.proposal is None or is_vetoed(debate):
         outcome = "all_vetoed"
-    elif _is_outdated(debate, debate.proposal):
+    elif _is_outdated(debate, debate.proposal.resolution):
         outcome = "outdated"
     elif lead <= 0:
         outcome = "none_acceptable" if "against" in stances else "no_opinion"

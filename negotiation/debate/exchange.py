@@ -2,12 +2,30 @@
 
 from negotiation.debate.count import find_response, list_own_vetoers
 from negotiation.debate.state import Debate
+from parley.rooms.submissions import LimitAnswered
 
 
 def list_guessed(debate: Debate, person: str) -> list[str]:
     """Return the guesses that a person has yet to confirm, each after what it answers and before what it rests on."""
-    own = [guess for guess in debate.list_guesses() if guess.person == person]
+    own = [guess for guess in debate.drop_refused(debate.list_guesses()) if guess.person == person]
     return [f"{_name_subject(debate, guess.replies_to)}: {guess.text} (Based on: {guess.basis})" for guess in own]
+
+
+def list_told(debate: Debate, person: str) -> list[str]:
+    """Return a person's own note, confidences and noes to a doubt, for their twin to protect and to judge by."""
+    lines = [source.text for source in debate.list_own_note(person)]
+    for said in debate.list_confided(person):
+        asked = debate.find_asked(said)
+        lines.append(f"Asked “{asked}”: {said.text}" if asked else said.text)
+
+    history = debate.history
+    hidden = history.list_hidden_questions()
+    answers = {answer.question: answer for answer in history.get_submissions().select(LimitAnswered)}
+    for id, answer in answers.items():
+        question = history.find_question(id)
+        if question and answer.person == person and not answer.is_possible and id not in hidden:
+            lines.append(f"Asked “{question.text}”: No")
+    return lines
 
 
 def list_exchange(debate: Debate, person: str) -> list[str]:

@@ -197,7 +197,7 @@ def _read_private_questions(briefing: Briefing, asked: Sequence[AskedPerson]) ->
 
 
 def _read_proposal(briefing: Briefing, answer: MediatorText) -> Proposal:
-    """Return the proposal. If the resolution stays, only the dissent is new. Raises ValueError."""
+    """Return the proposal, which is the standing one with new dissent if that is kept. Raises ValueError."""
     standing = briefing.standing
     if standing and answer.keeps_decision:
         if split_words(answer.decision) not in ([], split_words(standing.resolution.details)):
@@ -206,8 +206,6 @@ def _read_proposal(briefing: Briefing, answer: MediatorText) -> Proposal:
     else:
         proposal = _read_new_proposal(briefing, answer)
 
-    if standing and standing.resolution.id == proposal.resolution.id:  # People have agreed in sight of its explanation.
-        proposal = standing
     proposal = proposal.replace(dissent=answer.dissent.strip() or proposal.dissent)
     if len(f"{proposal.resolution.details} {proposal.explain()}".split()) > _MAX_WORDS:
         raise ValueError("the text is longer than a page; shorten it")

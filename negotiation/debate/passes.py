@@ -13,7 +13,6 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
-from itertools import compress
 
 from negotiation.debate.count import find_response, is_impossible
 from negotiation.debate.exchange import list_exchange, list_guessed
@@ -60,7 +59,6 @@ from parley.llm.cause import charge_to
 from parley.rooms.debate import MEDIATOR, Message, Source
 from parley.rooms.proposals import Proposal, announce, make_resolution
 from parley.rooms.question import RoomQuestion
-from parley.rooms.submissions import NoteCorrected
 from parley.rooms.verdicts import Response
 
 log = logging.getLogger(__name__)
@@ -100,8 +98,10 @@ class Pass:
     @property
     def _question(self) -> RoomQuestion:
         """The room's question, with the debate so far."""
-        history = self.journal.history
-        return history.get_config().question.replace(messages=list_heard(history), briefing=self.twins.briefing)
+        debate = self._debate
+        said = debate.history.conversation.messages
+        unread = [posted.content.id for posted in said if posted.is_own and posted.version > debate.read_version]
+        return debate.config.question.replace(messages=list_heard(debate.history, unread), briefing=self.twins.briefing)
 
     async def hold(self) -> PassOutcome:
         """Hold the pass, and journal how it ended. Raises RoundSuperseded if it has become obsolete meanwhile."""
@@ -127,8 +127,8 @@ class Pass:
             review = await self._propose()
             if review.setback and number:  # A revision that fails leaves the proposal that passed.
                 break
-            if review.setback and self._debate.proposal and not is_impossible(self._debate):  # or an earlier one
-                return "failed"
+            if review.setback and self._debate.proposal and not (review.proposal and is_impossible(self._debate)):
+                return "failed"  # That of an earlier pass gives way only to one that a single answer could unblock.
             known = {source for person in review.responses for source in self._debate.get_note(person)}
             await self._publish(review)
             if review.setback or review.proposal is None:
@@ -216,20 +216,30 @@ class Pass:
             except TwinsAbsent as failure:
                 self.absent.update(failure.people)
             except LlmRefusal:
-                refused = await self._find_refused()
+                refused = await self._find_refused(self._list_probed())
                 if not refused:
                     raise
                 await self.journal.write(WordsRefused(ids=refused))
 
-    async def _find_refused(self) -> list[str]:
-        """Return the IDs of the messages, confidences and own notes that the LLM refuses, by trying each alone."""
+    def _list_probed(self) -> list[Source]:
+        """Return all that people and their twins have put before the mediator."""
         debate = self._debate
-        texts = {message.id: message.text for message in list_heard(debate.history)}
-        written = {note.id for note in debate.history.get_submissions().select(NoteCorrected)}
+        said = [*self._question.messages, *debate.drop_refused(debate.list_guesses())]
+        texts = [Source(id=message.id, text=f"{message.text} {message.basis}") for message in said]
         for person in debate.config.question.participants:
-            texts |= {said.id: said.text for said in debate.list_confided(person)}
-            texts |= {source.id: source.text for source in debate.get_note(person) if source.id in written}
-        return list(compress(texts, await run_together(map(self.mediator.is_refused, texts.values()))))
+            texts += [Source(id=words.id, text=words.text) for words in debate.list_confided(person)]
+            texts += debate.get_note(person)
+        return texts
+
+    async def _find_refused(self, texts: Sequence[Source]) -> list[str]:
+        """Return the IDs of the texts that the LLM refuses on their own, by bisection."""
+        if not (texts and await self.mediator.is_refused("\n".join(source.text for source in texts))):
+            return []
+        if len(texts) == 1:
+            return [texts[0].id]
+        middle = len(texts) // 2
+        first, second = await run_together(map(self._find_refused, (texts[:middle], texts[middle:])))
+        return first + second
 
     async def _write_checked(self) -> Review:
         """Have the mediator write a text that passes the check, with at most one unseen revision.
@@ -257,6 +267,7 @@ class Pass:
         """Review a move. A proposal that the twins have already checked as it is needs no second check."""
         await self._stop_if_obsolete()
         debate = self._debate
+        move = replace(move, proposal=move.proposal and _keep_explanation(debate, move.proposal))
         present = self.twins.list_present(debate.config.veto_holders)
         is_unchanged = move.proposal == debate.proposal and not move.to_people
         if is_unchanged and not (briefing.setback or any(map(debate.needs_check, present))):
@@ -409,9 +420,21 @@ class Pass:
             raise RoundSuperseded
 
 
+def _keep_explanation(debate: Debate, proposal: Proposal) -> Proposal:
+    """Return a resolution that people have seen with all that they saw beside it. Only its dissent may be new."""
+    for version in reversed(debate.versions):
+        if version.resolution.id == proposal.resolution.id:
+            return version.replace(dissent=proposal.dissent or version.dissent)
+    return proposal
+
+
 def _list_noted(debate: Debate) -> list[str]:
-    """Return whose notes the mediator reads: those who were drawn, and whoever is against the proposal or vetoes it."""
+    """Return whose notes the mediator reads: those who were drawn, wrote their own, or are against the proposal."""
     drawn = draw_heard(debate.history)
     opposed = [person for person, verdict in debate.verdicts.items() if verdict.is_against or verdict.vetoes]
     seated = debate.config.question.participants
-    return list(seated) if len(seated) <= MAX_HEARD else [*drawn, *opposed[:MAX_HEARD]]
+    return (
+        list(seated)
+        if len(seated) <= MAX_HEARD
+        else [*drawn, *opposed[:MAX_HEARD], *filter(debate.list_own_note, seated)]
+    )

@@ -45,7 +45,8 @@ confirmed: each task, payment or concession that its person has not offered, wha
 is still open. Leave a section out rather than pad it.
 - `dissent`: under a `###` heading, what was voiced against this decision and still stands, and why it is kept all \
 the same. It asks nothing of anybody. Leave it empty if there is none.
-- {_FACTS} The text has the weekday and start of each meeting and the amount of each cost, just as the facts do.
+- {_FACTS} The text writes out each meeting's weekday, date and start, and each cost with its currency, as the \
+facts have them.
 Invent no fact, price or agreement, and do not mention twins. A twin speaks from its person's old notes, so write that \
 a member "said", "argued" or "offered" something only if they did so in person, and repeat no feeling or personal \
 detail that the decision does not need. Silence is neither consent nor opposition. Everybody is asked to agree to this \

@@ -3,6 +3,7 @@
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from negotiation.debate.exchange import list_told
 from negotiation.debate.mediator import Briefing, Move, Setback
 from negotiation.debate.state import Debate
 from negotiation.shared.panel import Panel
@@ -57,14 +58,10 @@ def build_draft(proposal: Proposal | None, questions: Sequence[str] = (), *, may
 
 async def ask_for_check(debate: Debate, twins: Panel, person: str, draft: Draft) -> Response:
     """Have a twin check a draft against the debate. If it fails, its last verdict on that very text stands."""
-    confided = []
-    for said in debate.list_confided(person):
-        asked = debate.questions.get(said.replies_to or "")
-        confided.append(f"Asked “{asked.text}”: {said.text}" if asked else said.text)
-
+    draft = draft.replace(confided=list_told(debate, person))
     before = debate.recall_check(person, draft.options[0]) if draft.options else None
     unknown = Check(person=person, verdicts=[Verdict(option=option.id) for option in draft.options])
-    return await twins.judge(person, debate.config.question, draft.replace(confided=confided), before or unknown)
+    return await twins.judge(person, debate.config.question, draft, before or unknown)
 
 
 def require_llm(failures: Iterable[LlmFailure | None]) -> None:
@@ -161,7 +158,7 @@ def find_setback(
             continue
         cited = {veto.evidence_id for veto in vetoes}
         known = {source.id: source for source in (*debate.get_note(response.check.person), *response.entries)}
-        broken += [source.text for source in known.values() if source.id in cited]
+        broken += [source.text for source in debate.drop_refused(known.values()) if source.id in cited]
 
     if not (numbers or broken):
         return None
@@ -196,16 +193,18 @@ def _find_copied(debate: Debate, briefing: Briefing, lines: Sequence[str], reade
     known = [question.text, *question.list_labels(), *project.notes, *project.conversation]
     known += project.decisions.values()
     known += [message.text for message in debate.history.conversation.list_messages()]
+    known += [line for version in debate.versions for line in version.list_lines(question)]
 
     secrets: list[tuple[str, Source]] = []
     for person in question.participants:
-        sources = list(briefing.notes.get(person, ()))
+        written = debate.list_own_note(person)
+        sources = [source for source in briefing.notes.get(person, ()) if source not in written]
         for said in debate.list_confided(person):
-            length = len(split_words(said.text))
-            if said.replies_to in debate.questions and length <= _SHORT_ANSWER_WORDS:
+            if debate.find_asked(said) and len(split_words(said.text)) <= _SHORT_ANSWER_WORDS:
                 known.append(said.text)
-            elif length >= _COPIED_WORDS:
-                sources.append(Source(id=said.id, text=said.text))
+            else:
+                written.append(Source(id=said.id, text=said.text))
+        sources += [source for source in written if len(split_words(source.text)) >= _COPIED_WORDS]
         for source in sources:
             if source.is_open:
                 known.append(source.text)

@@ -1,6 +1,7 @@
 """Where a debate stands, as a pure function of its room's events. Hidden words are as if they had not been written."""
 
 from collections import Counter, defaultdict
+from collections.abc import Iterable
 from dataclasses import dataclass
 
 from negotiation.shared.limits import correct_verdict
@@ -30,6 +31,7 @@ from parley.rooms.submissions import (
     LeftToTwin,
     LimitAnswered,
     ListsReviewed,
+    NoteCorrected,
     Objected,
     PlanSubmitted,
     ProfileChanged,
@@ -108,7 +110,7 @@ class Debate:
         hidden = history.conversation.list_hidden_versions()
         for stored in history.events:
             self._record(stored, is_hidden=stored.version in hidden)
-        self.answers = {person: self._select_answer(given) for person, given in self._answers.items()}
+        self.answers = {person: answer for person in self._answers if (answer := self._select_answer(person))}
 
     @property
     def resolution_id(self) -> str:
@@ -207,13 +209,28 @@ class Debate:
         for known in self._extensions:
             if known.content.person == person and self._is_current(person, known.as_of):
                 entries |= {source.id: source for source in known.content.entries}
-        return [source for source in entries.values() if source.id not in self.history.conversation.refused]
+        return self.drop_refused(entries.values())
+
+    def list_own_note(self, person: str) -> list[Source]:
+        """Return the part of a person's note that they have written themselves."""
+        written = {note.id for note in self.history.get_submissions().select(NoteCorrected)}
+        return [source for source in self.get_note(person) if source.id in written]
 
     def list_confided(self, person: str) -> list[WordsConfided]:
-        """Return what a person has written to the mediator alone, oldest first, without what the LLM refuses."""
-        conversation = self.history.conversation
-        own = [said.content for said in conversation.confidences if said.person == person and said.hidden_at is None]
-        return [words for words in own if words.id not in conversation.refused]
+        """Return what a person has written to the mediator alone, oldest first."""
+        confided = self.history.conversation.confidences
+        return self.drop_refused(said.content for said in confided if said.person == person and not said.hidden_at)
+
+    def find_asked(self, said: WordsConfided) -> str:
+        """Return the mediator's private or open question that a confidence answers, or "" if it answers none."""
+        if said.replies_to in self.questions:
+            return self.questions[said.replies_to].text
+        answered = self.history.conversation.find_message(said.replies_to)
+        return answered.text if answered and answered.kind == "question" else ""
+
+    def drop_refused[Words: (Source, Message, WordsConfided)](self, words: Iterable[Words]) -> list[Words]:
+        """Return the words that may enter a prompt, since the LLM's provider has not refused them."""
+        return [each for each in words if each.id not in self.history.conversation.refused]
 
     def list_open_questions(self) -> list[PrivateQuestion]:
         """Return the mediator's questions that participants have yet to answer."""
@@ -225,13 +242,15 @@ class Debate:
         seated = self.config.question.participants
         return [guess for guess in self.history.conversation.list_held_guesses() if guess.person in seated]
 
-    def _select_answer(self, given: list[Answer]) -> Answer:
+    def _select_answer(self, person: str) -> Answer | None:
         """Return which of a person's answers counts: the last, unless it agrees to a version that has gone again."""
-        last = given[-1]
+        posted = {version.resolution.id for version in self.versions}
+        given = [each for each in self._answers[person] if not isinstance(each, Agreed) or each.proposal in posted]
+        last = given[-1] if given else None
         if not isinstance(last, Agreed):
             return last
-        to_this = [answer for answer in given if isinstance(answer, Agreed | Objected)]
-        return next((answer for answer in reversed(to_this) if answer.proposal == self.resolution_id), last)
+        named = [answer for answer in given if isinstance(answer, Agreed | Objected)]
+        return next((answer for answer in reversed(named) if answer.proposal == self.resolution_id), last)
 
     def _is_current(self, person: str, as_of: int) -> bool:
         return as_of >= max(self._changed.get(person, 0), self._changed.get(None, 0))
@@ -299,6 +318,9 @@ class Debate:
         """Take in a check, and note if its twin has turned against the proposal between two passes."""
         before = self.get_verdict(check.person)
         text = check.verdicts[0].option if check.verdicts else ""
+        known = self._checks_by_text[text].get(check.person)
+        if known and known.content == check:  # A pass repeats the checks that still hold, and those are no news.
+            stored = known.stored
         self._checks_by_text[text][check.person] = _Known(check, self._input_version, stored)
         if self.checked is None:  # A struck text is not stored, but its vetoes count.
             self._text = text

@@ -26,9 +26,9 @@ _UNDECIDED = {
     "failed": "The room stopped after an error.",
 }
 _UNREAD = {
-    "refused": "The LLM's provider refused some of your words, so the mediator has not read them. Try other words.",
+    "refused": "The LLM's provider refused something that you or your twin wrote, so the mediator has not read it.",
     "absent": "Your twin could not check the proposal, so the mediator wrote it without anything that you confided.",
-    "closed": "The room closed before the mediator had read your last words.",
+    "closed": "The room closed before the mediator could read your last words.",
     "budget": "The LLM budget is spent, so your words wait for the mediator's next turn. An objection counts at once.",
     "failed": "The mediator failed, so your last words have changed nothing yet. It reads them on its next try.",
 }
@@ -245,14 +245,14 @@ class DebateView:
         """Return why the mediator has not read some of a person's words, or "" if it has or is about to."""
         debate = self._debate
         own = [stored for stored in list_words(debate) if stored.event.submission.person == person]
+        version = own[-1].version if own else 0
         said = self._history.conversation
-        standing = [words for words in said.contributions if words.is_own and not words.hidden_at]
-        if any(words.person == person and said.refused.intersection(words.ids) for words in standing):
+        ids = [id for words in said.contributions if words.person == person and not words.hidden_at for id in words.ids]
+        if any(said.refused.get(id, 0) > version for id in ids):  # until they write again
             return _UNREAD["refused"]
         if not own or debate.config.is_plan:  # A planner reads the room for itself.
             return ""
 
-        version = own[-1].version
         if version < debate.read_version:
             return _UNREAD["absent"] if person in debate.absent else ""
         if self._history.status not in ("draft", "open"):

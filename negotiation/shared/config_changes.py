@@ -12,6 +12,7 @@ from parley.rooms.submissions import (
     Joined,
     Left,
     ListsReviewed,
+    Objected,
     Removed,
     Reopened,
     Submission,
@@ -72,7 +73,7 @@ def _apply_change(config: RoomConfig, change: _ConfigChange) -> RoomConfig:
             return config.apply_review(lists)
         case GroupSizeChanged(expected=expected):
             return config.replace(expected=expected, wait_for_people=True)
-        case DeadlineChanged() | Reopened(stays_open=True):
+        case DeadlineChanged() | Reopened(stays_open=True) | Objected(is_veto=True):  # Only its person can lift a veto.
             return config.replace(wait_for_people=True)
         case AttendanceChanged(kind="optional", person=person) if person in people:
             return _set_participants(config, people, optional | {person})

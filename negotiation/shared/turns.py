@@ -76,13 +76,15 @@ def draw_heard(history: RoomHistory) -> list[str]:
     return sorted(people[:MAX_HEARD])
 
 
-def list_heard(history: RoomHistory) -> list[Message]:
+def list_heard(history: RoomHistory, unread: Collection[str] = ()) -> list[Message]:
     """Return the messages that an LLM reads: the positions of `draw_heard`, and the latest comments and replies.
 
-    They are oldest first. A position that a person has written counts as a comment too.
+    They are oldest first. A position that a person has written counts as a comment too. The messages with the IDs
+    `unread` are included however many follow them.
     """
     drawn = draw_heard(history)
     said = history.conversation
     messages = [message for message in said.list_messages() if message.id not in said.refused]
     latest = [message.id for message in messages if not (message.is_opening and message.by_twin)][-_MAX_COMMENTS:]
+    latest += unread
     return [message for message in messages if message.id in latest or (message.is_opening and message.person in drawn)]

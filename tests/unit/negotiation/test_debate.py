@@ -78,7 +78,7 @@ async def test_an_objection_leads_to_a_revision_whose_changes_are_marked():
 
 
 async def test_a_twin_objects_once_to_a_decision_that_is_kept():
-    kept = SUSHI.replace(explanation="Ana disagrees.")
+    kept = SUSHI.replace(dissent="Ana disagrees.")
     ana = Debater("ana", rates={"sushi": 1}, objects="I dislike raw fish.")
     room = DebateHarness(ScriptedMediator([SUSHI, kept]), ana, Debater("ben"), max_proposals=4)
     debate = await room.run("ana")

@@ -6,8 +6,8 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from negotiation.commands import AnswerQuestion, PostComment
-from negotiation.debate.commands import Agree, Object, RequestPass
+from negotiation.commands import AnswerQuestion, CorrectNote, PostComment
+from negotiation.debate.commands import Agree, Object, RequestPass, StatePosition
 from negotiation.debate.mediator import Briefing, Move, TwinQuestion
 from negotiation.debate.schedule import PAUSE
 from negotiation.shared.journal import RoomJournal
@@ -17,7 +17,7 @@ from parley.llm.cause import current_cause
 from parley.options import Dish, Facts, Meeting
 from parley.rooms.debate import Withdrawal
 from parley.rooms.proposals import PrivateQuestion, Proposal
-from parley.rooms.submissions import CloseRequested, DeadlineChanged, LeftToTwin
+from parley.rooms.submissions import CloseRequested, DeadlineChanged, LeftToTwin, PlanSubmitted, Reopened
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
 from tests.fakes.room_people import OPENED_AT
 
@@ -74,7 +74,7 @@ async def test_closing_counts_the_proposal_that_was_shown_and_tells_who_was_not_
 
     assert await close(room) == "We have pizza."
     assert len(room.mediator.briefings) == 1
-    assert await read_notice(room, "ben") == "The room closed before the mediator had read your last words."
+    assert await read_notice(room, "ben") == "The room closed before the mediator could read your last words."
     assert await read_notice(room, "ana") == ""
 
 
@@ -115,6 +115,15 @@ async def test_close_names_the_proposal_that_the_organiser_saw(seen: str):
     assert (await room.show()).winner == "We have sushi."
 
 
+async def test_a_plan_that_its_planner_has_just_replaced_is_not_adopted():
+    room = DebateHarness(ScriptedMediator([]), Debater("ana"), Debater("ben"))
+    await room.open_plan("Friday", "- satay")
+    await room.rooms.submit("r1", PlanSubmitted(title="Friday", text="- soup"))
+    await room.rooms.submit("r1", DeadlineChanged(closes_at=OPENED_AT + HOUR))
+
+    assert await close(room) is None
+
+
 # The deadline
 
 
@@ -146,7 +155,53 @@ async def test_a_server_that_was_off_adopts_no_meeting_that_is_past():
     assert (state.status, state.result.outcome) == ("closed", "outdated")
 
 
+async def test_reopening_undoes_no_meeting_that_has_taken_place():
+    room = await start(meet_in(24))
+    await close(room)
+    room.advance(hours=30)
+    await room.send(Reopened())
+
+    assert await close(room) == "We meet."
+
+
 # A person's own no
+
+
+async def test_a_further_objection_lifts_no_veto():
+    room = await start(PIZZA)
+    await room.send(VETO)
+    await room.send(Object("ben", "And it is too dear."))
+
+    assert await close(room) is None
+
+
+async def test_a_veto_makes_a_room_wait_for_the_answer_to_its_revision():
+    room = await start(PIZZA, SUSHI, wait_for_people=False)
+    await room.send(VETO, reopen_as="member")
+    await room.pause()
+    assert (await room.show()).status == "open"
+
+    await agree(room, SUSHI, "ana", "ben", "cleo")
+    assert (await room.show()).winner == "We have sushi."
+
+
+async def test_an_agreement_to_a_withdrawn_version_lifts_no_veto():
+    room = await start(PIZZA, LATE_PIZZA, SUSHI)
+    await room.send(VETO)
+    await room.pause()
+    await room.send(PostComment("cleo", "Sushi?"))
+    await room.pause()
+    await agree(room, SUSHI, "ben")
+    await withdraw_comment(room, "cleo")
+
+    assert await close(room) is None
+
+
+async def test_a_struck_revision_leaves_the_vetoed_proposal_to_be_answered():
+    room = await start(PIZZA, SUSHI, ana=Debater("ana", strikes="sushi"))
+    await room.send(VETO)
+
+    assert (await room.pause()).proposal.headline == "We have pizza."
 
 
 async def test_a_veto_holds_for_a_revision_that_is_still_posted():
@@ -186,8 +241,10 @@ async def test_a_no_to_a_doubt_holds_for_a_rewording():
     room = await start(PIZZA, LATE_PIZZA, ana=Debater("ana", doubts=("pizza",)))
     [question] = (await room.history()).list_open_questions()
     await room.send(AnswerQuestion("ana", question.id, "No"))
+    room.twins["ana"].judge = AsyncMock(wraps=room.twins["ana"].judge)
     await room.pause()
 
+    assert room.twins["ana"].judge.await_args.args[1].confided == (f"Asked “{question.text}”: No",)
     assert await close(room) is None
 
 
@@ -219,7 +276,45 @@ async def test_an_answer_reaches_the_mediator_although_its_question_is_withdrawn
     assert "I have a van." in room.mediator.briefings[-1].confided["cleo"][0]
 
 
+async def test_withdrawing_ones_own_position_leaves_what_rests_on_the_twins():
+    room = await start(PIZZA, ana=Debater("ana", says="I like pizza."))
+    await agree(room, PIZZA, "ben")
+    await room.send(StatePosition("ana", "Anything gos."))
+    [position] = [message for message in (await room.show()).conversation if message.kind == "position"]
+
+    assert (await room.send(Withdrawal(person="ana", message=position.id))).agreed == 1
+
+
+async def test_a_resolution_that_comes_back_has_the_explanation_that_people_agreed_to():
+    again = make_proposal("We have pizza.", explanation="Cleo pays the deposit.")
+    room = await start(PIZZA, SUSHI, again.replace(dissent="Ben would prefer sushi."))
+    await agree(room, PIZZA, "cleo")
+    await room.send(TRY_AGAIN)
+    debate = await room.send(TRY_AGAIN)
+
+    assert (debate.agreed, debate.proposal.explanation) == (1, "Ben would prefer sushi.")
+
+
 # Who pays, and the pause
+
+
+async def test_a_twin_that_cannot_write_its_position_causes_no_endless_passes():
+    ana = Debater("ana", limits=("satay",))
+    ana.write_position = AsyncMock(side_effect=FAILURE)
+    room = await start(PIZZA, ana=ana)
+    await room.pause()
+
+    assert (await room.show()).progress.next_pass_at is None
+
+
+async def test_no_flood_of_comments_keeps_an_objection_from_the_mediator():
+    room = await start(PIZZA)
+    await room.rooms.submit("r1", Object("ben", "It has stairs."))
+    for number in range(50):
+        await room.rooms.submit("r1", PostComment("ana" if number % 2 else "cleo", f"Thought {number}"))
+    await room.send(TRY_AGAIN)
+
+    assert "stairs" in repr(room.mediator.briefings[-1])
 
 
 def limit_budgets(room: DebateHarness, *spent: str | None) -> list[str | None]:
@@ -299,7 +394,33 @@ async def test_code_strikes_six_words_of_a_confidence_but_no_line_of_facts():
     assert (await room.pause()).proposal.explanation == five
 
 
+async def test_to_quote_the_proposal_in_confidence_strikes_nothing():
+    kept = make_proposal("We hike.", "We meet at the station at seven.")
+    room = await start(kept)
+    await room.send(Object("ben", "Why do we meet at the station at seven?", is_private=True))
+
+    assert not (await room.pause()).has_failed
+
+
+async def test_a_persons_own_note_is_guarded_by_their_twin_and_may_be_used():
+    room = await start(PIZZA, make_proposal("We meet on Thursday evening."))
+    room.twins["ana"].judge = AsyncMock(wraps=room.twins["ana"].judge)
+    await room.send(CorrectNote("ana", "Thursday evening"))
+
+    assert (await room.pause()).proposal.headline == "We meet on Thursday evening."
+    assert room.twins["ana"].judge.await_args.args[1].confided == ("Thursday evening",)
+
+
 # Failures
+
+
+@pytest.mark.parametrize("part", [{"note": "No zqx"}, {"guesses": {"position": "I want zqx."}}])
+async def test_a_refused_entry_or_guess_is_left_out(part: dict[str, Any]):
+    room = DebateHarness(ScriptedMediator([PIZZA], refuses="zqx"), Debater("ana", **part), Debater("ben", note="Soup"))
+
+    assert (await room.run()).proposal
+    assert "Soup" in repr(room.mediator.briefings[-1])
+    assert "refused" in await read_notice(room, "ana")
 
 
 async def test_failed_open_questions_are_skipped():

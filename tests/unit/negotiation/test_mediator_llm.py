@@ -64,7 +64,7 @@ async def test_facts_are_read_in_the_rooms_zone_and_by_name():
     ]
 
 
-@pytest.mark.parametrize("kept", [{"keeps_decision": True}, PIZZA, PIZZA | {"keeps_decision": True}])
+@pytest.mark.parametrize("kept", [{"keeps_decision": True}, PIZZA | {"keeps_decision": True}])
 async def test_a_kept_decision_keeps_its_explanation_but_for_the_dissent(kept: dict[str, object]):
     standing = make_proposal("We have pizza.", "- At Luigi", "It is near.")
     answer = kept | {"explanation": "Ben pays the deposit.", "dissent": "Ana disagrees."}
@@ -91,13 +91,17 @@ def write_dinner(decision: str, start: str = "2026-06-05T19:00", amount: float =
 @pytest.mark.parametrize(
     ("model", "complaint"),
     [
-        (write_dinner("We meet at 20:00."), "Friday at 19:00"),
-        (write_dinner("We meet at 7 am."), "Friday at 19:00"),
-        (write_dinner("Wir treffen uns um 18 Uhr."), "Friday at 19:00"),
-        (write_dinner("We meet on Sunday at 19:00."), "Friday at 19:00"),
-        (write_dinner("We meet at 19:00.", "2026-06-05T17:00:00Z"), "Friday at 17:00"),
-        (write_dinner("We meet at 19:00.", "2026-06-05T19:00:00+01:00"), "Friday at 20:00"),
+        (write_dinner("We meet at 20:00."), "Friday 5 June at 19:00"),
+        (write_dinner("We meet at 7 am."), "Friday 5 June at 19:00"),
+        (write_dinner("Wir treffen uns um 18 Uhr."), "Friday 5 June at 19:00"),
+        (write_dinner("We meet on Sunday at 19:00."), "Friday 5 June at 19:00"),
+        (write_dinner("We meet at 19:00.", "2026-06-05T17:00:00Z"), "Friday 5 June at 17:00"),
+        (write_dinner("We meet at 19:00.", "2026-06-05T19:00:00+01:00"), "Friday 5 June at 20:00"),
+        (write_dinner("We meet on Friday 12 June."), "Friday 5 June at 19:00"),
+        (write_dinner("We meet from 17:00 to 19:00."), "Friday 5 June at 19:00"),
+        (write_dinner("We meet at 07:00."), "Friday 5 June at 19:00"),
         (write_dinner("It costs €60 each."), "12.5"),
+        (write_dinner("On 5 June, it costs €60 each.", amount=5), "costs 5"),
         (write_dinner("It costs 12.50 euros each.", amount=60), "60"),
     ],
 )
@@ -115,6 +119,9 @@ async def test_a_text_that_contradicts_its_facts_goes_back_for_repair(model: Rep
         write_dinner("Friday, 7:00 to 11:00, for €12.50. Book by Wednesday."),
         write_dinner("Friday from 7 to 11 p.m., for €12.50 each or €25 for two."),
         write_dinner("Freitagabend von 19 bis 23 Uhr, für 12,50 €."),
+        write_dinner("Am 5. Juni um 19:00 am Bahnhof, für CHF 1'200.", amount=1200),
+        write_dinner("June 5th at 7\u00a0pm, at TGI Fridays. Book by June 3."),
+        write_dinner("Le montage est à 19h."),
         write_dinner("Vendredi à 19h00, pour 1 200 €.", amount=1200),
         write_dinner("Friday at 19:00, for $1,200.", "2026-06-05T19:00:00Z", 1200),
     ],

@@ -71,7 +71,7 @@ async def list_told(room: DebateHarness, kind: str) -> dict[str, int]:
     return {notice.person: notice.version for notice in told if notice.kind == kind}
 
 
-async def test_an_erasure_takes_the_proposal_the_questions_and_their_answers_from_an_open_debate() -> None:
+async def test_an_erasure_takes_the_proposal_and_the_questions_from_an_open_debate_but_no_answer_of_another() -> None:
     room = make_room(Move(PIZZA, to_people=(QUESTION,)), rates={"pizza": 1}, confides="zqxconfided")
     await room.run()
     await room.send(AnswerQuestion("ben", "q1", "Yes, zqxanswered."))
@@ -80,9 +80,9 @@ async def test_an_erasure_takes_the_proposal_the_questions_and_their_answers_fro
 
     events = await erase_ana(room)
 
-    assert list_markers(events, *markers) == []
+    assert list_markers(events, *markers) == ["zqxanswered"]
     debate = Debate(RoomHistory(events))
-    assert (debate.proposal, debate.questions, debate.list_confided("ben")) == (None, {}, [])
+    assert (debate.proposal, debate.questions) == (None, {})
     assert RoomHistory(events).current.checks["ana"].verdicts[0].against == ("(erased)",)
 
 
