@@ -18,7 +18,9 @@ from parley.rooms.submissions import (
     Submission,
 )
 
-_ConfigChange = ListsReviewed | DeadlineChanged | Reopened | GroupSizeChanged | AttendanceChanged | Left | Removed
+_ConfigChange = (
+    ListsReviewed | DeadlineChanged | Reopened | GroupSizeChanged | AttendanceChanged | Left | Removed | Objected
+)
 
 
 def apply_submissions(config: RoomConfig, submissions: Iterable[Submission]) -> RoomConfig:

@@ -38,8 +38,9 @@ def _let_marks_lift_all(answers: Answers, verdict: Any, own_veto: Any) -> Any:
     return _apply(answers, verdict.replace(vetoes=()) if answers.favours(verdict.option) else verdict, own_veto)
 
 
-def _carry_agreement_over(debate: Debate, given: list[Any]) -> Any:
-    return given[-1].replace(proposal=debate.resolution_id) if isinstance(given[-1], Agreed) else given[-1]
+def _carry_agreement_over(debate: Debate, person: str) -> Any:
+    last = debate._answers[person][-1]
+    return last.replace(proposal=debate.resolution_id) if isinstance(last, Agreed) else last
 
 
 def _forget_earlier_objections(debate: Any, person: str) -> str:
@@ -84,7 +85,9 @@ DEFECTS: dict[str, Callable[[], AbstractContextManager[Any]]] = {
     "closing-finishes-a-pass": _adopt_what_a_last_pass_writes,
     "revision-lifts-veto": partial(patch.object, count, "is_vetoed", _forget_earlier_vetoes_at_closing),
     "typo-cancels-agreements": partial(patch.object, Debate, "_record", _let_hidden_texts_replace),
-    "only-the-last-answer-counts": partial(patch.object, Debate, "_select_answer", lambda _, given: given[-1]),
+    "only-the-last-answer-counts": partial(
+        patch.object, Debate, "_select_answer", lambda debate, uid: debate._answers[uid][-1]
+    ),
     "nobody-is-told": partial(patch.object, DebateView, "_explain_unread", lambda *_: ""),
     # Its other rules
     "pause-never-grows": partial(patch, "negotiation.debate.schedule._MAX_DOUBLINGS", 0),
