@@ -1,6 +1,7 @@
 """Who pays for LLM calls on a server with sign-in. The tests share its budget, which the last one spends."""
 
 from collections.abc import Iterator
+from contextlib import closing
 from typing import Any
 
 import httpx
@@ -41,6 +42,9 @@ def people(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Clients]:
         people["ben"].create_project("lunch", "ana", "ben")
         people["ana"].http.put("/projects/lunch/members/ana").raise_for_status()
         people["ana"].upload("ana", {"a.md": ALLERGIC}, "lunch")
+        operator = ApiClient.at(server.url, issue_local_token(server.state, "ops", operator=True))
+        with closing(operator.http):
+            operator.wait_for_jobs()  # Otherwise the upload is news to a room, for which Ana pays.
         yield people
         for client in people.values():
             client.http.close()
@@ -102,8 +106,7 @@ def test_a_spent_server_budget_degrades_but_still_answers(people: Clients) -> No
     assert answer["kind"] == "unanswered"
     assert "The server's daily" in answer["receipts"][0]["text"]
 
-    question = {"project": "lunch", "question": "Where shall we go?", "admits_guests": True}
-    refusal = people["ana"].http.post("/rooms", json=question)
+    refusal = people["ana"].http.post("/rooms/preview", json={"participants": ["ana"], "question": "Where to?"})
     assert (refusal.status_code, refusal.json()["detail"]) == (429, health.llm_budget_notice)
     selftest = people["ana"].http.post("/twin/ana/selftest", json={})
     assert (selftest.status_code, selftest.json()["detail"]) == (
