@@ -18,7 +18,9 @@ async def test_embedding_batches_shrink_to_what_the_endpoint_accepts() -> None:
     async def respond(request: web.BaseRequest) -> web.Response:
         texts = (await request.json())["input"]
         sizes.append(len(texts))
-        rows = [{"index": index, "embedding": [1, int(text) if text.isdigit() else 0]} for index, text in enumerate(texts)]
+        rows = [
+            {"index": index, "embedding": [1, int(text) if text.isdigit() else 0]} for index, text in enumerate(texts)
+        ]
         return web.json_response({"data": rows}, status=413 if len(texts) > 10 else 200)
 
     async with RawTestServer(respond) as server:

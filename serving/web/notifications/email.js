@@ -4,7 +4,7 @@ import { get, patch, post } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
 import { checkbox, field, form, input, quietButton, submitButton, toast } from "../lib/widgets.js";
 
-/** @type {[Api.NotificationOut["kind"], string][]} */
+/** @type {[Api.EmailSettingsOut["kinds"][number], string][]} */
 const KINDS = [
   ["invited", "I am invited"],
   ["seat", "Somebody asks me for a seat"],
