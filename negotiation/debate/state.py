@@ -211,6 +211,11 @@ class Debate:
                 entries |= {source.id: source for source in known.content.entries}
         return self.drop_refused(entries.values())
 
+    def has_missed_change(self, person: str) -> bool:
+        """Return whether a person's last answer was to another version. One to this version may still count."""
+        last = self._answers[person][-1] if self._answers.get(person) else None
+        return bool(self.proposal) and isinstance(last, Agreed | Objected) and last.proposal != self.resolution_id
+
     def list_own_note(self, person: str) -> list[Source]:
         """Return the part of a person's note that they have written themselves."""
         written = {note.id for note in self.history.get_submissions().select(NoteCorrected)}

@@ -4,7 +4,15 @@ from collections.abc import Iterator
 from typing import Literal
 from zoneinfo import ZoneInfo
 
-from negotiation.debate.count import count_debate, find_response, has_objected, is_impossible, is_vetoed, list_answered
+from negotiation.debate.count import (
+    count_debate,
+    find_response,
+    has_objected,
+    is_impossible,
+    is_vetoed,
+    list_answered,
+    list_own_vetoers,
+)
 from negotiation.debate.schedule import has_failed, list_words
 from negotiation.debate.state import Debate
 from negotiation.shared.reader import Reader
@@ -233,7 +241,8 @@ class DebateView:
         questions = [asked for asked in waiting if asked.person == person]
         return OwnAnswer(
             response="objected" if has_objected(debate, person) else response,
-            is_asked_again=bool(debate.proposal) and response == "none" and person in debate.answers,
+            has_vetoed=person in list_own_vetoers(debate),
+            is_asked_again=debate.has_missed_change(person),
             twin=_name_view(verdict),
             evidence=tuple(dict.fromkeys(evidence)),
             objection=objections[-1] if objections else "",

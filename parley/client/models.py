@@ -1229,8 +1229,10 @@ class OwnAnswer(Model):
 
     response: Literal["none", "agreed", "objected", "delegated"]
     """Your answer. An objection holds for every revision."""
+    has_vetoed: bool
+    """Your objection says that it is not possible for you."""
     is_asked_again: bool
-    """You have answered an earlier version, but not this one."""
+    """Your last answer was to another version."""
     twin: Literal["for", "neutral", "against", "impossible", "unknown"]
     """What your twin makes of the proposal."""
     evidence: list[str]

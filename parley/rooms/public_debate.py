@@ -46,7 +46,8 @@ class OwnAnswer(Public):
     """The reader's part in the decision. Nobody else sees it."""
 
     response: DebateResponse = Field(description="Your answer. An objection holds for every revision.")
-    is_asked_again: bool = Field(description="You have answered an earlier version, but not this one.")
+    has_vetoed: bool = Field(default=False, description="Your objection says that it is not possible for you.")
+    is_asked_again: bool = Field(description="Your last answer was to another version.")
     twin: TwinView = Field(description="What your twin makes of the proposal.")
     evidence: tuple[str, ...] = Field(description="The IDs of your entries that speak against it.")
     reasons: tuple[str, ...] = Field(default=(), description="Those entries in words.")

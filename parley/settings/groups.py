@@ -102,7 +102,7 @@ class ModelSettings(SettingsGroup):
         description="Tokens of evidence per answer; the context window should be half as large again",
     )
     tokens_per_day: int = Field(
-        2_000_000, ge=0, description="Token budget per UTC day of a person, a program, or all guests of one link"
+        4_000_000, ge=0, description="Token budget per UTC day of a person, a program, or all guests of one link"
     )
     server_tokens_per_day: int = Field(20_000_000, ge=0, description="Token budget per UTC day for the whole server")
     import_tokens_per_day: int = Field(

@@ -101,17 +101,28 @@ def _propose(history: RoomHistory) -> Iterator[NewNotification]:
     It dates from when its resolution was posted, so a pass that keeps that notifies nobody.
     """
     debate = Debate(history)
+    seated = debate.config.question.participants
     if debate.proposal is None or history.status != "open" or not debate.config.wait_for_people:
         return
 
-    version = history.version
+    version = _find_start_of_proposal(history, debate.resolution_id)
+    for person in dict.fromkeys([*_list_silent(history), *filter(debate.has_missed_change, seated)]):
+        yield NewNotification(person=person, kind="proposed", version=version)
+
+
+def _find_start_of_proposal(history: RoomHistory, resolution: str) -> int:
+    """Return the stream version at which the resolution with this ID was posted, or came back by a withdrawal."""
+    hidden_at = {text.version: text.hidden_at for text in history.conversation.texts}
+    posted = came_back = 0
     for stored in reversed(select(history.events, ProposalMade)):
         made = stored.event
-        if made.is_blocked or not made.proposal or made.proposal.resolution.id != debate.proposal.resolution.id:
+        if made.proposal and made.proposal.resolution.id == resolution and not made.is_blocked:
+            posted = stored.version
+        elif posted and not hidden_at.get(stored.version):
             break
-        version = stored.version
-    for person in _list_silent(history):
-        yield NewNotification(person=person, kind="proposed", version=version)
+        else:
+            came_back = max(came_back, hidden_at.get(stored.version) or stored.version + 1)
+    return max(posted, came_back)
 
 
 def _list_silent(history: RoomHistory) -> list[str]:

@@ -57,7 +57,7 @@ function renderHiding(room, { id, kind, voice }) {
   const silence = voice === "twin" ? ` That twin posts no other ${kind} here.` : "";
   return hideButton(
     kind,
-    `It disappears, with what an AI wrote after it. Votes, vetoes and an adopted decision stay.${silence}`,
+    `It disappears, with what an AI wrote after it, including any revision. Votes, vetoes and an adopted decision stay.${silence}`,
     () => post("/rooms/{id}/messages/{message}/hide", { id: room, message: id }).finally(announceChange),
   );
 }

@@ -147,10 +147,11 @@ function describeClosing(debate) {
   const { proposal, notice } = debate;
   if (!proposal) return h("p", `${notice} If you close the room without a proposal, nothing is decided.`);
   const rule = "This is adopted as it stands if it is possible for all, and more are for it than against it.";
+  const veto = "If you close the room while that veto stands, nothing is decided.";
   return [
     h(".stack.inset", renderProposal(proposal)),
     notice && h("p.standing.fair", notice),
-    h("p", `${rule} ${standIn} ${told}`),
+    h("p", proposal.is_vetoed ? veto : `${rule} ${standIn} ${told}`),
   ];
 }
 

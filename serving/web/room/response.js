@@ -18,7 +18,13 @@ import { renderDelegation } from "./ballot.js";
 import { isAgainst, renderChanges, renderTwinView } from "./proposal.js";
 
 export const ASKED_AGAIN = "This has changed since you answered, so you are asked again.";
-const OBJECTION_HOLDS = "This has changed since you objected. Your objection holds until you answer again.";
+/** @type {Partial<Record<Api.OwnAnswer["response"], string>>} */
+const STILL_COUNTS = {
+  objected: "This has changed since you objected. Your objection holds until you answer again.",
+  agreed: "This earlier version has come back, and your agreement to it counts again.",
+};
+const VETO_HOLDS =
+  "You said “Not possible for me”, so nothing is adopted. To agree or leave it to your twin lifts that.";
 export const AGREEMENT_IS_COUNTED = "Everybody in the room sees how many agree.";
 
 /** @type {Partial<Record<Api.OwnAnswer["response"], string>>} */
@@ -49,11 +55,7 @@ export const renderOwnNotice = (own) =>
 export const renderCautions = ({ proposal, you }) => [
   renderTwinView(you),
   you.is_asked_again &&
-    h(
-      ".stack.asked-again",
-      h("p", you.response === "objected" ? OBJECTION_HOLDS : ASKED_AGAIN),
-      renderChanges(proposal),
-    ),
+    h(".stack.asked-again", h("p", STILL_COUNTS[you.response] ?? ASKED_AGAIN), renderChanges(proposal)),
 ];
 
 /**
@@ -79,12 +81,13 @@ export function renderResponse({ room_id: id, debate: { proposal, you }, convers
   };
   if (!isAwaited(you))
     return actions(
-      h("p.answered", { role: "status" }, RECEIPTS[you.response]),
+      h("p.answered", { role: "status" }, you.has_vetoed ? VETO_HOLDS : RECEIPTS[you.response]),
       you.response !== "agreed" && quietButton("Agree", agree),
       you.response === "objected" ? renderDelegation(id, uid, reload) : quietButton("Object", object),
     );
 
   return [
+    you.has_vetoed && h("p", VETO_HOLDS),
     h(
       ".actions.answer-bar",
       button("Agree", agree, { class: !isAgainst(you.twin) && "primary" }),
@@ -101,7 +104,11 @@ export function renderObjectionFields(room, suggested = "", isPrivate = false) {
   const tick = (name, label, hint, checked = false) =>
     checkbox(h("span", label, " ", h("small", hint)), { name, checked });
   return [
-    field("What should change?", box, "Everybody in this room sees it with your name, unless you tick:"),
+    field(
+      "What should change?",
+      box,
+      "Everybody in this room sees it with your name, unless you tick “Only to the mediator”.",
+    ),
     tick("private", "Only to the mediator", "The mediator, an AI, reads these words. No other member does.", isPrivate),
     tick("veto", "Not possible for me", "Then neither this nor a revision is adopted until you answer again."),
   ];

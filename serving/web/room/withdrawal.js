@@ -5,7 +5,8 @@ import { h } from "../lib/dom.js";
 import { actions, checkbox, fold, openFormDialog, quietButton } from "../lib/widgets.js";
 import { announceChange } from "./status.js";
 
-const CONSEQUENCE = "It disappears, with what an AI wrote after it. Votes and an adopted decision stay.";
+const CONSEQUENCE =
+  "It disappears, with what an AI wrote after it. If that was a revision, the earlier proposal stands again. Votes and an adopted decision stay.";
 const KEPT_BACK =
   "Your twin then says them to no group, and other rooms hide what it wrote from them. They still count, and the mediator may get your limits and wishes without their reasons.";
 const VISIBLE_ENTRIES = 5;

@@ -213,7 +213,7 @@ async def test_a_veto_holds_for_a_revision_that_is_still_posted():
     you = (await room.read("ben")).you
     assert debate.proposal.id == LATE_PIZZA.resolution.id
     assert debate.notice.startswith("An earlier version was not possible for somebody.")
-    assert (you.response, you.is_asked_again) == ("objected", True)
+    assert (you.response, you.has_vetoed, you.is_asked_again) == ("objected", True, True)
     assert await close(room) is None
 
 
@@ -262,6 +262,7 @@ async def test_a_withdrawal_leaves_the_earlier_proposal_with_its_agreements(revi
 
     debate = await room.read("ana")
     assert (debate.proposal.headline, debate.agreed, debate.you.twin) == ("We have pizza.", 2, "for")
+    assert debate.you.is_asked_again == (revision == SUSHI), "she has to learn that her last yes is void"
 
 
 async def test_an_answer_reaches_the_mediator_although_its_question_is_withdrawn():

@@ -8,7 +8,7 @@ from unittest.mock import AsyncMock, Mock
 import pytest
 
 from graph.projection import build_project_facts
-from negotiation.commands import AnswerQuestion
+from negotiation.commands import AnswerQuestion, PostComment
 from negotiation.debate.commands import Agree, Object
 from negotiation.debate.mediator import Move
 from negotiation.debate.state import Debate
@@ -196,6 +196,23 @@ async def test_the_organiser_hears_that_no_proposal_came_about(move: Any, asked:
     heading, text = describe_debate("question", "ben", await room.history(), "UTC")
     assert heading == "No proposal"
     assert "pizza" not in text
+
+
+async def test_whoever_agreed_to_a_withdrawn_revision_is_told_once_that_the_earlier_one_is_back() -> None:
+    room = make_room(PIZZA, SUSHI, PIZZA)
+    await room.run()
+    await room.send(Agree("ana", PIZZA.resolution.id))
+    await room.send(PostComment("ben", "Sushi?"))
+    await room.pause()
+    of_revision = (await list_told(room, "proposed"))["ana"]
+    await room.send(Agree("ana", SUSHI.resolution.id))
+    [comment] = [message for message in (await room.show()).conversation if message.kind == "comment"]
+    await room.send(Withdrawal(person="ben", message=comment.id))
+
+    told = await list_told(room, "proposed")
+    assert told["ana"] > of_revision
+    await room.pause()
+    assert await list_told(room, "proposed") == told
 
 
 async def test_a_plan_notifies_nobody_until_it_is_put_to_the_people() -> None:
