@@ -45,9 +45,11 @@ def has_objected(debate: Debate, person: str) -> bool:
 
 
 def list_answered(debate: Debate) -> list[str]:
-    """Return the participants who count by their own answer."""
+    """Return who has answered this version in person and, once the room closes, whose earlier objection counts."""
     seated = debate.config.question.participants
-    return [person for person in seated if find_response(debate, person) == "agreed" or has_objected(debate, person)]
+    if is_closing(debate.history):
+        return [uid for uid in seated if find_response(debate, uid) == "agreed" or has_objected(debate, uid)]
+    return [person for person in seated if find_response(debate, person) in ("agreed", "objected")]
 
 
 def find_stance(debate: Debate, person: str) -> Stance:
