@@ -186,7 +186,8 @@ def _remove_lines(markdown: str, struck: Collection[str]) -> str:
 def _find_copied(debate: Debate, briefing: Briefing, lines: Sequence[str], reader: str | None = None) -> list[str]:
     """Return the lines that copy words which are confidential, and which nothing public has.
 
-    The words of a safety rule count only in a line that names its person. Those of the `reader` do not count.
+    The words of a safety rule or a held guess count only in a line that names its person.
+    Those of the `reader` do not count.
     """
     question = briefing.question
     project = briefing.project
@@ -204,6 +205,8 @@ def _find_copied(debate: Debate, briefing: Briefing, lines: Sequence[str], reade
                 known.append(said.text)
             else:
                 written.append(Source(id=said.id, text=said.text))
+        guesses = [guess for guess in debate.list_guesses() if guess.person == person]
+        written += [Source(id=guess.id, text=guess.text, is_safety_rule=True) for guess in guesses]
         sources += [source for source in written if len(split_words(source.text)) >= _COPIED_WORDS]
         for source in sources:
             if source.is_open:

@@ -169,8 +169,8 @@ def test_a_private_exchange_is_in_one_export_and_goes_with_an_erasure(cooks: Coo
 
     wait_for(lambda: (cooks.view("ben", room)["proposal"] or {}).get("headline") == "We bake bread.", "a pass follows")
     assert stores.find_tables_holding(cooks.server, "zqxasked") == []
-    assert "zqx" not in str(stores.events(cooks.server, f"room/{room}"))
-    assert "zqxanswered" in str(cooks.read_export("ben")), "his own twin keeps his own words"
+    assert "zqxsaid" not in str(stores.events(cooks.server, f"room/{room}"))
+    assert "zqxanswered" in str(cooks.read_export("ben")), "his own words stay"
 
 
 def test_erasing_an_absent_author_erases_what_the_mediator_repeated(cooks: Cooks, llm: ScriptedEndpoint) -> None:

@@ -395,6 +395,14 @@ async def test_code_strikes_six_words_of_a_confidence_but_no_line_of_facts():
     assert (await room.pause()).proposal.explanation == five
 
 
+async def test_the_mediator_may_build_on_a_held_guess_but_not_quote_it_beside_a_name():
+    reason = "A quiet place near the station suits us."
+    text = make_proposal("We have pizza.", explanation=f"{reason}\nAna wants a quiet place near the station.")
+    room = await start(text, ana=Debater("ana", guesses={"position": "I want a quiet place near the station."}))
+
+    assert (await room.read()).proposal.explanation == reason
+
+
 async def test_to_quote_the_proposal_in_confidence_strikes_nothing():
     kept = make_proposal("We hike.", "We meet at the station at seven.")
     room = await start(kept)
