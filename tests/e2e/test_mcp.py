@@ -138,6 +138,7 @@ async def test_a_plan_is_answered_without_its_own_text(server: RunningServer, cl
         while review["status"] == "counting":  # `call_tool` would go on with get_room, which has the whole text.
             review = json.loads((await planner.call_tool("submit_plan", plan)).content[0].text)
     assert [line["text"] for line in review["impossible"]] == ["- Peanut satay"]
+    assert review["proposal"].pop("id"), "closing has to name it"
     assert review["proposal"] == {"version": 1, "is_vetoed": True}
     assert "Lemonade" not in str(review)
     assert len(client.api.list_rooms(project=team.id)) == 1
