@@ -591,6 +591,8 @@ BEGIN
             e.payload := jsonb_set_lax(old, '{opening,position}', pg_temp.write_message(old #> '{opening,position}', question));
         WHEN 'reply' THEN
             e.payload := jsonb_set(old, '{message}', pg_temp.write_message(old -> 'message', question));
+        WHEN 'pass_started' THEN
+            e.payload := old - 'caused_by';
         WHEN 'proposal' THEN
             resolution := old #>> '{proposal,resolution,id}';
             e.payload := coalesce(jsonb_set(old, '{proposal,resolution}', pg_temp.write_resolution(old #> '{proposal,resolution}')), old);

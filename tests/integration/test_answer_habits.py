@@ -36,7 +36,9 @@ def describe(result: object) -> str:
 
 
 async def test_a_habit_needs_no_repair_and_changes_no_result() -> None:
-    for run in (await prepare_runs()).values():
+    runs = await prepare_runs()
+    del runs[PROBE_TEXT]  # Nobody reads its answer.
+    for run in runs.values():
         expected = await run(EditedModel(str))
         for habit, edit in HABITS.items():
             model = EditedModel(edit)

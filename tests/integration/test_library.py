@@ -105,7 +105,7 @@ PLAIN_LIVES = Scenario(
 
 
 class CountingEndpoint(ScriptedEndpoint):
-    """Counts its prompts, and refuses the key for the schemas in `failing`. Chat has the schema None."""
+    """Counts its prompts, and is down for the schemas in `failing`. Chat has the schema None."""
 
     def __init__(self) -> None:
         super().__init__(PLAIN_LIVES)
@@ -115,7 +115,7 @@ class CountingEndpoint(ScriptedEndpoint):
     @override
     def respond(self, request: Mapping[str, Any]) -> EndpointResponse:
         self.prompts[find_schema_name(request), json.dumps(request["messages"])] += 1
-        return build_error(401, "no") if find_schema_name(request) in self.failing else super().respond(request)
+        return build_error(503, "no") if find_schema_name(request) in self.failing else super().respond(request)
 
     def join_prompts(self, *schemas: str | None) -> str:
         return " ".join(prompt for schema, prompt in self.prompts if schema in schemas)
