@@ -47,7 +47,7 @@ from parley.events.twin import (
 )
 from parley.identity import is_pseudonym, new_transaction, parse_owner, room_address
 from parley.journal import StoredEvent, select, select_events
-from parley.llm.cause import Cause, Priority, bind_cause, limit_llm_time
+from parley.llm.cause import Cause, Priority, bind_cause, charge_to, limit_llm_time
 from parley.options import Facts
 from parley.ports import Clock
 from parley.posts import derive_post_id
@@ -109,7 +109,8 @@ class ConflictNotifier:
         for room in await load_listed_rooms(self.journal, [events[0].stream]):
             if has_closed:
                 people.update(room.summary.participants)
-            await self.check([room.stream], people)
+            with bind_cause(Cause(priority=Priority.ROOM)):
+                await self.check([room.stream], people)
 
     async def follow_twin(self, person: str, events: Sequence[Event], informed: str | None) -> None:
         """Update a person's notifications of conflicts after new limits, answers or calendar changes in their twin.
@@ -141,7 +142,8 @@ class ConflictNotifier:
         streams += await find(conflicts, options=options, timed=has_new_calendar)
         streams = [stream for stream in dict.fromkeys(streams) if has_new_limits or stream != informed]
 
-        await self.check(streams[:_ROOMS_AT_ONCE], [person])
+        with bind_cause(Cause(priority=Priority.ROOM)):
+            await self.check(streams[:_ROOMS_AT_ONCE], [person])
         if rest := streams[_ROOMS_AT_ONCE:]:
             await self.check_later(person, rest)
         if has_new_limits and await self.store.get_checked(person) == checked:  # or a check has failed
@@ -167,7 +169,7 @@ class ConflictNotifier:
         conflict = None
         try:
             if room.is_current(now):
-                with bind_cause(Cause(person, Priority.ROOM)), limit_llm_time(_CHECK_S):
+                with charge_to(person), limit_llm_time(_CHECK_S):
                     conflict = await room.find_conflict(person, ask_twin, self.journal, now)
         except (VoteError, RequestError) as error:
             if isinstance(error, VoteError) and error.retryable:

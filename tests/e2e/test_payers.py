@@ -108,7 +108,9 @@ def test_a_spent_server_budget_degrades_but_still_answers(people: Clients) -> No
 
     refusal = people["ana"].http.post("/rooms/preview", json={"participants": ["ana"], "question": "Where to?"})
     assert (refusal.status_code, refusal.json()["detail"]) == (429, health.llm_budget_notice)
-    selftest = people["ana"].http.post("/twin/ana/selftest", json={})
+    selftest = people["ana"].http.post(
+        "/twin/ana/selftest", json={"facts": [{"question": "Fish?", "said": "sardines"}]}
+    )
     assert (selftest.status_code, selftest.json()["detail"]) == (
         429,
         f"Nothing was measured. {health.llm_budget_notice}",

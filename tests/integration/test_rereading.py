@@ -17,7 +17,7 @@ from parley.events.twin import Disclosed, DisclosureWithdrawn
 from parley.identity import new_transaction
 from parley.journal import NewEvent
 from parley.profile.entries import Change
-from parley.rooms.debate import DisclosureRecord, Reach
+from parley.rooms.debate import DisclosureChange, DisclosureRecord, Reach
 from serving.ingestion_composition import build_ingestion_stores
 from tests.fakes.extraction import CarefulExtraction, ScriptedExtraction, claim
 from tests.integration.imports import drain, receive
@@ -140,6 +140,7 @@ async def test_a_sentence_found_to_be_private_is_withheld_from_the_project(owner
 async def test_a_sentence_found_to_be_private_is_taken_back_from_rooms(owner: Owner) -> None:
     project = await owner.harness.project("band", owner.uid)
     adapters = owner.harness.adapters
+    await owner.twin.editor.change_disclosure(DisclosureChange(project=project, mode="speak_for_me"), "t")
     await owner.import_offline("note", JAZZ, OPERA, project=project)
     posts = await owner.twin.memory.retrieval.shared.search_posts(await owner.twin.editor.load_policy(project), "")
     said = Disclosed(record=DisclosureRecord(project=project, room="r", audience=(), named=[x.id for x in posts]))

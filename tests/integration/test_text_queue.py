@@ -15,6 +15,7 @@ import pytest_asyncio
 from actors.chat.confirmation import MESSAGE_WAITS, PART_NOT_READ
 from ingestion.pipeline import IngestionPipeline
 from ingestion.reading.queue import QueueReader
+from ingestion.steps.replacing import answer_replacement
 from memory.journal.file_queries import FileQueries
 from memory.journal.text_queue import TextQueue
 from memory.journal.uploads import FileKey, FileRecord, NewUpload
@@ -23,7 +24,7 @@ from negotiation.commands import CastVote
 from negotiation.room import Room
 from negotiation.shared.journal import RoomJournal, build_submission_events
 from parley.errors import LlmRefusal, LlmUnavailable, RetrievalError, SyncError
-from parley.events.imports import ItemImported
+from parley.events.imports import FilesLinked, ItemImported
 from parley.events.project import PassageShared
 from parley.events.twin import EntriesConsolidated, Forgotten, PreferenceStated, WordsPosted
 from parley.identity import new_transaction, project_address, twin_address
@@ -516,6 +517,9 @@ async def test_what_is_withdrawn_or_erased_while_it_waits_is_never_sent(ana: Wri
 
 async def test_a_note_that_was_replaced_while_it_waited_is_read_once_it_counts_again(ana: Writer) -> None:
     places = [await ana.upload("note", "It rained.", "It snowed.", text) for text in (SUSHI, JAZZ)]
+    adapters = ana.harness.adapters
+    [link] = await adapters.journal.read_kinds(twin_address(ana.uid), [FilesLinked])
+    await answer_replacement(build_ingestion_stores(adapters), link, replaces=True)
     await ana.drain()
     assert await ana.list_subjects() == ["bebop"]
     await ana.undo(places[1])
