@@ -93,7 +93,7 @@ async def list_room_events() -> list[JournalEvent]:
         room.RoundFailed(code="INTERNAL", error="KeyError"),
         room.RoomSummarised(summary=played[-1].event.summary),
         room.MessageWritten(message=Message(kind="reply", id=ID, person="ana", text="It is short.")),
-        room.PassStarted(caused_by=["ana"], read=[ID]),
+        room.PassStarted(payer="ana", read=[ID]),
         room.NoteExtended(person="ana", entries=[{"id": ID, "text": "Cannot stay late"}]),
         room.ProposalMade(proposal=make_proposal("Film a", explanation="It is short.", facts=facts)),
         room.VerdictsGiven(check={"person": "ana", "verdicts": [doubted], "workload": {"hours": 4}}),

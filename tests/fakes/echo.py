@@ -85,7 +85,8 @@ def _mediate(markers: Sequence[str]) -> dict[str, Any]:
     quiet = [marker for marker in markers if marker.startswith(QUIET)]
     text = " ".join([PROSE, *(marker for marker in markers if marker not in quiet)])
     explanation = "\n".join([f"It is fair, {text}.", *quiet])
-    return {"headline": "It is settled.", "decision": f"We share the cost, {PROSE}.", "explanation": explanation}
+    resolution = {"headline": "It is settled.", "decision": f"We share the cost, {PROSE}."}
+    return resolution | {"explanation": explanation, "dissent": f"Some disagree, {text}."}
 
 
 def _judge(data: dict[str, Any], reason: str) -> dict[str, Any]:

@@ -21,7 +21,9 @@ async def test_a_caller_opens_only_so_many_rooms_a_day() -> None:
     world = TwinWorld({"ana": "Ana", "ben": "Ben"})
     limit = RATES["new rooms"].limit
     request = RoomRequest(project=PROJECT, question="Tea or coffee?", participants=("ana", "ben"))
-    services: Any = SimpleNamespace(adapters=world, rooms=Rooms(world.journal, world.clock))
+    registry = AsyncMock(**{"get_project.return_value.members": ["ana", "ben"]})
+    adapters = SimpleNamespace(journal=world.journal, clock=world.clock, registry=registry)
+    services: Any = SimpleNamespace(adapters=adapters, rooms=Rooms(world.journal, world.clock))
     without_redis = AsyncMock(spend=AsyncMock(return_value=None))
     limiter = RateLimiter(1, without_redis, clock=lambda: 0.0)
 
