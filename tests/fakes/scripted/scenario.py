@@ -51,13 +51,13 @@ class Move:
     headline: str = ""
     decision: str = ""
     explanation: str = ""
-    shares: Mapping[str, str] = field(default_factory=dict)
     when: str = ""
     picks: Sequence[str] = ()
     replaces: Sequence[int] = ()
     facts: Json = field(default_factory=dict)
     ask_twins: Sequence[str] = ()
     ask_people: Mapping[str, str | tuple[str, str]] = field(default_factory=dict)
+    shares: Mapping[str, str] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
