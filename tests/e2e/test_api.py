@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from tests.e2e.server import ApiClient, assert_problem
+from tests.e2e.server import ApiClient, assert_problem, wait_for
 from tests.openapi import list_operations
 
 
@@ -151,9 +151,11 @@ def _escaped(text: str) -> bytes:
 
 
 def test_health_reports_lag_and_stores(client: ApiClient) -> None:
-    client.wait_for_projections()
-    health = client.http.get("/healthz").raise_for_status().json()
+    def read_without_lag() -> dict[str, Any] | None:  # Another test's room may hold a pass at any moment.
+        health = client.http.get("/healthz").raise_for_status().json()
+        return health if health["lag"]["rows"] == 0 else None
+
+    health = wait_for(read_without_lag, "the projections catch up")
     assert health["status"] == "ok"
     assert health["stores"] == dict.fromkeys(("postgres", "redis", "graph", "memories"), True)
-    assert health["lag"]["rows"] == 0
     assert health["model"] == "scripted"

@@ -134,6 +134,7 @@ def test_a_new_appointment_reaches_an_open_debate(cooks: Cooks) -> None:
 
 
 def test_only_a_new_limit_costs_a_call_and_brings_a_conflict(cooks: Cooks, llm: ScriptedEndpoint) -> None:
+    stores.clear_alarms(cooks.server)
     cooks.say("ben", "I cannot do ladders.")
     room = cooks.debate()
     calls = len(llm.list_prompts("Judgements"))

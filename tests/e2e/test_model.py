@@ -23,9 +23,10 @@ def create_people(client: ApiClient) -> None:
 
 
 @pytest.fixture(autouse=True)
-def finish_earlier_jobs(client: ApiClient) -> None:
+def finish_earlier_jobs(client: ApiClient, server: RunningServer) -> None:
     """Keep the background work of one test out of the LLM calls that the next one counts."""
     client.wait_for_jobs()
+    stores.clear_alarms(server)
 
 
 def test_openai_stream_matches_the_stored_answer(client: ApiClient) -> None:

@@ -190,7 +190,7 @@ def test_a_twin_against_offers_its_objection_in_private(
 
     tab.press("Object")
     assert "karaoke" in tab.page.get_by_label("What should change?").input_value()
-    expect(tab.page.get_by_label("Only to the mediator")).to_be_checked()
+    expect(tab.page.get_by_role("checkbox", name="Only to the mediator")).to_be_checked()
     tab.type("What should change?", "I will not sing.")
     tab.page.get_by_label("Not possible for me").check()
     tab.press("Send my objection")
