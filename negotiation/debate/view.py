@@ -252,16 +252,19 @@ class DebateView:
 
     def _explain_unread(self, person: str) -> str:
         """Return why the mediator has not read some of a person's words, or "" if it has or is about to."""
+        said = self._history.conversation
+        standing = [words for words in said.contributions if words.person == person and not words.hidden_at]
+        refusal = _UNREAD["refused"] if any(said.refused.intersection(words.ids) for words in standing) else ""
+        return f"{self._explain_delay(person)} {refusal}".strip()
+
+    def _explain_delay(self, person: str) -> str:
+        """Return why a person's last words have had no pass, or "" if they have or one is coming."""
         debate = self._debate
         own = [stored for stored in list_words(debate) if stored.event.submission.person == person]
-        version = own[-1].version if own else 0
-        said = self._history.conversation
-        ids = [id for words in said.contributions if words.person == person and not words.hidden_at for id in words.ids]
-        if any(said.refused.get(id, 0) > version for id in ids):  # until they write again
-            return _UNREAD["refused"]
         if not own or debate.config.is_plan:  # A planner reads the room for itself.
             return ""
 
+        version = own[-1].version
         if version < debate.read_version:
             return _UNREAD["absent"] if person in debate.absent else ""
         if self._history.status not in ("draft", "open"):

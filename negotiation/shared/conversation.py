@@ -93,7 +93,7 @@ class Conversation:
         texts: The mediator's proposals, and its questions to people.
         openings: Each twin's latest, by person.
         opened_at: The stream version of each of those.
-        refused: By ID, the stream version at which the LLM's provider refused some words. People still read them.
+        refused: The IDs of the words that the LLM's provider refuses. People still read them.
     """
 
     def __init__(self) -> None:
@@ -104,7 +104,7 @@ class Conversation:
         self.texts: list[Contribution[Proposal | PrivateQuestion]] = []
         self.openings: dict[str, Opening] = {}
         self.opened_at: dict[str, int] = {}
-        self.refused: dict[str, int] = {}
+        self.refused: set[str] = set()
         self._turn_starts = [0]  # the stream versions of rounds, and of the mediator's messages
         self._withdrawn: set[str] = set()  # the IDs of messages
         self._guesses: dict[_Subject, Contribution[Message]] = {}  # those that have not lapsed
@@ -237,7 +237,7 @@ class Conversation:
             case ProposalMade(proposal=text) | PersonAsked(question=text) if text:
                 self._add(self.texts, Contribution(text, version, is_derived=True))
             case WordsRefused(ids=ids):
-                self.refused |= dict.fromkeys(ids, version)
+                self.refused.update(ids)
 
     def _record_submission(self, submission: Submission, version: int) -> None:
         """Take in what a submission says or withdraws."""

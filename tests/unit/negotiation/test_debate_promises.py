@@ -478,7 +478,8 @@ async def test_only_a_refused_text_is_left_out_and_its_author_is_told(rude: Post
 
     assert debate.proposal.headline == "We have sushi."
     assert all(words in repr(room.mediator.briefings[-1]) for words in ("bus", "stairs"))
-    assert "refused" in await read_notice(room, "cleo")
+    await room.send(PostComment("cleo", "Hello?"))
+    assert "refused" in await read_notice(room, "cleo"), "she may write again before she has seen it"
     assert await read_notice(room, "ana") == ""
 
 
