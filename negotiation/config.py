@@ -48,7 +48,7 @@ class RoomRequest(RoomTerms):
     title: str | None = None  # default: the parser's
     lists: tuple[ListRequest, ...] = ()
     topics: tuple[Topic, ...] | None = None  # default: the parser's
-    supersedes: tuple[str, ...] = ()
+    ends: tuple[str, ...] = ()
     rule: Rule | None = None  # default: STAR
     hours: Mapping[str, float] = Field(default_factory=dict)
     period: Period | None = None  # default: the parser's
@@ -161,7 +161,7 @@ def _build_question(
         timezone=parsed.timezone,
         context=environment.context,
         description=environment.description,
-        project_context=ProjectContext(supersedes=request.supersedes),
+        project_context=ProjectContext(ends=request.ends),
         names=dict(parse_request.participants),
         hours={**parsed.hours, **request.hours},
         optional=request.optional,

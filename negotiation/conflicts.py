@@ -169,6 +169,7 @@ def describe_closing(history: RoomHistory, round: Round) -> Closing:
         is_best_guess=result.is_best_guess,
         absent=result.absent,
         known_limits={check.person: check.known_limits for check in checks},
+        ends=result.ends,
         departures=tuple(departures),
     )
 

@@ -59,15 +59,18 @@ def describe_for_person(
 
 def format_markdown(record: DecisionRecord) -> str:
     """Return a record as CommonMark. Only the `text` of a debate is Markdown itself: all else is escaped."""
-    blocks = [f"# {_escape(record.title)}"]
+    blocks = [f"# {escape_markdown(record.title)}"]
     if record.question != record.title:
-        blocks.append(_escape(record.question))
-    blocks += [_escape(record.byline), f"**{_escape(record.headline)}**"]
+        blocks.append(escape_markdown(record.question))
+    blocks += [escape_markdown(record.byline), f"**{escape_markdown(record.headline)}**"]
     if record.text:
         blocks.append(record.text)
     for section in record.sections:
-        blocks += [f"## {_escape(section.title)}", "\n".join(f"- {_escape(line)}" for line in section.lines)]
-    return "\n\n".join([*blocks, _escape(record.count)]).rstrip() + "\n"
+        blocks += [
+            f"## {escape_markdown(section.title)}",
+            "\n".join(f"- {escape_markdown(line)}" for line in section.lines),
+        ]
+    return "\n\n".join([*blocks, escape_markdown(record.count)]).rstrip() + "\n"
 
 
 def _write_byline(history: RoomHistory) -> str:
@@ -81,7 +84,7 @@ def _write_byline(history: RoomHistory) -> str:
     return f"{'Closed' if closing else 'Asked'} on {day.day} {day:%B %Y}. Participants: {names}."
 
 
-def _escape(text: str) -> str:
+def escape_markdown(text: str) -> str:
     """Put text on one line, and disarm its inline markup and any list marker at its start."""
     line = " ".join(text.split())
     line = "".join(char for char in line if char >= " ").translate(_ESCAPES)  # a terminal would obey control characters

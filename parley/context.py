@@ -51,11 +51,11 @@ class ProjectContext(Value):
     """What code applies of a project to one question.
 
     Attributes:
-        supersedes: The IDs of the decisions that the organiser named as being replaced.
+        ends: The IDs of the lines of the plan that the organiser opened the room to change.
     """
 
     budgets: tuple[CitedBudget, ...] = ()
-    supersedes: tuple[str, ...] = ()
+    ends: tuple[str, ...] = ()
 
 
 class ProjectBriefing(Value):

@@ -118,6 +118,10 @@ class Facts(Value):
             tasks=[task for task in self.tasks if task.owner in (person, None)],
         )
 
+    def split(self) -> list["Facts"]:
+        """Return each fact on its own, in the order of `describe`."""
+        return [Facts.model_validate({kind: [fact]}) for kind, facts in self for fact in facts]
+
     def release_tasks(self, present: Collection[str]) -> "Facts":
         """Return the facts for display, in which only those who are `present` own a task."""
         return self.replace(tasks=[task if task.owner in present else task.replace(owner=None) for task in self.tasks])
@@ -146,13 +150,18 @@ class Option(Value):
     """A text with its facts. Build one with `make_option`.
 
     Attributes:
-        id: A hash of both, so an edited option is a new one. Only an erasure changes the rest and keeps the ID.
+        id: A hash of both and of `ends`, so an edited option is a new one. Only an erasure changes it and keeps the ID.
         text: A `label` on one line, such as "Pizza". Further lines, as a proposal has, are Markdown.
+        ends: In a resolution, the IDs of the lines of the plan that it ends.
+        stated_in: In a resolution, for each of `Facts.split`, which of the `list_points` of its `details` states it,
+            from 1, or else 0. The plan shows the two as one line.
     """
 
     id: str
     text: str = Field(min_length=1)
     facts: Facts = Facts()
+    ends: tuple[str, ...] = Field(default=(), exclude_if=lambda ends: not ends)
+    stated_in: tuple[int, ...] = Field(default=(), exclude_if=lambda points: not points)
 
     @property
     def label(self) -> str:
@@ -184,12 +193,22 @@ class Option(Value):
         return False
 
 
-def make_option(text: str, facts: Facts | None = None) -> Option:
-    """Build an option, with the ID that follows from its text and facts."""
+def make_option(text: str, facts: Facts | None = None, ends: Collection[str] = ()) -> Option:
+    """Build an option, with the ID that follows from its text, its facts and the lines of the plan that it `ends`."""
     text = text.strip()
     facts = facts or Facts()
-    return Option(
-        id=derive_id("option", text, facts.model_dump_json(exclude_defaults=True)).hex, text=text, facts=facts
+    ends = tuple(sorted(set(ends)))
+    id = derive_id("option", text, facts.model_dump_json(exclude_defaults=True), *ends).hex
+    return Option(id=id, text=text, facts=facts, ends=ends)
+
+
+def join_facts(parts: Sequence[Facts]) -> Facts:
+    """Return all of these facts together, with each meeting once."""
+    return Facts(
+        meetings=tuple(dict.fromkeys(meeting for facts in parts for meeting in facts.meetings)),
+        costs=tuple(cost for facts in parts for cost in facts.costs),
+        dishes=tuple(dish for facts in parts for dish in facts.dishes),
+        tasks=tuple(task for facts in parts for task in facts.tasks),
     )
 
 
@@ -198,12 +217,7 @@ def join_options(options: Sequence[Option]) -> Option:
     if len(options) == 1:
         return options[0]
 
-    facts = Facts(
-        meetings=tuple(dict.fromkeys(meeting for option in options for meeting in option.facts.meetings)),
-        costs=tuple(cost for option in options for cost in option.facts.costs),
-        dishes=tuple(dish for option in options for dish in option.facts.dishes),
-        tasks=tuple(task for option in options for task in option.facts.tasks),
-    )
+    facts = join_facts([option.facts for option in options])
     id = derive_id("options", *(option.id for option in options)).hex
     return Option(id=id, text=" · ".join(option.label for option in options), facts=facts)
 

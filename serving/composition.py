@@ -42,6 +42,7 @@ from parley.system.log import configure
 from parley.text.caches import start_cache_sweeper
 from serving.decision_log import DecisionLog, derive_entries
 from serving.llm_connection import ActiveLlm
+from serving.plan_reader import PlanReader
 from serving.runtime.embedded_servers import graph_folder, postgres_source, redis_source
 from serving.runtime.twin_hosts import build_twin_hosts
 
@@ -102,6 +103,11 @@ class Adapters:
     def index(self) -> PostgresIndex:
         """The search index of people's memories, which also holds their histories."""
         return PostgresIndex(self.postgres)
+
+    @cached_property
+    def plans(self) -> PlanReader:
+        """The plans of projects."""
+        return PlanReader(self.journal, self.registry, self.clock)
 
     @cached_property
     def decisions(self) -> DecisionLog:

@@ -206,7 +206,7 @@ def _build_entry(history: RoomHistory, round: Round) -> LogEntry:
     )
 
     headline = state_result(history, result)
-    return LogEntry(decision=decision, headline=headline, replaces=result.replaces, voters=question.participants)
+    return LogEntry(decision=decision, headline=headline, replaces=result.ends, voters=question.participants)
 
 
 def _list_items(question: RoomQuestion, result: Result) -> tuple[str, ...]:

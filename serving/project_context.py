@@ -56,7 +56,7 @@ class ProjectContextService:
             return ProjectBriefing()
 
         topic = " ".join([asked.text, *asked.list_labels()])
-        named = asked.project_context.supersedes
+        named = asked.project_context.ends
         project = await self._adapters.registry.get_project(asked.project)
         absent = set(project.members).difference(asked.participants)
         decisions = {}

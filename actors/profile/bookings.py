@@ -63,7 +63,7 @@ def _find_occasions(bookings: Mapping[str, Booking], question: RoomQuestion) -> 
 
 def select_other_plans(bookings: dict[str, Booking], question: RoomQuestion) -> dict[str, Booking]:
     """Return the person's work bookings from other rooms, except those that this room or a later booking replaces."""
-    replaced = {question.room, *question.project_context.supersedes}
+    replaced = {question.room, *question.project_context.ends}
 
     plans: dict[str, Booking] = {}
     for id, booking in reversed(bookings.items()):

@@ -56,7 +56,7 @@ type EventQuery = Callable[..., Awaitable[list[StoredEvent]]]
 type RoomQuery = (
     Literal["rooms_of_project", "room_of_proposal", "open_rooms", "rooms_with_request"]
     | Literal["rooms_of_person", "rooms_to_leave", "feed_rooms", "asking_rooms", "latest_unconfirmed_room"]
-    | Literal["open_rooms_of_person"]
+    | Literal["open_rooms_of_person", "decided_rooms"]
     | Literal[
         "current_rooms",
         "overlapping_rooms",

@@ -14,6 +14,10 @@ SELECT stream FROM room WHERE proposal = %(proposal)s ORDER BY opened_at LIMIT 1
 -- name: rooms_of_project
 SELECT stream FROM room WHERE project = %(project)s ORDER BY opened_at DESC, stream LIMIT %(limit)s OFFSET %(offset)s;
 
+-- Those that have closed at least once.
+-- name: decided_rooms
+SELECT stream FROM room WHERE project = %(project)s AND stage NOT IN ('draft', 'open') ORDER BY opened_at, stream;
+
 -- Those of some projects, and those in which a person is a guest.
 -- name: open_rooms
 SELECT stream FROM (

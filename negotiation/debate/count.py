@@ -176,9 +176,7 @@ def adopt(debate: Debate, result: Result) -> Result:
         return result
 
     resolution = debate.proposal.resolution
-    adopted = result.replace(adopted=(resolution,), absent=_list_absent(debate))
-    replaces = dict.fromkeys([*debate.config.question.project_context.supersedes, *debate.proposal.replaces])
-    return adopted.replace(replaces=tuple(replaces)) if adopted.is_firm else adopted
+    return result.replace(adopted=(resolution,), absent=_list_absent(debate), ends=resolution.ends)
 
 
 def _list_absent(debate: Debate) -> dict[int, list[str]]:

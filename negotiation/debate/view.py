@@ -112,7 +112,7 @@ class DebateView:
         earlier = self._find_earlier(proposal)
         lines = self._list_lines(proposal)
         before = self._list_lines(earlier) if earlier else lines
-        named = self._question.project_context.supersedes
+        named = self._question.project_context.ends
         replaces = tuple(dict.fromkeys([*named, *proposal.replaces]))
         return ShownProposal(
             id=resolution.id,

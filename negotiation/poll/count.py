@@ -82,7 +82,7 @@ class Count:
             awaits_text=any(check.awaits_text for check in checks),
         )
         is_whole = result.is_firm and all(decision.adopted for decision in self._decisions)
-        return result.replace(replaces=poll.question.project_context.supersedes) if is_whole else result
+        return result.replace(ends=poll.question.project_context.ends) if is_whole else result
 
     def _find_outcome(self) -> Outcome:
         """Return the room's outcome. It has a winner if any list has."""

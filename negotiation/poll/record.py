@@ -354,7 +354,7 @@ class _Writer:
         """Yield what the result does to earlier ones, and what the count assumed."""
         config = self._config
         yield _compare_with_last_closing(self._history)
-        if self._result.replaces and not self._is_open:
+        if self._result.ends and not self._is_open:
             yield "This supersedes an earlier decision."
         if config.discarded:
             yield "Somebody was removed, and their answers and any vetoes were discarded."

@@ -122,7 +122,7 @@ def _build_bookings(history: RoomHistory, round: Round, result: Result, id: UUID
             checked_version=check.booking_version,
             work=_spread_work(own.tasks, check),
             decision=str(id),
-            replaces=result.replaces if facts.tasks else (),
+            replaces=result.ends if facts.tasks else (),
         )
         if booking.uids or booking.work or booking.replaces:
             bookings[person] = booking

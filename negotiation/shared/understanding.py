@@ -103,7 +103,7 @@ def _describe_terms(question: RoomQuestion) -> Iterator[str]:
         yield f"it may cost {question.budget.description}"
     if not question.admits_guests:
         yield from (f"the project's budget applies: {budget.quote}" for budget in question.project_context.budgets)
-    if question.project_context.supersedes:
+    if question.project_context.ends:
         yield "A firm result will supersede an earlier decision."
 
 

@@ -14,6 +14,7 @@ import parley.context
 import parley.cost
 import parley.decisions
 import parley.options
+import parley.plan
 import parley.records
 import parley.rooms.debate
 import parley.rooms.outcomes
@@ -1366,6 +1367,20 @@ class PersonalFact(Model):
     attribute: str | None = None
 
 
+class PlanDecision(Model):
+    """The lines that one room has decided."""
+
+    room_id: str
+    title: str
+    """That of its room."""
+    headline: str
+    """It in one sentence. Empty for a poll, and once any of its lines has been ended."""
+    is_firm: bool
+    """False if it is provisional or a best guess."""
+    decided_on: date
+    lines: list[parley.plan.PlanLine]
+
+
 class PlanItem(Model):
     """A feature, task, journey or meal."""
 
@@ -1378,6 +1393,41 @@ class PlanItem(Model):
     """With `end`: when people must attend."""
     end: datetime | None = None
     price: parley.attributes.Price | None = None
+
+
+class PlanOut(Model):
+    """What still holds of a project's decisions. Only a decision changes it."""
+
+    project: str
+    title: str
+    open: list[OpenQuestion]
+    """The rooms that are open. Empty with `as_of`."""
+    tasks: list[PlanTask]
+    """The open ones, by their date, and then those that are done."""
+    decisions: list[PlanDecision]
+    """The lines that hold, open tasks among them. Newest first."""
+    history: list[PlanDecision]
+    """Done tasks, past meetings and ended lines."""
+
+
+class PlanTask(Model):
+    """A line of the plan that is somebody's work."""
+
+    id: str
+    """That of its line."""
+    room_id: str
+    label: str
+    text: str
+    """Its line as it was decided."""
+    owner: str | None
+    """Null if they have gone."""
+    owner_name: str | None
+    due: date | None
+    hours: float | None
+    is_done: bool
+    is_overdue: bool
+    may_mark: bool
+    """You own it or the project, so you may mark it as done or open."""
 
 
 class Planner(Model):

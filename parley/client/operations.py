@@ -557,6 +557,18 @@ class Operations:
         Its author's twin stops speaking from it, but keeps what it learned: an allergy still rules options out.
         """
 
+    @operation("GET", "/projects/{id}/plan.md", query=["as_of"])
+    def get_plan_markdown(self, id: str, *, as_of: datetime | None = NOT_GIVEN) -> str:
+        """Get a project's plan as Markdown, without its history."""
+
+    @operation("GET", "/projects/{id}/plan", query=["as_of"])
+    def get_plan(self, id: str, *, as_of: datetime | None = NOT_GIVEN) -> models.PlanOut:
+        """Get a project's plan: what is open, its tasks, and the lines of its decisions with their IDs."""
+
+    @operation("PUT", "/projects/{id}/tasks/{line}")
+    def mark_task(self, id: str, line: str, *, is_done: bool) -> models.PlanTask:
+        """Mark a task as done, which frees its hours, or as open again. Its owner may, and the project's."""
+
     @operation("POST", "/projects/{id}/webhooks")
     def add_webhook(self, id: str, *, url: str) -> models.WebhookOut:
         """Post each closing of the project's rooms to a public URL as a signed `room.decided` event.
@@ -637,7 +649,7 @@ class Operations:
         follows: str | None = NOT_GIVEN,
         lists: Sequence[models.ListRequest] | None = NOT_GIVEN,
         topics: Sequence[Literal["food", "place"]] | None = NOT_GIVEN,
-        supersedes: Sequence[str] = NOT_GIVEN,
+        ends: Sequence[str] = NOT_GIVEN,
         rule: str | None = NOT_GIVEN,
         quorum: int | None = NOT_GIVEN,
         secret: bool = NOT_GIVEN,
@@ -673,7 +685,7 @@ class Operations:
         follows: str | None = NOT_GIVEN,
         lists: Sequence[models.ListRequest] | None = NOT_GIVEN,
         topics: Sequence[Literal["food", "place"]] | None = NOT_GIVEN,
-        supersedes: Sequence[str] = NOT_GIVEN,
+        ends: Sequence[str] = NOT_GIVEN,
         rule: str | None = NOT_GIVEN,
         quorum: int | None = NOT_GIVEN,
         secret: bool = NOT_GIVEN,

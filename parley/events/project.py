@@ -119,7 +119,18 @@ class QuestionRaised(Event):
     room: str
 
 
+class TaskMarked(Event):
+    """The task with the ID `line` in a `project`'s plan is done, or open again. Its owner's twin gets a copy."""
+
+    kind: Literal["task_marked"] = "task_marked"
+    project: str
+    line: str
+    is_done: bool
+
+
 ProjectText = NoteAdded | PassageShared | MessagePosted
 ConversationEvent = MessagePosted | MessageWithdrawn | QuestionRaised
 
-ProjectEvent = NoteAdded | DocumentShared | PassageShared | PassagesReplaced | SentencesWithheld | ConversationEvent
+ProjectEvent = (
+    NoteAdded | DocumentShared | PassageShared | PassagesReplaced | SentencesWithheld | ConversationEvent | TaskMarked
+)

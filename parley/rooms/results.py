@@ -67,7 +67,7 @@ class Result(Value):
         questions: What people are asked. In an open secret poll, none depends on other people's votes.
         best_attended: If no time suits everybody, what the organiser may accept, best first.
         absent: Who stays away from a meeting of the `winner`, by its number from 1. They are not booked.
-        replaces: The IDs of the standing decisions whose place it takes if it closes the room.
+        ends: The IDs of the lines of the plan that end if it closes the room.
         llm_failure: Why the count lacks an answer of the LLM.
         is_reading: A twin was still reading its person's text.
         awaits_text: Some of that is a message or a few files, and not a long history.
@@ -86,7 +86,7 @@ class Result(Value):
     llm_failure: LlmFailure | None = None
     is_reading: bool = False
     awaits_text: bool = False
-    replaces: tuple[str, ...] = ()
+    ends: tuple[str, ...] = ()
 
     @property
     def winner(self) -> Option | None:

@@ -23,6 +23,7 @@ class Closing(Value):
         question: Without the project's notes, and without the listed options that were not adopted.
         absent: Who stays away from a meeting of the `winner`, by its number from 1.
         known_limits: By person, those of the check that the room counted.
+        ends: The IDs of the lines of the plan that it has ended.
         departures: Those from then until the next closing.
     """
 
@@ -33,6 +34,7 @@ class Closing(Value):
     is_best_guess: bool
     absent: dict[int, tuple[str, ...]] = Field(default_factory=dict)
     known_limits: dict[str, tuple[str, ...]] = Field(default_factory=dict)
+    ends: tuple[str, ...] = ()
     departures: tuple[Departure, ...] = ()
 
     @property

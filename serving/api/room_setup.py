@@ -24,7 +24,7 @@ async def configure_room(room: str, request: RoomRequest, parser: QuestionParser
     """
     environment = await _load_environment(room, request, services)
     parse_request = make_parse_request(request, environment)
-    await _check_supersedes(request, environment, services)
+    await _check_ends(request, environment, services)
     with bind_scope(project=request.project):
         parsed = await parser.parse(parse_request)
 
@@ -47,16 +47,16 @@ def require_group(request: RoomRequest) -> RoomRequest:
     return request
 
 
-async def _check_supersedes(request: RoomRequest, environment: RoomEnvironment, services: Services) -> None:
+async def _check_ends(request: RoomRequest, environment: RoomEnvironment, services: Services) -> None:
     """Raise RequestError (409) unless the decisions to replace still stand, and the members who made them take part."""
-    if not request.supersedes:
+    if not request.ends:
         return
 
     log = await services.adapters.decisions.open(request.project)
-    standing = [found.entry for found in await log.find(request.supersedes) if found.resolve().invalid_at is None]
-    if len(standing) < len(set(request.supersedes)):
+    standing = [found.entry for found in await log.find(request.ends) if found.resolve().invalid_at is None]
+    if len(standing) < len(set(request.ends)):
         advice = "Take their IDs from GET /projects/{id}/decisions."
-        raise RequestError("`supersedes` must name decisions that still stand.", 409, advice)
+        raise RequestError("`ends` must name decisions that still stand.", 409, advice)
 
     absent = environment.names.keys() - set(request.participants)
     if missing := sorted(absent.intersection(voter for entry in standing for voter in entry.voters)):

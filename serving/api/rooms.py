@@ -107,7 +107,7 @@ class _QuestionFields(RoomTerms):
         description="Whether it is about `food`, and about a `place` or an activity. Without an LLM, this decides "
         "which limits people are asked about. By default, the question and its options tell.",
     )
-    supersedes: list[Uid] = Field(
+    ends: list[Uid] = Field(
         [], max_length=8, description="The IDs of standing decisions that a firm result replaces, whichever it is."
     )
     rule: Rule | None = Field(

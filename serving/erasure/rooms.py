@@ -138,7 +138,7 @@ def _redact(events: Sequence[StoredEvent], sources: Collection[str]) -> list[Jou
     quotes = {citation["quote"]: citation["source_file"] for citation in cited}
 
     for part in walk_objects(payloads):
-        if "budgets" in part and "supersedes" in part:
+        if "budgets" in part and "ends" in part:
             part["budgets"] = [budget for budget in part["budgets"] if budget not in cited]
     for citation in cited:
         citation |= {"source": "", "quote": ERASED, "source_file": None}
