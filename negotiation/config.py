@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from datetime import datetime
 from math import ceil
+from typing import override
 from zoneinfo import ZoneInfo
 
 from pydantic import Field
@@ -59,6 +60,12 @@ class RoomRequest(RoomTerms):
     secret: bool = False
     admits_guests: bool = False
     guests: tuple[str, ...] = ()  # They may take part, although they are no members.
+
+    @property
+    @override
+    def asks_to_wait(self) -> bool:
+        """Whether the terms ask for it, or the room is to change the plan, which twins never do alone."""
+        return super().asks_to_wait or bool(self.ends)
 
 
 class RoomEnvironment(Value):
@@ -200,7 +207,12 @@ def make_parse_request(request: RoomRequest, environment: RoomEnvironment) -> Pa
 
 
 def _check_terms(request: RoomRequest) -> None:
-    """Raise RequestError if the voting rule is unknown, or if `optional` or `hours` names an outsider."""
+    """Raise RequestError if the voting rule is unknown, or if the terms involve an outsider where none can be."""
+    if request.ends and request.admits_guests:
+        raise RequestError(
+            "a room that changes the plan admits no guests, because only members read the plan",
+            what_to_do="leave out admits_guests and follows, or invite them to the project",
+        )
     if request.rule is not None:
         get_rule(request.rule)
     named = {*request.optional, *request.hours}

@@ -103,8 +103,8 @@ def _describe_terms(question: RoomQuestion) -> Iterator[str]:
         yield f"it may cost {question.budget.description}"
     if not question.admits_guests:
         yield from (f"the project's budget applies: {budget.quote}" for budget in question.project_context.budgets)
-    if question.project_context.ends:
-        yield "A firm result will supersede an earlier decision."
+    if count := len(question.project_context.ends):
+        yield f"it is opened to change {count} {'line' if count == 1 else 'lines'} of the plan"
 
 
 def _find_warnings(option: Option, question: RoomQuestion) -> Iterator[str]:

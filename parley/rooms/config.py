@@ -78,7 +78,8 @@ class RoomTerms(Value):
     wait_for_people: bool = Field(
         default=False,
         description="Stay open until everybody agrees or, in a poll, has answered, until the organiser closes it, or "
-        "until its deadline. Otherwise it closes when the twins have finished. `expected` and `closes_at` imply it",
+        "until its deadline. Otherwise it closes when the twins have finished. `expected`, `closes_at` and `ends` "
+        "imply it",
     )
     closes_at: AwareDatetime | None = Field(
         default=None, description="The deadline. Default: in three days, and before the earliest option"

@@ -1,5 +1,6 @@
 """Build the configuration of a new room."""
 
+from collections.abc import Collection
 from statistics import mode
 
 from negotiation.config import (
@@ -24,7 +25,7 @@ async def configure_room(room: str, request: RoomRequest, parser: QuestionParser
     """
     environment = await _load_environment(room, request, services)
     parse_request = make_parse_request(request, environment)
-    await _check_ends(request, environment, services)
+    await require_endable(request.project, request.ends, request.participants, services)
     with bind_scope(project=request.project):
         parsed = await parser.parse(parse_request)
 
@@ -47,21 +48,31 @@ def require_group(request: RoomRequest) -> RoomRequest:
     return request
 
 
-async def _check_ends(request: RoomRequest, environment: RoomEnvironment, services: Services) -> None:
-    """Raise RequestError (409) unless the decisions to replace still stand, and the members who made them take part."""
-    if not request.ends:
+async def require_endable(
+    project: str, ends: Collection[str], participants: Collection[str], services: Services
+) -> None:
+    """Raise RequestError (409) unless these lines of the plan hold, and the members who decided them take part.
+
+    Args:
+        ends: Line IDs.
+        participants: The IDs of the people in the room that would end them.
+    """
+    if not ends:
         return
 
-    log = await services.adapters.decisions.open(request.project)
-    standing = [found.entry for found in await log.find(request.ends) if found.resolve().invalid_at is None]
-    if len(standing) < len(set(request.ends)):
-        advice = "Take their IDs from GET /projects/{id}/decisions."
-        raise RequestError("`ends` must name decisions that still stand.", 409, advice)
+    plan = await services.adapters.plans.load(project)
+    lines = plan.lines
+    makers: set[str] = set()
+    for id in ends:
+        if id not in lines or lines[id].state != "holds":
+            advice = f"Take the IDs for `ends` from `decisions` in GET /projects/{project}/plan."
+            raise RequestError(f"The plan has no line {id!r} that still holds.", 409, advice)
+        makers.update(plan.get_decision(lines[id]).makers)
 
-    absent = environment.names.keys() - set(request.participants)
-    if missing := sorted(absent.intersection(voter for entry in standing for voter in entry.voters)):
+    members = (await services.adapters.registry.get_project(project)).members
+    if missing := sorted(makers.intersection(members).difference(participants)):
         advice = f"Add {', '.join(missing)} to the participants."
-        raise RequestError("This room leaves out members who made the decision that it replaces.", 409, advice)
+        raise RequestError("A decision can only be changed together with the members who made it.", 409, advice)
 
 
 async def _load_environment(room: str, request: RoomRequest, services: Services) -> RoomEnvironment:
