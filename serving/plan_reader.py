@@ -1,5 +1,6 @@
 """Read a project's plan from the index of its rooms."""
 
+from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -9,6 +10,7 @@ from parley.events.project import TaskMarked
 from parley.identity import project_address
 from parley.plan import DecidedRoom, Decision, ProjectPlan, derive_plan
 from parley.ports import Clock
+from parley.rooms.public_debate import EndedLine
 from serving.room_index import query_rooms
 
 
@@ -37,3 +39,14 @@ class PlanReader:
     async def rank(self, project: str, plan: ProjectPlan, topic: str) -> list[Decision]:
         """Return all decisions of a plan that have lines which hold, those that bear most on a topic first."""
         return [decision for decision in plan.decisions if decision.holding]
+
+
+def list_ended(plan: ProjectPlan, ids: Collection[str], room: str) -> list[EndedLine]:
+    """Return the lines with these IDs, which a `room` ends or has ended. Those of a deleted room are left out."""
+    ended = []
+    for line in plan.lines.values():
+        if line.id in ids:
+            note = "" if line.ended_by in (None, room) else "Another decision has already ended it"
+            title = plan.get_decision(line).title
+            ended.append(EndedLine(id=line.id, text=line.text, room_id=line.room_id, title=title, note=note))
+    return ended

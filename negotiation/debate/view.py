@@ -19,7 +19,7 @@ from negotiation.shared.reader import Reader
 from parley.rooms.budgets import find_broken_budget
 from parley.rooms.proposals import Proposal, announce
 from parley.rooms.public import DecisionRecord
-from parley.rooms.public_debate import ImpossibleLine, OwnAnswer, PublicDebate, ShownProposal, TwinView
+from parley.rooms.public_debate import ENDS, EndedLine, ImpossibleLine, OwnAnswer, PublicDebate, ShownProposal, TwinView
 from parley.rooms.results import Result
 from parley.rooms.submissions import Agreed, Objected
 from parley.rooms.verdicts import LimitKind, Verdict
@@ -112,8 +112,6 @@ class DebateView:
         earlier = self._find_earlier(proposal)
         lines = self._list_lines(proposal)
         before = self._list_lines(earlier) if earlier else lines
-        named = self._question.project_context.ends
-        replaces = tuple(dict.fromkeys([*named, *proposal.replaces]))
         return ShownProposal(
             id=resolution.id,
             version=max(1, len(self._debate.versions)),
@@ -124,8 +122,7 @@ class DebateView:
             facts=resolution.facts.release_tasks(self._question.list_present()),
             fact_lines=tuple(self._question.describe_facts(resolution.facts, self._zone)),
             picks=proposal.picks,
-            replaces=() if self._reader.is_guest else replaces,
-            ends=("An earlier decision of this project",) if replaces and self._history.status == "open" else (),
+            ends=tuple(EndedLine(id=id) for id in self._list_ends(proposal)),
             added=tuple(line for line in lines if line not in before),
             removed=tuple(line for line in before if line not in lines),
             is_vetoed=self._result.outcome == "all_vetoed",
@@ -134,7 +131,12 @@ class DebateView:
 
     def _list_lines(self, proposal: Proposal) -> list[str]:
         """Return the lines that an agreement names, as the reader is shown them."""
-        return proposal.resolution.list_lines(self._question.get_name, self._question.zone, self._zone)
+        lines = proposal.resolution.list_lines(self._question.get_name, self._question.zone, self._zone)
+        return lines + [ENDS + id for id in self._list_ends(proposal)]
+
+    def _list_ends(self, proposal: Proposal) -> tuple[str, ...]:
+        """Return the IDs of the lines that it ends, unless the reader may not read the project's plan."""
+        return () if self._reader.is_guest else proposal.resolution.ends
 
     def _find_earlier(self, proposal: Proposal) -> Proposal | None:
         """Return the version to compare with: the one that the reader last answered, or else the one before."""

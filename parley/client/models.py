@@ -12,7 +12,6 @@ import parley.attributes
 import parley.chat
 import parley.context
 import parley.cost
-import parley.decisions
 import parley.options
 import parley.plan
 import parley.records
@@ -162,21 +161,23 @@ class BotCode(Model):
 
 
 class Brief(Model):
-    """What a planner should know before drafting a plan."""
+    """What a planner should know before drafting a proposal."""
 
     description: str
     context: list[ProjectNote]
     """The project's latest budgets and notes."""
-    decisions: list[parley.decisions.ExplainedDecision]
-    """Those that stand. Of many, the most relevant."""
-    decisions_left_out: int | None
-    """Null if the decision log could not be read."""
+    decisions: list[PlanDecision]
+    """The plan's lines that hold. Of many, the most relevant."""
+    decisions_left_out: int
+    """They hold too, and are in the plan."""
+    tasks: list[PlanTask]
+    """All that are open."""
     open_questions: list[OpenQuestion]
     agreements: list[BriefPoint]
     differences: list[BriefPoint]
     members: list[MemberBrief]
     sections: list[ReportSection]
-    """All parts in words, for a person or an LLM."""
+    """All but `decisions` and `tasks` in words."""
 
 
 class BriefEntry(Model):
@@ -213,7 +214,7 @@ class BriefPoint(Model):
     question: str = ""
     """The question for a room that would settle it."""
     settled_by: str | None = None
-    """The ID of a decision that answers it."""
+    """The ID of the plan's line that answers it."""
 
 
 class BriefQuote(Model):
@@ -558,6 +559,20 @@ class EmailSettingsOut(Model):
     """What is sent by e-mail. The inbox gets everything."""
     last_error: str | None
     """Why the latest delivery failed, if it did."""
+
+
+class EndedLine(Model):
+    """A line of the project's plan that a room ends. The room stores only its ID."""
+
+    id: str
+    text: str
+    """Plain text."""
+    room_id: str
+    """The room that decided it."""
+    title: str
+    """That room's."""
+    note: str
+    """To show beside it: that another room has ended it already. Or empty."""
 
 
 class EntriesOut(Model):
@@ -2389,7 +2404,7 @@ class ShownProposal(Model):
     """The text that people agree or object to."""
 
     id: str
-    """What an agreement names. It changes with the headline, the decision or its facts."""
+    """What an agreement names. It changes with the headline, decision, facts or `ends`."""
     version: int
     """From 1. It rises with each change of the `id`."""
     author: Literal["mediator", "planner"]
@@ -2403,10 +2418,8 @@ class ShownProposal(Model):
     """The facts in words, with times in your zone."""
     picks: list[str]
     """The labels of the listed options that it takes."""
-    replaces: list[str]
-    """The IDs of the standing decisions that it ends."""
-    ends: list[str]
-    """Those decisions in words, while the room is open."""
+    ends: list[EndedLine]
+    """The lines of the project's plan that end with its adoption."""
     added: list[str]
     """Its new lines since you last answered, or else since the last version."""
     removed: list[str]

@@ -12,11 +12,29 @@ from parley.rooms.verdicts import LimitKind
 DebateResponse = Literal["none", "agreed", "objected", "delegated"]
 TwinView = Literal["for", "neutral", "against", "impossible", "unknown"]
 
+ENDS = "Ends: "
+"""Begins a line of the plan among a proposal's changes. A room follows it by the ID, and its server by the words."""
+
+
+class EndedLine(Public):
+    """A line of the project's plan that a room ends. The room stores only its ID."""
+
+    id: str
+    text: str = Field(default="A line of an earlier decision", description="Plain text.")
+    room_id: str = Field(default="", description="The room that decided it.")
+    title: str = Field(default="", description="That room's.")
+    note: str = Field(default="", description="To show beside it: that another room has ended it already. Or empty.")
+
+    def describe(self) -> str:
+        """Return it in plain text, as in "We meet on Mondays. (from “Meetings”)"."""
+        remarks = ". ".join(filter(None, [self.title and f"from “{self.title}”", self.note]))
+        return f"{self.text} ({remarks})" if remarks else self.text
+
 
 class ShownProposal(Public):
     """The text that people agree or object to."""
 
-    id: str = Field(description="What an agreement names. It changes with the headline, the decision or its facts.")
+    id: str = Field(description="What an agreement names. It changes with the headline, decision, facts or `ends`.")
     version: int = Field(description="From 1. It rises with each change of the `id`.")
     author: Literal["mediator", "planner"]
     headline: str
@@ -25,8 +43,7 @@ class ShownProposal(Public):
     facts: Facts
     fact_lines: tuple[str, ...] = Field(description="The facts in words, with times in your zone.")
     picks: tuple[str, ...] = Field(description="The labels of the listed options that it takes.")
-    replaces: tuple[str, ...] = Field(description="The IDs of the standing decisions that it ends.")
-    ends: tuple[str, ...] = Field(description="Those decisions in words, while the room is open.")
+    ends: tuple[EndedLine, ...] = Field(description="The lines of the project's plan that end with its adoption.")
     added: tuple[str, ...] = Field(description="Its new lines since you last answered, or else since the last version.")
     removed: tuple[str, ...] = Field(description="The lines that have gone since then.")
     is_vetoed: bool = Field(description="It is not possible for somebody.")

@@ -31,7 +31,7 @@ from parley.journal import NewEvent, StoredEvent
 from parley.llm.cause import bind_cause, current_cause
 from parley.rooms.config import MAX_PARTICIPANTS, MAX_TITLE_CHARS, Mode, RoomConfig, RoomStatus, RoomTerms
 from parley.rooms.outcomes import Outcome, Turnout
-from parley.rooms.public_debate import OwnAnswer, ShownProposal
+from parley.rooms.public_debate import ENDS, OwnAnswer, ShownProposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.requests import MAX_LISTS, ListRequest
 from parley.rooms.results import Rule
@@ -55,6 +55,7 @@ from serving.auth.rules import (
 )
 from serving.auth.tokens import identify_caller
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
+from serving.plan_reader import list_ended
 from serving.readings import ReusingParser
 from serving.room_index import ListedRoom, query_rooms
 from serving.services import Services
@@ -97,8 +98,7 @@ class _QuestionFields(RoomTerms):
     follows: RoomId | None = Field(
         None,
         description="Instead of `participants`: ask the people of this room, its guests too. You must manage it. "
-        "The links that you made to it then lead to the new room too, until they expire. Repeating an "
-        "earlier question or its options then replaces no decision.",
+        "The links that you made to it then lead to the new room too, until they expire.",
     )
     lists: list[ListRequest] | None = Field(None, max_length=MAX_LISTS, description="What there is to choose from.")
     topics: list[Topic] | None = Field(
@@ -108,7 +108,11 @@ class _QuestionFields(RoomTerms):
         "which limits people are asked about. By default, the question and its options tell.",
     )
     ends: list[Uid] = Field(
-        [], max_length=8, description="The IDs of standing decisions that a firm result replaces, whichever it is."
+        [],
+        max_length=50,
+        description="The IDs of the lines of the project's plan that it is to change. A poll's result ends them, and a "
+        "debate's proposal says which it ends. The room then waits for people and admits no guests, and the members "
+        "who decided those lines must take part.",
     )
     rule: Rule | None = Field(
         None,
@@ -279,7 +283,7 @@ async def _configure(
     request = RoomRequest(
         **fields, participants=tuple(people), guests=tuple(guests), rules=body.rules, lists=tuple(body.lists or ())
     )
-    awaits_others = body.asks_to_wait and people and access.may_speak_as(people[0])
+    awaits_others = request.asks_to_wait and people and access.may_speak_as(people[0])
     return await configure_room(room, request if awaits_others else require_group(request), parser, services)
 
 
@@ -432,14 +436,15 @@ async def get_room_details(
     state.you.may_reopen = not as_of and view.own.may_reopen(role, services.adapters.clock.now())
     if state.debate and not (access.caller.owner or _is_opener(view.config, access)):
         state.debate = state.debate.replace(impossible=())  # Who knows the members could tell whose limit it is.
+    if state.debate and state.debate.proposal:
+        proposal = await name_ended(state.debate.proposal, state.project, id, services)
+        state.debate = state.debate.replace(proposal=proposal)
     if as_of:
         return state
 
     if state.debate and state.debate.you and view.reader.person:
         own = await _explain_verdict(state.debate.you, view.reader.person, services)
         state.debate = state.debate.replace(you=own)
-    if state.debate and state.debate.proposal:
-        state.debate = state.debate.replace(proposal=await name_ended(state.debate.proposal, state.project, services))
     if state.status == "closed":
         state.follow_up.superseded = await services.adapters.decisions.describe_sequel(
             view.config.question, with_quotes=not state.you.is_guest
@@ -452,14 +457,17 @@ async def get_room_details(
     return state
 
 
-async def name_ended(proposal: ShownProposal, project: str, services: Services) -> ShownProposal:
-    """Put into words the decisions that a proposal ends. A room stores only their IDs, and shows a guest none."""
-    if not (proposal.ends and proposal.replaces):
+async def name_ended(proposal: ShownProposal, project: str, room: str, services: Services) -> ShownProposal:
+    """Put into words the lines of the plan that a room's proposal ends, also where that has changed."""
+    if not (proposal.ends or any(line.startswith(ENDS) for line in proposal.removed)):
         return proposal
-    log = await services.adapters.decisions.open(project)
-    ended = [found.resolve() for found in await log.find(proposal.replaces)]
-    standing = [decision for decision in ended if decision.invalid_at is None]
-    return proposal.replace(ends=[f"{decision.result} (on “{decision.question}”)" for decision in standing])
+    plan = await services.adapters.plans.load(project)
+    words = {ENDS + id: ENDS + line.text for id, line in plan.lines.items()}
+    return proposal.replace(
+        ends=list_ended(plan, [line.id for line in proposal.ends], room),
+        added=[words.get(line, line) for line in proposal.added],
+        removed=[words.get(line, line) for line in proposal.removed],
+    )
 
 
 async def _explain_verdict(own: OwnAnswer, person: str, services: Services) -> OwnAnswer:

@@ -174,7 +174,9 @@ async def _build_group_card(bot: ChatBot, view: RoomView, state: RoomState) -> C
         buttons = {} if view.config.is_secret else _list_option_buttons(state.room_id, present_ballot(view))
         advice = f"{view.config.poll_notice} Your full ballot is in your direct chat with me."
     elif proposal := state.debate.proposal:
-        blocks = _describe_proposal(state, state.debate, await name_ended(proposal, state.project, bot.services))
+        blocks = _describe_proposal(
+            state, state.debate, await name_ended(proposal, state.project, state.room_id, bot.services)
+        )
         on_reply = ("comment", state.room_id, proposal.id)
         buttons = _list_answer_buttons(state.room_id, proposal)
         advice = _TAPS_ARE_SEEN if bot.messenger.shows_taps else ""
@@ -190,7 +192,7 @@ def _describe_proposal(state: RoomState, debate: PublicDebate, proposal: ShownPr
         Titled(f"{name}: {proposal.headline}", debate.notice),
         Markdown(proposal.decision) if proposal.author == "mediator" else proposal.decision,
         _list_lines("Facts", proposal.fact_lines),
-        _list_lines("This ends", proposal.ends),
+        _list_lines("This ends", [line.describe() for line in proposal.ends]),
         Markdown(proposal.explanation),
         f"{debate.agreed} of {len(state.people.participants)} have agreed.",
     ]
