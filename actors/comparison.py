@@ -1,14 +1,13 @@
 """Compare the members' briefs: where they agree, and where they differ."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import partial
 
 from pydantic import Field
 
 from actors.brief import MemberBrief
 from actors.prompts import COMPARISON_PROMPT
-from parley.decisions import LoggedDecision
 from parley.iterables import interleave, take_fitting
 from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
 from parley.llm.job import Job
@@ -38,17 +37,17 @@ class BriefPoint(Value):
     subject: str
     sides: tuple[BriefSide, ...]
     question: str = Field(default="", description="The question for a room that would settle it.")
-    settled_by: str | None = Field(default=None, description="The ID of a decision that answers it.")
+    settled_by: str | None = Field(default=None, description="The ID of the plan's line that answers it.")
 
 
 @dataclass(frozen=True)
 class ComparisonRequest:
-    """What is compared. Every member may read all of it."""
+    """What is compared. Every member may read all of it. `plan` has the lines that hold, by ID."""
 
     goal: str
     description: str
     members: Sequence[MemberBrief]
-    decisions: Sequence[LoggedDecision] = ()
+    plan: Mapping[str, str] = field(default_factory=dict[str, str])
 
     def without_passages(self) -> "ComparisonRequest":
         """Return the request without the members' posts, for a provider that refuses one."""
@@ -93,28 +92,24 @@ async def _compare_with_llm(model: ChatModel, request: ComparisonRequest) -> Com
     if not quotes:
         return Comparison()
 
-    binding = [decision for decision in request.decisions if decision.binding]
-    decisions = dict(enumerate(binding, 1))
+    line_ids = dict(enumerate(request.plan, 1))
     names = {member.person: member.name for member in request.members}
-    shown = {"question", "result", "items"}
     data = {
         "goal": request.goal,
         "project": request.description,
-        "decisions": {number: decision.model_dump(include=shown) for number, decision in decisions.items()},
+        "decisions": {number: request.plan[id] for number, id in line_ids.items()},
         "statements": {number: {"by": names[quote.person], "words": quote.text} for number, quote in quotes.items()},
     }
 
     messages = compose_prompt(COMPARISON_PROMPT, data)
-    return await ask_and_read(model, messages, ComparedViews, partial(_read_views, quotes, decisions))
+    return await ask_and_read(model, messages, ComparedViews, partial(_read_views, quotes, line_ids))
 
 
-def _read_views(
-    quotes: Mapping[int, BriefQuote], decisions: Mapping[int, LoggedDecision], output: ComparedViews
-) -> Comparison:
+def _read_views(quotes: Mapping[int, BriefQuote], line_ids: Mapping[int, str], output: ComparedViews) -> Comparison:
     """Resolve the numbers in the LLM's comparison, and keep the points of several people. Raises ValueError."""
     require_numbers(output.unrelated, quotes, "statement")
-    require_numbers((point.settled_by for point in output.points if point.settled_by), decisions, "decision")
-    points = [_resolve_point(point, quotes, decisions) for point in output.points]
+    require_numbers((point.settled_by for point in output.points if point.settled_by), line_ids, "decision")
+    points = [_resolve_point(point, quotes, line_ids) for point in output.points]
     unrelated = frozenset(quotes[number].text for number in output.unrelated)
     return Comparison(list(filter(_has_several_people, points)), unrelated)
 
@@ -133,10 +128,8 @@ def _list_quotes(member: MemberBrief) -> list[BriefQuote]:
     return [BriefQuote(person=member.person, text=source.text) for source in member.list_sources()]
 
 
-def _resolve_point(
-    point: PointOutput, quotes: Mapping[int, BriefQuote], decisions: Mapping[int, LoggedDecision]
-) -> BriefPoint:
-    """Replace the numbers in an LLM's point with their quotes and decision. Raises ValueError for bad citations."""
+def _resolve_point(point: PointOutput, quotes: Mapping[int, BriefQuote], line_ids: Mapping[int, str]) -> BriefPoint:
+    """Replace the numbers in an LLM's point with their quotes and line. Raises ValueError for bad citations."""
     sides = []
     for side in point.sides:
         require_numbers(side.cites, quotes, "statement")
@@ -145,7 +138,7 @@ def _resolve_point(
             raise ValueError("each side must cite a statement")
         sides.append(BriefSide(view=side.view, quotes=cited))
 
-    settled_by = next((decision.id for number, decision in decisions.items() if number == point.settled_by), None)
+    settled_by = line_ids[point.settled_by] if point.settled_by else None
     return BriefPoint(subject=point.subject, sides=tuple(sides), question=point.question, settled_by=settled_by)
 
 

@@ -2,7 +2,6 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping, Sequence
-from datetime import datetime
 
 from pydantic import ConfigDict, Field
 
@@ -11,21 +10,19 @@ from actors.comparison import BriefPoint, ComparisonRequest
 from actors.twin import Twin
 from memory.journal.project_context import ProjectNote
 from negotiation.shared.names import distinguish_names
-from parley.decisions import ExplainedDecision, LoggedDecision
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnusable, RequestError, RetrievalError
 from parley.identity import PersonId
 from parley.rooms.config import CONCURRENT_TWINS
 from parley.schedule import Period
 from parley.system.log import bind_scope
 from parley.text.quotation import name_or_default, quote_text
-from serving.api.decisions import explain_decisions
 from serving.api.operation import operation, route
+from serving.api.project_plan import PlanDecision, PlanOut, PlanTask, get_plan
 from serving.api.projects import list_context, require_member
-from serving.api.proposals import OpenQuestion, list_open_proposals
+from serving.api.proposals import OpenQuestion
 from serving.api.schema import FreeText, Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import in_project
-from serving.decision_log import ProjectLog
 from serving.jobs import build_twin_jobs
 from serving.services import Services
 
@@ -34,7 +31,7 @@ _MAX_DECISIONS = 20
 
 _NO_ANSWER = "Their twin could not answer. Try again."
 _MODES = {
-    "only_vote": "Their twin only votes here. It says nothing, but reviews every plan.",
+    "only_vote": "Their twin only votes here. It says nothing, but reviews every proposal.",
 }
 _HOW_TO_SPEAK = "Members can choose “Speak for me”, and tell their twin or write in the project's conversation."
 
@@ -52,8 +49,9 @@ class BriefFacts(Schema):
 
     description: str
     context: list[ProjectNote] = Field(description="The project's latest budgets and notes.")
-    decisions: list[ExplainedDecision] = Field(description="Those that stand. Of many, the most relevant.")
-    decisions_left_out: int | None = Field(description="Null if the decision log could not be read.")
+    decisions: list[PlanDecision] = Field(description="The plan's lines that hold. Of many, the most relevant.")
+    decisions_left_out: int = Field(description="They hold too, and are in the plan.")
+    tasks: list[PlanTask] = Field(description="All that are open.")
     open_questions: list[OpenQuestion]
     agreements: list[BriefPoint]
     differences: list[BriefPoint]
@@ -77,9 +75,9 @@ class ReportSection(Schema):
 
 
 class Brief(BriefFacts):
-    """What a planner should know before drafting a plan."""
+    """What a planner should know before drafting a proposal."""
 
-    sections: list[ReportSection] = Field(description="All parts in words, for a person or an LLM.")
+    sections: list[ReportSection] = Field(description="All but `decisions` and `tasks` in words.")
 
 
 class InquiryIn(Schema):
@@ -100,7 +98,7 @@ class InquiryOut(Schema):
 @route("POST /projects/{id}/brief", errors=[404])
 @operation(in_project("id"), limit="rooms")
 async def get_brief(services: Services, access: Access, id: Uid, body: BriefIn) -> Brief:
-    """Get the standing decisions, open questions, where members agree and differ, and their skills and hours.
+    """Get what holds of the plan, open questions, where members agree and differ, and their skills and hours.
 
     It has only what members let their twins repeat. Their disclosure log shows those words, and who asked.
     """
@@ -115,9 +113,10 @@ async def get_brief(services: Services, access: Access, id: Uid, body: BriefIn) 
 
     members = await ask_each(project.members, ask, MemberBrief, services)
 
-    log = await services.adapters.decisions.open(id)
-    decisions, left_out = await _select_decisions(log, topic, services.adapters.clock.now())
-    views = ComparisonRequest(topic, description, members, decisions)
+    plan = await get_plan(services, access, id)
+    decisions = await _select_decisions(plan, topic, services)
+    lines = {line.id: f"{decision.title}: {line.text}" for decision in decisions for line in decision.lines}
+    views = ComparisonRequest(topic, description, members, lines)
     with bind_scope(project=id):
         compared = await build_twin_jobs(services.adapters.model).compare_views(views)
 
@@ -125,9 +124,10 @@ async def get_brief(services: Services, access: Access, id: Uid, body: BriefIn) 
     facts = BriefFacts(
         description=description,
         context=notes,
-        decisions=await explain_decisions(decisions, services, access),
-        decisions_left_out=left_out,
-        open_questions=await list_open_proposals(services, access, id),
+        decisions=decisions,
+        decisions_left_out=len(plan.decisions) - len(decisions),
+        tasks=[task for task in plan.tasks if not task.is_done],
+        open_questions=plan.open,
         agreements=[point for point in compared.points if len(point.sides) == 1],
         differences=[point for point in compared.points if len(point.sides) > 1],
         members=[member.leave_out(compared.unrelated) for member in members],
@@ -180,26 +180,19 @@ async def ask_each[R: (MemberBrief, TwinAnswer)](
     return await asyncio.gather(*map(ask_one, names))
 
 
-async def _select_decisions(log: ProjectLog, topic: str, now: datetime) -> tuple[list[LoggedDecision], int | None]:
-    """Return up to `_MAX_DECISIONS` standing decisions, oldest first, and how many were left out as further off topic.
+async def _select_decisions(plan: PlanOut, topic: str, services: Services) -> list[PlanDecision]:
+    """Return the `_MAX_DECISIONS` decisions of a plan that bear most on a topic, newest first."""
+    if len(plan.decisions) <= _MAX_DECISIONS:
+        return plan.decisions
 
-    If the search among them fails, the result is ([], None).
-    """
-    selected = await log.list_held(now, _MAX_DECISIONS + 1)
-    left_out = 0
-    if len(selected) > _MAX_DECISIONS:
-        try:
-            selected = list(await log.search(topic, now, _MAX_DECISIONS))
-        except RetrievalError:
-            return [], None
-        left_out = await log.count_standing() - len(selected)
-
-    decisions = [linked.resolve() for linked in reversed(selected)]
-    return sorted(decisions, key=lambda decision: decision.valid_at), left_out
+    plans = services.adapters.plans
+    ranked = await plans.rank(plan.project, await plans.load(plan.project), topic)
+    relevant = {decision.room_id for decision in ranked[:_MAX_DECISIONS]}
+    return [decision for decision in plan.decisions if decision.room_id in relevant]
 
 
 def build_sections(brief: BriefFacts, if_none: str) -> list[ReportSection]:
-    """Put each part of a brief into words. `if_none` explains missing agreements or differences."""
+    """Put a brief into words, except for the plan. `if_none` explains missing agreements or differences."""
     names = {member.person: member.name for member in brief.members}
     background = [brief.description, *(note.text for note in brief.context if not note.is_description)]
     no_points = _explain_no_points(brief.members, if_none)
@@ -208,11 +201,6 @@ def build_sections(brief: BriefFacts, if_none: str) -> list[ReportSection]:
             "The project",
             [ReportItem(text=text) for text in background if text],
             "It has no description or notes yet. Its owner can describe it, and any member can add context.",
-        ),
-        ReportSection(
-            title="Standing decisions",
-            items=list(map(_word_decision, brief.decisions)),
-            note=_explain_missing_decisions(brief),
         ),
         _build_section(
             "Open questions",
@@ -225,7 +213,7 @@ def build_sections(brief: BriefFacts, if_none: str) -> list[ReportSection]:
         ReportSection(
             title="What else members say",
             items=_word_members(brief),
-            note="This is only what members let their twins repeat. A plan's review also counts the rest.",
+            note="This is only what members let their twins repeat. A proposal's review also counts the rest.",
         ),
     ]
 
@@ -246,25 +234,6 @@ def _build_section(title: str, items: list[ReportItem], if_empty: str) -> Report
     return ReportSection(title=title, items=items, note="" if items else if_empty)
 
 
-def _word_decision(decision: ExplainedDecision) -> ReportItem:
-    """Put a decision into words: its question, with its result and reasons as details."""
-    status = "Decided" if decision.binding else "Result, which does not bind"
-    details = [f"{status}: {decision.result}", decision.wording, *decision.items]
-    details += [f"Reason: {reason}" for reason in decision.reasons]
-    return ReportItem(text=decision.question, details=[line for line in details if line], room_id=decision.room_id)
-
-
-def _explain_missing_decisions(brief: BriefFacts) -> str:
-    """Say why a brief's list of decisions is empty or incomplete. The text is empty if it is neither."""
-    if brief.decisions_left_out is None:
-        return "The decision log could not be read, so there may be some. Try again."
-    if brief.decisions_left_out:
-        return f"Left out as less relevant: {brief.decisions_left_out}. They hold too: search the decision log."
-    if not brief.decisions:
-        return "No decision stands yet. A room's result is listed here once it closes."
-    return ""
-
-
 def _word_point(point: BriefPoint, names: Mapping[str, str]) -> ReportItem:
     """Put an agreement or a difference into words: each view, who holds it, and what would settle it."""
     details = []
@@ -274,7 +243,7 @@ def _word_point(point: BriefPoint, names: Mapping[str, str]) -> ReportItem:
         details += [f"{names[quote.person]}: {quote_text(quote.text)}" for quote in side.quotes]
 
     if point.settled_by:
-        details.append("A standing decision settles this.")
+        details.append("The plan settles this.")
     elif point.question:
         details.append(f"To settle it, ask: {point.question}")
     return ReportItem(text=point.subject, details=details)

@@ -99,6 +99,17 @@ async def test_a_point_needs_the_words_of_several_members(band: Group) -> None:
     assert "zqx" not in str(model.prompts)
 
 
+async def test_a_point_names_the_line_of_the_plan_that_settles_it(band: Group) -> None:
+    def compare(prompt: Any) -> object:
+        [settling] = [int(number) for number, line in prompt["decisions"].items() if "karaoke" in line]
+        side = {"view": "They differ.", "cites": cite(prompt, FOR) + cite(prompt, AGAINST)}
+        return {"points": [{"subject": "Singing", "sides": [side], "settled_by": settling}]}
+
+    request = replace(await gather(band), plan={"a1": "Food: Sushi.", "b2": "Music: No karaoke."})
+    [point] = (await COMPARE_VIEWS.run(ScriptedModel(compare), request)).points
+    assert point.settled_by == "b2"
+
+
 @pytest.mark.parametrize("cites", [[], [1, 99]])
 async def test_invented_points_fail_the_comparison(band: Group, cites: list[int]) -> None:
     model = ScriptedModel(lambda _: {"points": [{"subject": "Opera", "sides": [{"view": "Yes", "cites": cites}]}]})
@@ -169,12 +180,10 @@ async def test_offline_a_twin_quotes_only_what_is_close(band: Group) -> None:
     assert not (await ask_ana(band, "Which database is best?")).citations
 
 
-@pytest.mark.parametrize(("left_out", "note"), [(0, "No decision"), (180, "180"), (None, "could not be read")])
-def test_every_empty_part_says_why(left_out: int | None, note: str) -> None:
-    empty = dict.fromkeys(("context", "decisions", "open_questions", "agreements", "differences"), ())
+def test_every_empty_part_says_why() -> None:
+    empty = dict.fromkeys(("context", "decisions", "tasks", "open_questions", "agreements", "differences"), ())
     members = [MemberBrief(person="ana", name="Ana")]
-    facts = BriefFacts(description="", decisions_left_out=left_out, members=members, **empty)
+    facts = BriefFacts(description="", decisions_left_out=0, members=members, **empty)
     notes = {section.title: section.note for section in build_sections(facts, "None found.")}
     assert all(notes.values())
-    assert note in notes["Standing decisions"]
     assert "Speak for me" in notes["Where members differ"]
