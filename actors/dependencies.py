@@ -50,7 +50,7 @@ async def _count_nothing(seconds: float) -> None:
     pass
 
 
-async def _find_no_decisions(project: str, query: str, at: datetime) -> list[FoundDecision]:
+async def _find_no_decisions(project: str, query: str, as_of: datetime | None) -> list[FoundDecision]:
     return []
 
 
@@ -157,7 +157,7 @@ class TwinDependencies:
     request_reader: RequestReader | None = None  # Without one, advice takes its options as plain labels.
     default_mode: SpeakingMode | None = None  # counts as chosen by a member who has not chosen
     releases_all: bool = False  # whether files are released without being asked for
-    find_decisions: Callable[[str, str, datetime], Awaitable[list[FoundDecision]]] = _find_no_decisions
+    find_decisions: Callable[[str, str, datetime | None], Awaitable[list[FoundDecision]]] = _find_no_decisions
     is_importing: Callable[[str], Awaitable[bool]] = _is_never_importing
     check_imports: Callable[[str], Awaitable[ReadingStatus]] = _find_no_imports
     queue_messages: Callable[[str, Sequence[str]], Awaitable[None]] = _queue_nothing  # for `TwinMemory.read_messages`

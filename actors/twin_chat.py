@@ -371,9 +371,9 @@ class TwinChat:
             found = await self._retrieve(new_search, () if new_search.is_filtered else fresh)
             return build_request(new_search, found, self._memory.fold, self._dependencies.clock.now())
 
-        async def search_decisions(query: str, at: datetime) -> list[FoundDecision]:
-            """Find the decisions in the sender's projects that held at a time, best match first."""
-            return await self._retrieval.search_decisions(search, query, at)
+        async def search_decisions(query: str, as_of: datetime | None) -> list[FoundDecision]:
+            """Search the plans of the sender's projects, as they are or were at a time. Best match first."""
+            return await self._retrieval.search_decisions(search, query, as_of)
 
         async def find_chats(name: str) -> AnswerRequest:
             """Return a request with excerpts of the owner's chats with somebody, and their extent as its results."""

@@ -97,7 +97,7 @@ Without `collect`, FalkorDB filters before it removes the mark (findings/falkord
 
 DELETE_ENTITY = "MATCH (n:Entity {uuid: $id}) DETACH DELETE n"
 
-DECISION_IDS = "MATCH ()-[e:RELATES_TO {group_id: $group, name: 'DECIDED'}]->() RETURN collect(e.episodes[0]) AS ids"
+PLAN_FACT_IDS = "MATCH ()-[e:RELATES_TO {group_id: $group, name: 'DECIDED'}]->() RETURN collect(e.episodes[0]) AS ids"
 COUNT_FACTS = "MATCH (:Entity {group_id: $group})-[e:RELATES_TO]->() RETURN count(e) AS facts"
 
 

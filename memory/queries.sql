@@ -425,14 +425,16 @@ SELECT count(*) FROM outbox WHERE stream = %(stream)s AND version <= %(up_to)s;
 -- name: outbox_clear
 DELETE FROM outbox WHERE starts_with(stream, %(prefix)s);
 
+-- With any closing, the projector writes all that the graph lacks of a project's plan.
+-- name: outbox_repeat_closing
+INSERT INTO outbox (stream, version, transaction_id)
+SELECT stream, version, %(transaction_id)s FROM event
+WHERE stream = (SELECT stream FROM room WHERE project = %(project)s AND stage NOT IN ('draft', 'open') LIMIT 1)
+  AND kind = 'result' AND payload ->> 'closed_by' IS NOT NULL
+ORDER BY version DESC LIMIT 1
+ON CONFLICT DO NOTHING;
+
 -- name: outbox_refill
-WITH decisions AS (
-    INSERT INTO decision_backlog (project, source, transaction_id)
-    SELECT coalesce(payload #>> '{config,question,project}', split_part(stream, '/', 2)),
-           CASE kind WHEN 'opened' THEN stream ELSE id::text END, %(transaction_id)s
-    FROM event WHERE starts_with(stream, %(prefix)s) AND kind IN ('opened', 'note_added')
-    ORDER BY recorded_at, stream, version
-)
 INSERT INTO outbox (stream, version, transaction_id)
 SELECT e.stream, e.version, %(transaction_id)s
 FROM event e

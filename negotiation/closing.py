@@ -127,7 +127,7 @@ async def unseat_erased(journal: RoomJournal) -> None:
 def build_result_memories(history: RoomHistory, result: Result, members: Collection[str]) -> list[NewEvent]:
     """Build the events to append with a result that closes the room. Only `members` with access get a memory.
 
-    It is for their export. No search finds it, since only the decision log knows what holds.
+    It is for their export. No search finds it, since only the plan knows what holds.
     Reasons are left out, because their owners could not withdraw them from another twin's memory.
     """
     question = history.get_config(history.current).question

@@ -167,6 +167,7 @@ def describe_closing(history: RoomHistory, round: Round) -> Closing:
         adopted=result.adopted,
         provisional=result.provisional,
         is_best_guess=result.is_best_guess,
+        is_tied=result.outcome == "tied",
         absent=result.absent,
         known_limits={check.person: check.known_limits for check in checks},
         ends=result.ends,

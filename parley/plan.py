@@ -48,7 +48,7 @@ class Decision(Value):
     Attributes:
         evidence_id: The journal ID by which it is cited.
         headline: That of a debate's resolution. It sums up all lines, so it is empty once any has been ended.
-        is_firm: It is neither provisional nor a best guess.
+        is_firm: It is not provisional, a best guess, or drawn at random.
         decided_at: When the room last closed.
         makers: Who took part.
         lines: Also those that are history.
@@ -220,7 +220,7 @@ def _build_decision(room: DecidedRoom, lines: Sequence[PlanLine]) -> Decision:
         evidence_id=room.evidence_id,
         title=room.title,
         headline=winner.label if winner and winner.details and not is_amended else "",
-        is_firm=not (closing.provisional or closing.is_best_guess),
+        is_firm=not (closing.provisional or closing.is_best_guess or closing.is_tied),
         decided_at=closing.at,
         timezone=question.timezone,
         makers=question.participants,

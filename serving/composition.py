@@ -107,7 +107,7 @@ class Adapters:
     @cached_property
     def plans(self) -> PlanReader:
         """The plans of projects."""
-        return PlanReader(self.journal, self.registry, self.clock)
+        return PlanReader(self.journal, self.registry, self.clock, self.stores.graph)
 
     @cached_property
     def decisions(self) -> DecisionLog:

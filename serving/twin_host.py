@@ -135,7 +135,7 @@ def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
         rooms=Rooms(adapters.journal, adapters.clock),
         publish=adapters.streams.publish,
         request_reader=AdviceReader(build_parser(adapters.model)),
-        find_decisions=adapters.decisions.find_for_chat,
+        find_decisions=adapters.plans.find_for_chat,
         check_imports=adapters.documents.check_imports,
         is_importing=adapters.documents.has_unfinished_import,
         queue_messages=lambda person, ids: TextQueue(adapters.postgres, person).add_messages(ids),

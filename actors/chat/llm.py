@@ -219,7 +219,7 @@ def _add_sources(reply: Reply, request: AnswerRequest) -> Reply:
     found = join_results("profile", [*request.results, *(target.cited for target in request.targets)])
     shown = [*(passage.evidence for passage in request.passages), *found.evidence]
     read = [evidence.id for evidence in shown if evidence.source in ("context", "result")]
-    read += [match.decision.id for match in request.decisions]
+    read += [match.decision.evidence_id for match in request.decisions]
     return reply.replace(read=read, quoted_rooms=found.quoted_rooms)
 
 

@@ -71,9 +71,9 @@ recommended, reply with the tag [command], alone unless you are interviewing the
 A new secret with its request for secrecy is no command, but a [statement]."""
 
 _DECISION_RULES = """\
-A "decision" is from a project's log and holds today. It outranks every text, appointment and earlier answer, \
-whatever their dates: never give those as what the group has decided. Only the closest decisions are listed. Their \
-reasons are in their rooms: never guess them. A list of decisions or of a plan's items may be as long as it needs."""
+A "decision" is from a project's plan, and its lines hold today unless marked. It outranks every text, appointment \
+and earlier answer, whatever their dates: never give those as what the group has decided. Only the closest decisions \
+are listed. Their reasons are in their rooms: never guess them. List lines in full if asked, but sum up a whole plan."""
 
 _TOOL_USES = """\
 To use tools, reply with the tag [tools] and then one JSON object of the type ToolReply, with all the calls that you \
@@ -81,7 +81,7 @@ need. Resolve "it", "her" or "and Sunday?" from the conversation. Use them for w
 - a search with better words than the message's, as for a follow-up whose answer is not in the evidence
 - a search of certain days ("yesterday", "last spring"), or of what was written with a certain person
 - the calendar for days that are past or not all listed
-- decisions or items of a plan that are not listed, or what held on an earlier day"""
+- a project's whole plan, decisions or lines that are not listed, or the plan at an earlier time"""
 
 _OWNER_TOOL_USES = """\
 - where a room stands, why something won or lost, or why you voted so or would object (earlier answers may be stale)

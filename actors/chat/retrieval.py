@@ -5,15 +5,14 @@ from bisect import bisect_right
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
-from functools import partial
 from itertools import accumulate
 from math import ceil
 from zoneinfo import ZoneInfo
 
-from actors.chat.decisions import FoundDecision, merge_projects
+from actors.chat.decisions import FoundDecision
 from actors.chat.project_context import SharedContext
 from actors.chat.sayable import Sayable
-from actors.dependencies import Principal, TwinDependencies, load_name
+from actors.dependencies import Principal, TwinDependencies
 from actors.judging.passages import LoadNamespace
 from actors.profile.citations import contains_words
 from actors.profile.memories import cite_memory
@@ -26,6 +25,7 @@ from parley.errors import RetrievalError
 from parley.events.base import is_event_id
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.identity import derive_id, person_group, project_group
+from parley.iterables import interleave
 from parley.journal import StoredEvent, select_events
 from parley.records import Evidence, Fact, Memory
 from parley.schedule import DateRange
@@ -99,7 +99,7 @@ class Retrieved:
         evidence: Memories, then shared texts, each best first.
         nearest: The IDs of the profile entries nearest to the message, best first.
         facts: Graph facts.
-        decisions: Standing decisions, best first.
+        decisions: Those of the projects' plans, best first.
         missing: The sources that were unavailable.
         surrounding: What a wide search adds, best first.
         private: The IDs of private evidence.
@@ -220,15 +220,21 @@ class Retrieval:
         day = text.valid_from and text.valid_from.astimezone(ZoneInfo(self._principal.timezone)).date()
         return day is not None and request.period.first <= day <= request.period.last
 
-    async def search_decisions(self, request: RetrievalRequest, query: str, at: datetime) -> list[FoundDecision]:
-        """Return the decisions that held at a time in the sender's projects, best first. Raises `RetrievalError`."""
-        return await self._search_logs(await self._list_projects(request), query, at)
+    async def search_decisions(
+        self, request: RetrievalRequest, query: str, as_of: datetime | None
+    ) -> list[FoundDecision]:
+        """Search the plans of the sender's projects, as they are or were at a time. Best match first."""
+        return await self._search_plans(await self._list_projects(request), query, as_of)
 
-    async def _search_logs(self, titles: Mapping[str, str], query: str, at: datetime) -> list[FoundDecision]:
-        """Search the decision logs of projects, given as titles by ID, and interleave the results."""
-        logs = [(title, await self._dependencies.find_decisions(id, query, at)) for id, title in titles.items()]
-        return await merge_projects(
-            [(title, found) for title, found in logs if found], partial(load_name, self._dependencies.people)
+    async def _search_plans(
+        self, titles: Mapping[str, str], query: str, as_of: datetime | None = None
+    ) -> list[FoundDecision]:
+        """Search the plans of projects, given as titles by ID, and interleave the results."""
+        plans = await asyncio.gather(*(self._dependencies.find_decisions(id, query, as_of) for id in titles))
+        is_ambiguous = sum(map(bool, plans)) > 1
+        return interleave(
+            [replace(found, project=title if is_ambiguous else "") for found in plan]
+            for title, plan in zip(titles.values(), plans, strict=True)
         )
 
     async def _list_projects(self, request: RetrievalRequest) -> dict[str, str]:
@@ -270,9 +276,9 @@ class Retrieval:
         found.evidence = list({text.id: text for text in (*texts, *found.evidence)}.values())
 
         if summaries := " ".join(cited.quote for cited in request.cited if cited.source == "decision"):
-            matches = await self._search_logs(projects, summaries, self._dependencies.clock.now())
-            standing = [match for match in matches if match.decision.id in ids]
-            found.decisions = list({match.decision.id: match for match in (*standing, *found.decisions)}.values())
+            matches = await self._search_plans(projects, summaries)
+            standing = [match for match in matches if match.decision.evidence_id in ids]
+            found.decisions = list({match.decision.room_id: match for match in (*standing, *found.decisions)}.values())
 
     async def _load_cited_memories(self, request: RetrievalRequest) -> list[Memory]:
         """Return the cited memories that the sender may still see, and the passages next to them."""
@@ -364,10 +370,7 @@ class Retrieval:
     async def _search_projects(self, request: RetrievalRequest, found: Retrieved) -> None:
         """Add to `found` the decisions, shared texts and own votes from the projects that the sender may see."""
         projects = await self._list_projects(request)
-        try:
-            found.decisions = await self._search_logs(projects, request.text, self._dependencies.clock.now())
-        except RetrievalError:
-            found.missing.append("the decision log")
+        found.decisions = await self._search_plans(projects, request.text)
 
         words = strip_names(request.text, self._names)
         for project in projects:

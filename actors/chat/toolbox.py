@@ -55,7 +55,7 @@ _MAX_RELATED = 40
 _LIFETIME_DAYS = 36_500
 _STEPS: dict[type[Tool], str] = {
     SearchMemory: "Searching your notes and messages",
-    SearchDecisions: "Looking through your decisions",
+    SearchDecisions: "Reading the plan",
     CheckCalendar: "Checking your calendar",
     Recommend: "Weighing options against your tastes and limits",
     AskTeam: "Asking the others' twins",
@@ -73,14 +73,14 @@ class Toolbox:
 
     Attributes:
         search: Runs another search, with the rights of the same sender.
-        search_decisions: Finds the decisions for a text that held at a time, with the same rights.
+        search_decisions: Searches the plans for a text, as they are or were at a time, with the same rights.
         find_chats: Retrieves the chats with somebody, by their name. It is for the owner only.
         announce: Tells the sender which step has begun.
     """
 
     dependencies: TwinDependencies
     search: Callable[[SearchMemory], Awaitable[AnswerRequest]]
-    search_decisions: Callable[[str, datetime], Awaitable[Sequence[FoundDecision]]]
+    search_decisions: Callable[[str, datetime | None], Awaitable[Sequence[FoundDecision]]]
     find_chats: Callable[[str], Awaitable[AnswerRequest]]
     announce: TextSink
 
@@ -106,7 +106,7 @@ class Toolbox:
         return replace(
             request.add_results(ToolResult(f"The evidence includes the best matches, if any, for {tool.describe()}")),
             passages=list({passage.evidence.id: passage for passage in passages}.values()),
-            decisions=list({match.decision.id: match for match in decisions}.values()),
+            decisions=list({match.decision.room_id: match for match in decisions}.values()),
             entry_ranks={**request.entry_ranks, **found.entry_ranks},
             nearest=interleave([found.nearest, request.nearest]),
         )
@@ -210,22 +210,22 @@ class Toolbox:
 
     async def _list_decisions(self, tool: SearchDecisions, request: AnswerRequest) -> list[ToolResult]:
         """Cite the decisions that match the tool's query, or the latest, as they hold now or held on its day."""
-        at = request.now
-        held = "hold now"
+        at = None
+        plan = "The plan today"
         if tool.as_of and tool.as_of < request.now.astimezone(request.zone).date():
             at = datetime.combine(tool.as_of, time.max, request.zone)
-            held = f"held on {format_day(tool.as_of)}"
+            plan = f"The plan on {format_day(tool.as_of)}"
 
         found = await self.search_decisions(tool.query, at)
         if not found:
-            return [ToolResult(f"The log has no decisions that {held}.")]
+            return [ToolResult(f"{plan}: no decisions.")]
 
         order = "closest" if tool.query else "latest"
         limit = _MAX_MATCHES if tool.query else _MAX_LISTED
-        results = [ToolResult(f"Decisions that {held}, the {order} first:")]
+        results = [ToolResult(f"{plan}, with the {order} decisions first:")]
         results += [match.cite(tool.query, request.zone, in_full=match is found[0]) for match in found[:limit]]
         if len(found) > limit:
-            results.append(ToolResult("There are more. The project's page lists them all."))
+            results.append(ToolResult("This is only a part. The project's page has the whole plan."))
         return results
 
 

@@ -62,10 +62,10 @@ class SearchMemory(Tool):
 
 
 class SearchDecisions(Tool):
-    """Search the decisions and accepted plans of the person's projects. The best match comes with all its items."""
+    """Read or search the plans of the person's projects: all that has been decided, now or on an earlier day."""
 
-    query: str = Field(default="", max_length=2_000, description="The topic. Leave it empty for the latest.")
-    as_of: date | None = Field(default=None, description="YYYY-MM-DD, for what held at the end of a past day.")
+    query: str = Field(default="", max_length=2_000, description="The topic. Leave it empty for an overview.")
+    as_of: date | None = Field(default=None, description="YYYY-MM-DD, for the plan at the end of a past day or period.")
 
 
 class CheckCalendar(Tool):

@@ -1,4 +1,4 @@
-"""Quote the standing decisions that are closest to a question."""
+"""Quote the plan's decisions that are closest to a question."""
 
 from collections.abc import Sequence
 from contextlib import suppress
@@ -23,11 +23,11 @@ async def search_decisions(
 ) -> Reply | None:
     """Cite up to three decisions that score at least `minimum` or, without a topic, the latest. None without any."""
     if collect_stems(topic):
-        heading = "The closest in the decision log:"
+        heading = "The closest in the plan:"
         found = await _select_closest(topic, request.decisions, similarity, minimum)
     else:
-        heading = "The latest in the decision log:"
-        found = sorted(request.decisions, key=lambda match: match.decision.valid_at, reverse=True)
+        heading = "The latest in the plan:"
+        found = sorted(request.decisions, key=lambda match: match.decision.decided_at, reverse=True)
     if not found:
         return None
 

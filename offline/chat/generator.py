@@ -124,7 +124,7 @@ class OfflineAnswerGenerator:
         return reply.replace(is_statement=is_statement, leaves_unread=leaves_unread)
 
     async def _look_up(self, question: str, request: AnswerRequest) -> Reply | None:
-        """Answer a question of a known form from the inbox, decision log, profile or calendar, or return None."""
+        """Answer a question of a known form from the inbox, plan, profile or calendar, or return None."""
         if simplify_question(question) in _WAITING_FORMS:
             return await _list_waiting(request)
         if (topic := find_decision_topic(question)) is not None:

@@ -21,6 +21,7 @@ class Closing(Value):
 
     Attributes:
         question: Without the project's notes, and without the listed options that were not adopted.
+        is_tied: What it adopted was drawn at random.
         absent: Who stays away from a meeting of the `winner`, by its number from 1.
         known_limits: By person, those of the check that the room counted.
         ends: The IDs of the lines of the plan that it has ended.
@@ -32,6 +33,7 @@ class Closing(Value):
     adopted: tuple[Option, ...]
     provisional: bool
     is_best_guess: bool
+    is_tied: bool = False
     absent: dict[int, tuple[str, ...]] = Field(default_factory=dict)
     known_limits: dict[str, tuple[str, ...]] = Field(default_factory=dict)
     ends: tuple[str, ...] = ()

@@ -1,7 +1,6 @@
 """Operations for a twin's recommendations and its person's choices."""
 
 from collections.abc import Sequence
-from contextlib import suppress
 from typing import Annotated, Self
 from uuid import uuid4
 
@@ -15,15 +14,15 @@ from actors.twin import Twin
 from actors.twin_memory import TwinMemory
 from parley.chat import GroupQuestion
 from parley.context import ContextCitation
-from parley.errors import RequestError, RetrievalError
+from parley.errors import RequestError
 from parley.identity import PersonId, ProjectId, new_transaction, parse_owner
+from parley.iterables import interleave
 from parley.options import NO_OPINION
 from parley.people import Person, Project
-from parley.profile.decisions import OwnChoice
+from parley.profile.decisions import NOT_CHOSEN_SCORE, OwnChoice
 from parley.records import Evidence
 from parley.rooms.recommendations import Advice, RecommendationRecord, RecommendationRequest
 from parley.text.words import split_words
-from serving.api.decisions import list_decisions
 from serving.api.operation import operation, route
 from serving.api.planning import MAX_ASKED, ask_each
 from serving.api.privacy import Possibility, find_possibility
@@ -34,7 +33,7 @@ from serving.auth.access import Access
 from serving.auth.rules import if_present, is_member, is_self, owns_recommendation
 from serving.services import Services
 
-_RECENT_DECISIONS = 3
+_MAX_DECISIONS = 12
 _MEMBER_QUOTES = 5
 
 
@@ -78,7 +77,7 @@ class RecommendationsOut(Schema):
     needs_rating: bool = Field(description="The twin does not know. Send `ratings` as the person's choice.")
     recommendations: list[Recommendation] = Field(description="By rating. Show a winner only if it is `recommended`.")
     importing: bool = Field(False, description="Whether some of the person's text was still waiting to be read.")
-    group_question: GroupQuestion | None = Field(None, description="The possible options for a group, without reasons.")
+    group_question: GroupQuestion | None = Field(None, description="A draft for the group, without private reasons.")
 
 
 class ChoiceIn(Schema):
@@ -88,13 +87,14 @@ class ChoiceIn(Schema):
     option: ShortText | None = None
     words: ShortText | None = None
     ratings: dict[str, Annotated[float, Field(ge=0, le=5)]] = Field({}, max_length=64, description="By label.")
+    dismiss: bool = Field(False, description="They want none of the options.")
     why: FreeText | None = Field(None, max_length=2_000)
 
     @model_validator(mode="after")
     def _require_exactly_one(self) -> Self:
-        """Require exactly one of `option`, `words` and `ratings`."""
-        if sum(map(bool, [(self.option or "").strip(), (self.words or "").strip(), self.ratings])) != 1:
-            raise ValueError("give exactly one of option, words and ratings")
+        """Require exactly one of `option`, `words`, `ratings` and `dismiss`."""
+        if sum(map(bool, [(self.option or "").strip(), (self.words or "").strip(), self.ratings, self.dismiss])) != 1:
+            raise ValueError("give exactly one of option, words, ratings and dismiss")
         return self
 
 
@@ -127,10 +127,18 @@ async def recommend(services: Services, access: Access, body: RecommendationIn) 
     )
 
     if body.project:
-        request = await _add_project(request, body.project, person, services, access)
+        request = await _add_project(request, body.project, person, services)
 
     record = await services.twin(person.uid).call(Twin.recommend, request)
     return await _present_ranking(record, person.uid, services)
+
+
+@route("GET /recommendations/{id}", errors=[404])
+@operation(owns_recommendation("id"))
+async def get_recommendation(services: Services, access: Access, id: Uid) -> RecommendationsOut:
+    """Get a recommendation that the person asked for, or that their twin made while it watched a project's plan."""
+    uid, record = await _load_recommendation(id, services)
+    return await _present_ranking(record, uid, services)
 
 
 @route("POST /recommendations/{id}/choice", errors=[404])
@@ -139,10 +147,10 @@ async def choose(services: Services, access: Access, id: Uid, body: ChoiceIn) ->
     """Record the person's choice, so that the twin learns from it. Choosing again replaces it."""
     uid, record = await _load_recommendation(id, services)
     labels = [advice.option.label for advice in record.advice]
-    if body.ratings:
-        if not body.ratings.keys() <= set(labels):
+    if ratings := dict.fromkeys(labels, NOT_CHOSEN_SCORE) if body.dismiss else body.ratings:
+        if not ratings.keys() <= set(labels):
             raise RequestError("An option that you rated was not shown.", 422, f"Rate any of {labels}.")
-        rated = record_scores(record, body.ratings, body.why or "", await services.next_event_time(uid))
+        rated = record_scores(record, ratings, body.why or "", await services.next_event_time(uid))
         return await _save_choice(rated, "", record, uid, services)
 
     text = " ".join((body.option or body.words or "").split())
@@ -174,20 +182,17 @@ async def _save_choice(
 
 
 async def _add_project(
-    request: RecommendationRequest, id: str, person: Person, services: Services, access: Access
+    request: RecommendationRequest, id: str, person: Person, services: Services
 ) -> RecommendationRequest:
     """Return the request with what the project `id` knows. Only an LLM that proposes options is told of its members."""
     project = await services.adapters.registry.get_project(id)
-    decisions = await services.context.find_decisions(id, request.context)
-    notes = [ContextCitation(source=entry.decision.id, quote=entry.describe(), origin="result") for entry in decisions]
-    notes = await services.context.load_notes(id, request.context) + notes
+    notes = await services.context.load_notes(id, request.context)
+    decisions = await _quote_plan(id, request.context, services)
     budgets = await services.context.load_budgets(id)
-    request = request.replace(budgets=budgets, notes=notes[::-1], group=project.members)
-    if services.adapters.llm.name is None:
-        return request
-
-    request = request.replace(notes=[*notes, *await _describe_project(id, services, access)])
-    return await _add_members(request, project, person, services) if request.options is None else request
+    request = request.replace(budgets=budgets, notes=interleave([notes, decisions])[::-1], group=project.members)
+    if services.adapters.llm.name and request.options is None:
+        return await _add_members(request, project, person, services)
+    return request
 
 
 async def _add_members(
@@ -211,20 +216,17 @@ async def _add_members(
     return request.replace(notes=[*notes, *request.notes, roster], members=others)
 
 
-async def _describe_project(project: str, services: Services, access: Access) -> list[ContextCitation]:
-    """Quote a project's latest decisions with their open points, and then its description.
+async def _quote_plan(project: str, topic: str, services: Services) -> list[ContextCitation]:
+    """Quote the lines that hold of the decisions that bear most on a topic, best first. They rule nothing out."""
+    plans = services.adapters.plans
+    ranked = await plans.rank(project, await plans.load(project), topic)
 
-    These are background for a recommendation, and rule nothing out.
-    """
-    notes = []
-    with suppress(RetrievalError):  # The project's context then says that decisions were not checked.
-        for decision in reversed(await list_decisions(services, access, project, limit=_RECENT_DECISIONS)):
-            quotes = [f"Still open after “{decision.question}”: {point}" for point in decision.open_points]
-            quotes.append(f"{decision.question} {decision.status}: {decision.text}")
-            notes += [ContextCitation(source=decision.id, quote=quote, origin="result") for quote in quotes]
-
-    entries = await services.context.store.list_entries(project)
-    return notes + [ContextCitation(source=entry.id, quote=entry.text) for entry in entries if entry.is_description]
+    quotes = []
+    for decision in ranked[:_MAX_DECISIONS]:
+        heading = f"{decision.title} {'Decided' if decision.is_firm else 'Decided, but not firmly'}:"
+        text = "\n- ".join([heading, *(line.text for line in decision.holding)])
+        quotes.append(ContextCitation(source=decision.evidence_id, quote=text, origin="result"))
+    return quotes
 
 
 async def _present_ranking(record: RecommendationRecord, uid: str, services: Services) -> RecommendationsOut:

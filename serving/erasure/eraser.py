@@ -352,7 +352,6 @@ class Eraser:
     async def _empty_graph(self, command: str) -> None:
         """Run the operator's command that empties the graph database, with projection paused, and reconnect."""
         async with self.projector.pause(None):
-            await self.adapters.decisions.store.mark_unprojected(None)
             with translate_errors(SyncError, "PARLEY_ERASURE__EMPTY_GRAPH cannot be run", OSError, retryable=True):
                 process = await asyncio.create_subprocess_exec(
                     *shlex.split(command), cwd=REPOSITORY, env=copy_environment(), stdout=DEVNULL

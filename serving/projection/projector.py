@@ -29,7 +29,7 @@ from parley.identity import derive_id, parse_owner, project_address, project_gro
 from parley.journal import StoredEvent, select
 from parley.ports import FactGraph, Observer
 from parley.text.quotation import name_or_default
-from serving.decision_log import DecisionLog
+from serving.plan_reader import PlanReader
 from serving.projection.recounts import may_affect_rooms
 from serving.room_index import read_listed_room, read_rooms, read_stream
 
@@ -64,7 +64,7 @@ class ProjectorDependencies:
     documents: DocumentStore
     leases: PostgresLeases
     graph: FactGraph
-    decisions: DecisionLog
+    plans: PlanReader
     observer: Callable[[str], Observer]
     recounts: RoomFollower | None = None  # None during a rebuild.
 
@@ -85,7 +85,7 @@ class Projector:
         self._deps = dependencies
         self._running: dict[str, asyncio.Task[int]] = {}
         self._paused: Collection[str] | None = ()
-        self._log_locks: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
+        self._plan_locks: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
 
     async def step(self, timeout_s: float | None = None) -> bool:
         """Project one batch per stream. Return whether anything was projected or is still running.
@@ -148,17 +148,16 @@ class Projector:
     async def rebuild_project(self, project: str) -> None:
         """Rebuild a project's part of the graph from the journal."""
         journal = self._deps.journal
-        async with self._log_locks[project]:
-            await self._deps.decisions.store.mark_unprojected(project)
+        async with self._plan_locks[project]:
             await self._deps.graph.clear(project_group(project))
 
-        await self._write_decisions(project)
+        await self._write_plan(project)
         await self._write_shared_facts(project, await read_stream(journal, project_address(project)))
         async for events in read_rooms(journal, await self._list_rooms(project)):
             await self._project_room(events[0].stream, events)
 
     async def repair_project(self, project: str, changed: Mapping[str, Collection[str]]) -> None:
-        """Bring a project's graph and decision log in line with an erasure. Pause the changed streams first.
+        """Bring a project's graph in line with an erasure. Pause the changed streams first.
 
         Args:
             changed: The former IDs of the events that were blanked, replaced or deleted, by the address of the
@@ -171,9 +170,7 @@ class Projector:
         for stream, ids in changed.items():
             is_room = stream != project_address(project)
             room = await read_listed_room(journal, stream) if is_room else []
-            async with self._log_locks[project]:  # A running write may still hold an erased decision.
-                await graph.retract(group, [*ids, *(str(vote.id) for vote in room if find_voter(vote.event))])
-                await self._deps.decisions.store.mark_unprojected(project, list(ids))
+            await graph.retract(group, [*ids, *(str(vote.id) for vote in room if find_voter(vote.event))])
 
             if room:
                 await self._project_room(stream, room)
@@ -182,7 +179,7 @@ class Projector:
             else:
                 await self._write_shared_facts(project, await journal.read_unwithdrawn(list(ids)))
 
-        await self._write_decisions(project)
+        await self._write_plan(project)
 
     async def restore_project_facts(self, project: str) -> None:
         """Write a project's facts to an emptied graph. Only its own new events wait meanwhile."""
@@ -213,10 +210,13 @@ class Projector:
         newest_first = await self._deps.journal.find_rooms("rooms_of_project", project=project, limit=None, offset=0)
         return newest_first[::-1]
 
-    async def _write_decisions(self, project: str) -> None:
-        """Write a project's changed decisions to the graph, under the lock of its log."""
-        async with self._log_locks[project]:
-            await self._deps.decisions.write_facts(project)
+    async def _write_plan(self, project: str) -> None:
+        """Write those facts of a project's plan that differ in the graph."""
+        async with self._plan_locks[project]:  # Otherwise a write that began before an erasure could end after it.
+            missing, outdated = await self._deps.plans.compare_graph(project)
+            await self._deps.graph.retract(project_group(project), outdated)
+            for facts in batched(missing, _BATCH_FACTS):
+                await self._deps.graph.put_facts(facts)
 
     async def _project(self, batch: OutboxBatch) -> int:
         """Project one stream's batch, and take it off the outbox. Return its number of rows, or 0 if it failed."""
@@ -226,8 +226,8 @@ class Projector:
                 await self._deps.observer(parse_owner(batch.stream)).observe(batch.events[-1:])
             elif kind == "project":
                 await self._write_shared_facts(parse_owner(batch.stream), list(batch.events))
-            else:
-                await self._project_room(batch.stream, batch.events)
+            elif project := await self._project_room(batch.stream, batch.events):
+                await self._write_plan(project)
 
             if self._deps.recounts and any(may_affect_rooms(stored.event) for stored in batch.events):
                 await self._deps.recounts.follow_events(batch.events)
@@ -244,16 +244,19 @@ class Projector:
         await self._deps.outbox.acknowledge(batch.ids)
         return len(batch.ids)
 
-    async def _project_room(self, stream: str, new: Sequence[StoredEvent]) -> None:
-        """Write to the graph what a room's `new` events change: its question, its votes and its decisions.
+    async def _project_room(self, stream: str, new: Sequence[StoredEvent]) -> str | None:
+        """Write to the graph what a room's `new` events change of its question and its votes.
 
-        Nothing else of a count reaches the graph. Raises SyncError if the room's opening is missing.
+        Raises SyncError if the room's opening is missing.
+
+        Returns:
+            The room's project if the events close the room, and so may change the plan.
         """
         votes = [stored for stored in new if find_voter(stored.event)]
         is_new = bool(select(new, RoomOpened))
         closings = [stored for stored in select(new, ResultReached) if stored.event.closed_by]
         if not (votes or closings or is_new):
-            return
+            return None
 
         frame = await self._deps.journal.read_kinds(stream, [RoomOpened, ProposalMade])
         if not select(frame, RoomOpened):
@@ -263,8 +266,7 @@ class Projector:
         if closings or is_new:
             await self._deps.graph.put_entities(project_group(project), build_proposal_nodes([*frame, *closings]))
         await self._write_shared_facts(project, [*frame, *votes])
-        if closings:
-            await self._write_decisions(project)
+        return project if closings else None
 
     async def _write_shared_facts(self, project: str, events: list[StoredEvent]) -> None:
         """Write the facts of a project's or a room's events to the graph, and retract those of withdrawn messages."""

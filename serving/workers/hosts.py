@@ -173,7 +173,7 @@ def build_projector_dependencies(adapters: Adapters, twins: Directory) -> Projec
         documents=adapters.documents,
         leases=adapters.leases,
         graph=adapters.stores.graph,
-        decisions=adapters.decisions,
+        plans=adapters.plans,
         observer=twins.twin,
         recounts=RoomChecks(adapters, twins),
     )

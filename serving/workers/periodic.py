@@ -13,7 +13,6 @@ from actors.profile.summaries import summarise_session
 from actors.reconciliation import ProjectionAuditor, ProjectionDifference
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
-from graph.queries import DECISION_IDS
 from ingestion.events.upload import shorten_key
 from ingestion.events.versions import ItemVersion, decide_versions, hash_parts
 from ingestion.pipeline import DONE, JobOutcome
@@ -27,7 +26,7 @@ from parley.clock import SystemClock
 from parley.errors import LlmError, RequestError, ServerError, SyncError
 from parley.events.chat import SessionSummarised
 from parley.events.imports import Revision
-from parley.identity import derive_id, is_sample, new_transaction, project_group, twin_address
+from parley.identity import derive_id, is_sample, new_transaction, twin_address
 from parley.journal import NewEvent
 from parley.llm.cause import Cause, bind_cause
 from parley.people import Person
@@ -154,14 +153,14 @@ async def _test_twin(twin: TwinHandle, journal: Journal) -> dict[str, list[float
 async def reconcile(adapters: Adapters, twins: Directory) -> JobOutcome:
     """Compare everybody's memories and graph with the journal, repair any difference, and store the reports.
 
-    Only the twins that need a repair are loaded. Decisions that the graph lacks are marked to be written again.
+    Only the twins that need a repair are loaded. The projector repairs the facts of a plan.
 
     One person's failure does not block the others. If any difference remains, the outcome requests a retry.
     """
     stores = adapters.stores
     for project in await adapters.registry.list_projects():
-        rows = await stores.graph.cypher(project_group(project.id), DECISION_IDS)
-        await adapters.decisions.store.mark_unprojected(project.id, but=rows[0]["ids"] if rows else ())
+        if any(await adapters.plans.compare_graph(project.id)):
+            await adapters.postgres.execute("outbox_repeat_closing", project=project.id)
 
     auditor = ProjectionAuditor(adapters.journal, stores.memory_store, adapters.index, stores.graph, adapters.clock)
     inconsistent = 0

@@ -11,7 +11,6 @@ import pytest_asyncio
 
 from graph.ontology import twin as twin_node
 from memory.retrieval.vector_collection import require_model
-from parley.decisions import END_OF_TIME
 from parley.errors import Fenced
 from parley.events.project import NoteAdded
 from parley.identity import new_transaction, person_group, project_address, project_group, twin_address
@@ -142,19 +141,22 @@ async def test_rebuilt_projections_are_identical(harness: TwinHarness) -> None:
         await older["rita"].reply("s", "m9")
 
 
-async def test_a_graph_without_a_decision_log_gets_one(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_a_graph_that_lacks_a_plan_gets_it(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> None:
+    async def list_lines() -> list[str]:
+        facts = await harness.graph.list_facts(project_group("rebuilt-trip"), decision.decided_at)
+        return [fact.target.key for fact in facts if fact.relation == "DECIDED"]
+
     monkeypatch.setattr(type(harness.adapters), "stores", harness)
-    [linked] = await (await harness.decisions.open("rebuilt-trip")).list_held(END_OF_TIME, 9)
-    await reconcile(harness.adapters, Mock())
-    assert not (await harness.decisions.open("rebuilt-trip")).unprojected
+    monkeypatch.setattr(type(harness.adapters), "plans", harness.plans)
+    [decision] = (await harness.plans.load("rebuilt-trip")).decisions
+    await harness.project_everything()
     await harness.graph.clear(project_group("rebuilt-trip"))
     await reconcile(harness.adapters, Mock())
-    log = await harness.decisions.open("rebuilt-trip")
-    decision = linked.resolve()
-    assert list(await log.search("boat", decision.valid_at, 9)) == [linked]
+    await harness.project_everything()
+    assert await list_lines() == [line.id for line in decision.lines]
+
     await harness.projector().rebuild_project("rebuilt-trip")
-    facts = await harness.graph.list_facts(project_group("rebuilt-trip"), decision.valid_at)
-    assert decision.id in {fact.evidence_id for fact in facts}
+    assert await list_lines() == [line.id for line in decision.lines]
 
 
 async def test_another_embedder_is_refused_until_a_rebuild(harness: TwinHarness, fresh_database: str) -> None:

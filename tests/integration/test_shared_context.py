@@ -39,12 +39,11 @@ async def ask(harness: TwinHarness, question: str, containing: str) -> list[dict
     """Ask Ilse's twin, and return those items of its prompt that contain a text."""
     model = ScriptedModel("[unknown]")
     session = new_transaction()
-    log = harness.decisions
     later = FixedClock(harness.adapters.clock.now() + timedelta(days=1))
     twin = await harness.activate(
         "ilse",
         answerer=build_answerer(cast(Any, model), harness.embedder),
-        find_decisions=log.find_for_chat,
+        find_decisions=harness.plans.find_for_chat,
         clock=later,
     )
     await harness.say("ilse", question, session, "1")

@@ -14,7 +14,6 @@ from graph.graphiti_graph import GraphitiGraph
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from ingestion.pipeline import IngestionPipeline
 from ingestion.reading.queue import QueueReader
-from memory.journal.decisions import DecisionStore
 from memory.journal.leases import PostgresSnapshots
 from memory.journal.uploads import FileKey, FileRecord, NewFile, NewUpload
 from memory.retrieval.mem0_store import Mem0Store
@@ -27,9 +26,9 @@ from parley.ports import Embedder, FactGraph, MemoryStore
 from parley.profile.extraction import Author
 from parley.settings import Settings, StoreSettings
 from serving.composition import Adapters, build_stores, open_adapters
-from serving.decision_log import DecisionLog, derive_entries
 from serving.ingestion_composition import build_ingestion_stores
 from serving.jobs import build_answerer, build_extractor, build_matcher, build_twin_jobs
+from serving.plan_reader import PlanReader
 from serving.projection.projector import Projector, ProjectorDependencies
 from tests.encoders import RememberingEmbedder
 
@@ -131,8 +130,8 @@ class TwinHarness:
         return await self.adapters.journal.append([build_message_event(turn)], new_transaction())
 
     @property
-    def decisions(self) -> DecisionLog:
-        return DecisionLog(DecisionStore(self.adapters.postgres, derive_entries), self.graph, self.embedder)
+    def plans(self) -> PlanReader:
+        return PlanReader(self.adapters.journal, self.adapters.registry, self.adapters.clock, self.graph)
 
     def projector(self) -> Projector:
         adapters = self.adapters
@@ -144,7 +143,7 @@ class TwinHarness:
                 documents=adapters.documents,
                 leases=adapters.leases,
                 graph=self.graph,
-                decisions=self.decisions,
+                plans=self.plans,
                 observer=lambda uid: self.twins[uid].memory,
             )
         )

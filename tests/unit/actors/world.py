@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 from typing import Any, cast
+from unittest.mock import Mock
 
-from actors.chat.decisions import FoundDecision
 from actors.dependencies import Principal, TwinDependencies
 from actors.twin import Twin
 from graph.ontology import STRUCTURAL_RELATIONS
@@ -25,12 +25,12 @@ from negotiation.shared.state import RoomHistory
 from negotiation.shared.turns import PlainTeam
 from parley.chat import ChatToken
 from parley.clock import FixedClock
-from parley.decisions import LinkedDecision, LogEntry
 from parley.events import JournalEvent
 from parley.events.project import NoteAdded
 from parley.identity import project_address, project_group, twin_address
 from parley.journal import NewEvent
 from parley.people import Project
+from parley.plan import DecidedRoom, ProjectPlan, derive_plan
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
 from parley.profile.extraction import Author
@@ -40,8 +40,9 @@ from parley.rooms.requests import ListRequest
 from parley.text.quotation import name_or_default
 from scenarios.volatile_journal import VolatileLeases
 from scenarios.volatile_twin import Discard, VolatileMemoryStore
-from serving.decision_log import derive_entries
 from serving.jobs import build_answerer, build_extractor, build_matcher, build_twin_jobs
+from serving.plan_reader import PlanReader
+from serving.room_index import ListedRoom
 from tests.encoders import remembering_embedder
 from tests.fakes.events import make_stated
 from tests.fakes.project_journal import ProjectJournal
@@ -243,21 +244,16 @@ class TwinWorld:
             await twin.memory.observe([])
         return answers
 
-    def set_log(self, entries: list[LogEntry]) -> None:
-        """Give the project a decision log, whose search finds all that hold, in this order."""
-        linked = [
-            LinkedDecision(
-                entry=entry,
-                earlier=[other for other in entries if other.decision.id in entry.replaces],
-                later=[other for other in entries if entry.decision.id in other.replaces],
-            )
-            for entry in entries
-        ]
+    def set_plan(self, rooms: Sequence[DecidedRoom]) -> None:
+        """Give the project the plan that follows from these rooms."""
 
-        async def find(project: str, query: str, at: datetime) -> list[FoundDecision]:
-            return [FoundDecision.build(entry, ()) for entry in linked if entry.resolve().holds_at(at)]
+        class SetReader(PlanReader):
+            async def load(self, project: str, as_of: datetime | None = None) -> ProjectPlan:
+                then = [room for room in rooms if as_of is None or room.closings[-1].at <= as_of]
+                return derive_plan(then, {}, ("ana", "ben"), as_of or self.clock.now())
 
-        self.dependencies = replace(self.dependencies, find_decisions=find)
+        reader = SetReader(Mock(), Mock(), self.clock, self.graph)
+        self.dependencies = replace(self.dependencies, find_decisions=reader.find_for_chat)
 
     async def decide(self, question: str, *options: str) -> list[str]:
         """Run a room with everybody, and return the text of its messages."""
@@ -272,6 +268,7 @@ class TwinWorld:
         events = await self.journal.read("room/r1")
         names = {uid: name_or_default(name, uid) for uid, name in self.names.items()}
         await self.graph.put_facts(build_project_facts(PROJECT, events, names))
-        self.set_log(derive_entries(events))
+        listed = ListedRoom.from_events(events)
+        self.set_plan([DecidedRoom(listed.title, listed.evidence_id, listed.closings)])
         assert {fact.group for fact in self.graph.stored} >= {project_group(PROJECT)}
         return [message.text for message in RoomHistory(events).conversation.list_messages()]
