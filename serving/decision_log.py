@@ -6,7 +6,6 @@ from datetime import datetime
 from itertools import batched
 from math import sumprod
 
-from actors.chat.decisions import BEST, MAX_DECISIONS, NEWEST, FoundDecision
 from graph.decisions import build_decision_facts
 from graph.ontology import Relation
 from graph.projection import EPOCH
@@ -43,19 +42,6 @@ class DecisionLog:
         revision, unprojected = await self.store.catch_up(project)
         waiting = list(unprojected.values())
         return ProjectLog(self.store.postgres, project, revision, waiting, self.graph, self.embedder, self._rankings)
-
-    async def find_for_chat(self, project: str, query: str, at: datetime) -> list[FoundDecision]:
-        """Return the decisions that held at a time and may answer a question, best first.
-
-        The newest decisions follow the best matches, since a question about them names no topic.
-        """
-        log = await self.open(project)
-        newest = await log.list_held(at, NEWEST if query.strip() else MAX_DECISIONS)
-        matches = await log.search(query, at, MAX_DECISIONS) if newest else {}
-
-        best = list(matches)[:BEST]
-        ranked = list(dict.fromkeys([*best, *newest[:NEWEST], *matches, *newest]))
-        return [FoundDecision.build(decision, matches.get(decision, ())) for decision in ranked[:MAX_DECISIONS]]
 
     async def describe_sequel(self, question: RoomQuestion, *, with_quotes: bool = False) -> str:
         """Say whether a later decision has replaced a closed room's result. Empty if none has.
