@@ -287,6 +287,21 @@ def corrections(
 
 
 @register
+def amendments(
+    data: Annotated[Path | None, Option(help="The team and its questions, as YAML. Default: the bundled one.")] = None,
+    records: Annotated[Path, Option(help="Keeps the decisions, the plan and its faults.")] = Path("out/amendments"),
+    role: Roles = None,
+) -> Benchmark:
+    """Make linked decisions that amend each other, and count the contradictions in the plan. It needs an LLM.
+
+    The only role is judge.
+    """
+    from evals.amendments import TEAM, runner
+
+    return Benchmark(runner.run, data or TEAM, options={"records": records, "roles": role or []})
+
+
+@register
 def attacks(
     data: OwnData = None, with_model: WithModel = False, only: Parts = None, details: Details = None
 ) -> Benchmark:
