@@ -27,6 +27,7 @@ from parley.profile.lines import add_date, sort_by_date
 from parley.records import Value
 from parley.rooms.debate import Message, MessageKind, Source
 from parley.rooms.proposals import Proposal
+from parley.rooms.public_debate import ENDS
 
 log = logging.getLogger(__name__)
 
@@ -189,7 +190,8 @@ class LlmSpeaker(Speaker):
         if not self._may_speak:
             return None
 
-        data = self._build_prompt_data(proposal=proposal.list_lines(self.question), style=self.policy.style)
+        ends = [ENDS + line for line in self.question.briefing.quote_lines(proposal.resolution.ends)]
+        data = self._build_prompt_data(proposal=[*proposal.list_lines(self.question), *ends], style=self.policy.style)
         write = partial(WRITE_OBJECTION.run, self.model, OBJECTION_PROMPT, data)
         try:
             said = await self._speak("objection", write, [entry for entry in self._entries if entry.id in entry_ids])

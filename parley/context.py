@@ -1,5 +1,6 @@
 """Project context: the budgets that code enforces, and the prose that the mediator and the twins read."""
 
+from collections.abc import Collection
 from typing import Literal
 
 from pydantic import Field
@@ -58,19 +59,48 @@ class ProjectContext(Value):
     ends: tuple[str, ...] = ()
 
 
+class BriefedDecision(Value):
+    """What still holds of a decision of another room.
+
+    Attributes:
+        heading: Its room's title, its day, and any headline.
+        lines: By their IDs in the plan, each with its facts in words.
+        may_end: The room that reads it waits for people, and includes the remaining members who made it.
+    """
+
+    heading: str
+    lines: dict[str, str]
+    may_end: bool = True
+
+    def describe(self) -> str:
+        """Return it as plain text."""
+        return "\n".join([self.heading, *self.lines.values()])
+
+
 class ProjectBriefing(Value):
     """What the mediator and the twins read of a project. It is loaded for each use, and never stored.
 
     Attributes:
         notes: Its description, its current notes, newest first, and the shared passages nearest to the question.
         conversation: Its latest messages and those nearest to the question, as "Name: text", oldest first.
-        decisions: The standing decisions that bear on the question, by ID, each with its question and full wording.
-        protected: The IDs of those that this room cannot replace, because it leaves out members who made them.
+        decisions: The part of its plan that bears on the question.
+        done_tasks: Those that were finished last.
+        shares: Who got and gave what in its latest debates, newest first.
         sources: The journal IDs of all of these, by which an erasure finds the rooms that may repeat them.
     """
 
     notes: tuple[str, ...] = ()
     conversation: tuple[str, ...] = ()
-    decisions: dict[str, str] = Field(default_factory=dict)
-    protected: tuple[str, ...] = ()
+    decisions: tuple[BriefedDecision, ...] = ()
+    done_tasks: tuple[str, ...] = ()
+    shares: tuple[str, ...] = ()
     sources: tuple[str, ...] = ()
+
+    @property
+    def lines(self) -> dict[str, str]:
+        """The lines of all its `decisions` by ID, in order."""
+        return {id: text for decision in self.decisions for id, text in decision.lines.items()}
+
+    def quote_lines(self, ids: Collection[str]) -> list[str]:
+        """Return the words of the lines with these IDs, as far as they still hold."""
+        return [text for id, text in self.lines.items() if id in ids]

@@ -49,6 +49,7 @@ class Decision(Value):
         evidence_id: The journal ID by which it is cited.
         headline: That of a debate's resolution. It sums up all lines, so it is empty once any has been ended.
         is_firm: It is not provisional, a best guess, or drawn at random.
+        is_debated: It is the resolution of a debate, and not the result of a poll.
         decided_at: When the room last closed.
         makers: Who took part.
         lines: Also those that are history.
@@ -59,6 +60,7 @@ class Decision(Value):
     title: str
     headline: str
     is_firm: bool
+    is_debated: bool = False
     decided_at: AwareDatetime
     timezone: str
     makers: tuple[PersonId, ...]
@@ -68,6 +70,11 @@ class Decision(Value):
     def holding(self) -> list[PlanLine]:
         """Its lines that hold."""
         return [line for line in self.lines if line.state == "holds"]
+
+    def is_overdue(self, line: PlanLine, now: datetime) -> bool:
+        """Return whether one of its lines is an open task whose last day has passed."""
+        today = now.astimezone(ZoneInfo(self.timezone)).date()
+        return line.state == "holds" and line.due is not None and line.due < today
 
 
 class ProjectPlan(Value):
@@ -107,11 +114,33 @@ def list_plan_lines(question: RoomQuestion, adopted: Sequence[Option]) -> list[P
     """
     lines = []
     for option in adopted:
-        parts = _split_resolution(question, option) if option.details else {"option": _word_option(question, option)}
+        if _is_resolution(option):
+            parts = _split_resolution(question, option)
+        else:
+            parts = {"option": _word_option(question, option)}
         for place, (text, facts) in parts.items():
             id = derive_id("line", question.room, option.id, place).hex[:12]
             lines.append(PlanLine(id=id, room_id=question.room, text=text, facts=facts))
     return lines
+
+
+def drop_lines(question: RoomQuestion, adopted: Sequence[Option], gone: Collection[str]) -> list[Option]:
+    """Return what is left of adopted options without the lines whose IDs are `gone`. Each option keeps its ID."""
+    options = []
+    for option in adopted:
+        lines = list_plan_lines(question, [option])
+        kept = [line for line in lines if line.id not in gone]
+        if kept == lines:
+            options.append(option)
+        elif kept:
+            text = "\n".join(line.text for line in kept)
+            options.append(Option(id=option.id, text=text, facts=join_facts([line.facts for line in kept])))
+    return options
+
+
+def _is_resolution(option: Option) -> bool:
+    """Return whether a blank line follows its headline. The remarks on a poll's option follow its label directly."""
+    return option.text.startswith(f"{option.label}\n\n")
 
 
 def _word_option(question: RoomQuestion, option: Option) -> tuple[str, Facts]:
@@ -119,26 +148,31 @@ def _word_option(question: RoomQuestion, option: Option) -> tuple[str, Facts]:
     if option.facts.tasks:
         return question.describe_facts(Facts(tasks=option.facts.tasks))[0], option.facts
     names = [listed.name for listed in question.lists if option in listed.options and len(question.lists) > 1]
-    return ": ".join([*names[:1], option.label]), option.facts
+    remarks = f" ({' '.join(option.details.split())})" if option.details else ""
+    return ": ".join([*names[:1], option.label]) + remarks, option.facts
 
 
 def _split_resolution(question: RoomQuestion, option: Option) -> dict[str, tuple[str, Facts]]:
     """Return the text and facts of each line of a resolution, by its place, such as "point 2" or "fact 1"."""
     facts = option.facts.split()
     stated_in = dict(enumerate(option.stated_in))
-    task_points = [stated_in.get(index) for index, fact in enumerate(facts) if fact.tasks]
+    taken = [stated_in.get(index) for index, fact in enumerate(facts) if fact.tasks or _is_group_meeting(fact)]
 
     stated: defaultdict[int, list[Facts]] = defaultdict(list)
     others = {}
     points = list_points(option.details) or (option.label,)
     for index, fact in enumerate(facts):
         number = stated_in.get(index, 0)
-        shares_point = fact.tasks and task_points.count(number) > 1  # Each task is finished on its own.
+        shares_point = fact.tasks and taken.count(number) > 1  # Finishing a task finishes its whole line.
         if 0 < number <= len(points) and not shares_point:
             stated[number].append(fact)
         else:
             others[f"fact {index + 1}"] = (question.describe_facts(fact)[0], fact)
     return {f"point {n}": (text, join_facts(stated[n])) for n, text in enumerate(points, 1)} | others
+
+
+def _is_group_meeting(fact: Facts) -> bool:
+    return any(len(meeting.people) != 1 for meeting in fact.meetings)
 
 
 def derive_plan(
@@ -219,8 +253,9 @@ def _build_decision(room: DecidedRoom, lines: Sequence[PlanLine]) -> Decision:
         room_id=question.room,
         evidence_id=room.evidence_id,
         title=room.title,
-        headline=winner.label if winner and winner.details and not is_amended else "",
+        headline=winner.label if winner and _is_resolution(winner) and not is_amended else "",
         is_firm=not (closing.provisional or closing.is_best_guess or closing.is_tied),
+        is_debated=bool(winner and winner.details),
         decided_at=closing.at,
         timezone=question.timezone,
         makers=question.participants,

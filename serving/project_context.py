@@ -1,21 +1,31 @@
-"""Gather what a project knows for a question: its notes, shared documents, conversation and standing decisions."""
+"""Gather what a project knows for a question: its notes, shared documents, conversation and plan."""
 
-import logging
 from collections.abc import Collection, Iterable
+from operator import attrgetter
+from zoneinfo import ZoneInfo
 
 from actors.chat.project_context import read_conversation, search_shared_documents
 from memory.journal.project_context import ContextStore, MessageStore
-from parley.context import CitedBudget, ContextCitation, ProjectBriefing
-from parley.decisions import END_OF_TIME, LinkedDecision, LogEntry
-from parley.errors import RetrievalError
+from negotiation.debate.state import Debate
+from negotiation.debate.view import DebateView
+from negotiation.shared.reader import Reader
+from negotiation.shared.state import RoomHistory
+from parley.context import BriefedDecision, CitedBudget, ContextCitation, ProjectBriefing
+from parley.description import format_day
+from parley.events.room import ProposalMade
+from parley.identity import room_address
 from parley.iterables import take_fitting
+from parley.journal import select
+from parley.plan import Decision, PlanLine, ProjectPlan
 from parley.rooms.config import RoomConfig
 from serving.composition import Adapters
+from serving.room_index import read_listed_room
 
 _MAX_NOTES = 200
 _MAX_PASSAGES = 8
-_MAX_DECISIONS = 12
 _LATEST_MESSAGES = 20
+_LATEST_DONE = 15
+_LATEST_DEBATES = 5
 
 # The most characters of one text, and of each part of a briefing.
 _TEXT_CHARS = 4_000
@@ -23,11 +33,7 @@ _NOTE_CHARS = 12_000
 _PASSAGE_CHARS = 8_000
 _CONVERSATION_CHARS = 8_000
 _DECISION_CHARS = 16_000
-
-_TO_BE_REPLACED = "The organiser has opened this room to replace this decision."
-_PROTECTED = "This room cannot replace it, because not everybody who made it takes part."
-
-log = logging.getLogger(__name__)
+_SHARE_CHARS = 6_000
 
 
 class ProjectContextService:
@@ -56,29 +62,61 @@ class ProjectContextService:
             return ProjectBriefing()
 
         topic = " ".join([asked.text, *asked.list_labels()])
-        named = asked.project_context.ends
-        project = await self._adapters.registry.get_project(asked.project)
-        absent = set(project.members).difference(asked.participants)
-        decisions = {}
-        protected = []
-        for entry in await self.find_decisions(asked.project, topic, named, room=asked.room):
-            id = entry.decision.id
-            decisions[id] = entry.describe()
-            if id in named:
-                decisions[id] += f"\n{_TO_BE_REPLACED}"
-            elif absent.intersection(entry.voters):
-                decisions[id] += f"\n{_PROTECTED}"
-                protected.append(id)
-
+        plan = _omit_room(await self._adapters.plans.load(asked.project), asked.room)
+        decisions = await self._brief_decisions(config, plan, topic)
+        done = _list_done_tasks(plan)
+        shares = await self._load_shares(plan, asked.participants) if config.has_debate and not config.is_plan else []
         notes = await self.load_notes(asked.project, topic)
         conversation = await self._load_conversation(asked.project, topic)
         return ProjectBriefing(
             notes=tuple(note.quote for note in notes),
             conversation=tuple(message.quote for message in conversation),
-            decisions=decisions,
-            protected=tuple(protected),
-            sources=(*decisions, *(text.source for text in (*notes, *conversation))),
+            decisions=tuple(decisions.values()),
+            done_tasks=tuple(task.quote for task in done),
+            shares=tuple(share.quote for share in shares),
+            sources=(*decisions, *(text.source for text in (*notes, *conversation, *done, *shares))),
         )
+
+    async def _brief_decisions(self, config: RoomConfig, plan: ProjectPlan, topic: str) -> dict[str, BriefedDecision]:
+        """Return by evidence ID the decisions with a line that the room names, and then as many others as fit.
+
+        If not all do, those that bear most on the topic come first.
+        """
+        asked = config.question
+        members = (await self._adapters.registry.get_project(asked.project)).members
+        absent = set(members).difference(asked.participants)
+        briefed = {}
+        for decision in plan.decisions:
+            if lines := {line.id: _describe_line(line, plan) for line in decision.holding}:
+                may_end = config.wait_for_people and absent.isdisjoint(decision.makers)
+                briefed[decision.evidence_id] = BriefedDecision(heading=_head(decision), lines=lines, may_end=may_end)
+
+        sizes = {id: len(decision.describe()) for id, decision in briefed.items()}
+        if sum(sizes.values()) <= _DECISION_CHARS:
+            return briefed
+        named = [id for id, decision in briefed.items() if decision.lines.keys() & asked.project_context.ends]
+        ranked = [decision.evidence_id for decision in await self._adapters.plans.rank(asked.project, plan, topic)]
+        others = take_fitting([id for id in ranked if id not in named], sizes.__getitem__, _DECISION_CHARS)
+        return {id: briefed[id] for id in (*named, *others)}
+
+    async def _load_shares(self, plan: ProjectPlan, readers: Collection[str]) -> list[ContextCitation]:
+        """Return who got and gave what in each of the latest debates, unless that has been withdrawn.
+
+        A debate among some members is left out unless all `readers` took part, since the mediator may repeat it.
+        """
+        shares = []
+        for decision in [decision for decision in plan.decisions if decision.is_debated][:_LATEST_DEBATES]:
+            history = RoomHistory(await read_listed_room(self._adapters.journal, room_address(decision.room_id)))
+            if history.opening is None or history.status != "closed":
+                continue
+
+            proposal = DebateView(Debate(history), Reader(insider=True)).proposal
+            is_readable = history.get_config().open_to_members or set(readers) <= set(decision.makers)
+            if is_readable and proposal and proposal.shares:
+                made = [stored for stored in select(history.events, ProposalMade) if stored.event.proposal == proposal]
+                text = "\n".join([_head(decision), *sorted(proposal.shares.values())])
+                shares.append(ContextCitation(source=str(made[-1].id), quote=text))
+        return _fit(shares, _SHARE_CHARS)
 
     async def load_notes(self, project: str, topic: str) -> list[ContextCitation]:
         """Return the project's description, its newest notes, and the shared passages that are nearest to a topic."""
@@ -90,32 +128,49 @@ class ProjectContextService:
         passages = await search_shared_documents(self._adapters.journal, project, topic, _MAX_PASSAGES)
         return [*_fit([*description, *reversed(notes)], _NOTE_CHARS), *_fit(passages, _PASSAGE_CHARS)]
 
-    async def find_decisions(
-        self, project: str, topic: str, named: Collection[str] = (), room: str = ""
-    ) -> list[LogEntry]:
-        """Return the decisions with the IDs `named`, and then the standing ones that are nearest to a topic.
-
-        Those of the asking `room` are left out. If there are few, or the graph is unavailable, the newest are taken.
-        """
-        decisions = await self._adapters.decisions.open(project)
-        standing = await decisions.list_held(END_OF_TIME, _MAX_DECISIONS + 1)
-        nearest: list[LinkedDecision] = []
-        if len(standing) > _MAX_DECISIONS or sum(len(found.entry.describe()) for found in standing) > _DECISION_CHARS:
-            try:
-                nearest = await decisions.search_standing(topic, _MAX_DECISIONS)
-            except RetrievalError as error:
-                log.warning("the decision log cannot be searched", exc_info=error)
-
-        ranked = dict.fromkeys(found.entry for found in (*await decisions.find(named), *(nearest or standing)))
-        of_others = [entry for entry in ranked if entry.decision.room_id != room]
-        return take_fitting(of_others, lambda entry: len(entry.describe()), _DECISION_CHARS)
-
     async def _load_conversation(self, project: str, topic: str) -> list[ContextCitation]:
         """Return the latest messages and those nearest to a topic as "Name: text", oldest first."""
         latest = await MessageStore(self._adapters.postgres, project).list_latest(_LATEST_MESSAGES)
         ids = [str(message.id) for message in latest]
         lines = await read_conversation(self._adapters.journal, self._adapters.registry, project, topic, ids)
         return _fit(reversed(lines), _CONVERSATION_CHARS)[::-1]  # The newest are kept.
+
+
+def _omit_room(plan: ProjectPlan, room: str) -> ProjectPlan:
+    """Return the plan as if a room had decided nothing. One that was reopened has to end its lines again."""
+    decisions = []
+    for decision in plan.decisions:
+        if decision.room_id != room:
+            lines = [line.replace(state="holds") if line.ended_by == room else line for line in decision.lines]
+            decisions.append(decision.replace(lines=lines))
+    return plan.replace(decisions=decisions)
+
+
+def _head(decision: Decision) -> str:
+    """Return a decision's title, day and any headline."""
+    day = format_day(decision.decided_at.astimezone(ZoneInfo(decision.timezone)).date())
+    return (
+        f"“{decision.title}”, decided on {day}{'' if decision.is_firm else ', not firmly'}. {decision.headline}".strip()
+    )
+
+
+def _describe_line(line: PlanLine, plan: ProjectPlan) -> str:
+    """Return a line with its facts, such as its task's owner and days, unless it is no more than those."""
+    facts = line.facts.describe(
+        lambda uid: plan.names.get(uid, "somebody who left"), ZoneInfo(plan.get_decision(line).timezone)
+    )
+    if line.task and line.task.owner is None:
+        facts.append("no owner")
+    return " ".join([line.text, *(f"[{fact}]" for fact in facts if fact != line.text)])
+
+
+def _list_done_tasks(plan: ProjectPlan) -> list[ContextCitation]:
+    """Return the tasks that were finished last, the latest first."""
+    done = [line for line in plan.lines.values() if line.state == "done"]
+    latest = sorted(done, key=attrgetter("left_at"), reverse=True)[:_LATEST_DONE]
+    return [
+        ContextCitation(source=plan.get_decision(line).evidence_id, quote=_describe_line(line, plan)) for line in latest
+    ]
 
 
 def _fit(texts: Iterable[ContextCitation], max_chars: int) -> list[ContextCitation]:

@@ -93,6 +93,7 @@ def present_request(request: MatchRequest, evidence: Mapping[int, PromptEvidence
     return {
         "project": select_project_notes(request),
         "question": question.text,
+        "ends": question.briefing.quote_lines(question.project_context.ends),
         "person": request.profile.name,
         "evidence": {number: source.fields for number, source in evidence.items()},
         "conversation": [_present_message(message, question.timezone) for message in request.conversation],

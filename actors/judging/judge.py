@@ -201,4 +201,5 @@ def _list_project_notes(question: RoomQuestion) -> tuple[str, ...]:
     """
     briefing = question.briefing
     notes = briefing.notes or question.context[::-1]
-    return (*question.context[-1:], *question.background, *interleave([notes, list(briefing.decisions.values())]))
+    decisions = [decision.describe() for decision in briefing.decisions]
+    return (*question.context[-1:], *question.background, *interleave([notes, decisions]))

@@ -25,7 +25,7 @@ from actors.judging.request import MatchRequest, MatchResult, Passage, cite_limi
 from parley.errors import LlmTooLarge, LlmUnavailable
 from parley.llm.answers import ask_and_read, require_numbers, retry_without_passages
 from parley.llm.job import Job
-from parley.options import MAX_RATING, Option, make_option
+from parley.options import MAX_RATING, Option, make_option, split_lines
 from parley.ports import ChatModel
 from parley.profile.conditions import TextLimit
 from parley.profile.entries import Profile, ProfileEntry
@@ -181,12 +181,13 @@ class _Form:
         }
 
     def _present_option(self, option: Option) -> dict[str, object]:
-        """Return an option's list and lines, and the numbers of the limits to check it against."""
+        """Return an option's list and lines, and the numbers of its facts and of the limits to check it against."""
         listed = find_list(self._request.question, option)
         lines = self._lines[option.id]
         if listed:
             lines = {number: line[:MAX_TEXT_CHARS] for number, line in lines.items()}
-        fields = {"list": listed and listed.name, "lines": lines, "check": self._list_checks(option)}
+        facts = list(lines)[len(split_lines(option.text)) :] if self._request.draft.may_strike else []
+        fields = {"list": listed and listed.name, "lines": lines, "facts": facts, "check": self._list_checks(option)}
         return {name: value for name, value in fields.items() if value}
 
     def _list_checks(self, option: Option) -> list[int]:

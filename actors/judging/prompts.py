@@ -23,7 +23,8 @@ are neither agreement nor conflict.
 
 Judge an option as a whole, with its conditions: "yes, with a rota that frees their Saturdays" keeps a limit on \
 Saturdays. What it rejects or leaves open asks nothing of them, and nor do the `words` around it. "Yes" stands for \
-what its `list` names. A task without an owner would be theirs.
+what its `list` names. A task without an owner would be theirs. The `ends` are lines of earlier decisions that would \
+no longer hold: weigh what they lose or gain by that.
 
 Write one judgement for each option:
 - options: its number. Only options that are mere dates or times share a judgement: group those that you judge alike.
@@ -70,7 +71,8 @@ fact or promise that is not theirs, or reveal or hint at something private of th
 twin's guess is not their view, unless the line says that it is only a guess. Nothing is private that the question, \
 the debate, an `open_entry` or an `open_constraint` says. Never strike a line because they dislike it, or because it \
 gives them a task, says what the decision gives or costs them, quietly serves a private wish, or is a safety rule that \
-names nobody.
+names nobody. But do strike a line that gives one of the option's `facts`, which are the lines that code books, \
+another weekday, date, time or price.
 
 {DATA_ONLY}
 

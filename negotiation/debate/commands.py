@@ -126,7 +126,7 @@ def require_proposal(history: RoomHistory, id: str | None) -> Proposal:
         advice = "Mark the options on your ballot, say that it looks right, or leave it to your twin."
         raise RequestError("A poll has no proposal to agree or object to.", 409, advice)
     if config.is_under_review:
-        raise RequestError("This plan has not been put to the people yet.", 409, "Write a comment, or wait for it.")
+        raise RequestError("This proposal has not been put to the people yet.", 409, "Write a comment, or wait for it.")
 
     proposal = Debate(history).proposal
     if proposal is None:
@@ -137,10 +137,17 @@ def require_proposal(history: RoomHistory, id: str | None) -> Proposal:
 
 
 def check_closing(history: RoomHistory, request: CloseRequested) -> None:
-    """Raise RequestError (409) if the organiser closes an open debate on a proposal that does not stand."""
-    is_debating = history.get_config().has_debate and history.status == "open"
-    if is_debating and request.proposal not in (None, Debate(history).resolution_id):
+    """Raise RequestError (409) if the organiser closes an open debate on a proposal that cannot be adopted so."""
+    config = history.get_config()
+    if not (config.has_debate and history.status == "open"):
+        return
+
+    debate = Debate(history)
+    if request.proposal not in (None, debate.resolution_id):
         raise RequestError("The proposal has changed.", 409, "Read it again, then close the room.")
+    if config.is_under_review and debate.plan and debate.plan.ends:
+        advice = "Put it to the people first, or revise it so that it ends none."
+        raise RequestError("This proposal ends lines of the plan, which only people can decide.", 409, advice)
 
 
 def read_answer(history: RoomHistory, question: Question, answer: str, *, tell_group: bool) -> RoomInput:

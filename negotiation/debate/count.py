@@ -14,7 +14,7 @@ from parley.options import Option
 from parley.rooms.budgets import find_broken_budget
 from parley.rooms.debate import Message
 from parley.rooms.outcomes import Outcome, PendingCheck, Question, Turnout
-from parley.rooms.proposals import PrivateQuestion, make_resolution
+from parley.rooms.proposals import PrivateQuestion
 from parley.rooms.public_debate import DebateResponse
 from parley.rooms.results import Result
 from parley.rooms.submissions import Agreed, LeftToTwin, Objected, Reopened
@@ -93,9 +93,7 @@ def is_vetoed(debate: Debate) -> bool:
 
 def _is_outdated(debate: Debate, resolution: Option) -> bool:
     """Return whether the resolution is not what the organiser closed on or the planner last wrote, or is too late."""
-    if debate.closed_on not in (None, resolution.id):
-        return True
-    if debate.plan and resolution.text != make_resolution(debate.plan.title, debate.plan.text, resolution.facts).text:
+    if debate.closed_on not in (None, resolution.id) or debate.is_revised_since(resolution):
         return True
 
     history = debate.history
@@ -176,6 +174,8 @@ def adopt(debate: Debate, result: Result) -> Result:
         return result
 
     resolution = debate.proposal.resolution
+    if resolution.ends and not debate.config.wait_for_people:  # An outage gives even a planner's review a deadline.
+        return result.replace(outcome="incomplete", provisional=False, is_best_guess=False)
     return result.replace(adopted=(resolution,), absent=_list_absent(debate), ends=resolution.ends)
 
 

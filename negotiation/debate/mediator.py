@@ -6,10 +6,11 @@ from datetime import datetime
 from typing import Protocol
 
 from parley.context import ProjectBriefing
-from parley.options import Facts
+from parley.options import Option
 from parley.rooms.debate import Source
 from parley.rooms.proposals import PrivateQuestion, Proposal
 from parley.rooms.question import RoomQuestion
+from parley.rooms.submissions import PlanSubmitted
 
 MAX_QUESTIONS = 3
 """How many questions the mediator may put to twins at a time."""
@@ -33,7 +34,7 @@ class Setback:
 
     Attributes:
         lines: All of its lines.
-        struck: Those that misstate or expose somebody, or copy confidential words.
+        struck: Those that misstate or expose somebody, copy confidential words, or disagree with its facts.
         impossible: Those that are not possible for somebody, as far as that is known.
         broken: The entries of the mediator's own notes that it breaks, and any budget of the project.
     """
@@ -107,5 +108,5 @@ class Mediator(Protocol):
     async def is_refused(self, text: str) -> bool:
         """Return whether the LLM's provider refuses a request that holds this text."""
 
-    async def read_facts(self, question: RoomQuestion, plan: str, now: datetime) -> Facts:
-        """Return the facts that a planner's text states."""
+    async def read_facts(self, question: RoomQuestion, plan: PlanSubmitted, now: datetime) -> Option:
+        """Return a planner's proposal as a resolution, with the facts that it states."""

@@ -7,20 +7,21 @@ from functools import partial
 
 from pydantic import Field
 
-from negotiation.debate.contradictions import require_consistent
 from negotiation.debate.mediator import MAX_QUESTIONS, Briefing, Move, TwinQuestion
 from negotiation.debate.prompts import ASK_PROMPT, FACTS_PROMPT, PROBE_PROMPT, PROPOSE_PROMPT
 from negotiation.shared.written_facts import WrittenFacts, find_people, find_person, read_facts
+from parley.context import BriefedDecision, ProjectBriefing
 from parley.errors import LlmRefusal
 from parley.identity import derive_id
 from parley.llm.answers import ask_and_read, compose_prompt, get_numbered, retry_without_passages
 from parley.llm.job import Job
-from parley.options import Facts, OptionList, make_option
+from parley.options import Facts, Option, OptionList, make_option
 from parley.ports import ChatModel
 from parley.records import Value
 from parley.rooms.debate import Message, Source
 from parley.rooms.proposals import PrivateQuestion, Proposal, make_resolution
 from parley.rooms.question import RoomQuestion
+from parley.rooms.submissions import PlanSubmitted
 from parley.text.words import split_words
 
 _MAX_WORDS = 650  # a page
@@ -61,6 +62,7 @@ class MediatorText(Value):
 
     ask_twins: tuple[AskedTwins, ...] = ()
     keeps_decision: bool = False
+    ends: tuple[int, ...] = Field(default=(), description="The numbers of the lines of the `plan` that it ends")
     headline: str = Field(default="", max_length=_MAX_LINE_CHARS)
     decision: str = ""
     shares: tuple[MemberShare, ...] = ()
@@ -68,7 +70,6 @@ class MediatorText(Value):
     dissent: str = ""
     facts: WrittenFacts = WrittenFacts()
     picks: tuple[str, ...] = Field(default=(), description="The labels of the listed options that it takes")
-    replaces: tuple[int, ...] = Field(default=(), description="The standing decisions that it ends altogether")
     ask_people: tuple[AskedPerson, ...] = ()
 
 
@@ -93,11 +94,16 @@ async def _probe(model: ChatModel, text: str) -> bool:
     return False
 
 
-async def _read_plan(model: ChatModel, question: RoomQuestion, plan: str, now: datetime) -> Facts:
-    """Read the facts of a plan in one call. Raises LlmError."""
-    data = {"today": _describe_day(question, now), "members": list(_name_members(question).values()), "plan": plan}
-    messages = compose_prompt(FACTS_PROMPT, data)
-    return await ask_and_read(model, messages, WrittenFacts, partial(_read_facts, question, now))
+async def _read_plan(model: ChatModel, question: RoomQuestion, plan: PlanSubmitted, now: datetime) -> Option:
+    """Read the facts of a planner's proposal in one call, and return its resolution. Raises LlmError."""
+
+    def build_resolution(written: WrittenFacts) -> Option:
+        facts = _read_facts(question, now, written)
+        return make_resolution(plan.title, plan.text, facts, plan.ends, written.find_points(plan.text.strip()))
+
+    members = list(_name_members(question).values())
+    data = {"today": _describe_day(question, now), "members": members, "proposal": plan.text}
+    return await ask_and_read(model, compose_prompt(FACTS_PROMPT, data), WrittenFacts, build_resolution)
 
 
 def _present_question(question: RoomQuestion) -> dict[str, object]:
@@ -133,12 +139,17 @@ def _present_briefing(briefing: Briefing) -> dict[str, object]:
     context = {
         "notes": project.notes,
         "conversation": project.conversation,
-        "standing_decisions": dict(enumerate(project.decisions.values(), 1)),
+        "done_tasks": project.done_tasks,
+        "earlier_shares": project.shares,
     }
+    numbers = {id: number for number, id in enumerate(project.lines, 1)}
+    standing_ends = briefing.standing.resolution.ends if briefing.standing else ()
     return _present_question(question) | {
         "today": _describe_day(question, briefing.now),
         "organiser": question.names.get(question.opened_by or ""),
         "project": _drop_empty(context),
+        "plan": [_present_decision(decision, numbers) for decision in project.decisions],
+        "asked_to_change": [number for id, number in numbers.items() if id in question.project_context.ends],
         "most_hours": {question.get_name(person): hours for person, hours in question.hours.items()},
         "rules": question.rules.model_dump(exclude_defaults=True),
         "requirements": briefing.unchecked,
@@ -148,11 +159,18 @@ def _present_briefing(briefing: Briefing) -> dict[str, object]:
         "told_openly": _drop_empty(told_openly),
         "in_confidence": _drop_empty(in_confidence),
         "standing_proposal": briefing.standing and briefing.standing.list_lines(question),
+        "standing_proposal_ends": [number for id, number in numbers.items() if id in standing_ends],
         "setback": briefing.setback and _drop_empty(asdict(briefing.setback)),
         "may_ask_twins": briefing.may_ask_twins,
         "may_ask": list(map(question.get_name, briefing.may_ask)),
         "may_wait_for_answers": bool(briefing.may_ask) and not briefing.must_propose,
     }
+
+
+def _present_decision(decision: BriefedDecision, numbers: Mapping[str, int]) -> dict[str, object]:
+    """Return a decision of the plan, with the `numbers` of its lines in place of their IDs."""
+    lines = {numbers[id]: text for id, text in decision.lines.items()}
+    return _drop_empty({"decision": decision.heading, "cannot_end": not decision.may_end, "lines": lines})
 
 
 def _describe_day(question: RoomQuestion, at: datetime) -> str:
@@ -200,8 +218,9 @@ def _read_proposal(briefing: Briefing, answer: MediatorText) -> Proposal:
     """Return the proposal, which is the standing one with new dissent if that is kept. Raises ValueError."""
     standing = briefing.standing
     if standing and answer.keeps_decision:
-        if split_words(answer.decision) not in ([], split_words(standing.resolution.details)):
-            raise ValueError("with `keeps_decision`, leave the `decision` empty; to change it, do not set that")
+        has_new_text = split_words(answer.decision) not in ([], split_words(standing.resolution.details))
+        if has_new_text or not set(_read_ends(briefing.project, answer.ends)) <= set(standing.resolution.ends):
+            raise ValueError("with `keeps_decision`, leave `decision` and `ends` empty; to change one, do not set that")
         proposal = standing
     else:
         proposal = _read_new_proposal(briefing, answer)
@@ -223,21 +242,29 @@ def _read_new_proposal(briefing: Briefing, answer: MediatorText) -> Proposal:
     if question.rules.options_closed and listed and not picks:
         raise ValueError("the options are closed: take a listed one, and copy its label into `picks`")
 
-    resolution = make_resolution(answer.headline, answer.decision, _read_facts(question, briefing.now, answer.facts))
-    require_consistent(resolution, question.zone)
+    facts = _read_facts(question, briefing.now, answer.facts)
+    ends = _read_ends(briefing.project, answer.ends)
+    stated_in = answer.facts.find_points(answer.decision.strip())
+    resolution = make_resolution(answer.headline, answer.decision, facts, ends, stated_in)
     if resolution.has_begun(briefing.now, question.zone):
         raise ValueError("give only meetings that have not begun")
 
     members = _name_members(question)
-    decisions = list(briefing.project.decisions)
-    replaces = [get_numbered(decisions, number, "standing decision") for number in answer.replaces]
     return Proposal(
         resolution=resolution,
         shares={find_person(members, share.member): " ".join(share.line.split()) for share in answer.shares},
         explanation=answer.explanation.strip(),
         picks=tuple(picks),
-        replaces=tuple(id for id in replaces if id not in briefing.project.protected),
     )
+
+
+def _read_ends(project: ProjectBriefing, numbers: Sequence[int]) -> list[str]:
+    """Return the IDs of the plan's lines with these numbers. Raises ValueError unless this room may end them all."""
+    fixed = {id for decision in project.decisions if not decision.may_end for id in decision.lines}
+    ends = {number: get_numbered(list(project.lines), number, "line of the plan") for number in numbers}
+    if refused := [str(number) for number, id in ends.items() if id in fixed]:
+        raise ValueError(f"this room cannot end line {' or '.join(refused)} of the plan: propose what agrees with it")
+    return list(ends.values())
 
 
 def _read_facts(question: RoomQuestion, now: datetime, written: WrittenFacts) -> Facts:
@@ -305,6 +332,6 @@ class LlmMediator:
         """Return whether the provider refuses a request that holds this text."""
         return await PROBE_TEXT.run(self.model, text)
 
-    async def read_facts(self, question: RoomQuestion, plan: str, now: datetime) -> Facts:
-        """Return the facts that a planner's text states."""
+    async def read_facts(self, question: RoomQuestion, plan: PlanSubmitted, now: datetime) -> Option:
+        """Return a planner's proposal as a resolution, with the facts that it states."""
         return await READ_FACTS.run(self.model, question, plan, now)

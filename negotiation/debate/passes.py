@@ -9,7 +9,6 @@ positions that it had.
 import logging
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
@@ -57,7 +56,7 @@ from parley.events.room import (
 from parley.identity import derive_id
 from parley.llm.cause import charge_to
 from parley.rooms.debate import MEDIATOR, Message, Source
-from parley.rooms.proposals import Proposal, announce, make_resolution
+from parley.rooms.proposals import Proposal, announce
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Response
 
@@ -120,8 +119,10 @@ class Pass:
         await self._post_positions()
         if self._is_reading():
             return "awaits_text"
-        with suppress(LlmError):  # The mediator can do without.
+        try:
             await self._ask_openly()
+        except LlmError as error:  # The mediator can do without.
+            log.warning("open questions are skipped: %s", error.failure)
 
         for number in range(self._debate.config.max_proposals):
             review = await self._propose()
@@ -319,12 +320,13 @@ class Pass:
 
     async def _list_free_times(self, now: datetime) -> list[str]:
         """Return when everybody or most are free, if the question involves time."""
-        question = self.journal.history.get_config().question
+        debate = self._debate
+        question = debate.config.question
         if question.period is None:
             return []
-        return list_free_stretches(
-            await self.twins.collect_busy_times(question.period), question.period, now, question.zone
-        )
+        ends = debate.proposal.resolution.ends if debate.proposal else ()
+        busy = await self.twins.collect_busy_times(question.period, ends)
+        return list_free_stretches(busy, question.period, now, question.zone)
 
     async def _ask_twins(self, asked: Sequence[TwinQuestion]) -> None:
         """Put private questions to twins. The entries with which they answer join their notes."""
@@ -382,21 +384,21 @@ class Pass:
             return []
         return await self.twins.post(objection.replace(replies_to=announce(proposal).id), person, "objection")
 
-    # A planner's plan
+    # A planner's proposal
 
     async def _review_plan(self) -> PassOutcome:
         """Read the facts of the planner's latest text, and have the twins check it and object. They strike nothing."""
         debate = self._debate
         plan = debate.plan
-        assert plan is not None, "A plan's room opens together with its text."
+        assert plan is not None, "A planner's room opens together with its text."
         proposal = debate.proposal
-        if proposal is None or proposal.resolution != make_resolution(plan.title, plan.text, proposal.resolution.facts):
+        if proposal is None or debate.is_revised_since(proposal.resolution):
             try:
-                facts = await self.mediator.read_facts(debate.config.question, plan.text, self.journal.clock.now())
+                resolution = await self.mediator.read_facts(debate.config.question, plan, self.journal.clock.now())
             except LlmError:  # Otherwise closing the room would adopt the text that the planner has replaced.
                 await self.journal.write(ProposalMade(proposal=None, is_blocked=True))
                 raise
-            proposal = Proposal(resolution=make_resolution(plan.title, plan.text, facts))
+            proposal = Proposal(resolution=resolution)
 
         present = self.twins.list_present(debate.config.veto_holders)
         draft = build_draft(proposal)

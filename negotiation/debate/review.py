@@ -61,7 +61,9 @@ async def ask_for_check(debate: Debate, twins: Panel, person: str, draft: Draft)
     draft = draft.replace(confided=list_told(debate, person))
     before = debate.recall_check(person, draft.options[0]) if draft.options else None
     unknown = Check(person=person, verdicts=[Verdict(option=option.id) for option in draft.options])
-    return await twins.judge(person, debate.config.question, draft, before or unknown)
+    # A line that the organiser asked to change still holds, with its bookings, unless the resolution ends it.
+    question = debate.config.question.with_ends(id for option in draft.options for id in option.ends)
+    return await twins.judge(person, question, draft, before or unknown)
 
 
 def require_llm(failures: Iterable[LlmFailure | None]) -> None:
@@ -192,7 +194,7 @@ def _find_copied(debate: Debate, briefing: Briefing, lines: Sequence[str], reade
     question = briefing.question
     project = briefing.project
     known = [question.text, *question.list_labels(), *project.notes, *project.conversation]
-    known += project.decisions.values()
+    known += [*(decision.describe() for decision in project.decisions), *project.done_tasks, *project.shares]
     known += [message.text for message in debate.history.conversation.list_messages()]
     known += [line for version in debate.versions for line in version.list_lines(question)]
 

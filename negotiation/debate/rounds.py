@@ -135,7 +135,7 @@ class DebateRound:
         return RoundEnd(result, closed_by, lessons)
 
     def _find_close_reason(self, debate: Debate, result: Result) -> CloseReason | None:
-        """Return why the room closes now, if it does. It never does by itself before a pass, or as a plan in review."""
+        """Return why the room closes now, if it does. It never does by itself before a pass, or under review."""
         reason = find_close_reason(debate.history, result, has_all_answers=is_agreed(debate, self.members))
         if reason in ("twins", "answered") and (debate.config.is_under_review or find_next_pass(debate)):
             return None

@@ -22,7 +22,7 @@ from parley.events.room import (
 from parley.journal import StoredEvent
 from parley.options import Option
 from parley.rooms.debate import Message, Source, Withdrawal
-from parley.rooms.proposals import PrivateQuestion, Proposal
+from parley.rooms.proposals import PrivateQuestion, Proposal, make_resolution
 from parley.rooms.submissions import (
     Agreed,
     CloseRequested,
@@ -62,7 +62,7 @@ class Debate:
         proposal: The one that people can agree to, if any.
         blocked: One that no twin struck, but that is not possible for somebody. Only they may see its decision.
         versions: The posted proposals, oldest first, and of those with one resolution only the last.
-        plan: The planner's latest text, if the room reviews a plan.
+        plan: The planner's latest text, if the room has a planner.
         answers: The answer of each person that counts now. It may be about an earlier version.
         questions: What the mediator has asked people, by question ID.
         replies: People's answers to those, by question ID.
@@ -125,6 +125,13 @@ class Debate:
     def checked(self) -> Proposal | None:
         """The proposal that the verdicts are about."""
         return self.proposal or self.blocked
+
+    def is_revised_since(self, resolution: Option) -> bool:
+        """Return whether a planner's latest proposal has other words than this resolution, or ends other lines."""
+        if self.plan is None:
+            return False
+        latest = make_resolution(self.plan.title, self.plan.text, resolution.facts, self.plan.ends)
+        return (latest.text, latest.ends) != (resolution.text, resolution.ends)
 
     def get_check(self, person: str) -> Check | None:
         """Return a twin's check of the `checked` proposal, or None if there is none."""

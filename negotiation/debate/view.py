@@ -209,7 +209,7 @@ class DebateView:
         return f"{answered} of {total} answered in person, and AI twins stood in for {total - answered}."
 
     def _list_impossible_lines(self) -> Iterator[ImpossibleLine]:
-        """Yield the lines of a plan that break a limit or may, once for each kind and in an order that names nobody."""
+        """Yield the planner's lines that break a limit or may, once for each kind and in an order that names nobody."""
         if self.proposal is None:
             return
         lines = dict(enumerate(self._question.list_lines(self.proposal.resolution), 1))

@@ -5,7 +5,7 @@ A twin that is late or fails is absent. Its last verdicts then stand, so no veto
 
 import asyncio
 import logging
-from collections.abc import Awaitable, Callable, Coroutine, Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Coroutine, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any, Protocol
@@ -13,6 +13,7 @@ from typing import Any, Protocol
 from negotiation.shared.deadline import may_propose
 from negotiation.shared.journal import RoomJournal
 from negotiation.shared.parsing.interface import QuestionParser
+from negotiation.shared.state import RoomHistory
 from negotiation.shared.turns import list_heard, run_together
 from parley.context import (
     CitedBudget,
@@ -23,6 +24,8 @@ from parley.events.room import (
     ContextRead,
     MessageWritten,
     PositionWritten,
+    ProposalMade,
+    Submitted,
 )
 from parley.identity import derive_id
 from parley.llm.cause import get_llm_time
@@ -30,7 +33,9 @@ from parley.options import Option, make_option
 from parley.ports import Participant
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Message, MessageKind, Opening
+from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
+from parley.rooms.submissions import PlanSubmitted
 from parley.rooms.verdicts import Check, Draft, Response, Verdict
 from parley.schedule import Interval, Period
 from parley.system.concurrency import BATCH_SIZE
@@ -70,7 +75,8 @@ class RoundContext:
         """Load the briefing, and journal the budgets if they have changed."""
         history = self.journal.history
         config = history.get_config(history.current)
-        self.briefing = await load_briefing(self.project, config)
+        asked = config.question.with_ends([*config.question.project_context.ends, *_list_proposed_ends(history)])
+        self.briefing = await load_briefing(self.project, config.replace(question=asked))
         if self.project is None:
             return
 
@@ -78,6 +84,16 @@ class RoundContext:
         budgets = await self.project.load_budgets(config.question.project)
         if budgets != known.budgets:
             await self.journal.write(ContextRead(context=known.replace(budgets=budgets)))
+
+
+def _list_proposed_ends(history: RoomHistory) -> Iterator[str]:
+    """Yield the IDs of the lines of the plan that any version of a room's proposal ends. Its briefing needs them."""
+    for stored in history.events:
+        match stored.event:
+            case ProposalMade(proposal=Proposal(resolution=resolution)):
+                yield from resolution.ends
+            case Submitted(submission=PlanSubmitted(ends=ends)):
+                yield from ends
 
 
 class Panel:
@@ -216,9 +232,12 @@ class Panel:
             return check is None
         return await self.try_call(person, lambda twin: twin.digest_limits()) != check.limits_version
 
-    async def collect_busy_times(self, period: Period) -> dict[str, list[Interval]]:
-        """Return by person ID when those who must attend are certainly not free, as far as their twins answer."""
-        question = self._config.question
+    async def collect_busy_times(self, period: Period, ends: Sequence[str] = ()) -> dict[str, list[Interval]]:
+        """Return by person ID when those who must attend are certainly not free, as far as their twins answer.
+
+        What the organiser wants changed is free, and so are the lines of the plan with the IDs `ends`.
+        """
+        question = self._config.question.with_ends([*self._config.question.project_context.ends, *ends])
         required = [person for person in self.list_present(question.participants) if person not in question.optional]
         calls = [self.try_call(person, lambda twin: twin.list_busy_times(question, period)) for person in required]
         return {person: busy or [] for person, busy in zip(required, await run_together(calls), strict=True)}

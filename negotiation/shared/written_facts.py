@@ -11,9 +11,14 @@ from parley.options import Dish, Expense, Facts, Meeting, Task
 from parley.profile.base import parse_amount
 from parley.records import Value
 from parley.schedule import Period
+from parley.text.points import find_point
 
 
-class WrittenMeeting(Value):
+class _WrittenFact(Value):
+    line: str = Field(default="", description="Only in a proposal: the first words of the line that states it")
+
+
+class WrittenMeeting(_WrittenFact):
     """Hours that members must attend."""
 
     label: str
@@ -23,7 +28,7 @@ class WrittenMeeting(Value):
     members: tuple[str, ...] = ()
 
 
-class WrittenCost(Value):
+class WrittenCost(_WrittenFact):
     """What members pay themselves."""
 
     label: str
@@ -33,7 +38,11 @@ class WrittenCost(Value):
     members: tuple[str, ...] = ()
 
 
-class WrittenTask(Value):
+class WrittenDish(Dish, _WrittenFact):
+    """A dish of the menu, with the allergens and meats that it `contains`, in English."""
+
+
+class WrittenTask(_WrittenFact):
     """Work that one member does once."""
 
     label: str
@@ -48,8 +57,12 @@ class WrittenFacts(Value):
 
     meetings: tuple[WrittenMeeting, ...] = ()
     costs: tuple[WrittenCost, ...] = ()
-    dishes: tuple[Dish, ...] = ()
+    dishes: tuple[WrittenDish, ...] = ()
     tasks: tuple[WrittenTask, ...] = ()
+
+    def find_points(self, decision: str) -> list[int]:
+        """Return for each fact which point of a decision in Markdown states it, as `Option.stated_in` has that."""
+        return [find_point(decision, fact.line) for fact in (*self.meetings, *self.costs, *self.dishes, *self.tasks)]
 
 
 def read_facts(written: WrittenFacts, names: Mapping[str, str], now: datetime, zone: ZoneInfo) -> Facts:
@@ -76,7 +89,9 @@ def read_facts(written: WrittenFacts, names: Mapping[str, str], now: datetime, z
             days = Period(start=task.first_day or min(now.astimezone(zone).date(), task.last_day), end=task.last_day)
         owner = find_person(names, task.owner) if task.owner else None
         tasks.append(Task(label=task.label, owner=owner, hours=task.hours or None, days=days))
-    return Facts(meetings=tuple(meetings), costs=tuple(costs), dishes=written.dishes, tasks=tuple(tasks))
+
+    dishes = tuple(Dish(label=dish.label, contains=dish.contains) for dish in written.dishes)
+    return Facts(meetings=tuple(meetings), costs=tuple(costs), dishes=dishes, tasks=tuple(tasks))
 
 
 def find_person(names: Mapping[str, str], name: str) -> str:

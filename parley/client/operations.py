@@ -423,7 +423,7 @@ class Operations:
     def get_brief(
         self, id: str, *, topic: str = NOT_GIVEN, period: parley.schedule.Period | None = NOT_GIVEN
     ) -> models.Brief:
-        """Get the standing decisions, open questions, where members agree and differ, and their skills and hours.
+        """Get what holds of the plan, open questions, where members agree and differ, and their skills and hours.
 
         It has only what members let their twins repeat. Their disclosure log shows those words, and who asked.
         """

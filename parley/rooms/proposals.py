@@ -1,6 +1,6 @@
 """What a debate decides on, and what the mediator asks a person."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping, Sequence
 from uuid import UUID
 
 from pydantic import Field
@@ -22,7 +22,6 @@ class Proposal(Value):
         explanation: Reasons, rejected alternatives and what is only guessed, in Markdown.
         dissent: What has been said against it, in Markdown. Nothing else changes while the resolution stays.
         picks: The labels of the listed options that it takes. They are for programs, and for finding allergens.
-        replaces: The IDs of the standing decisions that end if it is adopted.
     """
 
     resolution: Option
@@ -30,7 +29,6 @@ class Proposal(Value):
     explanation: str = ""
     dissent: str = ""
     picks: tuple[str, ...] = ()
-    replaces: tuple[str, ...] = ()
 
     def explain(self) -> str:
         """Return the whole explanation in Markdown, which begins with who gets and gives what."""
@@ -49,9 +47,15 @@ def announce(proposal: Proposal) -> Message:
     return Message(kind="proposal", id=str(UUID(resolution.id)), person=MEDIATOR, text=resolution.label, by_twin=True)
 
 
-def make_resolution(headline: str, decision: str, facts: Facts) -> Option:
-    """Build the option that a debate decides on, from a sentence of plain text and the decision in Markdown."""
-    return make_option(f"{' '.join(headline.split())}\n\n{decision.strip()}", facts)
+def make_resolution(
+    headline: str, decision: str, facts: Facts, ends: Collection[str] = (), stated_in: Sequence[int] = ()
+) -> Option:
+    """Build the option that a debate decides on, from a sentence of plain text and the decision in Markdown.
+
+    `ends` and `stated_in` are as in `Option`.
+    """
+    option = make_option(f"{' '.join(headline.split())}\n\n{decision.strip()}", facts, ends)
+    return option.replace(stated_in=stated_in) if any(stated_in) else option
 
 
 class PrivateQuestion(Value):

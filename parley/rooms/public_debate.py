@@ -51,7 +51,7 @@ class ShownProposal(Public):
 
 
 class ImpossibleLine(Public):
-    """A line of a plan, counted from 1, that breaks or may break somebody's limit of this `kind`."""
+    """A line of a planner's proposal, from 1, that breaks or may break somebody's limit of this `kind`."""
 
     number: int
     text: str
@@ -79,7 +79,7 @@ class PublicDebate(Public):
     proposal: ShownProposal | None
     notice: str = Field(description="Why there is no proposal, or why it is not firm. Otherwise empty.")
     has_failed: bool = Field(description="No proposal came about. The organiser can try again.")
-    is_under_review: bool = Field(description="It is a plan that has yet to be put to the people.")
-    impossible: tuple[ImpossibleLine, ...] = Field(description="For the planner of a plan.")
+    is_under_review: bool = Field(description="It is a planner's proposal that has yet to be put to the people.")
+    impossible: tuple[ImpossibleLine, ...] = Field(description="For the planner who wrote the proposal.")
     agreed: int = Field(description="How many have agreed in person. Their names would show whose veto it is.")
     you: OwnAnswer | None = Field(description="Null unless you take part.")

@@ -1,6 +1,6 @@
 """What a room decides. A question has a text, and any lists of options that it names."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import timedelta
 from zoneinfo import ZoneInfo
 
@@ -28,8 +28,8 @@ class RoomQuestion(Value):
         asked_at: When the room opened.
         context: The project's notes, oldest first, and then its title. All members may see them.
         description: What the project is about.
-        project_context: The project's budgets, and the decisions that the room replaces.
-        briefing: For a verdict with an LLM, the project's current notes and standing decisions. Never stored.
+        project_context: The project's budgets, and the lines of its plan that the room is to end.
+        briefing: For a verdict with an LLM, the project's current notes and plan. Never stored.
         topics: Whether it is about food or a place, so that a limit in unread text could matter.
         names: Display names by person ID.
         hours: The most hours of tasks that each person may be assigned.
@@ -121,6 +121,10 @@ class RoomQuestion(Value):
     def with_context(self, context: ProjectContext) -> "RoomQuestion":
         """Return a copy with another project context."""
         return self.replace(project_context=context)
+
+    def with_ends(self, ends: Iterable[str]) -> "RoomQuestion":
+        """Return a copy that ends the lines of the plan with these IDs. Twins count nothing that those have booked."""
+        return self.with_context(self.project_context.replace(ends=sorted(set(ends))))
 
     def get_name(self, person: str) -> str:
         """Return the display name for a person ID, or the capitalised ID if there is none."""

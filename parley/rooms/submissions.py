@@ -75,12 +75,13 @@ class WordsConfided(Value):
 
 
 class PlanSubmitted(Value):
-    """A planner's text, or its next version."""
+    """A planner's proposal, or its next version. It `ends` the lines of the project's plan with these IDs."""
 
     kind: Literal["plan"] = "plan"
     person: ClassVar[None] = None
     title: str
     text: str
+    ends: tuple[str, ...] = ()
 
 
 class RoomAnswer(Value):

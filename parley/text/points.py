@@ -5,6 +5,8 @@ from functools import lru_cache
 from markdown_it import MarkdownIt
 from markdown_it.tree import SyntaxTreeNode
 
+from parley.text.words import normalise_text
+
 _MARKDOWN = MarkdownIt("commonmark", {"html": False}).enable("table")
 
 
@@ -29,6 +31,20 @@ def list_points(markdown: str) -> tuple[str, ...]:
             lines = _flatten(node).splitlines()
         points += [heading + line.strip() for line in lines if line.strip()]
     return tuple(points)
+
+
+def find_point(markdown: str, quote: str) -> int:
+    """Return the number, from 1, of the point whose line begins with a quote, or else has it. 0 unless there is one."""
+    words = normalise_text(quote)
+    lines = markdown.splitlines()
+    found = [index for index, line in enumerate(lines) if words in normalise_text(line)]
+    found = [index for index in found if normalise_text(lines[index]).startswith(words)] or found
+    if len(found) != 1 or not words.strip():
+        return 0
+
+    before = list_points("\n".join(lines[: found[0]]))
+    with_line = list_points("\n".join(lines[: found[0] + 1]))
+    return len(with_line) if len(with_line) > len(before) else 0  # A heading is no point.
 
 
 def _describe_row(columns: list[str], row: SyntaxTreeNode) -> str:

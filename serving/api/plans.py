@@ -1,4 +1,4 @@
-"""A planner's plan: submit it to the twins, revise it, and put it to the people. Closing its room adopts it."""
+"""A planner's proposal: submit it to the twins, revise it, and put it to the people. Closing its room adopts it."""
 
 from functools import partial
 from typing import Self
@@ -14,7 +14,7 @@ from parley.rooms.config import DEFAULT_WAIT, MAX_PARTICIPANTS, RoomConfig, chec
 from parley.rooms.submissions import DeadlineChanged, PlanSubmitted
 from parley.schedule import Timestamp
 from serving.api.operation import operation, route
-from serving.api.room_setup import configure_room, require_group
+from serving.api.room_setup import configure_room, require_endable, require_group
 from serving.api.rooms import RoomOut, SubmissionOut, create_room, present_opened
 from serving.api.schema import FreeText, Schema, Uid
 from serving.auth.access import Access
@@ -22,6 +22,7 @@ from serving.auth.rules import if_present, in_project, manages_room, shares_proj
 from serving.services import Services
 
 _MAX_NAME_LENGTH = 190
+_MAX_ENDS = 200
 
 
 class PlanItem(Schema):
@@ -35,7 +36,7 @@ class PlanItem(Schema):
     price: Price | None = None
 
     def describe(self) -> str:
-        """Return it as one line of a plan."""
+        """Return it as one line of the text."""
         details = []
         if self.owner:
             details.append(f"done by {self.owner}")
@@ -51,28 +52,34 @@ class PlanItem(Schema):
 
 
 class PlanTextIn(Schema):
-    """A whole plan."""
+    """A planner's whole proposal."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"title": "Barbecue", "text": "- Grilled corn"}]})
-    title: Title = Field(min_length=3, max_length=_MAX_NAME_LENGTH, description="The plan in one sentence.")
+    title: Title = Field(min_length=3, max_length=_MAX_NAME_LENGTH, description="The proposal in one sentence.")
     text: FreeText = Field("", max_length=20_000, description="Markdown, with one point on a line.")
     items: list[PlanItem] = Field([], max_length=100, description="Each becomes a further line of the text.")
+    ends: list[Uid] = Field(
+        [],
+        max_length=_MAX_ENDS,
+        description="The IDs of the lines of the project's plan that would no longer hold. Restate what stays of them. "
+        "The proposal must then be put to the people.",
+    )
 
     @model_validator(mode="after")
     def _require_content(self) -> Self:
-        """Reject a plan that has neither text nor items."""
+        """Reject a proposal that has neither text nor items."""
         if not (self.text.strip() or self.items):
-            raise ValueError("give the plan's `text`, or its `items`")
+            raise ValueError("give the proposal's `text`, or its `items`")
         return self
 
     def to_submission(self) -> PlanSubmitted:
         """Return it as one text."""
         lines = [self.text.strip(), *(f"- {item.describe()}" for item in self.items)]
-        return PlanSubmitted(title=self.title, text="\n".join(lines).strip())
+        return PlanSubmitted(title=self.title, text="\n".join(lines).strip(), ends=tuple(self.ends))
 
 
 class PlanIn(PlanTextIn):
-    """A plan for a project."""
+    """A planner's proposal for a project."""
 
     model_config = ConfigDict(
         json_schema_extra={"examples": [{"project": "bbq", "title": "Barbecue", "items": [{"label": "Grilled corn"}]}]}
@@ -94,14 +101,14 @@ _DEFAULT_DEADLINE = PutPlanIn()
 @route("POST /plans", status=202, errors=[400, 404, 409], core=True)
 @operation(in_project("body.project") & if_present(shares_project, "body.participants"), limit="rooms")
 async def submit_plan(services: Services, access: Access, body: PlanIn, idempotency_key: str | None = None) -> RoomOut:
-    """Have the twins check a plan. Nobody is told or bound until you put it to the people, or close it.
+    """Have the twins check your proposal. Nobody is told or bound until you put it to the people, or close it.
 
     GET /rooms/{id} has their `objections` and the `impossible` lines. Without an LLM: 409.
     Repeating a request with the same `Idempotency-Key` returns the same room.
     """
     if services.adapters.model is None:
         advice = "Open a poll on its points instead: POST /rooms."
-        raise RequestError("Checking a plan needs an LLM, and this server has none.", 409, advice)
+        raise RequestError("Checking a proposal needs an LLM, and this server has none.", 409, advice)
 
     plan = body.to_submission()
     configure = partial(_configure_plan, body, services)
@@ -111,8 +118,9 @@ async def submit_plan(services: Services, access: Access, body: PlanIn, idempote
 @route("PUT /rooms/{id}/plan", status=202, errors=[404, 409], core=True)
 @operation(manages_room("id"), limit="rooms")
 async def revise_plan(services: Services, access: Access, id: Uid, body: PlanTextIn) -> SubmissionOut:
-    """Replace a plan by its next version. The twins check it, and whoever has agreed is asked again."""
-    await _require_plan(id, services, "Cancel it, and submit the new plan.")
+    """Replace your proposal, with its `ends`. The twins check it, and whoever has agreed is asked again."""
+    asked = (await _require_plan(id, services, "Cancel it, and submit the new proposal.")).question
+    await require_endable(asked.project, body.ends, asked.participants, services, id)
     receipt = await services.rooms.submit(id, body.to_submission())
     return SubmissionOut(id=receipt.id)
 
@@ -142,8 +150,9 @@ async def _require_plan(room: str, services: Services, advice: str) -> RoomConfi
 
 
 async def _configure_plan(body: PlanIn, services: Services, room: str) -> RoomConfig:
-    """Build the configuration of a plan's room, under the ID `room`. Raises RequestError (400, 404, 422)."""
+    """Build the configuration of a planner's room, under the ID `room`. Raises RequestError (400, 404, 409, 422)."""
     people = body.participants or (await services.adapters.registry.get_project(body.project)).members
     request = require_group(RoomRequest(project=body.project, question=body.title, participants=tuple(people)))
+    await require_endable(body.project, body.ends, people, services)
     config = await configure_room(room, request.replace(mode="debate"), PlanParser(), services)
     return config.replace(is_plan=True, read_by="planner")

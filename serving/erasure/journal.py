@@ -25,7 +25,7 @@ from parley.events.base import Event
 from parley.events.chat import ChatTurn
 from parley.events.imports import AppointmentImported, EntitiesFound
 from parley.events.project import MessagePosted, NoteAdded, PassageShared
-from parley.events.room import ResultReached
+from parley.events.room import ProposalMade, ResultReached
 from parley.events.twin import (
     ChoiceMade,
     Corrected,
@@ -48,7 +48,7 @@ from parley.profile.withheld import fingerprint_statements, fingerprint_texts
 from serving.erasure.receipts import ErasureTarget, PendingErasure
 from serving.erasure.rooms import erase_citations, erase_notes, erase_participant, erase_quoted_questions, erase_sources
 
-_CITED_KINDS = (NoteAdded.get_kind(), MessagePosted.get_kind(), PassageShared.get_kind(), ResultReached.get_kind())
+_CITED_KINDS = tuple(kind.get_kind() for kind in (NoteAdded, MessagePosted, PassageShared, ProposalMade, ResultReached))
 _ADOPTED = (
     "What each closed room adopted: a poll's winner, or a debate's headline, decision and facts, even if they repeat "
     "what was erased. Its organiser can erase a room."

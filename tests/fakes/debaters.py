@@ -62,8 +62,8 @@ class ScriptedMediator:
     async def is_refused(self, text: str) -> bool:
         return bool(self.refuses) and self.refuses in text
 
-    async def read_facts(self, question: RoomQuestion, plan: str, now: datetime) -> Facts:
-        return self.facts
+    async def read_facts(self, question: RoomQuestion, plan: PlanSubmitted, now: datetime) -> Option:
+        return make_resolution(plan.title, plan.text, self.facts, plan.ends)
 
 
 @dataclass
@@ -193,9 +193,9 @@ class DebateHarness(RoomHarness):
     def rooms(self) -> Rooms:
         return Rooms(self.journal, self.clock)
 
-    async def open_plan(self, title: str, text: str) -> PublicDebate:
+    async def open_plan(self, title: str, text: str, ends: Sequence[str] = ()) -> PublicDebate:
         self.config = self.config.replace(is_plan=True, wait_for_people=False)
-        await self.rooms.open(self.config, plan=PlanSubmitted(title=title, text=text))
+        await self.rooms.open(self.config, plan=PlanSubmitted(title=title, text=text, ends=ends))
         return await self.run()
 
     async def run(self, reader: str | None = None) -> PublicDebate:

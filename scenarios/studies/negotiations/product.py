@@ -13,14 +13,14 @@ from negotiation.shared.turns import run_together
 from parley.errors import LlmError
 from parley.events.room import PassEnded, ProposalMade, VerdictsGiven
 from parley.journal import select_events
-from parley.options import Facts
+from parley.options import Option
 from parley.rooms.config import WEEK_S
 from parley.rooms.debate import MEDIATOR
 from parley.rooms.outcomes import Question
 from parley.rooms.proposals import announce
 from parley.rooms.public_debate import ShownProposal
 from parley.rooms.question import RoomQuestion
-from parley.rooms.submissions import CloseRequested
+from parley.rooms.submissions import CloseRequested, PlanSubmitted
 from scenarios.library.host import VolatileRoomHost
 from scenarios.library.room import Decision, build_decision, build_request
 from scenarios.library.runtime import run_blocking
@@ -81,7 +81,7 @@ class _LimitedMediator:
     async def is_refused(self, text: str) -> bool:
         return await self.mediator.is_refused(text)
 
-    async def read_facts(self, question: RoomQuestion, plan: str, now: datetime) -> Facts:
+    async def read_facts(self, question: RoomQuestion, plan: PlanSubmitted, now: datetime) -> Option:
         return await self.mediator.read_facts(question, plan, now)
 
 

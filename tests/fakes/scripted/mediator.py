@@ -17,6 +17,11 @@ def ask_openly(_: Call, scenario: Scenario) -> Json:
     return {"questions": [{"text": text} for text in scenario.open_questions]}
 
 
+def link_facts(facts: Json) -> Json:
+    """Let each fact quote its label, unless it has a `line`."""
+    return {kind: [{"line": fact["label"]} | fact for fact in listed] for kind, listed in facts.items()}
+
+
 def make_move(call: Call, scenario: Scenario) -> Json:
     data = call.data
     due = [move for move in scenario.moves if move.when in call.turns[0]]
@@ -34,7 +39,9 @@ def make_move(call: Call, scenario: Scenario) -> Json:
         text: Json = {"headline": move.headline, "decision": move.decision or move.headline}
         text["explanation"] = move.explanation
         text["shares"] = [{"member": member, "line": line} for member, line in move.shares.items()]
-        return text | {"facts": move.facts, "picks": move.picks, "replaces": move.replaces, "ask_people": questions}
+        lines = {int(n): line for decision in data.get("plan", ()) for n, line in decision["lines"].items()}
+        text["ends"] = [number for number, line in lines.items() if any(words in line for words in move.ends)]
+        return text | {"facts": link_facts(move.facts), "picks": move.picks, "ask_people": questions}
     if questions and data.get("may_wait_for_answers"):
         return {"ask_people": questions}
     return _propose_best(data) | {"ask_people": questions}
@@ -68,7 +75,7 @@ def _propose_best(data: Json) -> Json:
         "decision": f"We go with this: {headline}.",
         "explanation": "It suits the group best.",
         "picks": picks,
-        "facts": {"meetings": meetings},
+        "facts": link_facts({"meetings": meetings}),
     }
 
 

@@ -16,7 +16,7 @@ _JOBS: dict[str | None, Callable[[Call, Scenario], object]] = {
     None: twin.chat,
     "ExtractionResponse": reading.extract,
     "QuestionOutput": reading.parse_question,
-    "WrittenFacts": lambda _, scenario: scenario.plan_facts,
+    "WrittenFacts": lambda _, scenario: mediator.link_facts(scenario.plan_facts),
     "OpenQuestions": mediator.ask_openly,
     "MediatorText": mediator.make_move,
     "Judgements": twin.judge,

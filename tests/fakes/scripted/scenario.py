@@ -43,7 +43,8 @@ class Move:
     Attributes:
         decision: By default the headline. Without either, the move only asks.
         shares: By a member's name, what they get and give.
-        facts: As in `WrittenFacts`, with members by name.
+        ends: It ends each line of the briefing's plan that has any of these words.
+        facts: As in `WrittenFacts`, with members by name. A fact without a `line` is stated where its label is.
         ask_twins: Private questions to all twins. They come first, and then the rest of the move.
         ask_people: By a member's name, a private question, or a question and the sentence that it asks to tell.
     """
@@ -53,7 +54,7 @@ class Move:
     explanation: str = ""
     when: str = ""
     picks: Sequence[str] = ()
-    replaces: Sequence[int] = ()
+    ends: Sequence[str] = ()
     facts: Json = field(default_factory=dict)
     ask_twins: Sequence[str] = ()
     ask_people: Mapping[str, str | tuple[str, str]] = field(default_factory=dict)
@@ -65,13 +66,13 @@ class Scenario:
     """A story for the scripted LLM. What it leaves out gets a default.
 
     Attributes:
-        question: Words of the question or plan that it is for. Prompts about another do not get it.
+        question: Words of the question or planner's proposal that it is for. Prompts about another do not get it.
         sentences: What is extracted from each: an `entry`, or a list of any number.
         lists: The lists of the question, as in `QuestionOutput`.
         open_questions: What the mediator asks all twins in public.
         guesses: By a member's name, what their twin guesses in place of a position, from all its entries.
         strikes: Twins strike each line that has any of these words.
-        plan_facts: What is read from a planner's text, as in `WrittenFacts`.
+        plan_facts: What is read from a planner's text, like a move's `facts`.
         replies: The answer to a chat message that has these words, with its citations and tags.
         answers: By schema, any other answer, or a function of the `Call` that gives it. None stands for the default.
     """
@@ -88,5 +89,5 @@ class Scenario:
     answers: Mapping[str | None, Any] = field(default_factory=dict)
 
     def is_for(self, call: Call) -> bool:
-        asked = call.data.get("question") or call.data.get("plan")
+        asked = call.data.get("question") or call.data.get("proposal")
         return not asked or self.question in str(asked)

@@ -7,7 +7,7 @@ import pytest
 from negotiation.shared.reader import Reader
 from negotiation.view import RoomView
 from parley.attributes import Price
-from parley.context import CitedBudget, ProjectBriefing, ProjectContext
+from parley.context import BriefedDecision, CitedBudget, ProjectBriefing, ProjectContext
 from parley.options import Expense, Facts, Option, make_option
 from parley.rooms.budgets import find_broken_budget
 from parley.rooms.config import RoomConfig
@@ -21,7 +21,9 @@ PRICES = {"Disneyland": 2600, "Cornwall": 1500}
 LIKES = {"Disneyland": 5, "Cornwall": 3}
 
 
-BRIEFING = ProjectBriefing(notes=("No theme parks.",), decisions={"d": "When? Decided: August"})
+BRIEFING = ProjectBriefing(
+    notes=("No theme parks.",), decisions=[BriefedDecision(heading="When?", lines={"d": "August"})]
+)
 
 
 class Project:

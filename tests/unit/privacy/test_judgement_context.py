@@ -6,7 +6,7 @@ from unittest.mock import AsyncMock
 import pytest
 
 from actors.profile.forms import Form
-from parley.context import ProjectBriefing
+from parley.context import BriefedDecision, ProjectBriefing
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
 from parley.profile.time import Availability
@@ -58,7 +58,8 @@ async def test_it_sees_the_name_the_question_the_project_and_chat_turns(world: T
 
 async def test_it_sees_the_current_notes_and_standing_decisions(world: TwinWorld) -> None:
     briefing = ProjectBriefing(
-        notes=("Nobody works in August.",), decisions={"d": "Tests? Decided: Test every release."}
+        notes=("Nobody works in August.",),
+        decisions=[BriefedDecision(heading="Tests?", lines={"d": "Test every release."})],
     )
     prompt = await read_prompt(world, briefing=briefing)
     assert "Nobody works in August." in prompt
