@@ -106,3 +106,14 @@ class PlanReader:
         lines = plan.lines
         found = [lines[fact.target.key] for fact in facts if fact.target.key in lines]
         return list(dict.fromkeys(line.ended_by or line.room_id for line in found))
+
+
+def list_ended(plan: ProjectPlan, ids: Collection[str], room: str) -> list[EndedLine]:
+    """Return the lines with these IDs, which a `room` ends or has ended. Those of a deleted room are left out."""
+    ended = []
+    for line in plan.lines.values():
+        if line.id in ids:
+            note = "" if line.ended_by in (None, room) else "Another decision has already ended it"
+            title = plan.get_decision(line).title
+            ended.append(EndedLine(id=line.id, text=line.text, room_id=line.room_id, title=title, note=note))
+    return ended
