@@ -6,6 +6,7 @@ from functools import partial
 from typing import Protocol
 
 from actors.advising.suggestions import SUGGEST
+from actors.advising.watching import WATCH
 from actors.answering import LlmSpeaker
 from actors.brief import ANSWER_INQUIRY, BriefJobs, CitedReply
 from actors.comparison import COMPARE_VIEWS, Comparison, ComparisonRequest
@@ -28,7 +29,7 @@ from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.scope import Fits
 from parley.rooms.debate import Source
 from parley.rooms.question import RoomQuestion
-from parley.rooms.recommendations import Suggestions
+from parley.rooms.recommendations import RecommendationRecord, Suggestions, WatchRequest
 
 
 class Upkeep(Protocol):
@@ -65,6 +66,11 @@ class TwinJobs(BriefJobs, Protocol):
 
     async def suggest(self, known: MatchRequest) -> Suggestions:
         """Propose answers to the person's own open question."""
+
+    async def watch(
+        self, request: WatchRequest, profile: Profile, entries: Sequence[ProfileEntry]
+    ) -> RecommendationRecord | None:
+        """Say what the person should know of a project's news, if anything."""
 
     async def compare_views(self, request: ComparisonRequest) -> Comparison:
         """Find where the members' briefs agree and differ."""
@@ -112,6 +118,12 @@ class LlmTwinJobs:
     async def suggest(self, known: MatchRequest) -> Suggestions:
         """Run `SUGGEST`."""
         return await SUGGEST.run(self.model, known)
+
+    async def watch(
+        self, request: WatchRequest, profile: Profile, entries: Sequence[ProfileEntry]
+    ) -> RecommendationRecord | None:
+        """Run `WATCH`."""
+        return await WATCH.run(self.model, request, profile, entries)
 
     async def shortlist(self, topic: str, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
         """Run `SHORTLIST`, on as many of the entries as the model's context takes."""

@@ -8,13 +8,14 @@ from functools import partial
 from typing import Self
 
 from actors.advice import Adviser
+from actors.advising.watching import list_new_entries, select_watched_entries
 from actors.brief import Briefer, MemberBrief, TwinAnswer
 from actors.chat.retrieval import RetrievalRequest
 from actors.chat.sayable import select_sayable
 from actors.chat.stopwatch import Stopwatch
 from actors.dependencies import Principal, TwinDependencies
 from actors.faithfulness import replay_votes
-from actors.judging.conflicts import check_unused, describe_evidence, drop_plain_views, find_conflicts
+from actors.judging.conflicts import check_unused, describe_evidence, drop_plain_views, find_conflicts, list_binding
 from actors.judging.fingerprints import digest_limits, digest_stated_limits
 from actors.judging.judge import frame_question
 from actors.judging.times import list_busy_times
@@ -36,6 +37,7 @@ from parley.options import Option
 from parley.posts import make_withdrawal_key
 from parley.profile.entries import ProfileEntry
 from parley.profile.unread import ReadingStatus
+from parley.records import Evidence
 from parley.rooms.config import Mode
 from parley.rooms.debate import BRIEF_PREFIX, DisclosureRecord, Message, Opening, Source
 from parley.rooms.proposals import Proposal
@@ -45,6 +47,7 @@ from parley.rooms.recommendations import (
     ConflictQuery,
     RecommendationRecord,
     RecommendationRequest,
+    WatchRequest,
 )
 from parley.rooms.verdicts import Check, Draft, Response
 from parley.schedule import Interval, Period
@@ -67,7 +70,7 @@ class Twin:
     It has four jobs, which follow in this order:
 
     - It chats: `reply`.
-    - It advises its person: `recommend`.
+    - It advises its person: `recommend`, and unasked `watch`.
     - It informs planners: `brief` and `answer_inquiry`.
     - It takes part in rooms, as a `parley.ports.Participant`: `write_position`, `judge` and the rest.
 
@@ -204,11 +207,35 @@ class Twin:
 
     async def recommend(self, request: RecommendationRequest) -> RecommendationRecord:
         """Rank or propose options for the person, and journal that. A repeated request ID returns the stored result."""
-        recommendation = await self.adviser.recommend(request)
+        return await self._store_recommendation(await self.adviser.recommend(request))
+
+    async def watch(self, request: WatchRequest) -> RecommendationRecord | None:
+        """Compare a project's plan with the news, and journal and return what the person should know, if anything.
+
+        It calls the LLM once, and not at all without news. A repeated request ID returns the stored recommendation.
+        """
+        stored = await self._dependencies.journal.find(self._stream, f"recommendation:{request.id}")
+        if stored and isinstance(stored.event, Recommended):
+            return stored.event.recommendation
+
+        await self.memory.refresh()
+        profile = (await self.editor.load_policy(request.project)).profile
+        if not (request.news or list_new_entries(profile, request)):
+            return None
+        entries = await select_watched_entries(profile, request, self.memory.selector)
+        recommendation = await self._jobs.watch(request, profile, entries)
+        return recommendation and await self._store_recommendation(recommendation)
+
+    async def read_project_texts(self, project: str, ids: Sequence[str]) -> list[Evidence]:
+        """Return a project's texts with these journal IDs, without what was withdrawn, replaced or withheld."""
+        return await self.memory.retrieval.shared.load_texts(project, ids)
+
+    async def _store_recommendation(self, recommendation: RecommendationRecord) -> RecommendationRecord:
+        """Journal a recommendation, and return it or the earlier one with its ID."""
         new = NewEvent(
             stream=self._stream,
             key=recommendation.subject,
-            occurred_at=request.asked_at,
+            occurred_at=recommendation.request.asked_at,
             event=Recommended(recommendation=recommendation),
         )
         stored = await self._dependencies.journal.append([new], new_transaction(), fence=self.memory.fence)
@@ -397,10 +424,11 @@ class Twin:
         question = frame_question(query.question, Draft(options=query.options))
         async with self._enter_room(question, for_conflicts=True) as policy:
             policy.whole = drop_plain_views(policy.whole)
-            return await find_conflicts(self._judge, policy.profile, query)
+            options = list_binding(query, self._fold.state.find_gone_lines())
+            return await find_conflicts(self._judge, policy.profile, query.replace(options=options)) if options else []
 
     async def digest_limits(self) -> str:
-        """Return a hash that changes with all that can rule an option out: limits, appointments and unread text.
+        """Return a hash that changes with all that can rule an option out: limits, appointments, work and unread text.
 
         Waiting messages are read first, because one may state a limit.
         """
@@ -409,7 +437,9 @@ class Twin:
         profile = await self.memory.profile()
         stated = digest_stated_limits(profile, self._fold.state.forgotten_answers)
         unread = profile.has_unread, bool(reading.unread), reading.is_running
-        return derive_id("all_limits", stated, digest_limits(profile), unread).hex
+        gone = self._fold.state.find_gone_lines()
+        work = [line for booking in self._fold.state.bookings.values() for line in booking.work if line not in gone]
+        return derive_id("all_limits", stated, digest_limits(profile), unread, *work).hex
 
     async def digest_stated_limits(self) -> str:
         """Return a hash that changes with the person's limits and strong dislikes, or "" if they have none."""

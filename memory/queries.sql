@@ -290,7 +290,7 @@ ORDER BY e.version DESC;
 -- name: recommendation
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload
 FROM event
-WHERE kind = 'recommended' AND key = %(key)s;
+WHERE kind = 'recommended' AND key = %(key)s AND NOT cites_withdrawn(payload, refs);
 
 -- ──────────────────────────────────────────────────────────────── listings ──
 

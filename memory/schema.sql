@@ -44,6 +44,9 @@ CREATE TABLE project_member (
     place            integer NOT NULL,
     link             text,
     transaction_id   text NOT NULL,
+    is_watching      boolean NOT NULL DEFAULT true,
+    read_until       bigint NOT NULL DEFAULT 0,
+    watched_on       date NOT NULL DEFAULT '-infinity'::date,
     PRIMARY KEY (project, person),
     FOREIGN KEY (project) REFERENCES project(id),
     FOREIGN KEY (person) REFERENCES person(uid)
@@ -119,6 +122,8 @@ CREATE INDEX event_item_text ON event (((stream || '/') || (payload #>> '{revisi
     ((stream || '/') || (payload #>> '{revision,digest}')) IS NOT NULL;
 CREATE INDEX event_feedback ON event (kind, stream, version) WHERE kind IN ('recommended', 'explained', 'choice_made',
     'corrected', 'answer_rated', 'values_written', 'prediction_checked', 'forgotten');
+CREATE INDEX event_news ON event (stream, recorded_at) WHERE kind IN ('message_posted', 'note_added', 'passage_shared',
+    'preference_stated');
 CREATE TRIGGER count_erased AFTER UPDATE OF kind ON event FOR EACH ROW WHEN (old.kind IN ('document_imported',
     'message_sent', 'message_answered')) EXECUTE FUNCTION count_sources();
 CREATE TRIGGER count_new AFTER INSERT ON event FOR EACH ROW WHEN (new.kind IN ('document_imported', 'message_sent',
@@ -139,6 +144,9 @@ CREATE TRIGGER queue_erased_decisions AFTER DELETE OR UPDATE ON event FOR EACH R
     'result')) EXECUTE FUNCTION queue_decisions();
 CREATE TRIGGER queue_new_decisions AFTER INSERT ON event FOR EACH ROW WHEN (new.kind = 'result' AND (new.payload ->>
     'closed_by') IS NOT NULL) EXECUTE FUNCTION queue_decisions();
+CREATE TRIGGER queue_reminders AFTER INSERT ON event FOR EACH ROW WHEN (new.kind = 'task_marked' AND new.stream ~~
+    'project/%' OR new.kind = 'result' AND (new.payload ->> 'closed_by') IS NOT NULL OR new.kind = 'submission' AND
+    ((new.payload #>> '{submission,kind}') IN ('leave', 'remove'))) EXECUTE FUNCTION queue_reminders();
 CREATE TRIGGER queue_room_notifications AFTER INSERT ON event FOR EACH ROW WHEN ((new.kind IN ('opened', 'submission',
     'result', 'action')) AND new.stream ~~ 'room/%' AND (COALESCE(new.payload #>> '{submission,kind}', '') <> ALL
     (ARRAY['vote', 'comment']))) EXECUTE FUNCTION queue_room_notifications();
@@ -1173,6 +1181,18 @@ CREATE TABLE destinations (
     CHECK (is_only_row)
 );
 
+-- A project's reminders of tasks are brought up to date at `due_at`, by Parley's clock and not the database's.
+-- Rows are only added and deleted, so a change of the plan during a check leaves one for the next check.
+CREATE TABLE reminder_check (
+    id               bigserial,
+    project          text NOT NULL,
+    due_at           timestamptz NOT NULL DEFAULT '-infinity'::timestamptz,
+    transaction_id   text NOT NULL,
+    PRIMARY KEY (id),
+    FOREIGN KEY (project) REFERENCES project(id) ON DELETE CASCADE
+);
+CREATE INDEX reminder_check_due ON reminder_check (due_at);
+
 CREATE TABLE queue_migration (
     name             text NOT NULL,
     PRIMARY KEY (name)
@@ -1241,7 +1261,7 @@ BEGIN
     ELSIF kind = 'disclosed' THEN
         refs := refs || ('room/' || (payload #>> '{record,room}'))
                      || ARRAY(SELECT 'person/' || jsonb_array_elements_text(payload #> '{record,audience}'));
-    ELSIF kind IN ('result_remembered', 'time_booked', 'prediction_checked') THEN
+    ELSIF kind IN ('result_remembered', 'time_booked', 'task_marked', 'prediction_checked') THEN
         refs := refs || ('room/' || coalesce(payload ->> 'room', payload #>> '{booking,room}'));
     ELSIF kind = 'files_linked' THEN
         refs := refs || (stream || '/document:' || (payload ->> 'earlier'));
@@ -1869,6 +1889,20 @@ BEGIN ATOMIC
     FROM (SELECT) AS one LEFT JOIN person ON uid = payer;
 END;
 
+-- Whether a recommendation cites a message that has been withdrawn or hidden.
+CREATE FUNCTION cites_withdrawn(payload jsonb, refs text[]) RETURNS boolean LANGUAGE sql STABLE
+RETURN EXISTS (SELECT FROM unnest(refs) AS ref WHERE (
+    SELECT true FROM event
+    WHERE stream = 'project/' || (cites_withdrawn.payload #>> '{recommendation,request,project}') AND key = 'withdrawn:' || ref));
+
+-- What a twin has noticed, unless that is erased, cites a withdrawn message, or may rest on something forgotten.
+CREATE FUNCTION standing_notice(reader text, notice text) RETURNS SETOF event LANGUAGE sql STABLE ROWS 1 AS $$
+    SELECT * FROM event e
+    WHERE stream = 'twin/' || reader AND key = 'recommendation:' || notice AND kind = 'recommended'
+      AND NOT cites_withdrawn(payload, refs)
+      AND NOT EXISTS (SELECT FROM event WHERE kind = 'forgotten' AND stream = e.stream AND version > e.version)
+$$;
+
 -- A person's notifications that still apply.
 CREATE FUNCTION notifications_of(reader text) RETURNS SETOF notification LANGUAGE sql STABLE
 BEGIN ATOMIC
@@ -1880,9 +1914,40 @@ BEGIN ATOMIC
             THEN stream IS NOT NULL OR project NOT IN (SELECT project FROM project_member WHERE person = reader)
         WHEN kind = 'seat' AND NOT EXISTS (SELECT FROM seat_request r WHERE r.stream = n.stream AND NOT r.is_declined)
             THEN false
+        WHEN kind = 'noticed' AND (NOT EXISTS (SELECT FROM standing_notice(reader, n.detail)) OR EXISTS (
+            SELECT FROM event e WHERE e.kind = 'choice_made'
+              AND subject_of(e.stream, e.kind, e.payload) = 'twin/' || reader || ' recommendation:' || n.detail))
+            THEN false
         -- A conflict already leads its person to the room's question about it.
         WHEN kind = 'question' AND stream IN (SELECT stream FROM notification WHERE person = reader AND kind = 'conflict')
             THEN false
         ELSE project IN (SELECT project FROM project_member WHERE person = reader) OR may_read_room(reader, project, stream)
     END;
 END;
+
+CREATE FUNCTION queue_reminders() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    INSERT INTO reminder_check (project, transaction_id)
+    SELECT id, NEW.transaction_id FROM project
+    WHERE id = coalesce((SELECT project FROM room WHERE stream = NEW.stream), NEW.payload ->> 'project');
+    RETURN NULL;
+END $$;
+
+-- The news of the last 14 days that a member's twin has not read: the project's texts and decisions, and their own
+-- entries. What they wrote to the project wakes nobody of theirs, and neither do the entries from it or from a choice.
+CREATE FUNCTION news_for(reader text, in_project text, read_until bigint, at timestamptz)
+RETURNS TABLE (ordinal bigint, id uuid, kind text, payload jsonb, wakes boolean) LANGUAGE sql STABLE AS $$
+    SELECT ordinal, id, kind, payload, coalesce(payload ->> 'person', payload ->> 'by') IS DISTINCT FROM reader FROM event e
+    WHERE stream = 'project/' || in_project AND kind IN ('message_posted', 'note_added', 'passage_shared')
+      AND recorded_at > at - interval '14 days' AND ordinal > read_until
+      AND (SELECT true FROM event WHERE stream = e.stream AND key = 'withdrawn:' || e.id) IS NULL
+    UNION ALL
+    SELECT ordinal, id, kind, payload, true FROM event
+    WHERE stream = 'twin/' || reader AND kind = 'preference_stated'
+      AND recorded_at > at - interval '14 days' AND ordinal > read_until
+      AND coalesce(payload ->> 'post', payload ->> 'choice', payload ->> 'copy_of') IS NULL
+    UNION ALL
+    SELECT ordinal, id, kind, '{}', true FROM room, LATERAL (SELECT * FROM event WHERE id = evidence_id LIMIT 1) e
+    WHERE project = in_project AND status = 'closed' AND stage_at > at - interval '14 days'
+      AND kind = 'result' AND ordinal > read_until
+$$;

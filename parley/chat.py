@@ -18,7 +18,7 @@ class PageLink(Value):
 
 
 class GroupQuestion(Value):
-    """A question that the person may put to their group with POST /rooms, or a comment that they may post in a room.
+    """A question that the person may put to their group with POST /rooms, or a comment or message that they may post.
 
     Nobody else sees it until they do.
     """
@@ -27,6 +27,8 @@ class GroupQuestion(Value):
     room: str | None = Field(default=None, description="If set, `question` is a comment for POST /rooms/{id}/messages.")
     question: str
     options: tuple[str, ...] = Field(default=(), description="The labels of its one list, the recommended first.")
+    ends: tuple[str, ...] = Field(default=(), description="The IDs of the lines of the plan that it would change.")
+    is_post: bool = Field(default=False, description="If true, `question` is for POST /projects/{id}/messages.")
 
 
 AnswerKind = Literal["generated", "profile", "search", "unknown", "recorded", "command", "unanswered"]
@@ -37,11 +39,12 @@ AnswerKind = Literal["generated", "profile", "search", "unknown", "recorded", "c
 - `search`: passages that resemble the question. They may not answer it.
 - `unknown`: the twin does not know.
 - `recorded`: the message asked nothing, and the answer says what was recorded from it.
-- `command`: the result of a request to forget, to keep private, to share, not to use, to undo, or to choose.
+- `command`: the result of a request to forget, to keep private, to share, not to use, to undo, to choose, or to
+  mark a task.
 - `unanswered`: the LLM failed or was stopped. The receipts say so, and have any search results.
 """
 
-Action = Literal["forget", "keep_private", "share", "do_not_use", "undo", "choose"]
+Action = Literal["forget", "keep_private", "share", "do_not_use", "undo", "choose", "finish_task", "reopen_task"]
 
 
 ReceiptKind = Literal["recorded", "command", "result", "guess", "warning", "failure"]
@@ -103,7 +106,7 @@ class PickList(Value):
     """What a command may have meant, or what was recommended. The next message can pick from it by number.
 
     Attributes:
-        keys: The ID of each entry, the fingerprint of each sentence, or `<recommendation>:<label>`.
+        keys: The ID of each entry, the fingerprint of each sentence, `<recommendation>:<label>`, or the key of a task.
         lines: The numbered line of the answer that describes each.
         cards: One for each line, if they are advice.
     """

@@ -7,6 +7,8 @@ from parley.rooms.recommendations import Advice, RecommendationRecord
 
 def summarise_advice(record: RecommendationRecord) -> str:
     """Say in the twin's voice what it recommends or why it recommends nothing, and what information it lacks."""
+    if record.draft:
+        return record.advice[0].verdict.reason
     lacking = "; ".join(record.request.suggested.lacking)
     return f"{_state_result(record)} What I lack: {lacking}." if lacking else _state_result(record)
 
@@ -34,6 +36,8 @@ def word_for_group(record: RecommendationRecord) -> GroupQuestion | None:
 
     The person's own question stays out, like every reason and rating, because it often says why they ask.
     """
+    if record.draft:
+        return record.draft
     request = record.request
     labels = [advice.option.label for advice in record.advice if not advice.is_ruled_out]
     if {label.casefold() for label in labels} <= {"yes", "no"}:

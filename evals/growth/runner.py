@@ -32,6 +32,7 @@ _SETTINGS = {
     "NOW": "",
     "STORES__RECONCILE": _LEAP_DAY,
     "INGESTION__NIGHTLY": _LEAP_DAY,
+    "INGESTION__PLAN_WATCH": _LEAP_DAY,
     "ERASURE__REWRITE_AFTER_S": "3600",  # The purge rewrites the stores' files, so it is known to grow.
     "INGESTION__VALUES_DELAY_S": "86400",  # or its job would count for whichever visit comes a minute later
     "SERVE__RATE_LIMIT_SCALE": "1000",

@@ -107,7 +107,10 @@ def twin(team: Team) -> None:
     team.visit("answer_question", question=question["id"], answer=question["answers"][0])
     team.call("change_room", id=room, cancelled=True)
     team.visit("correct_entry: a hard limit", entry=entry["id"], change="not_any_more")
+    team.visit("get_recommendation", id=advice["id"])
     team.visit("choose", id=advice["id"], option="Stew")
+    team.visit("change_watch", is_on=True)
+    team.visit("get_watch")
 
     team.visit("change_disclosure", mode="only_vote")
     team.call("change_disclosure", mode="speak_for_me")

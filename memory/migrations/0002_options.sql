@@ -44,7 +44,7 @@ BEGIN
     ELSIF kind = 'disclosed' THEN
         refs := refs || ('room/' || (payload #>> '{record,room}'))
                      || ARRAY(SELECT 'person/' || jsonb_array_elements_text(payload #> '{record,audience}'));
-    ELSIF kind IN ('result_remembered', 'time_booked', 'prediction_checked') THEN
+    ELSIF kind IN ('result_remembered', 'time_booked', 'task_marked', 'prediction_checked') THEN
         refs := refs || ('room/' || coalesce(payload ->> 'room', payload #>> '{booking,room}'));
     ELSIF kind = 'files_linked' THEN
         refs := refs || (stream || '/document:' || (payload ->> 'earlier'));
@@ -62,19 +62,10 @@ BEGIN
     RETURN nullif(array_remove(refs, NULL), '{}');
 END $$;
 
-CREATE OR REPLACE FUNCTION queue_decisions() RETURNS trigger LANGUAGE plpgsql AS $$
-DECLARE
-    changed event := CASE TG_OP WHEN 'INSERT' THEN NEW ELSE OLD END;
-    opening jsonb := changed.payload;
-BEGIN
-    IF changed.kind <> 'opened' THEN
-        SELECT payload INTO opening FROM event WHERE stream = changed.stream AND version = 1;
-    END IF;
-    INSERT INTO decision_backlog (project, source, transaction_id)
-    SELECT project, changed.stream, changed.transaction_id
-    FROM jsonb_extract_path_text(opening, 'config', 'question', 'project') AS project WHERE project IS NOT NULL;
-    RETURN NULL;
-END $$;
+-- A project's plan is derived from the index of its rooms.
+DROP FUNCTION queue_decisions CASCADE;
+DROP VIEW linked_decision;
+DROP TABLE decision_backlog, decision_link, decision;
 
 CREATE OR REPLACE FUNCTION heading_of(config jsonb) RETURNS text LANGUAGE sql STABLE
 RETURN (
@@ -182,7 +173,7 @@ CREATE OR REPLACE TRIGGER track_erased_feedback AFTER DELETE OR UPDATE ON event 
 -- STORED DATA
 
 -- Events keep their place, key and ID, so that decisions, withdrawals and erasures still refer to them. Triggers copy
--- the new payloads into the index of rooms, and queue each room for the decision log. Parameters hold the JSON of 0.5.0.
+-- the new payloads into the index of rooms. Parameters hold the JSON of 0.5.0.
 
 -- ─────────────────────────────────────────────────────────────── the journal ──
 
@@ -517,14 +508,15 @@ RETURN (
     FROM pg_temp.items(result -> 'questions') WHERE item ->> 'kind' = 'unknown' AND jsonb_array_length(item -> 'parts') = 1);
 
 CREATE FUNCTION pg_temp.write_result(result jsonb, question jsonb, mode text, closes boolean) RETURNS jsonb LANGUAGE sql
-RETURN pg_temp.pick(result, '{turnout,provisional,is_best_guess,llm_failure,is_reading,awaits_text,replaces}')
+RETURN pg_temp.pick(result, '{turnout,provisional,is_best_guess,llm_failure,is_reading,awaits_text,ends}')
     || pg_temp.write_decision(result, question) || jsonb_build_object(
         'outcome', pg_temp.write_outcome(result ->> 'outcome'),
         'tally', CASE mode WHEN 'poll' THEN pg_temp.write_tally(result, question) END,
         'pending', jsonb_path_query_array(result, '$.pending[*] ? (@.kind like_regex "^(limit|absent|unused|unread)$")'),
         'questions', CASE WHEN closes THEN pg_temp.write_questions(result, question) ELSE '[]' END);
 
-CREATE FUNCTION pg_temp.write_summary(summary jsonb, questions jsonb) RETURNS jsonb LANGUAGE sql
+-- `ends` has what each closing has ended.
+CREATE FUNCTION pg_temp.write_summary(summary jsonb, questions jsonb, ends jsonb) RETURNS jsonb LANGUAGE sql
 RETURN summary || jsonb_build_object(
     'outcome', pg_temp.write_outcome(summary ->> 'outcome'),
     'best_attended', '[]'::jsonb,
@@ -532,7 +524,7 @@ RETURN summary || jsonb_build_object(
     'closings', (
         SELECT pg_temp.collect(pg_temp.pick(item, '{at,provisional,is_best_guess,known_limits,departures}')
             || pg_temp.write_decision(item, item -> 'proposal')
-            || jsonb_build_object('question', pg_temp.write_question(
+            || jsonb_build_object('ends', coalesce(ends -> (place::int - 1), '[]'), 'question', pg_temp.write_question(
                 item -> 'proposal' || CASE WHEN item ->> 'resolution' IS NULL THEN '{}' ELSE '{"issues": []}' END::jsonb)) ORDER BY place)
         FROM pg_temp.items(summary -> 'closings')));
 
@@ -567,11 +559,12 @@ DECLARE
     last_mode text := coalesce((
         SELECT payload #>> '{submission,mode}' FROM event
         WHERE stream = address AND payload #>> '{submission,kind}' = 'mode' ORDER BY version DESC LIMIT 1), config ->> 'mode');
-    -- These four are as of the event at hand.
+    -- These five are as of the event at hand.
     question jsonb := config -> 'proposal';
     resolution text;
     checks jsonb := '{}';
     questions jsonb := '[]';
+    ends jsonb := '[]';
     e event;
     old jsonb;
     person text;
@@ -595,7 +588,9 @@ BEGIN
             e.payload := old - 'caused_by';
         WHEN 'proposal' THEN
             resolution := old #>> '{proposal,resolution,id}';
-            e.payload := coalesce(jsonb_set(old, '{proposal,resolution}', pg_temp.write_resolution(old #> '{proposal,resolution}')), old);
+            e.payload := coalesce(jsonb_set(old #- '{proposal,ends}', '{proposal,resolution}',
+                pg_temp.write_resolution(old #> '{proposal,resolution}') || jsonb_build_object(
+                    'ends', jsonb_path_query_array(jsonb_build_array(question -> 'project_context', old -> 'proposal'), '$[*].ends[*]'))), old);
         WHEN 'verdict' THEN
             e.kind := 'verdicts';
             e.payload := jsonb_build_object('check', (old -> 'verdict') - '{rating,vetoes,doubts,against,misses}'::text[] || jsonb_build_object(
@@ -623,8 +618,11 @@ BEGIN
                     pg_temp.write_result(old -> 'result', question, last_mode, old ->> 'closed_by' IS NOT NULL));
                 questions := e.payload #> '{result,questions}';
             END IF;
+            IF old ->> 'closed_by' IS NOT NULL THEN
+                ends := pg_temp.push(ends, coalesce(old #> '{result,ends}', '[]'));
+            END IF;
             IF old ->> 'summary' IS NOT NULL THEN
-                e.payload := jsonb_set(e.payload, '{summary}', pg_temp.write_summary(old -> 'summary', questions));
+                e.payload := jsonb_set(e.payload, '{summary}', pg_temp.write_summary(old -> 'summary', questions, ends));
             END IF;
         ELSE
             CONTINUE;
@@ -666,7 +664,40 @@ END $$;
 UPDATE event SET payload = regexp_replace(payload::text, ', "disputed": (true|false)', '', 'g')::jsonb
 WHERE (stream ^@ 'room/' OR kind IN ('note_added', 'recommended')) AND payload @? '$.**.disputed';
 
+-- The lines that the converted result with the ID `decision` adopts, as `list_plan_lines` of parley/plan.py numbers them.
+-- Each line of a resolution's text is taken for a point, so there may be IDs that no line has.
+CREATE FUNCTION pg_temp.list_plan_lines(decision text) RETURNS TABLE (id text, facts jsonb) LANGUAGE sql AS $$
+    SELECT left(replace(pg_temp.derive_id('line', split_part(e.stream, '/', 2), item ->> 'id', part.name)::text, '-', ''), 12), part.facts
+    FROM event e, pg_temp.items(e.payload #> '{result,adopted}'),
+         LATERAL (SELECT item ->> 'text' ~ '^[^\n]*\n\n') AS form (is_resolution), LATERAL (
+        SELECT 'option', item -> 'facts' WHERE NOT is_resolution
+        UNION ALL
+        SELECT 'point ' || n, '{}' FROM generate_series(1, cardinality(regexp_split_to_array(item ->> 'text', '\n+')) - 1) AS n
+        WHERE is_resolution
+        UNION ALL
+        SELECT 'fact ' || row_number() OVER (ORDER BY kind.number, fact.place), jsonb_build_object(kind.name, jsonb_build_array(fact.item))
+        FROM unnest('{meetings,costs,dishes,tasks}'::text[]) WITH ORDINALITY AS kind (name, number),
+             pg_temp.items(item -> 'facts' -> kind.name) AS fact
+        WHERE is_resolution) AS part (name, facts)
+    WHERE e.id = nullif(decision, '')::uuid
+$$;
+
+-- Puts into each `ends` the lines of the decisions that it names.
+CREATE FUNCTION pg_temp.write_ends(payload text) RETURNS jsonb LANGUAGE plpgsql AS $$
+DECLARE
+    decisions text;
+BEGIN
+    FOR decisions IN SELECT DISTINCT found[1] FROM regexp_matches(payload, '"ends": (\[[^]]+\])', 'g') AS found LOOP
+        payload := replace(payload, '"ends": ' || decisions, '"ends": ' || (
+            SELECT pg_temp.collect(DISTINCT to_jsonb(id)) FROM pg_temp.items(decisions::jsonb), pg_temp.list_plan_lines(item ->> 0)));
+    END LOOP;
+    RETURN payload::jsonb;
+END $$;
+
+UPDATE event SET payload = regexp_replace(payload::text, '"(supersedes|replaces)": \[', '"ends": [', 'g')::jsonb
+WHERE stream ^@ 'room/' AND (payload @? '$.**.supersedes' OR payload @? '$.**.replaces');
 SELECT pg_temp.convert_room(stream) FROM event WHERE kind = 'opened';
+UPDATE event SET payload = pg_temp.write_ends(payload::text) WHERE stream ^@ 'room/' AND payload @? '$.**.ends[0]';
 SELECT pg_temp.ask_anew(room) FROM room WHERE status = 'open';
 UPDATE event SET payload = payload #- '{message,stances}' WHERE kind = 'message_posted';
 
@@ -711,6 +742,36 @@ UPDATE event SET payload = jsonb_set(payload, '{booking,uids}', payload #> '{boo
     FROM pg_temp.items(payload #> '{booking,uids}')))
 WHERE kind = 'time_booked';
 
+-- A slot belongs to all meetings of its decision. The hours of each day are shared among the person's tasks by their size.
+CREATE FUNCTION pg_temp.write_booking(booking jsonb, person text) RETURNS jsonb LANGUAGE sql AS $$
+    WITH line AS (
+        SELECT * FROM pg_temp.list_plan_lines(booking ->> 'decision')
+    ), task AS (
+        SELECT id, hours / sum(hours) OVER () AS share FROM line, CAST(facts #>> '{tasks,0,hours}' AS float8) AS hours
+        WHERE hours > 0 AND facts #>> '{tasks,0,days}' IS NOT NULL AND coalesce(facts #>> '{tasks,0,owner}', person) = person
+    ), work AS (
+        SELECT id, jsonb_object_agg(key, value::float8 * share) AS daily FROM task, jsonb_each(booking -> 'work') GROUP BY id
+    )
+    SELECT booking - '{decision,replaces}'::text[] || jsonb_build_object(
+        'slots', (
+            SELECT pg_temp.collect(item || jsonb_build_object(
+                'lines', ARRAY(SELECT id FROM line WHERE facts @? '$.meetings[0]')) ORDER BY place)
+            FROM pg_temp.items(booking -> 'slots')),
+        'work', (SELECT coalesce(jsonb_object_agg(id, daily), '{}') FROM work),
+        'ends', coalesce((SELECT closings::jsonb #> '{-1,ends}' FROM room WHERE stream = 'room/' || (booking ->> 'room')), '[]'))
+$$;
+
+UPDATE event SET payload = jsonb_build_object('booking', pg_temp.write_booking(payload -> 'booking', split_part(stream, '/', 2)))
+WHERE kind = 'time_booked';
+
+-- A twin now learns what a room has ended even if that room takes none of its person's time.
+SELECT pg_temp.append('twin/' || seat.person, 'time_booked', jsonb_build_object('booking', jsonb_build_object(
+    'room', split_part(r.stream, '/', 2), 'project', r.project, 'title', '', 'slots', '[]'::jsonb, 'uids', '[]'::jsonb,
+    'checked_version', NULL, 'work', '{}'::jsonb, 'ends', r.closings::jsonb #> '{-1,ends}')))
+FROM room r JOIN room_participant seat USING (stream)
+WHERE r.closings::jsonb @? '$[last].ends[0]' AND NOT EXISTS (
+    SELECT FROM event WHERE stream = 'twin/' || seat.person AND kind = 'time_booked' AND 'room/' || (payload #>> '{booking,room}') = r.stream);
+
 -- ──────────────────────────── what 0.5.0 still stored for the versions before it ──
 
 -- Each request for secrecy has its `confided` event. An entry that only `released_to` released waits for its source's release.
@@ -754,6 +815,20 @@ ALTER TABLE notification
     ADD COLUMN topic text GENERATED ALWAYS AS (replace(kind, 'changed', 'decided') || occasion) STORED,
     ADD UNIQUE NULLS NOT DISTINCT (person, project, stream, topic);
 
+-- Whether a recommendation cites a message that has been withdrawn or hidden.
+CREATE FUNCTION cites_withdrawn(payload jsonb, refs text[]) RETURNS boolean LANGUAGE sql STABLE
+RETURN EXISTS (SELECT FROM unnest(refs) AS ref WHERE (
+    SELECT true FROM event
+    WHERE stream = 'project/' || (cites_withdrawn.payload #>> '{recommendation,request,project}') AND key = 'withdrawn:' || ref));
+
+-- What a twin has noticed, unless that is erased, cites a withdrawn message, or may rest on something forgotten.
+CREATE FUNCTION standing_notice(reader text, notice text) RETURNS SETOF event LANGUAGE sql STABLE ROWS 1 AS $$
+    SELECT * FROM event e
+    WHERE stream = 'twin/' || reader AND key = 'recommendation:' || notice AND kind = 'recommended'
+      AND NOT cites_withdrawn(payload, refs)
+      AND NOT EXISTS (SELECT FROM event WHERE kind = 'forgotten' AND stream = e.stream AND version > e.version)
+$$;
+
 -- A person's notifications that still apply.
 CREATE FUNCTION notifications_of(reader text) RETURNS SETOF notification LANGUAGE sql STABLE
 BEGIN ATOMIC
@@ -764,6 +839,10 @@ BEGIN ATOMIC
         WHEN kind = 'removed'
             THEN stream IS NOT NULL OR project NOT IN (SELECT project FROM project_member WHERE person = reader)
         WHEN kind = 'seat' AND NOT EXISTS (SELECT FROM seat_request r WHERE r.stream = n.stream AND NOT r.is_declined)
+            THEN false
+        WHEN kind = 'noticed' AND (NOT EXISTS (SELECT FROM standing_notice(reader, n.detail)) OR EXISTS (
+            SELECT FROM event e WHERE e.kind = 'choice_made'
+              AND subject_of(e.stream, e.kind, e.payload) = 'twin/' || reader || ' recommendation:' || n.detail))
             THEN false
         -- A conflict already leads its person to the room's question about it.
         WHEN kind = 'question' AND stream IN (SELECT stream FROM notification WHERE person = reader AND kind = 'conflict')
@@ -779,3 +858,58 @@ CREATE TABLE destinations (
     transaction_id   text NOT NULL DEFAULT ''
 );
 INSERT INTO destinations DEFAULT VALUES;
+
+-- A project's reminders of tasks are brought up to date at `due_at`, by Parley's clock and not the database's.
+-- Rows are only added and deleted, so a change of the plan during a check leaves one for the next check.
+CREATE TABLE reminder_check (
+    id               bigserial PRIMARY KEY,
+    project          text NOT NULL REFERENCES project(id) ON DELETE CASCADE,
+    due_at           timestamptz NOT NULL DEFAULT '-infinity',
+    transaction_id   text NOT NULL
+);
+CREATE INDEX reminder_check_due ON reminder_check (due_at);
+INSERT INTO reminder_check (project, transaction_id) SELECT id, transaction_id FROM project;
+
+CREATE FUNCTION queue_reminders() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    INSERT INTO reminder_check (project, transaction_id)
+    SELECT id, NEW.transaction_id FROM project
+    WHERE id = coalesce((SELECT project FROM room WHERE stream = NEW.stream), NEW.payload ->> 'project');
+    RETURN NULL;
+END $$;
+CREATE TRIGGER queue_reminders AFTER INSERT ON event FOR EACH ROW WHEN (
+    NEW.kind = 'task_marked' AND NEW.stream LIKE 'project/%'
+    OR NEW.kind = 'result' AND NEW.payload ->> 'closed_by' IS NOT NULL
+    OR NEW.kind = 'submission' AND NEW.payload #>> '{submission,kind}' IN ('leave', 'remove')
+) EXECUTE FUNCTION queue_reminders();
+
+-- Whoever wanted no e-mail about decisions gets none about their tasks.
+UPDATE email_settings SET muted = muted || '{task_due,task_overdue}' WHERE muted @> '{decided,deadline}';
+
+-- A member's twin has read the news up to the event with the ordinal `read_until`, last on the day `watched_on` in UTC.
+ALTER TABLE project_member
+    ADD COLUMN is_watching boolean NOT NULL DEFAULT true,
+    ADD COLUMN read_until bigint NOT NULL DEFAULT 0,
+    ADD COLUMN watched_on date NOT NULL DEFAULT '-infinity';
+UPDATE project_member SET read_until = (SELECT coalesce(max(ordinal), 0) FROM event);
+CREATE INDEX event_news ON event (stream, recorded_at)
+WHERE kind IN ('message_posted', 'note_added', 'passage_shared', 'preference_stated');
+
+-- The news of the last 14 days that a member's twin has not read: the project's texts and decisions, and their own
+-- entries. What they wrote to the project wakes nobody of theirs, and neither do the entries from it or from a choice.
+CREATE FUNCTION news_for(reader text, in_project text, read_until bigint, at timestamptz)
+RETURNS TABLE (ordinal bigint, id uuid, kind text, payload jsonb, wakes boolean) LANGUAGE sql STABLE AS $$
+    SELECT ordinal, id, kind, payload, coalesce(payload ->> 'person', payload ->> 'by') IS DISTINCT FROM reader FROM event e
+    WHERE stream = 'project/' || in_project AND kind IN ('message_posted', 'note_added', 'passage_shared')
+      AND recorded_at > at - interval '14 days' AND ordinal > read_until
+      AND (SELECT true FROM event WHERE stream = e.stream AND key = 'withdrawn:' || e.id) IS NULL
+    UNION ALL
+    SELECT ordinal, id, kind, payload, true FROM event
+    WHERE stream = 'twin/' || reader AND kind = 'preference_stated'
+      AND recorded_at > at - interval '14 days' AND ordinal > read_until
+      AND coalesce(payload ->> 'post', payload ->> 'choice', payload ->> 'copy_of') IS NULL
+    UNION ALL
+    SELECT ordinal, id, kind, '{}', true FROM room, LATERAL (SELECT * FROM event WHERE id = evidence_id LIMIT 1) e
+    WHERE project = in_project AND status = 'closed' AND stage_at > at - interval '14 days'
+      AND kind = 'result' AND ordinal > read_until
+$$;

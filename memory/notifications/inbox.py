@@ -21,6 +21,9 @@ NotificationKind = Literal[
     "removed",
     "discarded",
     "message",
+    "noticed",
+    "task_due",
+    "task_overdue",
 ]
 NOTIFICATION_KINDS: tuple[NotificationKind, ...] = get_args(NotificationKind)
 
@@ -36,7 +39,8 @@ class Notification(Value):
         project: None if it is about the account.
         stream: The room's address, or None if it is not about a room.
         attempts: How often its e-mail has been tried.
-        detail: For "destinations", where people's text has been sent since.
+        detail: For "destinations", where people's text has been sent since. For "noticed", the recommendation's ID.
+            For a task's reminder, the ID of its line in the plan.
     """
 
     id: int

@@ -112,7 +112,33 @@ UPDATE notification
 SET obsolete = CASE WHEN kind = 'reopen_request' THEN version IS DISTINCT FROM %(closing)s::bigint
     ELSE (person, topic) NOT IN (
         SELECT * FROM unnest(%(people)s::text[], array_replace(%(kinds)s::text[], 'changed', 'decided'))) END
-WHERE stream = %(stream)s AND kind NOT IN ('seat', 'conflict', 'message');
+WHERE stream = %(stream)s AND kind NOT IN ('seat', 'conflict', 'message', 'task_due', 'task_overdue');
+
+-- The order is random, so that a project whose check fails holds up no other.
+-- name: due_reminder_checks
+SELECT project, array_agg(id) AS ids FROM reminder_check
+WHERE project IN (SELECT project FROM reminder_check WHERE due_at <= %(now)s)
+GROUP BY project ORDER BY random() LIMIT %(limit)s;
+
+-- A reminder is only hidden, so that it is not sent again if its task is opened again.
+-- name: retire_reminders
+UPDATE notification SET obsolete = NOT obsolete
+WHERE person IN (SELECT person FROM project_member WHERE project = %(project)s)
+  AND project = %(project)s AND kind IN ('task_due', 'task_overdue')
+  AND obsolete = ((person, kind, detail) IN (SELECT * FROM unnest(%(people)s::text[], %(kinds)s::text[], %(lines)s::text[])));
+
+-- name: put_reminders
+INSERT INTO notification (person, project, stream, kind, occasion, detail, next_at, transaction_id)
+SELECT due.person, %(project)s, due.stream, kind, line, line,
+       (SELECT now() FROM email_settings WHERE person = due.person AND address IS NOT NULL), %(transaction_id)s
+FROM unnest(%(people)s::text[], %(streams)s::text[], %(kinds)s::text[], %(lines)s::text[], %(may_send)s::boolean[])
+     AS due (person, stream, kind, line, may_send)
+WHERE may_send ON CONFLICT DO NOTHING;
+
+-- name: settle_reminder_checks
+WITH done AS (DELETE FROM reminder_check WHERE id = ANY(%(ids)s))
+INSERT INTO reminder_check (project, due_at, transaction_id)
+SELECT %(project)s, %(again_at)s, %(transaction_id)s WHERE %(again_at)s::timestamptz IS NOT NULL;
 
 -- A new result is a change, unless the e-mail about the first one has yet to be tried.
 -- name: put_notifications
@@ -288,3 +314,49 @@ WHERE webhook = %(webhook)s AND event = %(event)s::uuid;
 -- name: finish_delivery
 WITH sent AS (DELETE FROM webhook_delivery WHERE webhook = %(webhook)s AND event = %(event)s::uuid RETURNING webhook)
 UPDATE webhook SET delivered = delivered + 1 WHERE id IN (TABLE sent);
+
+-- ──────────────────────────────────────────────────────────── watching a plan ──
+
+-- name: watch
+SELECT person, project, read_until FROM project_member WHERE project = %(project)s AND person = %(person)s AND is_watching;
+
+-- name: switch_watch
+UPDATE project_member SET is_watching = %(is_on)s WHERE project = %(project)s AND person = %(person)s;
+
+-- name: due_watches
+SELECT person, project, read_until FROM project_member m
+WHERE is_watching AND watched_on < (%(now)s AT TIME ZONE 'UTC')::date
+  AND NOT (SELECT suspended FROM person WHERE uid = m.person)
+  AND EXISTS (SELECT FROM room WHERE project = m.project AND stage NOT IN ('draft', 'open'))
+  AND EXISTS (SELECT FROM news_for(m.person, m.project, m.read_until, %(now)s) WHERE wakes)
+ORDER BY watched_on, project, person;
+
+-- name: watched_news
+SELECT ordinal, id::text, kind, coalesce(length(coalesce(payload ->> 'text', payload #>> '{message,text}')), 0) AS chars, wakes
+FROM (SELECT *, row_number() OVER (PARTITION BY payload ->> 'sha256' ORDER BY ordinal) AS place,
+             count(*) OVER (PARTITION BY payload ->> 'sha256') AS places
+      FROM news_for(%(person)s, %(project)s, %(read_until)s, %(now)s)) news
+-- With a file's last passage, the watch gets past it.
+WHERE kind <> 'passage_shared' OR place < 10 OR place = places
+ORDER BY ordinal;
+
+-- name: finish_watch
+WITH finished AS (
+    UPDATE project_member SET read_until = greatest(read_until, %(read_until)s), watched_on = (%(now)s AT TIME ZONE 'UTC')::date
+    WHERE project = %(project)s AND person = %(person)s AND is_watching
+    RETURNING person, project
+)
+INSERT INTO notification (person, project, kind, occasion, detail, next_at, transaction_id)
+SELECT person, project, 'noticed', %(notice)s, %(notice)s,
+       (SELECT now() FROM email_settings WHERE person = finished.person AND address IS NOT NULL), %(transaction_id)s
+FROM finished WHERE %(notice)s::text IS NOT NULL
+ON CONFLICT DO NOTHING;
+
+-- name: watch_notices
+SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
+FROM notification n, standing_notice(n.person, n.detail) e
+WHERE n.person = %(person)s AND n.project = %(project)s AND n.stream IS NULL AND n.kind = 'noticed'
+ORDER BY n.id DESC LIMIT 20;
+
+-- name: unanswered_notices
+SELECT detail FROM notifications_of(%(person)s) WHERE project = %(project)s AND kind = 'noticed' ORDER BY id DESC LIMIT 5;

@@ -29,7 +29,7 @@ from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.scope import QUESTION, Fit, Fits
 from parley.rooms.debate import Source
 from parley.rooms.question import RoomQuestion
-from parley.rooms.recommendations import Suggestions
+from parley.rooms.recommendations import Suggestions, WatchRequest
 from parley.text.words import collect_stems, measure_overlap
 
 _MAX_LIKES = 4
@@ -116,6 +116,9 @@ class OfflineTwinJobs:
     async def compare_views(self, request: ComparisonRequest) -> Comparison:
         """Say that this needs an LLM."""
         return Comparison(if_none="It takes an LLM to compare the members' views.")
+
+    async def watch(self, request: WatchRequest, profile: Profile, entries: Sequence[ProfileEntry]) -> None:
+        """Notice nothing."""
 
     async def keep_up(self, memory: Upkeep) -> None:
         """Read new messages at once, which takes no time."""

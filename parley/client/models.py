@@ -13,7 +13,6 @@ import parley.chat
 import parley.context
 import parley.cost
 import parley.options
-import parley.plan
 import parley.records
 import parley.rooms.debate
 import parley.rooms.outcomes
@@ -554,6 +553,9 @@ class EmailSettingsOut(Model):
             "removed",
             "discarded",
             "message",
+            "noticed",
+            "task_due",
+            "task_overdue",
         ]
     ]
     """What is sent by e-mail. The inbox gets everything."""
@@ -737,8 +739,10 @@ class FollowUp(Model):
 
     actions: list[ActionOut]
     """What was done about it, oldest first."""
-    superseded: str = ""
-    """Says if later decisions have replaced it. Not with `as_of`."""
+    ended: list[EndedLine] = Field(default_factory=list)
+    """Its lines that no longer hold, each with the `room_id` and `title` of the room that ended it. Those two are
+    empty for a guest. Not with `as_of`.
+    """
 
 
 class GoldenFact(Model):
@@ -838,7 +842,7 @@ class ImportProgress(Model):
 
 
 class ImpossibleLine(Model):
-    """A line of a plan, counted from 1, that breaks or may break somebody's limit of this `kind`."""
+    """A line of a planner's proposal, from 1, that breaks or may break somebody's limit of this `kind`."""
 
     number: int
     text: str
@@ -1178,6 +1182,9 @@ class NotificationOut(Model):
             "removed",
             "discarded",
             "message",
+            "noticed",
+            "task_due",
+            "task_overdue",
         ]
         | Literal["token", "sign_in", "export", "destinations"]
     )
@@ -1185,9 +1192,13 @@ class NotificationOut(Model):
     """Null if it is about the account. Those cannot be muted."""
     room_id: str | None
     """Null if it is not about a room."""
+    recommendation: str | None = None
+    """For `noticed`, the ID for GET /recommendations/{id}."""
+    task: str | None = None
+    """For a task's reminder, the ID of its line in the project's plan."""
     heading: str
     title: str
-    """The room's question, the project's title, or what happened to the account."""
+    """The room's question, the project's title, a task, or the account's news."""
     text: str
     link: str
     """The URL fragment of the web page to open."""
@@ -1391,9 +1402,9 @@ class PlanDecision(Model):
     headline: str
     """It in one sentence. Empty for a poll, and once any of its lines has been ended."""
     is_firm: bool
-    """False if it is provisional or a best guess."""
+    """False if it is provisional, a best guess, or drawn at random."""
     decided_on: date
-    lines: list[parley.plan.PlanLine]
+    lines: list[PlanLine]
 
 
 class PlanItem(Model):
@@ -1408,6 +1419,25 @@ class PlanItem(Model):
     """With `end`: when people must attend."""
     end: datetime | None = None
     price: parley.attributes.Price | None = None
+
+
+class PlanLine(Model):
+    """One point of a decision. A later decision can end it without ending the others."""
+
+    id: str
+    """What a resolution names in order to end it."""
+    room_id: str
+    """The room that decided it."""
+    text: str
+    """Plain text."""
+    facts: parley.options.Facts | None = None
+    """What code knows of it. It has at most one task."""
+    state: Literal["holds", "done", "past", "ended"] = "holds"
+    decided_at: datetime | None = None
+    left_at: datetime | None = None
+    """When it became history."""
+    ended_by: str | None = None
+    """The room that ended it: its own, if that decided anew."""
 
 
 class PlanOut(Model):
@@ -1531,6 +1561,8 @@ class PreviewOut(Model):
     """It can be a debate, which needs an LLM and public votes."""
     participants: list[str]
     """Who would be asked."""
+    ends: list[EndedLine]
+    """The lines of the plan that it would be opened to change."""
     keeps_link: bool
     """With `follows`: an invitation link of yours would lead to this room too."""
     reading: str | None
@@ -1844,9 +1876,9 @@ class PublicDebate(Model):
     has_failed: bool
     """No proposal came about. The organiser can try again."""
     is_under_review: bool
-    """It is a plan that has yet to be put to the people."""
+    """It is a planner's proposal that has yet to be put to the people."""
     impossible: list[ImpossibleLine]
-    """For the planner of a plan."""
+    """For the planner who wrote the proposal."""
     agreed: int
     """How many have agreed in person. Their names would show whose veto it is."""
     you: OwnAnswer | None
@@ -1886,6 +1918,8 @@ class PublicPoll(Model):
     """Where a poll stands. `present` of the `quorum` took part; `seed` and `config_hash` repeat any random draw."""
 
     lists: list[PollList]
+    ends: list[EndedLine]
+    """The lines of the plan that end if every list is decided, unless by a motion's “No”. Show them."""
     voters: list[str]
     """Whose marks you see."""
     rule: str
@@ -2017,7 +2051,7 @@ class RecommendationsOut(Model):
     importing: bool = False
     """Whether some of the person's text was still waiting to be read."""
     group_question: parley.chat.GroupQuestion | None = None
-    """The possible options for a group, without reasons."""
+    """A draft for the group, without private reasons."""
 
 
 class ReconciliationReport(Model):
@@ -2214,16 +2248,18 @@ class RoomReport(Model):
     best_guess: bool
     """It may change if people answer."""
     closes_at: datetime | None
+    ended: list[EndedLine]
+    """Its lines that no longer hold, each with the room that ended it."""
     proposal: ShownProposal | None
-    """That of a debate or a plan."""
+    """That of a debate or a planner."""
     agreed: int
     """How many have agreed to it in person."""
     objections: list[ReportedMessage]
     """What was said in reply to it."""
     impossible: list[ImpossibleLine]
-    """The lines of a plan that break a limit."""
+    """A planner's lines that break a limit."""
     is_under_review: bool
-    """It is a plan that has yet to be put to the people."""
+    """Its planner has yet to put it to the people."""
     has_failed: bool
     """No proposal came about. Ask for a pass, or hold a poll."""
     next_pass_at: datetime | None
@@ -2234,6 +2270,8 @@ class RoomReport(Model):
     """Those cast by hand in a public poll, by option."""
     facts: list[str]
     """The times, costs and tasks of a poll's winner."""
+    ends: list[EndedLine]
+    """The lines of the plan that a poll is to end. Show them before anybody votes."""
     conversation: list[ReportedMessage]
     """The latest 50 messages, oldest first."""
     message_count: int
@@ -2751,6 +2789,16 @@ class WaitingRoom(Model):
     """Your vote or agreement, or your answer to a question."""
     turnout: parley.rooms.outcomes.Turnout | None
     closes_at: datetime | None
+
+
+class WatchOut(Model):
+    """How your twin watches a project's plan. Only you see this."""
+
+    is_on: bool
+    is_available: bool
+    """Watching needs an LLM."""
+    recommendations: list[RecommendationsOut]
+    """The latest that await your choice, newest first."""
 
 
 class Webhook(Model):

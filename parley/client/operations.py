@@ -9,7 +9,6 @@ from typing import Any, Literal
 
 import parley.attributes
 import parley.context
-import parley.decisions
 import parley.records
 import parley.rooms.debate
 import parley.rooms.outcomes
@@ -102,7 +101,7 @@ class Operations:
 
     @operation("POST", "/ingestion/{task}")
     def run_task(self, task: str) -> models.JobsOut:
-        """Queue a periodic task now: `trim`, `summarise`, `find_names`, `selftest` or `reconcile`."""
+        """Queue a periodic task now: `trim`, `summarise`, `find_names`, `selftest`, `watch` or `reconcile`."""
 
     @operation("POST", "/invitations/preview")
     def preview_invitation(
@@ -197,6 +196,9 @@ class Operations:
                 "removed",
                 "discarded",
                 "message",
+                "noticed",
+                "task_due",
+                "task_overdue",
             ]
         ]
         | None = NOT_GIVEN,
@@ -263,6 +265,9 @@ class Operations:
             "removed",
             "discarded",
             "message",
+            "noticed",
+            "task_due",
+            "task_overdue",
         ]
         | Literal["token", "sign_in", "export", "destinations"]
         | None = NOT_GIVEN,
@@ -293,6 +298,14 @@ class Operations:
         /people/{uid}/releases. Choosing `speak_for_me` also releases what you told it, unless you took that
         back.
         """
+
+    @operation("GET", "/people/{uid}/projects/{id}/watch")
+    def get_watch(self, uid: str, id: str) -> models.WatchOut:
+        """Get what your twin has noticed in a project. Each recommendation has a draft, which only you can send."""
+
+    @operation("PUT", "/people/{uid}/projects/{id}/watch")
+    def change_watch(self, uid: str, id: str, *, is_on: bool) -> models.WatchOut:
+        """Switch watching on or off. It costs at most one LLM call a day from your budget, and only after news."""
 
     @operation("GET", "/people/{uid}/questions", query=["room", "limit", "offset"])
     def list_questions(
@@ -385,9 +398,10 @@ class Operations:
         idempotency_key: str | None = NOT_GIVEN,
         text: str = NOT_GIVEN,
         items: Sequence[models.PlanItem] = NOT_GIVEN,
+        ends: Sequence[str] = NOT_GIVEN,
         participants: Sequence[str] = NOT_GIVEN,
     ) -> models.RoomOut:
-        """Have the twins check a plan. Nobody is told or bound until you put it to the people, or close it.
+        """Have the twins check your proposal. Nobody is told or bound until you put it to the people, or close it.
 
         GET /rooms/{id} has their `objections` and the `impossible` lines. Without an LLM: 409. Repeating a
         request with the same `Idempotency-Key` returns the same room.
@@ -456,19 +470,6 @@ class Operations:
         Their quotes in rooms, recommendations and answers are erased too. Only the project's owner may erase
         what others wrote, or every entry with the `note` "all".
         """
-
-    @operation("GET", "/projects/{id}/decisions", query=["q", "as_of", "superseded", "limit", "offset"])
-    def list_decisions(
-        self,
-        id: str,
-        *,
-        q: str = NOT_GIVEN,
-        as_of: datetime | None = NOT_GIVEN,
-        superseded: bool = NOT_GIVEN,
-        limit: int = NOT_GIVEN,
-        offset: int = NOT_GIVEN,
-    ) -> list[parley.decisions.ExplainedDecision]:
-        """List a project's standing decisions with the reasons that you may see, newest or most relevant first."""
 
     @stream("GET", "/projects/{id}/events", headers=["last_event_id"])
     def stream_messages(self, id: str, *, last_event_id: int = NOT_GIVEN) -> ServerEvent:
@@ -602,6 +603,10 @@ class Operations:
     ) -> models.RecommendationsOut:
         """Rank or propose options for a person, with reasons and evidence that only they may read."""
 
+    @operation("GET", "/recommendations/{id}")
+    def get_recommendation(self, id: str) -> models.RecommendationsOut:
+        """Get a recommendation that the person asked for, or that their twin made while it watched a plan."""
+
     @operation("POST", "/recommendations/{id}/choice")
     def choose(
         self,
@@ -610,6 +615,7 @@ class Operations:
         option: str | None = NOT_GIVEN,
         words: str | None = NOT_GIVEN,
         ratings: Mapping[str, float] = NOT_GIVEN,
+        dismiss: bool = NOT_GIVEN,
         why: str | None = NOT_GIVEN,
     ) -> models.ChoiceOut:
         """Record the person's choice, so that the twin learns from it. Choosing again replaces it."""
@@ -870,9 +876,15 @@ class Operations:
 
     @operation("PUT", "/rooms/{id}/plan")
     def revise_plan(
-        self, id: str, *, title: str, text: str = NOT_GIVEN, items: Sequence[models.PlanItem] = NOT_GIVEN
+        self,
+        id: str,
+        *,
+        title: str,
+        text: str = NOT_GIVEN,
+        items: Sequence[models.PlanItem] = NOT_GIVEN,
+        ends: Sequence[str] = NOT_GIVEN,
     ) -> models.SubmissionOut:
-        """Replace a plan by its next version. The twins check it, and whoever has agreed is asked again."""
+        """Replace your proposal, with its `ends`. The twins check it, and whoever has agreed is asked again."""
 
     @operation("POST", "/rooms/{id}/plan/put")
     def put_plan_to_people(self, id: str, *, closes_at: datetime | None = NOT_GIVEN) -> models.SubmissionOut:

@@ -313,7 +313,7 @@ class ValueRejected(Event):
 
 
 class Recommended(Event):
-    """The twin ranked options for its person."""
+    """The twin ranked options for its person, or noticed something while it watched a plan for them."""
 
     kind: Literal["recommended"] = "recommended"
     recommendation: RecommendationRecord

@@ -4,8 +4,10 @@ from typing import Literal
 
 from pydantic import AwareDatetime, Field
 
+from parley.chat import GroupQuestion
 from parley.context import CitedBudget, ContextCitation
-from parley.options import Option
+from parley.options import Meeting, Option
+from parley.plan import ProjectPlan
 from parley.records import Evidence, Value
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Verdict
@@ -73,11 +75,19 @@ class Advice(Value):
 
 
 class RecommendationRecord(Value):
-    """A recommendation as it was given, best option first. `importing`: some files had not been read yet."""
+    """A recommendation as it was given, best option first.
+
+    Attributes:
+        importing: Some files had not been read yet.
+        draft: Set if the twin spoke up unasked. Its one option is then to send this to the group.
+        read_until: With a draft, that of its `WatchRequest`.
+    """
 
     request: RecommendationRequest
     advice: tuple[Advice, ...]
     importing: bool = False
+    draft: GroupQuestion | None = Field(default=None, exclude_if=lambda draft: draft is None)
+    read_until: int = Field(default=0, exclude_if=lambda read_until: not read_until)
 
     @property
     def recommended(self) -> Advice | None:
@@ -106,16 +116,44 @@ class RecommendationRecord(Value):
         return f"recommendation:{self.request.id}"
 
 
+class WatchRequest(Value):
+    """A project's plan and its news, for a twin to compare. It is never stored.
+
+    Attributes:
+        id: That of the recommendation, if there is one.
+        description: What the project is about.
+        plan: If it is too long for a prompt, its first decisions are shown.
+        open_questions: The titles of the project's open rooms.
+        news: Posts, notes, shared passages and decisions, oldest first. All are shown.
+        new_entries: The journal IDs of the person's own.
+        earlier: What the twin has noticed in this project before, oldest first.
+        read_until: The ordinal of the last event among the news.
+    """
+
+    id: str
+    project: str
+    now: AwareDatetime
+    plan: ProjectPlan
+    description: str = ""
+    open_questions: tuple[str, ...] = ()
+    news: tuple[Evidence, ...] = ()
+    new_entries: tuple[str, ...] = ()
+    earlier: tuple[RecommendationRecord, ...] = ()
+    read_until: int = 0
+
+
 class ConflictQuery(Value):
     """What a room has adopted, for a twin to judge again.
 
     Attributes:
-        options: Those that are not over, with only the meetings that the person has yet to attend.
+        options: Those that are not over. The twin knows which of their lines have been ended or done.
+        attended: Those of their meetings that the person attends.
         known_limits: Those of the check that the room counted. They were judged then, and are no news.
     """
 
     question: RoomQuestion
     options: tuple[Option, ...]
+    attended: tuple[Meeting, ...] = ()
     known_limits: tuple[str, ...] = ()
 
 

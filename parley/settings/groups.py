@@ -219,6 +219,7 @@ class IngestionSettings(SettingsGroup):
     retry_s: float = Field(1.0, gt=0, description="Seconds before the first retry; doubles with each retry")
     watch: Path = Field(Path("data"), description="Watched folder: files in <watch>/<uid>/ are imported for <uid>")
     nightly: str = Field("30 3 * * *", description="Cron schedule (UTC) for memory expiry, summaries and self-tests")
+    plan_watch: str = Field("7 * * * *", description="Cron schedule (UTC) on which twins with news watch a plan")
     values_delay_s: float = Field(60, ge=0, description="Seconds from new evidence to rewriting a person's values")
     entities: bool = Field(True, description="Extract named entities from imported text")
     ocr_languages: str = Field("eng", pattern=r"^\w+(\+\w+)*$", description="Tesseract's languages for scans: eng+deu")

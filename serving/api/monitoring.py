@@ -30,7 +30,7 @@ from serving.auth.rules import OPERATOR, PUBLIC, is_omitted, is_self, owns_dead_
 from serving.auth.tokens import Caller
 from serving.request_counter import BUCKETS_S, RETRIEVAL, RequestCounter
 from serving.services import Services
-from serving.workers.periodic import NIGHTLY_TASKS, PERIODIC_TASKS, RECONCILE
+from serving.workers.periodic import NIGHTLY_TASKS, PERIODIC_TASKS, RECONCILE, WATCH_TASK
 
 _VERSION = version("parley")
 _MAX_LAG_S = 30.0  # Allows for loading a twin on a busy machine.
@@ -199,9 +199,9 @@ def present_dead_letter(letter: DeadLetter, reader: Caller) -> DeadLetterOut:
 @route("POST /ingestion/{task}", status=202, errors=[404])
 @operation(OPERATOR)
 async def run_task(services: Services, access: Access, task: str) -> JobsOut:
-    """Queue a periodic task now: `trim`, `summarise`, `find_names`, `selftest` or `reconcile`."""
-    if task not in (*NIGHTLY_TASKS, RECONCILE):
-        raise RequestError(f"Unknown task {task!r}.", 404, f"Use {', '.join(NIGHTLY_TASKS)} or {RECONCILE}.")
+    """Queue a periodic task now: `trim`, `summarise`, `find_names`, `selftest`, `watch` or `reconcile`."""
+    if task not in (*NIGHTLY_TASKS, WATCH_TASK, RECONCILE):
+        raise RequestError(f"Unknown task {task!r}.", 404, f"Use {', '.join(NIGHTLY_TASKS)}, watch or {RECONCILE}.")
     await services.adapters.postgres.enqueue([NewJob(task=task, dedupe_key=task)])
     return await get_jobs(services, access)
 

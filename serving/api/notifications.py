@@ -7,6 +7,7 @@ from typing import Annotated
 
 from pydantic import ConfigDict, Field
 
+from actors.advising.text import summarise_advice
 from memory.notifications.addresses import AddressStore
 from memory.notifications.conflicts import ConflictStore
 from memory.notifications.inbox import NOTIFICATION_KINDS, AccountKind, InboxStore, NotificationKind
@@ -49,8 +50,10 @@ class NotificationOut(Schema):
     kind: NotificationKind | AccountKind
     project: str | None = Field(description="Null if it is about the account. Those cannot be muted.")
     room_id: str | None = Field(description="Null if it is not about a room.")
+    recommendation: str | None = Field(None, description="For `noticed`, the ID for GET /recommendations/{id}.")
+    task: str | None = Field(None, description="For a task's reminder, the ID of its line in the project's plan.")
     heading: str = Field(examples=["Decided"])
-    title: str = Field(description="The room's question, the project's title, or what happened to the account.")
+    title: str = Field(description="The room's question, the project's title, a task, or the account's news.")
     text: str
     link: str = Field(description="The URL fragment of the web page to open.")
     created_at: datetime
@@ -122,6 +125,9 @@ async def list_notifications(
             waiting = await name_waiting(room, services)
             requests = [f"{name} wants to take part." for name in waiting.values()]
             notification.text = "\n".join(requests) or notification.text
+        elif notification.recommendation:
+            stored = await services.feedback.find_recommendation(notification.recommendation)
+            notification.text = summarise_advice(stored.event.recommendation) if stored else notification.text
     return inbox
 
 
@@ -141,7 +147,7 @@ async def _quote_latest_comment(room: str, person: str, services: Services) -> s
 
 @operation(is_self("uid"))
 async def load_inbox(services: Services, access: Access, uid: Uid, limit: int, offset: int = 0) -> Inbox:
-    """List a person's notifications without comments or newcomers' names.
+    """List a person's notifications without comments, newcomers' names or what their twin has noticed.
 
     A chat keeps what it is given, where a withdrawal or an erasure could not find it.
     """
@@ -165,6 +171,8 @@ async def load_inbox(services: Services, access: Access, uid: Uid, limit: int, o
         if content:
             fields = notification.model_dump(include={"id", "kind", "project", "created_at", "read"})
             fields |= content.model_dump()
+            fields["task"] = notification.detail if notification.kind in ("task_due", "task_overdue") else None
+            fields["recommendation"] = notification.detail if notification.kind == "noticed" else None
             room_id = notification.stream and parse_owner(notification.stream)
             notifications.append(NotificationOut(**fields, room_id=room_id))
     return Inbox(unread=await inbox.count_unread(uid, credential=credential), notifications=notifications)

@@ -136,7 +136,7 @@ async def recommend(services: Services, access: Access, body: RecommendationIn) 
 @route("GET /recommendations/{id}", errors=[404])
 @operation(owns_recommendation("id"))
 async def get_recommendation(services: Services, access: Access, id: Uid) -> RecommendationsOut:
-    """Get a recommendation that the person asked for, or that their twin made while it watched a project's plan."""
+    """Get a recommendation that the person asked for, or that their twin made while it watched a plan."""
     uid, record = await _load_recommendation(id, services)
     return await _present_ranking(record, uid, services)
 

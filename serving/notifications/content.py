@@ -18,10 +18,13 @@ from negotiation.records import describe_for_person
 from negotiation.shared.deadline import find_deadline
 from negotiation.shared.reader import Reader
 from negotiation.shared.state import RoomHistory
+from parley.description import format_day
 from parley.identity import sanitize_title
 from parley.options import Option
+from parley.plan import list_plan_lines
 from parley.ports import Journal
 from parley.records import Value
+from parley.rooms.public_debate import ENDS
 from parley.rooms.summary import Closing
 from serving.notifications.calendar_events import RoomCalendar
 from serving.room_index import ListedRoom, read_listed_room
@@ -34,6 +37,7 @@ _PROJECT_WORDS = {
     "invited": ("Invited", "You are invited to this project. Your twin takes part only if you join."),
     "removed": ("Removed", _REMOVED_FROM_PROJECT),
     "message": ("New messages", "Somebody has written in this project's conversation."),
+    "noticed": ("Your twin noticed something", "It bears on this project's plan. Only you are told."),
 }
 _IF_UNEXPECTED = "If it was not you, ask the operator, and choose “Sign out everywhere else” on your account page."
 _ACCOUNT_WORDS = {
@@ -107,11 +111,13 @@ async def describe_notification(
     if notification.stream is None:
         title = sanitize_title((await registry.get_project(notification.project)).title, "A project")
         heading, text = _PROJECT_WORDS[notification.kind]
-        link = f"#/projects/{notification.project}" if notification.kind == "message" else "#/projects"
+        link = f"#/projects/{notification.project}" if notification.kind in ("message", "noticed") else "#/projects"
         return NotificationContent(heading=heading, title=title, text=text, link=link)
 
     if room is None:
         return None
+    if notification.kind in ("task_due", "task_overdue"):
+        return _describe_reminder(notification, room)
     heading, text = _describe_room(notification, room, timezone)
     if notification.kind in ("proposed", "question") and room.summary.status == "open" and room.summary.has_debate:
         # A proposal can be withdrawn, so no summary holds it.
@@ -125,6 +131,21 @@ async def describe_notification(
 
     link = "#/projects" if notification.kind == "removed" else f"#/rooms/{room.asked.room}"
     return NotificationContent(heading=heading, title=room.title, text=text, link=link)
+
+
+def _describe_reminder(notification: Notification, room: ListedRoom) -> NotificationContent | None:
+    """Return the reminder of a task that a room has given the reader. None if it has just decided anew."""
+    closing = room.closings[-1]
+    for line in list_plan_lines(closing.question, closing.adopted):
+        if line.id == notification.detail and line.task and line.due:
+            heading, verb = ("Overdue", "was") if notification.kind == "task_overdue" else ("Due soon", "is")
+            return NotificationContent(
+                heading=heading,
+                title=sanitize_title(line.task.label, "A task"),
+                text=f"Your task from “{room.title}” {verb} due on {format_day(line.due)}. Mark it once it is done.",
+                link=f"#/projects/{notification.project}",
+            )
+    return None
 
 
 def describe_debate(kind: str, person: str, history: RoomHistory, timezone: str) -> tuple[str, str] | None:
@@ -143,6 +164,8 @@ def describe_debate(kind: str, person: str, history: RoomHistory, timezone: str)
     if debate.you.is_asked_again:
         lines += _list_changes("New", [line for line in debate.proposal.added if line != debate.proposal.headline])
         lines += _list_changes("Dropped", debate.proposal.removed)
+    if ends := debate.proposal.ends:
+        lines.append(f"It ends {len(ends)} of the lines of the project's plan.")
     question = history.get_config().question
     own = describe_for_person(question, view.proposal.resolution, {}, person, ZoneInfo(timezone))
     share = view.proposal.shares.get(person)
@@ -154,6 +177,7 @@ def describe_debate(kind: str, person: str, history: RoomHistory, timezone: str)
 
 def _list_changes(heading: str, lines: Sequence[str]) -> list[str]:
     """Return the first of a proposal's changed lines, each after the heading, and how many more there are."""
+    lines = list(dict.fromkeys("it ends a line of the plan." if line.startswith(ENDS) else line for line in lines))
     listed = [f"{heading}: {line.removeprefix('- ')}" for line in lines[:_MAX_CHANGED_LINES]]
     omitted = len(lines) - len(listed)
     return [*listed, f"{heading}: {omitted} more."] if omitted else listed

@@ -42,6 +42,7 @@ TRIM = "trim"
 SUMMARISE = "summarise"
 RECONCILE = "reconcile"
 SELFTEST = "selftest"
+WATCH_TASK = "watch"
 VALUES_TASK = "write_values"
 
 NIGHTLY_TASKS = (TRIM, SUMMARISE, EXTRACT_ENTITIES_TASK, SELFTEST)
@@ -51,8 +52,10 @@ PERIODIC_TASKS = (*NIGHTLY_TASKS, POLL_TASK, RECONCILE)
 SAMPLE_SIZE = 5
 """How many of the latest entries, and of the latest rooms with a vote, are tested."""
 
+BUDGET_SHARE = 0.25
+"""Work that a person has not asked for stops once this fraction of their daily budget is spent."""
+
 _MAX_TURNS = 200  # Per session summary.
-_BUDGET_SHARE = 0.25
 _LOCK_TTL_S = 900.0
 
 
@@ -119,7 +122,7 @@ async def run_selftests(postgres: Postgres, journal: Journal, twins: Directory) 
         if is_sample(person):
             continue
         try:
-            with bind_cause(Cause(person, max_share=_BUDGET_SHARE)):
+            with bind_cause(Cause(person, max_share=BUDGET_SHARE)):
                 results = await _test_twin(twins.twin(person), journal)
             for measure, scores in results.items():
                 await store.record_evaluation(measure, person, fmean(scores) if scores else None)

@@ -19,7 +19,7 @@ from parley.system.concurrency import Backoff
 from serving.composition import Adapters, resolve_conninfo
 from serving.notifications.webhooks import WebhookSender
 from serving.notifications.worker import NotificationWorker
-from serving.workers.periodic import NIGHTLY_TASKS, PERIODIC_TASKS, RECONCILE, VALUES_TASK
+from serving.workers.periodic import NIGHTLY_TASKS, PERIODIC_TASKS, RECONCILE, VALUES_TASK, WATCH_TASK
 from serving.workers.recounts import RECOUNT_TASK
 from serving.workers.watched_folder import FolderWatcher
 
@@ -67,10 +67,11 @@ class Scheduler:
 
     async def _work(self, held: Callable[[], Awaitable[bool]]) -> None:
         """Run queued jobs and the periodic steps, for as long as `held` says that the lock is ours."""
-        tasks = (READ_FILE_TASK, READ_TEXT_TASK, RECOUNT_TASK, VALUES_TASK, *PERIODIC_TASKS)
+        tasks = (READ_FILE_TASK, READ_TEXT_TASK, RECOUNT_TASK, VALUES_TASK, WATCH_TASK, *PERIODIC_TASKS)
         handlers: dict[str, JobHandler] = dict.fromkeys(tasks, self._handle)
         nightly: dict[str, str] = dict.fromkeys(NIGHTLY_TASKS, self._adapters.settings.ingestion.nightly)
         periodic = nightly | {RECONCILE: self._adapters.settings.stores.reconcile}
+        periodic[WATCH_TASK] = self._adapters.settings.ingestion.plan_watch
         runner = JobRunner(await resolve_conninfo(self._adapters.settings), handlers, _MAX_OPEN_JOBS, periodic)
 
         running = asyncio.create_task(runner.run())
@@ -93,6 +94,7 @@ class Scheduler:
             self._clock_steps.check,
             self._adapters.connections.enqueue_due,
             self._webhooks.send_due,
+            self._remind,
             self._notifications.notify_due,
             self._watcher.scan,
         )
@@ -103,6 +105,9 @@ class Scheduler:
                 if isinstance(error, SyncError) and error.retryable:
                     raise
                 log.warning("a scheduler step failed; retrying", extra={"step": step.__name__}, exc_info=error)
+
+    async def _remind(self) -> None:
+        await self._notifications.remind_due(self._adapters.plans)
 
     async def _handle(self, job: QueuedJob) -> None:
         """Run a job from the queue, and have it retried shortly if Postgres fails."""

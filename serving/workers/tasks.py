@@ -38,14 +38,14 @@ from parley.settings import Settings
 from serving.composition import Adapters, build_directory
 from serving.ingestion_composition import build_ingestion_stores, load_connectors
 from serving.jobs import build_extractor
-from serving.notifications.calendar_events import RoomCalendar, render_icalendar
-from serving.room_index import query_rooms
+from serving.notifications.calendar_events import list_feed_events, render_icalendar
 from serving.workers.periodic import (
     RECONCILE,
     SELFTEST,
     SUMMARISE,
     TRIM,
     VALUES_TASK,
+    WATCH_TASK,
     reconcile,
     run_selftests,
     summarise_sessions,
@@ -54,6 +54,7 @@ from serving.workers.periodic import (
 from serving.workers.pool import WorkerPool, run_in_worker
 from serving.workers.recounts import RECOUNT_TASK, RoomChecks
 from serving.workers.text_queue import RemoteReadingTwin
+from serving.workers.watching import watch_plans
 
 log = logging.getLogger(__name__)
 
@@ -131,6 +132,8 @@ class Dispatcher:
             return None
         if task == SELFTEST:
             return await run_selftests(self._adapters.postgres, self._adapters.journal, self._twins)
+        if task == WATCH_TASK:
+            return await watch_plans(self._adapters, self._twins)
         if task == POLL_TASK:
             return await self._pool.run(_poll, args, self._adapters.choose_reading(), cpus=0)
         if task == RECONCILE:
@@ -243,8 +246,5 @@ async def _poll(adapters: Adapters, args: dict[str, Any], reading: ReadingChoice
 
 async def _render_decisions(adapters: Adapters, person: str) -> dict[str, str]:
     """Return the events of a person's feed that are not cancelled, as iCalendar texts by UID."""
-    texts: dict[str, str] = {}
-    for room in await query_rooms(adapters.journal, "feed_rooms", person=person):
-        events = RoomCalendar(room).list_events(person)
-        texts |= {event.uid: render_icalendar([event]).decode() for event in events if event.status != "CANCELLED"}
-    return texts
+    events = await list_feed_events(adapters.journal, person)
+    return {event.uid: render_icalendar([event]).decode() for event in events if event.status != "CANCELLED"}

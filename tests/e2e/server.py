@@ -127,6 +127,7 @@ def start_server(state: Path, now: str = JUNE, **settings: str) -> RunningServer
 def server_environment(state: Path, now: str, settings: Mapping[str, str]) -> dict[str, str]:
     inherited = {name: value for name, value in os.environ.items() if not name.startswith(_NOT_INHERITED)}
     inherited["PARLEY_STORES__RECONCILE"] = "17 0 1 * *"  # at its start, and not in the middle of a test
+    inherited["PARLEY_INGESTION__PLAN_WATCH"] = "17 0 1 * *"
     inherited["PARLEY_INGESTION__VALUES_DELAY_S"] = "86400"  # not while another test counts LLM calls
     if os.environ.get("PARLEY_TEST_RAY") == "0":  # faster during development
         inherited |= SINGLE_PROCESS

@@ -5,6 +5,7 @@ from collections.abc import Awaitable, Callable
 from typing import Any
 
 from actors.advising.suggestions import SUGGEST
+from actors.advising.watching import WATCH
 from actors.answering import ANSWER_OPENLY, ANSWER_PRIVATELY, PICK_LIKES, WRITE_OBJECTION
 from actors.brief import ANSWER_INQUIRY
 from actors.chat.interface import AnswerRequest, CommandTarget
@@ -27,9 +28,11 @@ from negotiation.shared.parsing.job import PARSE
 from parley.chat import Receipt
 from parley.commands import Command
 from parley.llm.job import Job
+from parley.plan import ProjectPlan
 from parley.ports import ChatModel
 from parley.records import Evidence
 from parley.rooms.debate import MEDIATOR, Message, Source
+from parley.rooms.recommendations import WatchRequest
 from scenarios.library.prompts import TURN_PROMPT
 from tests.fakes.right_answers import find_right_answer
 from tests.unit.actors.world import PROJECT
@@ -101,6 +104,7 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
         WRITE_OBJECTION: (OBJECTION_PROMPT, {"proposal": ["We have pizza."]}, [Source(id="1", text=_SAID)]),
         PICK_LIKES: ({"question": "Dinner?"}, profile.current),
         SHORTLIST: ({"question": "Dinner?"}, profile.current),
+        WATCH: (WatchRequest(id="1", project=PROJECT, now=now, plan=ProjectPlan()), profile, profile.current),
         WRITE_SEARCHES: ("Dinner?", ["Sushi"]),
         WRITE_VALUES: (ValuesMaterial([remark], (), ()),),
         ASK_TWINS: (question.replace(text="Dinner?"),),

@@ -35,6 +35,7 @@ _FIXED: dict[str | None, object] = {
     "Consolidation": {"ends": [], "repeats": [], "categories": []},
     "ComparedViews": {"points": [], "unrelated": []},
     "EntityResponse": {"texts": []},
+    "WatchAnswer": {},
     "Ideas": {"ideas": [], "lacking": [], "group_question": ""},
     "WrittenSearches": {"searches": []},
     "WrittenValues": {"values": []},
