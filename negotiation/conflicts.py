@@ -23,6 +23,7 @@ type AskTwin = Callable[[ConflictQuery], Awaitable[Sequence[ConflictCause]]]
 _UNDATED_LIFETIME = timedelta(days=30)
 ANY_TIME: Span = datetime(1000, 1, 1, tzinfo=UTC), datetime(9000, 1, 1, tzinfo=UTC)
 _MAX_NAMED_CAUSES = 3
+_PROVISIONAL = "That is provisional, and may be counted again. Only you get this notice."
 
 
 @dataclass(frozen=True)
@@ -31,13 +32,13 @@ class RoomConflict:
 
     Attributes:
         title: The room's.
-        sequel: Says that the decision is provisional, or was superseded. Even then it may have been acted on.
+        is_provisional: The room's result is.
     """
 
     query: ConflictQuery
     causes: Sequence[ConflictCause]
     title: str
-    sequel: str = ""
+    is_provisional: bool = False
 
     @property
     def is_hard(self) -> bool:
@@ -70,7 +71,7 @@ class RoomConflict:
 
         verb = "may conflict" if ranked[0].kind == "unknown" else "conflicts"
         problem = f"“{self.label}”, which {verb} with {' and '.join(named)}."
-        standing = self.sequel or "The decision stands, and only you get this notice."
+        standing = _PROVISIONAL if self.is_provisional else "The decision stands, and only you get this notice."
         return f"On “{self.title}” the group chose {problem} {standing}"
 
 
@@ -86,7 +87,8 @@ async def find_conflict(history: RoomHistory, person: str, ask_twin: AskTwin, no
     if history.status != "closed" or person not in config.question.participants:
         return None
 
-    query = build_decision_query(describe_closing(history, history.current), config.question, person, now)
+    closing = describe_closing(history, history.current)
+    query = build_decision_query(closing, config.question, person, now)
     if not query.options:
         return None
 
@@ -96,7 +98,7 @@ async def find_conflict(history: RoomHistory, person: str, ask_twin: AskTwin, no
         verdict = counted.get_verdict(cause.option)  # If it had a veto, the person has lifted that.
         if {*verdict.limits, *verdict.against}.isdisjoint(cause.ids):
             causes.append(cause)
-    return RoomConflict(query, causes, config.short_title) if causes else None
+    return RoomConflict(query, causes, config.short_title, closing.provisional) if causes else None
 
 
 def is_current(history: RoomHistory, now: datetime) -> bool:
@@ -185,14 +187,14 @@ def build_decision_query(closing: Closing, asked: RoomQuestion, person: str, now
     options = []
     for option in closing.adopted:
         own_end = _find_end(option, closing.question, now) or end  # The place of a dinner is over when its time is.
-        meetings = [meeting for meeting in option.facts.meetings if meeting in attended]
-        stays_away = option.facts.meetings and not meetings and not option.details
+        stays_away = option.facts.meetings and set(attended).isdisjoint(option.facts.meetings) and not option.details
         if (own_end is None or own_end > now) and not stays_away:
-            options.append(option.replace(facts=option.facts.replace(meetings=meetings)))
+            options.append(option)
 
     return ConflictQuery(
         question=closing.question.replace(context=asked.context, description=asked.description),
         options=tuple(options),
+        attended=tuple(attended),
         known_limits=closing.known_limits.get(person, ()),
     )
 

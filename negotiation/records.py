@@ -11,7 +11,7 @@ from negotiation.poll.headline import state_poll_result
 from negotiation.poll.record import complete_record
 from negotiation.shared.reader import Reader
 from negotiation.shared.state import RoomHistory
-from parley.options import Option
+from parley.options import Facts, Option
 from parley.rooms.public import DecisionRecord
 from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
@@ -46,15 +46,22 @@ def state_result(history: RoomHistory, result: Result) -> str:
 
 
 def describe_for_person(
-    question: RoomQuestion, winner: Option, absent: Mapping[int, Collection[str]], person: str, zone: ZoneInfo
+    question: RoomQuestion,
+    winner: Option,
+    absent: Mapping[int, Collection[str]],
+    person: str,
+    zone: ZoneInfo,
+    holding: Facts | None = None,
 ) -> list[str]:
     """Return the facts that ask something of a participant: their hours in their `zone`, their costs and tasks.
 
-    It is only for them, because it leaves out the meetings from which they are `absent`, by number.
+    It is only for them, because it leaves out the meetings from which they are `absent`, by number. `holding` are
+    those of the winner's facts that still hold, by default all.
     """
-    meetings = [meeting for n, meeting in enumerate(winner.facts.meetings, 1) if person not in absent.get(n, ())]
-    own = winner.facts.replace(meetings=meetings, dishes=()).select(person)
-    return own.describe(question.get_name, question.zone, zone)
+    facts = holding or winner.facts
+    missed = [meeting for n, meeting in enumerate(winner.facts.meetings, 1) if person in absent.get(n, ())]
+    own = facts.replace(meetings=[meeting for meeting in facts.meetings if meeting not in missed], dishes=())
+    return own.select(person).describe(question.get_name, question.zone, zone)
 
 
 def format_markdown(record: DecisionRecord) -> str:

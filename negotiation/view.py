@@ -1,6 +1,6 @@
 """A room's state and events for one reader. Whatever shows anything of a room goes through `RoomView`."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from datetime import datetime
 from functools import cached_property
 from operator import itemgetter
@@ -36,7 +36,8 @@ from parley.events.room import (
 )
 from parley.identity import PersonId, ProjectId, RoomId
 from parley.journal import StoredEvent, select
-from parley.options import Option, OptionList
+from parley.options import Option, OptionList, join_facts
+from parley.plan import drop_lines
 from parley.rooms.config import CloseReason, RoomConfig, RoomStatus
 from parley.rooms.debate import Message
 from parley.rooms.outcomes import Awaited, Outcome, PersonResponse, Turnout
@@ -54,7 +55,7 @@ from parley.rooms.public import (
     RoundFrame,
     SubmissionFrame,
 )
-from parley.rooms.public_debate import PublicDebate
+from parley.rooms.public_debate import EndedLine, PublicDebate
 from parley.rooms.public_poll import PublicPoll
 from parley.rooms.requests import ListRequest
 from parley.rooms.results import Result
@@ -143,7 +144,11 @@ class FollowUp(_Shown):
     """What has become of a room's decision."""
 
     actions: list[ActionOut] = Field(description="What was done about it, oldest first.")
-    superseded: str = Field(default="", description="Says if later decisions have replaced it. Not with `as_of`.")
+    ended: tuple[EndedLine, ...] = Field(
+        default=(),
+        description="Its lines that no longer hold, each with the `room_id` and `title` of the room that ended it. "
+        "Those two are empty for a guest. Not with `as_of`.",
+    )
 
 
 class RoomState(_Shown):
@@ -261,21 +266,15 @@ class RoomView:
         """Return the room's stream version at a time, or None if it did not exist yet."""
         return max((stored.version for stored in self._events if stored.occurred_at <= at), default=None)
 
-    def recall_decision(self, id: str) -> DecisionRecord:
-        """Return the record of the closing with this event ID, without what was withdrawn."""
-        closing = next(stored for stored in select(self._events, ResultReached) if str(stored.id) == id)
-        is_current = self.status == "closed" and closing == self._history.current.result_event
-        then = self if is_current else self.rewind_to(closing.version)
-        return then.build_record()
-
     def build_record(self) -> DecisionRecord:
         """Return the room's result in words, with the reasons that the reader may see."""
         return build_record(self._history, self.reader)
 
-    def describe_for_reader(self, timezone: str | None = None) -> list[str]:
+    def describe_for_reader(self, timezone: str | None = None, gone: Collection[str] = ()) -> list[str]:
         """Return what the decision, or what leads, asks of the reader: their hours, costs and tasks.
 
-        While a debate is open, its line on what they get and give comes first.
+        While a debate is open, its line on what they get and give comes first. The lines of the plan whose IDs are
+        `gone` ask nothing.
         """
         question = self.config.question
         person = self.reader.person
@@ -294,7 +293,9 @@ class RoomView:
 
         if winner:
             zone = ZoneInfo(timezone or question.timezone)
-            lines += describe_for_person(question, winner, result.absent if result else {}, person, zone)
+            kept = drop_lines(question, result.adopted, gone) if result and gone else [winner]
+            holding = join_facts([option.facts for option in kept])
+            lines += describe_for_person(question, winner, result.absent if result else {}, person, zone, holding)
         return lines
 
     def _show_winner(self, result: Result) -> Option | None:

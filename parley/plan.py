@@ -92,6 +92,10 @@ class ProjectPlan(Value):
         """Return the decision that a line belongs to."""
         return next(decision for decision in self.decisions if decision.room_id == line.room_id)
 
+    def find_gone(self, room: str) -> set[str]:
+        """Return the IDs of a room's lines that have been ended or done."""
+        return {id for id, line in self.lines.items() if line.room_id == room and line.state in ("ended", "done")}
+
     def list_tasks(self) -> list[PlanLine]:
         """Return the open tasks, the one that is due first at the top."""
         tasks = [line for line in self.lines.values() if line.task and line.state == "holds"]

@@ -204,7 +204,7 @@ class FactChecker:
         total = 0.0
         for booking in self._profile.plans.values():
             if entry.scope.project in (None, booking.project):
-                total += sum(hours for day, hours in booking.work.items() if days.start <= day <= days.end)
+                total += sum(hours for day, hours in booking.list_work() if days.start <= day <= days.end)
         return total
 
 

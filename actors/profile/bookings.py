@@ -1,7 +1,7 @@
 """Keep a decision from standing in its own way: as a booking, or as a copy in the person's calendar."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from itertools import dropwhile
 
@@ -30,8 +30,8 @@ def list_competing(
 ) -> tuple[KnownBusy, ...]:
     """Return the appointments that count in a room. `bookings` are by journal ID, oldest first.
 
-    Left out are the room's own events, later bookings that overlap them, and the occasion whose details the
-    room decides.
+    Left out are the room's own events, later bookings that overlap them, the occasion whose details the room decides,
+    and what was booked for the lines that it ends.
     """
     own_bookings = [booking for booking in bookings.values() if booking.room == question.room]
     own_uids = {uid for booking in own_bookings for uid in booking.uids}
@@ -41,8 +41,10 @@ def list_competing(
     occasions = _find_occasions(bookings, question)
 
     def competes(appointment: KnownBusy) -> bool:
-        """Whether an appointment is not the room's own event, its occasion, or a later booking of the same time."""
+        """Whether an appointment is none of those that are left out."""
         if appointment.uid in own_uids or appointment.evidence_id in occasions:
+            return False
+        if appointment.is_freed(question.project_context.ends):
             return False
         return not (appointment.evidence_id in later and any(slot.overlaps(appointment.busy) for slot in own_slots))
 
@@ -61,16 +63,17 @@ def _find_occasions(bookings: Mapping[str, Booking], question: RoomQuestion) -> 
     return {id for id, booking in related.items() if all(_is_part(*time, booking.slots) for time in times)}
 
 
-def select_other_plans(bookings: dict[str, Booking], question: RoomQuestion) -> dict[str, Booking]:
-    """Return the person's work bookings from other rooms, except those that this room or a later booking replaces."""
-    replaced = {question.room, *question.project_context.ends}
-
-    plans: dict[str, Booking] = {}
-    for id, booking in reversed(bookings.items()):
-        if booking.work and replaced.isdisjoint([booking.room, booking.decision]):
-            plans[id] = booking
-        replaced.update(booking.replaces)
-    return plans
+def select_other_work(
+    bookings: Mapping[str, Booking], gone: Collection[str], question: RoomQuestion
+) -> dict[str, Booking]:
+    """Return other rooms' bookings of work, without the lines whose IDs are `gone` and those that this room ends."""
+    freed = {*gone, *question.project_context.ends}
+    others = {}
+    for id, booking in bookings.items():
+        work = {line: daily for line, daily in booking.work.items() if line not in freed}
+        if work and booking.room != question.room:
+            others[id] = booking.replace(work=work)
+    return others
 
 
 def _list_times(question: RoomQuestion) -> list[tuple[OptionList, Interval]]:

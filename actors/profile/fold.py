@@ -25,6 +25,7 @@ from parley.events.imports import (
     ItemImported,
     TextWithheld,
 )
+from parley.events.project import TaskMarked
 from parley.events.twin import (
     ChoiceMade,
     Confided,
@@ -124,6 +125,7 @@ class FoldState(BaseModel):
     bookings: dict[str, Booking] = Field(default_factory=dict)  # the latest of each room
     booking_version: int = 0
     booked_uids: set[str] = Field(default_factory=set)
+    done_tasks: set[str] = Field(default_factory=set)  # by line ID
     calendars: dict[str, CalendarSpan] = Field(default_factory=dict)
     projects: dict[str, str] = Field(default_factory=dict)  # of each shared statement, appointment and calendar
     shared_with: set[str] = Field(default_factory=set)  # the projects that may have any of the person's words
@@ -152,6 +154,10 @@ class FoldState(BaseModel):
     links: LinkState = Field(default_factory=LinkState)
     unread: UnreadState = Field(default_factory=UnreadState)
     told: ToldState = Field(default_factory=ToldState)
+
+    def find_gone_lines(self) -> set[str]:
+        """Return the IDs of the lines of plans that take none of the person's time any more: ended ones, done tasks."""
+        return self.done_tasks.union(*(booking.ends for booking in self.bookings.values()))
 
 
 class Snapshot(BaseModel):
@@ -392,14 +398,15 @@ class ProfileFold:
 
         for id, booking in state.bookings.items():
             if id not in self._booked:
-                self._booked[id] = [
-                    KnownBusy(evidence_id=id, busy=busy, is_booking=True) for busy in booking.list_appointments()
-                ]
+                self._booked[id] = booking.list_appointments(id)
             if is_visible(id):
                 found += self._booked[id]
             elif sees_calendar:
                 found += (known.replace(busy=known.busy.replace(title="")) for known in self._booked[id])
-        return tuple(sorted(found, key=lambda known: (known.busy.start, known.evidence_id)))
+
+        gone = state.find_gone_lines()
+        holding = (known for known in found if not known.is_freed(gone))
+        return tuple(sorted(holding, key=lambda known: (known.busy.start, known.evidence_id)))
 
     def _apply(self, event_id: str, stored: StoredEvent) -> None:
         """Change the state by one event of the journal."""
@@ -436,6 +443,8 @@ class ProfileFold:
                 state.busy[event_id] = KnownBusy(evidence_id=event_id, busy=busy, uid=uid, repeats=repeats)
             case TimeBooked(booking=booking):
                 self._add_booking(stored, booking)
+            case TaskMarked(line=line, is_done=is_done):
+                state.done_tasks = state.done_tasks | {line} if is_done else state.done_tasks - {line}
             case CalendarCovered():
                 self._add_calendar(event_id, event)
             case ChoiceMade():

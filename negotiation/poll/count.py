@@ -81,8 +81,9 @@ class Count:
             is_reading=any(check.is_reading for check in checks),
             awaits_text=any(check.awaits_text for check in checks),
         )
-        is_whole = result.is_firm and all(decision.adopted for decision in self._decisions)
-        return result.replace(ends=poll.question.project_context.ends) if is_whole else result
+        is_refused = any(listed.is_motion and option.bare_label == "no" for listed, option, _ in self._picks)
+        changes_plan = all(decision.adopted for decision in self._decisions) and not is_refused
+        return result.replace(ends=poll.question.project_context.ends) if changes_plan else result
 
     def _find_outcome(self) -> Outcome:
         """Return the room's outcome. It has a winner if any list has."""

@@ -354,8 +354,9 @@ class _Writer:
         """Yield what the result does to earlier ones, and what the count assumed."""
         config = self._config
         yield _compare_with_last_closing(self._history)
-        if self._result.ends and not self._is_open:
-            yield "This supersedes an earlier decision."
+        if config.question.project_context.ends and not self._is_open:
+            verb = "ends" if self._result.ends else "does not end"
+            yield f"This {verb} what the room was opened to change in the plan."
         if config.discarded:
             yield "Somebody was removed, and their answers and any vetoes were discarded."
         if config.removed:  # The words are the same whether or not they had a veto.

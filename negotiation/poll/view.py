@@ -15,6 +15,7 @@ from negotiation.shared.state import RoomHistory, Round
 from parley.options import NO_OPINION, Option, OptionList
 from parley.rooms.outcomes import Attendance
 from parley.rooms.public import PublicAttendance
+from parley.rooms.public_debate import EndedLine
 from parley.rooms.public_poll import GridCell, PollList, PollRow, PublicPoll
 from parley.rooms.results import ListResult, SetAsideReason
 
@@ -49,6 +50,7 @@ class PollView(VisibleRoom):
             lists=tuple(
                 self._publish_list(listed, results.get(listed.name), voters) for listed in self.poll.question.lists
             ),
+            ends=tuple(EndedLine(id=id) for id in config.question.project_context.ends),
             voters=voters,
             rule=config.rule,
             quorum=config.quorum,

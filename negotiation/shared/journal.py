@@ -3,12 +3,10 @@
 import asyncio
 import logging
 import sys
-from collections import defaultdict
 from collections.abc import Callable, Collection, Coroutine, Mapping, Sequence
-from datetime import date, datetime
+from datetime import datetime
 from itertools import filterfalse
 from typing import Any
-from uuid import UUID
 
 from negotiation.shared.comments import build_copy_events
 from negotiation.shared.lifecycle import admit_submission, admit_with_reopening
@@ -17,9 +15,10 @@ from parley.clock import next_timestamp
 from parley.errors import Fenced, ServerError, SyncError
 from parley.events.room import RoomEvent, RoomOpened, RoundStarted, Submitted
 from parley.events.twin import TimeBooked
-from parley.identity import derive_event_id, derive_id, is_pseudonym, new_transaction, room_address, twin_address
+from parley.identity import derive_id, is_pseudonym, new_transaction, room_address, twin_address
 from parley.journal import NewEvent, StoredEvent, select
 from parley.options import MAX_FIXED_PERIOD, Facts, Meeting, Task
+from parley.plan import PlanLine, list_plan_lines
 from parley.ports import Clock, Journal, Leases
 from parley.profile.calendars import Booking, Slot, build_slot, derive_event_uid
 from parley.profile.hours import Daily
@@ -45,16 +44,15 @@ def book_result(history: RoomHistory, result: Result, members: Collection[str]) 
     booked. An unchanged booking keeps its ID, because answers cite it.
     """
     before = _list_held(history)
-    wanted = {person: booking.release() for person, booking in before.items()}
-    id = derive_event_id(room_address(history.get_config().question.room), f"result:{history.version + 1}")
-    decided = _build_bookings(history, history.current, result, id)
+    wanted = {person: booking.release().replace(ends=()) for person, booking in before.items()}
+    decided = _build_bookings(history, history.current, result)
     wanted |= {person: booking for person, booking in decided.items() if person in members}
 
     events = []
     for person, booking in wanted.items():
         old = before.get(person)
         is_same = old and old.checked_version is not None and (old.slots, old.uids) == (booking.slots, booking.uids)
-        if not (old and is_same) or old.work or booking.work or old.replaces != booking.replaces:
+        if not (old and is_same) or old.work or booking.work or old.ends != booking.ends:
             events.append(_build_booking_event(history, person, booking))
     return events
 
@@ -75,15 +73,16 @@ def _release_bookings(history: RoomHistory, submission: Submission, *, reopens: 
 
 
 def _list_held(history: RoomHistory) -> dict[str, Booking]:
-    """Return the bookings of the last closing by person, without those that have been released since."""
+    """Return the bookings of the last closing by person. Of those who have gone since, only what it ends is left."""
     round = history.decision
     if round is None or round.result_event is None:
         return {}
 
     departures = (*history.list_since_closing(Left), *history.list_since_closing(Removed))
     gone = {departure.person for departure in departures}
-    booked = _build_bookings(history, round, round.result_event.event.result, round.result_event.id)
-    return {person: booking for person, booking in booked.items() if person not in gone}
+    booked = _build_bookings(history, round, round.result_event.event.result)
+    released = {person: booking.release() for person, booking in booked.items() if booking.ends}
+    return released | {person: booking for person, booking in booked.items() if person not in gone}
 
 
 def _build_booking_event(history: RoomHistory, person: str, booking: Booking) -> NewEvent:
@@ -94,25 +93,29 @@ def _build_booking_event(history: RoomHistory, person: str, booking: Booking) ->
     return NewEvent(stream=twin_address(person), key=key, occurred_at=at, event=TimeBooked(booking=booking))
 
 
-def _build_bookings(history: RoomHistory, round: Round, result: Result, id: UUID) -> dict[str, Booking]:
-    """Build by person the bookings of the meetings and work that a round adopts, in the event with this `id`.
+def _build_bookings(history: RoomHistory, round: Round, result: Result) -> dict[str, Booking]:
+    """Build by person the bookings of the meetings and work that a round adopts, and of the lines that it ends.
 
-    A meeting that takes none of a person's time still has its UID booked, so that a copy is no appointment.
+    A meeting that takes none of a person's time still has its UID booked, so that a copy is no appointment. What is
+    ended is also free for those who have left the room.
     """
     config = history.get_config(round)
     question = config.question
     facts = result.winner.facts if result.winner else Facts()
     meetings = dict(enumerate(facts.meetings, 1))
+    lines = list_plan_lines(question, result.adopted)
+    times = {number: _list_slots(meeting, lines, question) for number, meeting in meetings.items()}
 
     bookings: dict[str, Booking] = {}
-    for person in filterfalse(is_pseudonym, question.participants):
+    for person in filterfalse(is_pseudonym, dict.fromkeys([*question.participants, *config.names])):
         own = facts.select(person)
         slots: list[Slot] = []
         for number, meeting in meetings.items():
             if meeting in own.meetings and person not in result.absent.get(number, ()):
-                slots += _list_slots(meeting, question)
+                slots += times[number]
 
         check = round.checks.get(person) or Check(person=person)
+        work = {line.id: _spread_work(line.task, check) for line in lines if line.task and line.task in own.tasks}
         booking = Booking(
             room=question.room,
             project=question.project,
@@ -120,32 +123,33 @@ def _build_bookings(history: RoomHistory, round: Round, result: Result, id: UUID
             slots=tuple(dict.fromkeys(slots)),
             uids=tuple(derive_event_uid(question.room, number) for number in meetings),
             checked_version=check.booking_version,
-            work=_spread_work(own.tasks, check),
-            decision=str(id),
-            replaces=result.ends if facts.tasks else (),
+            work={id: daily for id, daily in work.items() if daily},
+            ends=result.ends,
         )
-        if booking.uids or booking.work or booking.replaces:
+        if person in question.participants and (booking.uids or booking.work):
             bookings[person] = booking
+        elif booking.ends:
+            bookings[person] = booking.release()
     return bookings
 
 
-def _list_slots(meeting: Meeting, question: RoomQuestion) -> list[Slot]:
-    """Return the calendar slots that a meeting takes. A whole month takes none."""
+def _list_slots(meeting: Meeting, lines: Sequence[PlanLine], question: RoomQuestion) -> list[Slot]:
+    """Return the calendar slots that a meeting takes, with those `lines` that state it. A whole month takes none."""
+    ids = [line.id for line in lines if meeting in line.facts.meetings]
     times = meeting.list_times(question.zone, question.asked_at)
-    return [build_slot(time, question.zone) for time in times if time.end - time.start <= MAX_FIXED_PERIOD]
+    slots = (build_slot(time, question.zone) for time in times if time.end - time.start <= MAX_FIXED_PERIOD)
+    return [slot.replace(lines=ids) for slot in slots]
 
 
-def _spread_work(tasks: Sequence[Task], check: Check) -> Daily:
-    """Return a person's hours of work by day, each task spread evenly over those of its days on which they work."""
+def _spread_work(task: Task, check: Check) -> Daily:
+    """Return a task's hours by day, spread evenly over those of its days on which the person works."""
+    if not (task.days and task.hours):
+        return {}
+
     working_hours = check.workload.working_hours if check.workload else None
-    work: defaultdict[date, float] = defaultdict(float)
-    for task in tasks:
-        if task.days and task.hours:
-            free = working_hours.select(task.days) if working_hours else {}
-            days = [day for day, hours in free.items() if hours] or task.days.list_days()
-            for day in days:
-                work[day] += task.hours / len(days)
-    return dict(sorted(work.items()))
+    free = working_hours.select(task.days) if working_hours else {}
+    days = [day for day, hours in free.items() if hours] or task.days.list_days()
+    return dict.fromkeys(days, task.hours / len(days))
 
 
 class RoundSuperseded(Exception):

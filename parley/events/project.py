@@ -120,10 +120,14 @@ class QuestionRaised(Event):
 
 
 class TaskMarked(Event):
-    """The task with the ID `line` in a `project`'s plan is done, or open again. Its owner's twin gets a copy."""
+    """The task with the ID `line` in a `project`'s plan is done, or open again.
+
+    Its owner's twin gets a copy, which is erased with the `room` that decided the task.
+    """
 
     kind: Literal["task_marked"] = "task_marked"
     project: str
+    room: str
     line: str
     is_done: bool
 

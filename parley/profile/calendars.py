@@ -1,7 +1,7 @@
 """Appointments, the periods that calendars cover, and the time that a room's decision takes."""
 
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from datetime import date, datetime, time, timedelta
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
@@ -40,6 +40,7 @@ class KnownBusy(Value):
         is_booking: A room decided it. All occurrences of a booking have the same ID.
         uid: The UID of a calendar event that may be a copy of a room's.
         repeats: It is one occurrence of a calendar's series.
+        lines: If it is booked, those of its `Slot`.
     """
 
     evidence_id: str
@@ -47,6 +48,11 @@ class KnownBusy(Value):
     is_booking: bool = False
     uid: str | None = None
     repeats: bool = False
+    lines: tuple[str, ...] = ()
+
+    def is_freed(self, gone: Collection[str]) -> bool:
+        """Return whether it is booked only for lines of a plan whose IDs are `gone`."""
+        return bool(self.lines) and all(line in gone for line in self.lines)
 
 
 class CalendarSpan(Value):
@@ -107,9 +113,13 @@ def derive_live_id(kind: str, name: str) -> str:
 
 
 class Slot(Interval):
-    """One occurrence of a decision. With `all_day`, it means the same dates in every time zone."""
+    """One occurrence of a decision. With `all_day`, it means the same dates in every time zone.
+
+    Its `lines` are the IDs of the lines of the plan that state its meeting.
+    """
 
     all_day: bool = False
+    lines: tuple[str, ...] = ()
 
     def overlaps(self, other: Interval | Busy) -> bool:
         """Return whether they share any time. One may start when the other ends."""
@@ -124,9 +134,8 @@ class Booking(Value):
         slots: Empty if the decision takes none of the person's time, or once that is released.
         uids: The iCalendar UIDs of the decision's events.
         checked_version: `Check.booking_version`. The journal refuses what may clash with a later booking.
-        work: The hours of the person's tasks on each day.
-        decision: The ID of the decision.
-        replaces: The decisions whose work this one takes over.
+        work: The hours of each of the person's tasks on each day, by the ID of its line in the plan.
+        ends: The IDs of the lines that the decision has ended. What other rooms booked for them is free.
     """
 
     model_config = ConfigDict(extra="ignore")  # an import skips bookings, so their fields must not fail it
@@ -137,17 +146,24 @@ class Booking(Value):
     slots: tuple[Slot, ...]
     uids: tuple[str, ...]
     checked_version: int | None
-    work: dict[date, float] = Field(default_factory=dict)
-    decision: str = ""
-    replaces: tuple[str, ...] = ()
+    work: dict[str, dict[date, float]] = Field(default_factory=dict)
+    ends: tuple[str, ...] = ()
 
     def release(self) -> "Booking":
-        """Return the booking that undoes this one."""
-        return self.replace(slots=(), work={}, replaces=())
+        """Return it without the person's time. What the decision has ended stays ended."""
+        return self.replace(slots=(), work={})
 
-    def list_appointments(self) -> list[Busy]:
-        """Return one appointment per slot."""
-        return [Busy(start=slot.start, end=slot.end, all_day=slot.all_day, title=self.title) for slot in self.slots]
+    def list_work(self) -> list[tuple[date, float]]:
+        """Return the days and hours of all its tasks. A day may occur several times."""
+        return [work for daily in self.work.values() for work in daily.items()]
+
+    def list_appointments(self, id: str) -> list[KnownBusy]:
+        """Return one appointment per slot, with the booking's journal `id`."""
+        appointments = []
+        for slot in self.slots:
+            busy = Busy(start=slot.start, end=slot.end, all_day=slot.all_day, title=self.title)
+            appointments.append(KnownBusy(evidence_id=id, busy=busy, is_booking=True, lines=slot.lines))
+        return appointments
 
 
 def derive_event_uid(room: str, number: int) -> str:

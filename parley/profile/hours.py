@@ -225,7 +225,7 @@ class _Workdays:
         booked: defaultdict[date, float] = defaultdict(float)
         for booking in self._profile.plans.values():
             if project in (None, booking.project):
-                for day, hours in booking.work.items():
+                for day, hours in booking.list_work():
                     booked[day] += hours
         return booked
 

@@ -7,6 +7,7 @@ from pydantic import Field
 from parley.options import ListKind, Option
 from parley.rooms.outcomes import Outcome
 from parley.rooms.public import Public
+from parley.rooms.public_debate import EndedLine
 from parley.rooms.results import Rule, SetAsideReason
 
 Answer = Literal["yes", "if_need_be", "no"]
@@ -46,6 +47,9 @@ class PublicPoll(Public):
     """Where a poll stands. `present` of the `quorum` took part; `seed` and `config_hash` repeat any random draw."""
 
     lists: tuple[PollList, ...]
+    ends: tuple[EndedLine, ...] = Field(
+        description="The lines of the plan that end if every list is decided, unless by a motion's “No”. Show them."
+    )
     voters: tuple[str, ...] = Field(description="Whose marks you see.")
     rule: Rule
     quorum: int

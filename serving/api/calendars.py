@@ -11,8 +11,8 @@ from serving.api.operation import operation, route
 from serving.api.schema import ShownLink, Uid
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, in_room, is_self
-from serving.notifications.calendar_events import FeedEvent, RoomCalendar, render_icalendar
-from serving.room_index import load_listed_room, query_rooms
+from serving.notifications.calendar_events import list_feed_events, load_calendars, render_icalendar
+from serving.room_index import load_listed_room
 from serving.runtime.links import find_link_base, write_link_notice
 from serving.services import Services
 
@@ -28,7 +28,8 @@ class CalendarFeed(ShownLink):
 async def get_room_calendar(services: Services, access: Access, id: Uid) -> bytes:
     """Get a room's decided times as iCalendar. Importing it again updates the existing events."""
     room = await load_listed_room(services.adapters.journal, id)
-    events = RoomCalendar(room).list_events()
+    [calendar] = await load_calendars(services.adapters.journal, [room])
+    events = calendar.list_events()
     if not events:
         advice = "Wait until it closes. Only a winner with a day or a time goes into a calendar."
         raise RequestError("The room has not decided on a time.", 409, advice)
@@ -53,7 +54,5 @@ async def get_calendar_feed(services: Services, access: Access, secret: Annotate
     if person is None:
         raise RequestError("There is no such feed.", 404, "Make a new one: POST /people/{uid}/calendar-feed.")
 
-    events: list[FeedEvent] = []
-    for room in await query_rooms(services.adapters.journal, "feed_rooms", person=person):
-        events += RoomCalendar(room).list_events(person)
+    events = await list_feed_events(services.adapters.journal, person)
     return await asyncio.to_thread(render_icalendar, events, "Parley")

@@ -3,7 +3,6 @@
 import asyncio
 import logging
 from collections.abc import Collection
-from dataclasses import replace
 from functools import partial
 from itertools import batched
 
@@ -26,7 +25,6 @@ log = logging.getLogger(__name__)
 
 REOPEN = "reopen the decision"
 ASK_TO_REOPEN = "ask the organiser to reopen"
-_PROVISIONAL = "That is provisional, and may be counted again. Only you get this notice."
 _AWAITED_ROOMS = 50
 _CONCURRENT_ROOMS = 10  # Each may take an LLM call, for which a chat reply waits.
 
@@ -81,11 +79,7 @@ async def check_room(room: ListedRoom, person: str, services: Services) -> RoomC
     """
     adapters = services.adapters
     ask_twin = partial(services.twin(person).call, Twin.find_conflicts)
-    conflict = await room.find_conflict(person, ask_twin, adapters.journal, adapters.clock.now())
-    if conflict and room.summary.status == "closed":
-        sequel = await adapters.decisions.describe_sequel(conflict.query.question)
-        return replace(conflict, sequel=sequel or (_PROVISIONAL if room.summary.provisional else ""))
-    return conflict
+    return await room.find_conflict(person, ask_twin, adapters.journal, adapters.clock.now())
 
 
 async def ask_about_conflict(conflict: RoomConflict, person: str, services: Services, access: Access) -> Question:

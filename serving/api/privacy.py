@@ -12,7 +12,8 @@ from actors.twin_memory import TwinMemory
 from negotiation.shared.reader import Reader
 from negotiation.view import RoomView
 from parley.identity import ProjectId, RoomId, new_transaction
-from parley.options import Option
+from parley.options import Option, join_options
+from parley.plan import drop_lines
 from parley.profile.entries import Profile
 from parley.records import Evidence
 from parley.rooms.debate import DisclosureChange, SpeakingMode
@@ -164,15 +165,21 @@ async def _list_room_notices(uid: str, room: ListedRoom, profile: Profile, servi
     if winner is None or not (is_absent or has_unused):
         return []
 
+    gone = (await services.adapters.plans.load(question.project)).find_gone(question.room)
+    kept = drop_lines(question, closing.adopted, gone)
+    if not kept:
+        return []
+
+    holding = join_options(kept)
     notices: list[Notice] = []
     descriptions = describe_entries(profile)
-    if is_absent:
+    if is_absent and holding.facts.meetings:
         view = await services.rooms.find(question.room, Reader(uid))
         limit = view.own.find_overruled_limit() if view else None
         if limit is not None:
             notices.append(await _report_overruled(uid, limit, room, winner, services))
 
-    for entry in await services.twin(uid).call(Twin.check_unused, question, winner):
+    for entry in await services.twin(uid).call(Twin.check_unused, question, holding):
         text = (
             f"The room chose “{winner.label}”, which may conflict with "
             f"“{descriptions.get(entry.id, '')}”. That did not count there, and nobody else was told. "

@@ -118,7 +118,8 @@ async def mark_task(services: Services, access: Access, id: Uid, line: Uid, body
         raise RequestError("This task is not yours.", 403, "Ask its owner, or the project's, to mark it.")
 
     if task.is_done != body.is_done:
-        await _record_mark(TaskMarked(project=id, line=line, is_done=body.is_done), task.owner, services)
+        mark = TaskMarked(project=id, room=found.room_id, line=line, is_done=body.is_done)
+        await _record_mark(mark, task.owner, services)
     marked = found.replace(state="done" if body.is_done else "holds")
     return _present_task(plan, marked, now, access, is_owner=True)
 
@@ -140,7 +141,6 @@ def _present_task(plan: ProjectPlan, line: PlanLine, now: datetime, access: Acce
     """Convert a line that has a task. `is_owner`: the caller owns the project."""
     task = line.task
     assert task is not None
-    today = now.astimezone(ZoneInfo(plan.get_decision(line).timezone)).date()
     return PlanTask(
         id=line.id,
         room_id=line.room_id,
@@ -151,7 +151,7 @@ def _present_task(plan: ProjectPlan, line: PlanLine, now: datetime, access: Acce
         due=line.due,
         hours=task.hours,
         is_done=line.state == "done",
-        is_overdue=line.state == "holds" and line.due is not None and line.due < today,
+        is_overdue=plan.get_decision(line).is_overdue(line, now),
         may_mark=is_owner or (task.owner is not None and task.owner == access.caller.person),
     )
 

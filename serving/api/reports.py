@@ -11,7 +11,7 @@ from negotiation.view import RoomState
 from parley.rooms.config import Mode, RoomStatus
 from parley.rooms.outcomes import Outcome, PersonResponse
 from parley.rooms.public import Public, PublicMessage, RecordSection
-from parley.rooms.public_debate import ImpossibleLine, ShownProposal, TwinView
+from parley.rooms.public_debate import EndedLine, ImpossibleLine, ShownProposal, TwinView
 from parley.rooms.public_poll import Answer
 from parley.text.quotation import join_sentences
 from serving.api.operation import operation, route
@@ -23,6 +23,7 @@ from serving.auth.rules import in_room
 from serving.services import Services
 
 _MAX_MESSAGES = 50
+_ENDED = "A later decision has ended some or all of this."
 _IN_DOUBT = "It may conflict with one of their hard limits, so `no` is a veto."
 _PUBLIC_VETO = (
     "Others see that “No”, and may guess at a limit. "
@@ -93,18 +94,24 @@ class RoomReport(Public):
     provisional: bool = Field(default=False, description="It may not be possible for somebody.")
     best_guess: bool = Field(default=False, description="It may change if people answer.")
     closes_at: datetime | None = None
+    ended: tuple[EndedLine, ...] = Field(
+        default=(), description="Its lines that no longer hold, each with the room that ended it."
+    )
 
-    proposal: ShownProposal | None = Field(default=None, description="That of a debate or a plan.")
+    proposal: ShownProposal | None = Field(default=None, description="That of a debate or a planner.")
     agreed: int = Field(default=0, description="How many have agreed to it in person.")
     objections: tuple[ReportedMessage, ...] = Field(default=(), description="What was said in reply to it.")
-    impossible: tuple[ImpossibleLine, ...] = Field(default=(), description="The lines of a plan that break a limit.")
-    is_under_review: bool = Field(default=False, description="It is a plan that has yet to be put to the people.")
+    impossible: tuple[ImpossibleLine, ...] = Field(default=(), description="A planner's lines that break a limit.")
+    is_under_review: bool = Field(default=False, description="Its planner has yet to put it to the people.")
     has_failed: bool = Field(default=False, description="No proposal came about. Ask for a pass, or hold a poll.")
     next_pass_at: datetime | None = Field(default=None, description="When the twins will debate what is new.")
 
     record: tuple[RecordSection, ...] = Field(default=(), description="The reasons for a poll's result.")
     votes: tuple[str, ...] = Field(default=(), description="Those cast by hand in a public poll, by option.")
     facts: tuple[str, ...] = Field(default=(), description="The times, costs and tasks of a poll's winner.")
+    ends: tuple[EndedLine, ...] = Field(
+        default=(), description="The lines of the plan that a poll is to end. Show them before anybody votes."
+    )
 
     conversation: tuple[ReportedMessage, ...] = Field(default=(), description="The latest 50 messages, oldest first.")
     message_count: int = Field(default=0, description="Send it back as `seen`.")
@@ -138,7 +145,9 @@ def _report_room(state: RoomState) -> RoomReport:
         question=state.question,
         mode="debate" if state.debate else "poll",
         status="counting" if state.progress.text else state.status,
-        result=join_sentences(state.record.headline, state.record.count, state.follow_up.superseded),
+        result=join_sentences(state.record.headline, state.record.count, _ENDED if state.follow_up.ended else ""),
+        ended=state.follow_up.ended,
+        ends=state.poll.ends if state.poll else (),
         winner=state.winner,
         closes_at=state.progress.closes_at,
         record=state.record.sections,

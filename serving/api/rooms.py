@@ -29,9 +29,10 @@ from parley.errors import RequestError, ServerError
 from parley.identity import PersonId, ProjectId, RoomId, Title, derive_id, new_transaction, room_address
 from parley.journal import NewEvent, StoredEvent
 from parley.llm.cause import bind_cause, current_cause
+from parley.plan import ProjectPlan
 from parley.rooms.config import MAX_PARTICIPANTS, MAX_TITLE_CHARS, Mode, RoomConfig, RoomStatus, RoomTerms
 from parley.rooms.outcomes import Outcome, Turnout
-from parley.rooms.public_debate import ENDS, OwnAnswer, ShownProposal
+from parley.rooms.public_debate import ENDS, EndedLine, OwnAnswer, ShownProposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.requests import MAX_LISTS, ListRequest
 from parley.rooms.results import Rule
@@ -179,6 +180,7 @@ class PreviewOut(Schema):
     mode: Mode = Field(description="What kind of room it would be.")
     may_debate: bool = Field(description="It can be a debate, which needs an LLM and public votes.")
     participants: list[PersonId] = Field(description="Who would be asked.")
+    ends: list[EndedLine] = Field(description="The lines of the plan that it would be opened to change.")
     keeps_link: bool = Field(description="With `follows`: an invitation link of yours would lead to this room too.")
     reading: str | None = Field(description="Pass it to POST /rooms, which then opens what the LLM has read here.")
 
@@ -259,6 +261,7 @@ async def preview_room(services: Services, access: Access, body: PreviewIn) -> P
         may_debate=config.may_debate,
         understanding=describe_understanding(config),
         participants=list(config.question.participants),
+        ends=await name_lines(config.question.project, body.ends, config.question.room, services),
         reading=parser.reading,
         keeps_link=bool(body.follows and access.select_own_links(await services.links.list_for_room(body.follows))),
     )
@@ -439,6 +442,9 @@ async def get_room_details(
     if state.debate and state.debate.proposal:
         proposal = await name_ended(state.debate.proposal, state.project, id, services)
         state.debate = state.debate.replace(proposal=proposal)
+    if state.poll and state.poll.ends:
+        ends = await name_lines(state.project, [line.id for line in state.poll.ends], id, services)
+        state.poll = state.poll.replace(ends=ends)
     if as_of:
         return state
 
@@ -446,9 +452,9 @@ async def get_room_details(
         own = await _explain_verdict(state.debate.you, view.reader.person, services)
         state.debate = state.debate.replace(you=own)
     if state.status == "closed":
-        state.follow_up.superseded = await services.adapters.decisions.describe_sequel(
-            view.config.question, with_quotes=not state.you.is_guest
-        )
+        plan = await services.adapters.plans.load(state.project)
+        state.follow_up.ended = _list_ended_since(plan, state)
+        state.you.for_you = view.describe_for_reader(timezone, plan.find_gone(id))
     if not view.is_settled:
         llm = await services.adapters.llm.read_state()
         ending = "; waiting for the LLM." if llm.status in ("limited", "down") else "."
@@ -468,6 +474,22 @@ async def name_ended(proposal: ShownProposal, project: str, room: str, services:
         added=[words.get(line, line) for line in proposal.added],
         removed=[words.get(line, line) for line in proposal.removed],
     )
+
+
+async def name_lines(project: str, ids: Sequence[str], room: str, services: Services) -> list[EndedLine]:
+    """Put into words the lines of a project's plan that a room is opened to change."""
+    return list_ended(await services.adapters.plans.load(project), ids, room) if ids else []
+
+
+def _list_ended_since(plan: ProjectPlan, state: RoomState) -> tuple[EndedLine, ...]:
+    """Return the lines of a closed room that other rooms have ended. A guest does not learn which rooms."""
+    titles = {decision.room_id: decision.title for decision in plan.decisions}
+    ended = []
+    for line in plan.lines.values():
+        if line.room_id == state.room_id and line.ended_by and line.ended_by != state.room_id:
+            room = "" if state.you.is_guest else line.ended_by
+            ended.append(EndedLine(id=line.id, text=line.text, room_id=room, title=titles.get(room, "")))
+    return tuple(ended) if state.winner else ()  # which is hidden from a reader who may not read the lines
 
 
 async def _explain_verdict(own: OwnAnswer, person: str, services: Services) -> OwnAnswer:

@@ -24,7 +24,7 @@ from parley.errors import RequestError
 from parley.events.base import Event
 from parley.events.chat import ChatTurn
 from parley.events.imports import AppointmentImported, EntitiesFound
-from parley.events.project import MessagePosted, NoteAdded, PassageShared
+from parley.events.project import MessagePosted, NoteAdded, PassageShared, TaskMarked
 from parley.events.room import ProposalMade, ResultReached
 from parley.events.twin import (
     ChoiceMade,
@@ -485,10 +485,10 @@ def _may_state_vital_limit(sentences: frozenset[str], events: list[StoredEvent])
 
 
 def _goes_with_room(event: Event) -> bool:
-    """Return whether a twin's event goes with its room: a memory, a booking, an agreement, or a hit or a miss."""
+    """Return whether a twin's event goes with its room: a memory, a booking, a mark, an agreement, a hit or a miss."""
     if isinstance(event, ChoiceMade):
         return event.decision.is_agreement
-    return isinstance(event, ResultRemembered | TimeBooked | PredictionChecked)
+    return isinstance(event, ResultRemembered | TimeBooked | TaskMarked | PredictionChecked)
 
 
 def _get_title(event: Event) -> str:

@@ -1,17 +1,20 @@
 """Converts a room's decided times to iCalendar events (RFC 5545 and RFC 7986)."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import UTC, date, datetime, timedelta
-from typing import TYPE_CHECKING, Literal
+from typing import TYPE_CHECKING, Literal, NamedTuple
 from zoneinfo import ZoneInfo
 
-from parley.identity import derive_id, sanitize_title
+from memory.journal.events import PostgresJournal
+from parley.events.project import TaskMarked
+from parley.identity import derive_id, project_address, sanitize_title
 from parley.options import Meeting
+from parley.plan import PlanLine, list_plan_lines
 from parley.profile.calendars import build_slot, derive_event_uid
-from parley.rooms.summary import Closing
+from parley.rooms.summary import Closing, Departure
 from parley.schedule import write_rule
-from serving.room_index import ListedRoom
+from serving.room_index import ListedRoom, query_rooms
 
 if TYPE_CHECKING:
     from icalendar import Calendar
@@ -42,17 +45,50 @@ class FeedEvent:
     transparency: Literal["TRANSPARENT"] | None = None
 
 
-class RoomCalendar:
-    """Every time that a room has decided. Reasons are never included, because third parties store calendars."""
+class Removal(NamedTuple):
+    """From `at` on, these `lines` are out of the plan for one `cause`: the ID of a room, or of a task's own line."""
 
-    def __init__(self, room: ListedRoom) -> None:
-        self._changes: list[tuple[datetime, list[tuple[FeedEvent, set[str]]]]] = []
-        for closing in room.closings:
-            decided = [*_build_events(closing, room.title), *_build_due_dates(closing)]
-            self._changes.append((closing.at, decided))
-            for departure in closing.departures if decided else ():
-                decided = [(event, people - {departure.person}) for event, people in decided]
-                self._changes.append((departure.at, decided))
+    at: datetime
+    cause: str
+    lines: Collection[str]
+
+
+class _Decided(NamedTuple):
+    """A calendar event, the `people` whom it concerns, and the IDs of the `lines` of the plan that state it."""
+
+    event: FeedEvent
+    people: set[str]
+    lines: set[str]
+
+
+class RoomCalendar:
+    """Every time that a room has decided. Reasons are never included, because third parties store calendars.
+
+    Args:
+        removals: All of its project's, including those that were undone, so that no event's sequence falls.
+    """
+
+    def __init__(self, room: ListedRoom, removals: Iterable[Removal] = ()) -> None:
+        self._changes: list[tuple[datetime, list[_Decided]]] = []
+        decided: list[_Decided] = []
+        removed: dict[str, Collection[str]] = {}
+        departures = (departure for closing in room.closings for departure in closing.departures)
+
+        for step in sorted([*room.closings, *departures, *removals], key=lambda step: step.at):
+            match step:
+                case Closing():
+                    lines = list_plan_lines(step.question, step.adopted)
+                    decided = [*_build_events(step, lines, room.title), *_build_due_dates(step, lines)]
+                case Departure():
+                    decided = [one._replace(people=one.people - {step.person}) for one in decided]
+                case Removal():
+                    removed[step.cause] = step.lines
+
+            gone = set().union(*removed.values())
+            holding = [one for one in decided if not one.lines <= gone]
+            is_own = not isinstance(step, Removal)
+            if is_own or (decided and holding != self._changes[-1][1]):
+                self._changes.append((step.at, holding))
 
     def list_events(self, person: str | None = None) -> list[FeedEvent]:
         """Return the events that a person attends, or all. Those that no longer apply are cancelled."""
@@ -66,7 +102,7 @@ class RoomCalendar:
         return self._replay(person, is_mailed=True)
 
     def _replay(self, person: str | None, *, is_mailed: bool) -> list[FeedEvent]:
-        """Replay the room's closings and departures, and return the latest state of each calendar event.
+        """Replay the room's changes, and return the latest state of each calendar event.
 
         Args:
             person: Only the events that this person attends or attended. None for all.
@@ -75,7 +111,7 @@ class RoomCalendar:
         known: dict[str, FeedEvent] = {}
         for sequence, (at, decided) in enumerate(self._changes):
             current = {uid: replace(event, status="CANCELLED") for uid, event in known.items()}
-            attended = [event for event, people in decided if person is None or person in people]
+            attended = [event for event, people, _ in decided if person is None or person in people]
             for event in attended:
                 old = known.get(event.uid)
                 if event.status != "TENTATIVE" or not is_mailed:
@@ -89,7 +125,26 @@ class RoomCalendar:
         return list(known.values())
 
 
-def _build_events(closing: Closing, title: str) -> Iterator[tuple[FeedEvent, set[str]]]:
+async def load_calendars(journal: PostgresJournal, rooms: Sequence[ListedRoom]) -> list[RoomCalendar]:
+    """Return the calendars of rooms, in which ended lines and done tasks are cancelled."""
+    removals = {}
+    for project in {room.asked.project for room in rooms}:
+        removals[project] = await _load_removals(journal, project)
+    return [RoomCalendar(room, removals[room.asked.project]) for room in rooms]
+
+
+async def _load_removals(journal: PostgresJournal, project: str) -> list[Removal]:
+    """Return each time that lines have left a project's plan, or come back."""
+    removals = []
+    for room in await query_rooms(journal, "decided_rooms", project=project):
+        if any(closing.ends for closing in room.closings):
+            removals += [Removal(closing.at, room.asked.room, closing.ends) for closing in room.closings]
+    for mark in await journal.read_kinds(project_address(project), [TaskMarked]):
+        removals.append(Removal(mark.occurred_at, mark.event.line, [mark.event.line] if mark.event.is_done else []))
+    return removals
+
+
+def _build_events(closing: Closing, lines: Sequence[PlanLine], title: str) -> Iterator[_Decided]:
     """Yield a calendar event for each meeting that was adopted, with the people who attend it.
 
     UIDs depend on the room and the meeting's number, so a new date moves an event.
@@ -112,10 +167,11 @@ def _build_events(closing: Closing, title: str) -> Iterator[tuple[FeedEvent, set
                 changed_at=closing.at,
                 rrule=write_rule(series, question.zone) if series else None,
             )
-            yield event, set(meeting.people or question.participants).difference(closing.absent.get(number, ()))
+            people = set(meeting.people or question.participants).difference(closing.absent.get(number, ()))
+            yield _Decided(event, people, {line.id for line in lines if meeting in line.facts.meetings})
 
 
-def _build_due_dates(closing: Closing) -> Iterator[tuple[FeedEvent, set[str]]]:
+def _build_due_dates(closing: Closing, lines: Sequence[PlanLine]) -> Iterator[_Decided]:
     """Yield a calendar event on the last day of each task that was adopted, with its owner."""
     tasks = [(option, task) for option in closing.adopted for task in option.facts.tasks]
     for number, (option, task) in enumerate(tasks, 1):
@@ -131,7 +187,7 @@ def _build_due_dates(closing: Closing) -> Iterator[tuple[FeedEvent, set[str]]]:
                 changed_at=closing.at,
                 transparency="TRANSPARENT",
             )
-            yield event, {task.owner}
+            yield _Decided(event, {task.owner}, {line.id for line in lines if task in line.facts.tasks})
 
 
 def _find_first_time(meeting: Meeting, zone: ZoneInfo) -> tuple[date, date] | None:
@@ -144,6 +200,12 @@ def _find_first_time(meeting: Meeting, zone: ZoneInfo) -> tuple[date, date] | No
     if slot.all_day:
         return slot.start.date(), slot.end.date()
     return (slot.start, slot.end) if meeting.repeats else (slot.start.astimezone(UTC), slot.end.astimezone(UTC))
+
+
+async def list_feed_events(journal: PostgresJournal, person: str) -> list[FeedEvent]:
+    """Return the calendar events of all of a person's rooms, including those that are cancelled."""
+    calendars = await load_calendars(journal, await query_rooms(journal, "feed_rooms", person=person))
+    return [event for calendar in calendars for event in calendar.list_events(person)]
 
 
 def render_icalendar(events: Iterable[FeedEvent], feed_name: str | None = None) -> bytes:

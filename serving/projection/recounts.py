@@ -29,6 +29,7 @@ from negotiation.shared.turns import list_heard
 from parley.errors import InvalidEventError, RequestError, VoteError
 from parley.events.base import Event
 from parley.events.imports import AppointmentImported, CalendarCovered, FileUnread
+from parley.events.project import TaskMarked
 from parley.events.room import PositionWritten, ResultReached, Submitted, VerdictsGiven
 from parley.events.twin import (
     ChoiceMade,
@@ -63,8 +64,11 @@ log = logging.getLogger(__name__)
 _CHECK_S = 120.0
 """How long the check of one room waits for the LLM. The person's other checks queue behind it."""
 _ROOMS_AT_ONCE = 50
-_CHANGES_CALENDAR = AppointmentImported | CalendarCovered | TimeBooked | Retracted | Forgotten
-_MATTERS_BY_LIMITS = AppointmentImported | CalendarCovered | TimeBooked | FileUnread | EntriesLinked | MessageUnread
+_CHANGES_BOOKINGS = TimeBooked | TaskMarked
+_CHANGES_CALENDAR = AppointmentImported | CalendarCovered | _CHANGES_BOOKINGS | Retracted | Forgotten
+_MATTERS_BY_LIMITS = (
+    AppointmentImported | CalendarCovered | _CHANGES_BOOKINGS | FileUnread | EntriesLinked | MessageUnread
+)
 """Calendars and the twin's own bookkeeping. They matter to a debate only if they change the digest of limits."""
 
 _MIN_RATING_CHANGE = 0.25  # points of 5. An LLM does not repeat its ratings exactly.
@@ -72,7 +76,7 @@ _AFFECTS_ROOMS = (
     PreferenceStated
     | AppointmentImported
     | CalendarCovered
-    | TimeBooked
+    | _CHANGES_BOOKINGS
     | Corrected
     | EntriesLinked
     | LinkAnswered
@@ -227,10 +231,10 @@ class RecountScheduler:
         A twin's events also cause a recount of its person's open rooms in which it would now answer differently.
         """
         relevant = [stored.event for stored in learned if may_affect_rooms(stored.event)]
-        if not relevant:
+        stream = learned[-1].stream if learned else ""
+        if not relevant or stream.startswith("project/"):  # The twin of a task's owner has a copy of its mark.
             return
 
-        stream = learned[-1].stream
         if stream.startswith("room/"):
             await self.conflicts.follow_room(learned)
             if any(map(_closes_unconfirmed, relevant)):
@@ -410,7 +414,7 @@ class RecountScheduler:
 def _may_touch(event: Event, debate: Debate, person: str) -> bool:
     """Return whether an event can bear on a debate's proposal. An appointment must be near one of its meetings."""
     times = _list_times(event)
-    if not isinstance(event, AppointmentImported | TimeBooked) or debate.get_verdict(person).limits:
+    if not isinstance(event, AppointmentImported | _CHANGES_BOOKINGS) or debate.get_verdict(person).limits:
         return True  # It may also have set a time free.
 
     facts = debate.checked.resolution.facts.select(person) if debate.checked else Facts()

@@ -169,6 +169,6 @@ def list_project_events() -> list[JournalEvent]:
         SentencesWithheld(person="ana", cause=ID, fingerprints=["ab"]),
         MessagePosted(message=Message(id=ID, person="ana", text="Hi"), by="ana"),
         MessageWithdrawn(message=ID, by=None),
-        TaskMarked(project="p", line="0123456789ab", is_done=True),
+        TaskMarked(project="p", room="r1", line="0123456789ab", is_done=True),
         QuestionRaised(message=ID, room="r1"),
     ]
