@@ -19,7 +19,6 @@ class Label(StrEnum):
     NAMED_ENTITY = "NamedEntity"
     PROJECT = "Project"
     DECISION = "Decision"
-    ITEM = "Item"
     MESSAGE = "Message"
 
 
@@ -41,8 +40,6 @@ class Relation(StrEnum):
     AVAILABLE = "AVAILABLE"
     KNOWS = "KNOWS"
     DECIDED = "DECIDED"
-    INCLUDES = "INCLUDES"
-    SUPERSEDES = "SUPERSEDES"
 
 
 LABELS = frozenset(Label)
@@ -50,7 +47,6 @@ RELATIONS = frozenset(Relation)
 
 _ANY_TOPIC = frozenset({Label.POLICY_TOPIC, Label.USER, Label.PROPOSAL, Label.DOCUMENT, Label.NAMED_ENTITY})
 _TWIN = frozenset({Label.DIGITAL_TWIN})
-_DECISION = frozenset({Label.DECISION})
 
 ALLOWED_ENDPOINTS: Mapping[Relation, tuple[frozenset[Label], frozenset[Label]]] = {
     Relation.HAS_TWIN: (frozenset({Label.USER}), _TWIN),
@@ -67,24 +63,12 @@ ALLOWED_ENDPOINTS: Mapping[Relation, tuple[frozenset[Label], frozenset[Label]]] 
     Relation.SKILLED_IN: (_TWIN, frozenset({Label.POLICY_TOPIC})),
     Relation.AVAILABLE: (_TWIN, frozenset({Label.POLICY_TOPIC})),
     Relation.KNOWS: (_TWIN, frozenset({Label.USER, Label.POLICY_TOPIC})),
-    Relation.DECIDED: (frozenset({Label.PROJECT}), _DECISION),
-    Relation.INCLUDES: (_DECISION, frozenset({Label.ITEM})),
-    Relation.SUPERSEDES: (_DECISION, frozenset({Label.DECISION, Label.ITEM})),
+    Relation.DECIDED: (frozenset({Label.PROJECT}), frozenset({Label.DECISION})),
 }
 """The source labels and target labels that each relation allows."""
 
-LOG_RELATIONS = frozenset({Relation.DECIDED, Relation.INCLUDES, Relation.SUPERSEDES})
-"""Searched only by the decision log, which knows what has been superseded."""
-
 STRUCTURAL_RELATIONS = frozenset(
-    {
-        Relation.HAS_TWIN,
-        Relation.ON,
-        Relation.AUTHORED,
-        Relation.MENTIONS,
-        Relation.CHATTED,
-        Relation.SUPERSEDES,
-    }
+    {Relation.HAS_TWIN, Relation.ON, Relation.AUTHORED, Relation.MENTIONS, Relation.CHATTED}
 )
 """They only connect nodes. Queries follow them, but no search looks for them, so they are not embedded."""
 

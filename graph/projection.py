@@ -41,7 +41,7 @@ from parley.rooms.submissions import Agreed, Left, LeftToTwin, Objected, Removed
 from parley.rooms.verdicts import AGAINST_BELOW, FOR_FROM
 from parley.text.quotation import escape_label
 
-EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
+_EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 """The start of `HAS_TWIN` facts, which are always valid."""
 
 _RELATIONS: dict[EdgeKind, Relation] = {
@@ -113,7 +113,7 @@ def build_twin_fact(person: str, name: str) -> Fact:
         relation=Relation.HAS_TWIN,
         target=twin(person, name),
         text=f"{name} has a digital twin",
-        valid_at=EPOCH,
+        valid_at=_EPOCH,
         evidence_id=twin_address(person),
     )
 

@@ -16,11 +16,11 @@ from graphiti_core.search.search_config import (
 from graphiti_core.search.search_filters import ComparisonOperator, DateFilter, SearchFilters
 
 from graph import rows
-from graph.ontology import LOG_RELATIONS, RELATIONS, STRUCTURAL_RELATIONS, Label, Relation
+from graph.ontology import RELATIONS, STRUCTURAL_RELATIONS, Label, Relation
 from parley.records import Entity, Fact
 from parley.text.words import SEARCH_STOP_WORDS
 
-_SEARCHED_RELATIONS = sorted(RELATIONS - STRUCTURAL_RELATIONS - LOG_RELATIONS - {Relation.SAID})
+_SEARCHED_RELATIONS = sorted(RELATIONS - STRUCTURAL_RELATIONS - {Relation.SAID, Relation.DECIDED})
 _MAX_KEYWORDS = 60  # each is one lookup in the full-text index
 
 

@@ -140,10 +140,6 @@ CREATE TRIGGER notify_of_message AFTER INSERT ON event FOR EACH ROW WHEN (new.ki
     FUNCTION notify_of_message();
 CREATE TRIGGER queue_deliveries AFTER INSERT ON event FOR EACH ROW WHEN (new.kind = 'result' AND (new.payload ->>
     'closed_by') IS NOT NULL) EXECUTE FUNCTION queue_deliveries();
-CREATE TRIGGER queue_erased_decisions AFTER DELETE OR UPDATE ON event FOR EACH ROW WHEN (old.kind IN ('opened',
-    'result')) EXECUTE FUNCTION queue_decisions();
-CREATE TRIGGER queue_new_decisions AFTER INSERT ON event FOR EACH ROW WHEN (new.kind = 'result' AND (new.payload ->>
-    'closed_by') IS NOT NULL) EXECUTE FUNCTION queue_decisions();
 CREATE TRIGGER queue_reminders AFTER INSERT ON event FOR EACH ROW WHEN (new.kind = 'task_marked' AND new.stream ~~
     'project/%' OR new.kind = 'result' AND (new.payload ->> 'closed_by') IS NOT NULL OR new.kind = 'submission' AND
     ((new.payload #>> '{submission,kind}') IN ('leave', 'remove'))) EXECUTE FUNCTION queue_reminders();
@@ -446,53 +442,6 @@ CREATE INDEX project_note_order ON project_note (stream, version);
 CREATE INDEX project_note_current ON project_note (stream, version) WHERE superseded_by IS NULL;
 CREATE INDEX project_note_slot ON project_note (stream, slot) WHERE superseded_by IS NULL;
 CREATE INDEX project_note_successor ON project_note (superseded_by) WHERE superseded_by IS NOT NULL;
-
--- Derived from the journal by memory/decisions/. `source` is a room's address, or the ID of a context entry.
-CREATE TABLE decision (
-    id               text NOT NULL,
-    project          text NOT NULL,
-    source           text NOT NULL,
-    -- orders those of one instant
-    number           bigserial,
-    -- rises with each change
-    revision         bigserial,
-    -- shared by those that replace one another as a whole
-    thread           bigserial,
-    valid_at         timestamptz NOT NULL,
-    ends_at          timestamptz NOT NULL DEFAULT 'infinity'::timestamptz,
-    held             tstzmultirange NOT NULL DEFAULT '{}'::tstzmultirange,
-    entry            jsonb NOT NULL,
-    is_projected     boolean NOT NULL DEFAULT false,
-    transaction_id   text NOT NULL,
-    PRIMARY KEY (id)
-);
-CREATE INDEX decision_source ON decision (source);
-CREATE INDEX decision_revision ON decision (project, revision);
-CREATE INDEX decision_made ON decision (project, valid_at, number);
-CREATE INDEX decision_standing ON decision (project, valid_at, number) WHERE ends_at = 'infinity'::timestamptz;
-CREATE INDEX decision_ended ON decision (project, ends_at) WHERE ends_at < 'infinity'::timestamptz;
-CREATE INDEX decision_thread ON decision (thread, ends_at);
-CREATE INDEX decision_unprojected ON decision (project) WHERE NOT is_projected;
-
--- The `later` decision replaces the `earlier` one or its `item`, or else is only related. The earlier one may be gone.
-CREATE TABLE decision_link (
-    later            text NOT NULL,
-    earlier          text NOT NULL,
-    transaction_id   text NOT NULL,
-    FOREIGN KEY (later) REFERENCES decision(id) ON DELETE CASCADE
-);
-CREATE INDEX decision_link_later ON decision_link (later);
-CREATE INDEX decision_link_earlier ON decision_link (earlier);
-
--- The sources whose rows in `decision` are out of date.
-CREATE TABLE decision_backlog (
-    project          text NOT NULL,
-    number           bigserial,
-    source           text NOT NULL,
-    transaction_id   text NOT NULL,
-    PRIMARY KEY (project, number)
-);
-CREATE INDEX decision_backlog_source ON decision_backlog (source);
 
 CREATE TABLE calendar_feed (
     person           text NOT NULL,
@@ -1223,19 +1172,6 @@ CREATE VIEW speaker_answer AS
 SELECT u.person, f.sha256, f.speakers, f.own_names, f.answered_at
 FROM upload_file f JOIN upload u ON u.id = f.upload WHERE f.own_names IS NOT NULL AND f.speakers IS NOT NULL;
 
--- `linked` is a `LinkedDecision` as JSON. Each LIMIT keeps a join from reading the whole table.
-CREATE VIEW linked_decision AS
-SELECT d.*, json_build_object(
-    'entry', d.entry,
-    'earlier', ARRAY(
-        SELECT o.entry FROM decision_link l, LATERAL (SELECT * FROM decision WHERE id = l.earlier LIMIT 1) o
-        WHERE l.later = d.id ORDER BY o.valid_at, o.number),
-    'later', ARRAY(
-        SELECT o.entry FROM decision_link l, LATERAL (SELECT * FROM decision WHERE id = l.later LIMIT 1) o
-        WHERE l.earlier = d.id ORDER BY o.valid_at, o.number)
-)::text AS linked
-FROM decision d;
-
 -- FUNCTIONS
 
 CREATE FUNCTION list_refs(stream text, kind text, transaction_id text, payload jsonb) RETURNS text[]
@@ -1465,20 +1401,6 @@ BEGIN
     ELSE
         DELETE FROM project_note WHERE id = OLD.id::text;
     END IF;
-    RETURN NULL;
-END $$;
-
-CREATE FUNCTION queue_decisions() RETURNS trigger LANGUAGE plpgsql AS $$
-DECLARE
-    changed event := CASE TG_OP WHEN 'INSERT' THEN NEW ELSE OLD END;
-    opening jsonb := changed.payload;
-BEGIN
-    IF changed.kind <> 'opened' THEN
-        SELECT payload INTO opening FROM event WHERE stream = changed.stream AND version = 1;
-    END IF;
-    INSERT INTO decision_backlog (project, source, transaction_id)
-    SELECT project, changed.stream, changed.transaction_id
-    FROM jsonb_extract_path_text(opening, 'config', 'question', 'project') AS project WHERE project IS NOT NULL;
     RETURN NULL;
 END $$;
 

@@ -23,7 +23,6 @@ from memory.encoders.caching import CachingEmbedder
 from memory.files.bucket import S3Store
 from memory.files.originals import FolderStore, ObjectStore, OriginalStore, iter_originals
 from memory.journal.connections import ConnectionStore
-from memory.journal.decisions import DecisionStore
 from memory.journal.documents import DocumentStore
 from memory.journal.entity_progress import EntityProgress
 from memory.journal.events import PostgresJournal
@@ -40,7 +39,6 @@ from parley.ports import ChatModel, Clock, Embedder
 from parley.settings import Settings, set_mem0_folder
 from parley.system.log import configure
 from parley.text.caches import start_cache_sweeper
-from serving.decision_log import DecisionLog, derive_entries
 from serving.llm_connection import ActiveLlm
 from serving.plan_reader import PlanReader
 from serving.runtime.embedded_servers import graph_folder, postgres_source, redis_source
@@ -108,12 +106,6 @@ class Adapters:
     def plans(self) -> PlanReader:
         """The plans of projects."""
         return PlanReader(self.journal, self.registry, self.clock, self.stores.graph)
-
-    @cached_property
-    def decisions(self) -> DecisionLog:
-        """The decision log, which is listed from Postgres and searched in the graph."""
-        store = DecisionStore(self.postgres, derive_entries)
-        return DecisionLog(store, self.stores.graph, self.stores.embedder)
 
     @property
     def model(self) -> ChatModel | None:

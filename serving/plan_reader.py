@@ -18,7 +18,7 @@ from parley.plan import DecidedRoom, Decision, ProjectPlan, derive_plan
 from parley.ports import Clock, FactGraph
 from parley.records import Fact
 from parley.rooms.public_debate import EndedLine
-from serving.room_index import query_rooms
+from serving.room_index import load_decided_rooms
 
 _BEST = 4
 _NEWEST = 3
@@ -41,7 +41,7 @@ class PlanReader:
         members = (await self.registry.get_project(project)).members
 
         rooms = []
-        for room in await query_rooms(self.journal, "decided_rooms", project=project):
+        for room in await load_decided_rooms(self.journal, project):
             closings = [closing for closing in room.closings if as_of is None or closing.at <= as_of]
             rooms.append(DecidedRoom(room.title, room.evidence_id, closings))
 

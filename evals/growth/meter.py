@@ -37,13 +37,15 @@ UNION SELECT 'projections' WHERE EXISTS (SELECT FROM outbox) OR EXISTS (SELECT F
 UNION SELECT 'erasures' FROM erasure WHERE pending ->> 'person' IS NOT NULL
 UNION SELECT 'notifications' FROM notification_outbox WHERE next_at <= now()
 """
-_SEARCHES = "search_texts|decisions_matched|nearest_windows|texts_of_events|labelled_texts|load_indexed|compare_texts"
+_SEARCHES = "search_texts|nearest_windows|texts_of_events|labelled_texts|load_indexed|compare_texts"
 _NOT_HISTORY = {
     "hits": re.compile(rf"(<=>|ts_rank).*LIMIT|^({_SEARCHES})$"),
     "loaded": re.compile(r"^snapshot_events$"),
+    "decisions": re.compile(r"^decided_rooms$"),
 }
 """What is counted apart from other `rows`. A young project has fewer `hits` than a search asks for and looks up. A
-listing of a whole history still shows in `rows`, by `newest_indexed`. An activated twin has `loaded` its profile."""
+listing of a whole history still shows in `rows`, by `newest_indexed`. An activated twin has `loaded` its profile.
+A plan is derived from all `decisions` of its project."""
 _IDLE_S = 10
 
 

@@ -11,7 +11,18 @@ from evals.faithfulness.report import Result
 from evals.growth.meter import Usage
 from evals.growth.tours import SEARCHES, WHOLE_HISTORY
 
-_FIGURES = ("cpu_ms", "statements", "rows", "hits", "loaded", "scanned", "blocks", "graph_queries", "graph_kb")
+_FIGURES = (
+    "cpu_ms",
+    "statements",
+    "rows",
+    "hits",
+    "loaded",
+    "decisions",
+    "scanned",
+    "blocks",
+    "graph_queries",
+    "graph_kb",
+)
 _NOTABLE_GROWTH = 5  # calls or rows of one statement
 
 

@@ -27,7 +27,7 @@ EXEMPT = {
 
 SEARCHES = {
     "chat: question", "chat: a colleague", "chat: about a decision", "complete_chat", "list_memories: search",
-    "list_decisions: search", "ask_twins", "get_brief: topic", "run_selftest", "chat: after an erasure",
+    "ask_twins", "get_brief: topic", "run_selftest", "chat: after an erasure",
     "chat: questions in a row", "erase_memory", "erase_memory: of the first day",
 }  # fmt: skip
 WHOLE_HISTORY = {
@@ -48,7 +48,7 @@ def everyday(team: Team) -> None:
     room = team.visit("open_room", **team.write_room(*DISHES))["room_id"]
     team.visit("get_room", id=room)
     team.visit("get_room_details", id=room)
-    team.visit("list_decisions")
+    team.visit("get_plan")
     team.visit("list_notifications")
     team.visit("get_news")
     team.visit("get_profile")
@@ -75,7 +75,7 @@ def overview(team: Team) -> None:
     team.visit("list_rooms: own", person=ANA)
     team.visit("get_model", model=ANA)
     team.visit("list_memories: search", about="the garden in Porto")
-    team.visit("list_decisions: search", q="What did we eat at the meeting?")
+    team.visit("get_plan_markdown")
 
     tasks = team.visit("a2a: list tasks", jsonrpc="2.0", id=1, method="ListTasks", params={"pageSize": PAGE})
     team.visit(
@@ -163,6 +163,16 @@ def decision(team: Team) -> None:
     team.visit("get_calendar_feed", secret=_get_secret(feed["url"]).removesuffix(".ics"))
 
     team.call("change_room", id=room, cancelled=True)
+
+
+def task(team: Team) -> None:
+    """Share out work, and finish it."""
+    chore = {"text": "Sweep", "facts": {"tasks": [{"label": "Sweep", "hours": 1}]}}
+    request = team.write_room() | {"lists": [{"name": "Work", "kind": "tasks", "options": [chore]}]}
+    room = team.call("open_room", **request)["room_id"]
+    [line] = (task["id"] for task in team.call("get_plan")["tasks"] if task["room_id"] == room)
+    team.visit("mark_task", line=line, is_done=True)
+    team.call("delete_room", id=room)
 
 
 def planning(team: Team) -> None:
@@ -311,6 +321,7 @@ TOURS = (
     twin,
     poll,
     decision,
+    task,
     planning,
     conversation,
     imports,

@@ -81,12 +81,10 @@ INDIRECTLY_ERASED_TABLES = {
     "bot_group": "IDs: that of the user who linked it goes when they become a person",
     "bot_message": "IDs and hashes: the bot deletes each together with its message in the chat",
     "calendar_file": "an index of imported calendars: a trigger removes each with its event",
-    "decision": "derived from rooms and context entries, and again when an erasure changes those",
-    "decision_link": "IDs: deleted with the later decision",
-    "decision_backlog": "IDs: deleted when their decisions have been derived",
     "link_room": "IDs: deleted with the link, and a room's with that room",
     "project_note": "an index of context entries: deleted with their events",
     "notification_outbox": "positions in a room's stream: deleted with the room",
+    "reminder_check": "a project's ID and a time: deleted with the project",
     "room": "copies from a room's events: redacted and deleted with them",
     "project": "shared by its members: the title is erased with the last of them",
 }

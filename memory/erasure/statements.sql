@@ -260,9 +260,7 @@ SELECT uid FROM person WHERE uid ^@ (%(project)s || '-');
 
 -- name: detach_project
 WITH uploads AS (UPDATE upload SET project = NULL WHERE project = %(project)s RETURNING person),
-     documents AS (UPDATE document SET project = NULL WHERE person IN (SELECT person FROM uploads) AND project = %(project)s),
-     decisions AS (DELETE FROM decision WHERE project = %(project)s),
-     backlog AS (DELETE FROM decision_backlog WHERE project = %(project)s)
+     documents AS (UPDATE document SET project = NULL WHERE person IN (SELECT person FROM uploads) AND project = %(project)s)
 DELETE FROM project_member WHERE project = %(project)s;
 
 -- name: drop_project

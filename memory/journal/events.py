@@ -56,7 +56,7 @@ type EventQuery = Callable[..., Awaitable[list[StoredEvent]]]
 type RoomQuery = (
     Literal["rooms_of_project", "room_of_proposal", "open_rooms", "rooms_with_request"]
     | Literal["rooms_of_person", "rooms_to_leave", "feed_rooms", "asking_rooms", "latest_unconfirmed_room"]
-    | Literal["open_rooms_of_person", "decided_rooms"]
+    | Literal["open_rooms_of_person"]
     | Literal[
         "current_rooms",
         "overlapping_rooms",
@@ -350,6 +350,13 @@ class PostgresJournal:
         The columns are those of the statement `listed_rooms`. A summary is None if it lacks the room's latest input.
         """
         return await self._postgres.fetch_all("listed_rooms", streams=list(streams)) if streams else []
+
+    async def read_closings(self, project: str) -> list[tuple[Any, ...]]:
+        """Return the address, heading, evidence ID and closings of each of a project's rooms that has ever closed.
+
+        The closings are None if they lack the room's latest input.
+        """
+        return await self._postgres.fetch_all("decided_rooms", project=project)
 
     async def list_awaiting_import(self) -> list[StoredEvent]:
         """List open rooms' verdicts and positions that date from an import, and have not been asked for again."""

@@ -69,7 +69,7 @@ def cooks(server: RunningServer, llm: ScriptedEndpoint) -> Iterator[Cooks]:
         yield cooks
 
 
-def test_a_proposal_reaches_inboxes_and_its_adoption_calendars_the_log_and_the_graph(cooks: Cooks) -> None:
+def test_a_proposal_reaches_inboxes_and_its_adoption_calendars_the_plan_and_the_graph(cooks: Cooks) -> None:
     room = cooks.debate()
     assert "For you: Buy onions" in cooks.read_notice("ben", "proposed")
     assert "Buy onions" not in cooks.read_notice("ana", "proposed")
@@ -82,8 +82,8 @@ def test_a_proposal_reaches_inboxes_and_its_adoption_calendars_the_log_and_the_g
     assert "Due: Buy onions" in ben.api.get_room_calendar(room)
     assert "10:00-11:00" in cooks.use("ben", "check_calendar", first_day="2026-06-16", last_day="2026-06-16")["text"]
     ben.wait_for_projections()
-    [decision] = ben.api.list_decisions(cooks.id, q="quokka kitchen")
-    assert (decision.result, decision.wording) == (HEADLINE, f"{HEADLINE}\n\n{STEW.decision}")
+    [decision] = ben.api.get_plan(cooks.id).decisions
+    assert (decision.headline, decision.lines[0].text) == (HEADLINE, STEW.decision)
     assert "quokka kitchen" in cooks.use("ben", "search_decisions", query="kitchen")["text"]
     votes = ben.api.get_proposal_status(cooks.read(room)["config"]["question"]["id"]).votes
     assert [(vote.cast_by, vote.choice) for vote in votes] == [("person", "for"), ("twin", "for")]

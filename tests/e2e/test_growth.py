@@ -1,4 +1,7 @@
-"""No operation sends more statements or graph queries, or gets more rows, because its project is older."""
+"""No operation sends more statements or graph queries, or gets more rows, because its project is older.
+
+Only a plan grows: by one row for each decision.
+"""
 
 import json
 import subprocess

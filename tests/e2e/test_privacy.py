@@ -121,10 +121,10 @@ class Club:
         return " ".join([json.dumps(state, ensure_ascii=False), *texts, over_mcp.text]).lower()
 
     def read_as_planner(self) -> str:
-        """The conversation, the decision log, a brief and the twins' answers to an inquiry."""
+        """The conversation, the plan, a brief and the twins' answers to an inquiry."""
         api = self.planner.api
         project = self.project
-        parts = [api.list_messages(project), api.list_decisions(project), api.get_brief(project, topic="Dinner")]
+        parts = [api.list_messages(project), api.get_plan(project), api.get_brief(project, topic="Dinner")]
         return f"{parts} {api.ask_twins(project, question='Which pizza, curry or noodles do you love?')}".lower()
 
     def read_bens_export(self) -> str:

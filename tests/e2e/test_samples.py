@@ -40,7 +40,7 @@ def test_a_used_sample_goes_and_leaves_its_owners_data(server: RunningServer, cl
         own.export_person(uid)
 
         own.add_sample(uid)
-        assert own.list_decisions(sample.project) == []
+        assert own.get_plan(sample.project).decisions == []
         assert own.list_messages(sample.project).messages == []
         own.erase_person(uid)
         assert find_tables_holding(server, sample.project) == []

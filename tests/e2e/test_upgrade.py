@@ -1,18 +1,23 @@
 """This version opens the states that released ones saved in `tests/releases/`."""
 
+import json
 import tomllib
 from collections import Counter
 from pathlib import Path
 from typing import Any
+from unittest.mock import AsyncMock
 
 import psycopg
 import pytest
 from packaging.version import Version
 
+from actors.profile.fold import ProfileFold
 from memory import embedded_postgres
 from memory.journal.events import PostgresJournal
+from memory.journal.registry import Registry
 from memory.postgres import Postgres
 from memory.stored_format import LAST_OF_BASELINE
+from negotiation.shared.state import RoomHistory
 from parley.clock import FixedClock
 from parley.events.imports import DocumentImported, FilesLinked
 from parley.events.room import ResultReached
@@ -20,6 +25,7 @@ from parley.events.twin import MessageUnread
 from parley.journal import select
 from parley.options import Option
 from parley.settings import REPOSITORY
+from serving.plan_reader import PlanReader
 from tests.cli import run_cli
 from tests.e2e.server import JUNE, ApiClient, get_winner, running_server, server_environment, wait_for
 from tests.fakes.events import AT
@@ -171,6 +177,51 @@ async def test_an_upgrade_keeps_each_decision_with_its_facts(tmp_path: Path) -> 
     assert set(adopted["menu"]) == {"Pizza", "Apples"}
 
 
+async def test_what_was_superseded_stays_ended_and_old_tasks_can_free_their_hours(tmp_path: Path) -> None:
+    rooms = read_release(MANY_ROOMS).rooms
+    superseded = {rooms["two lists"], rooms["closed debate"]}
+    load_state(MANY_ROOMS, tmp_path)
+    conninfo = embedded_postgres.start_or_join(tmp_path / "postgres")
+    try:
+        supersede(conninfo, superseded, rooms["motion"])
+        async with Postgres(conninfo) as postgres:
+            journal = PostgresJournal(postgres, FixedClock(AT))
+            plan = await PlanReader(journal, Registry(postgres), FixedClock(AT), AsyncMock()).load(PROJECT)
+            motion = RoomHistory(await journal.read(f"room/{rooms['motion']}"))
+            folds = [ProfileFold(person, person, "UTC") for person in (ANA, BEN)]
+            for fold in folds:
+                fold.read(await journal.read(f"twin/{fold.person}"))
+    finally:
+        embedded_postgres.stop(tmp_path / "postgres")
+
+    ended = {line.id for line in plan.lines.values() if line.ended_by == rooms["motion"]}
+    assert ended == {line.id for line in plan.lines.values() if line.room_id in superseded}
+    assert ended == set(motion.get_config().question.project_context.ends), "for when it is counted again"
+
+    for fold in folds:
+        booked = {id for id, booking in fold.state.bookings.items() if booking.room in superseded and booking.slots}
+        assert len(booked) == 2
+        assert booked.isdisjoint(known.evidence_id for known in fold.profile.busy)
+
+    work = [booking.work for fold in folds for booking in fold.state.bookings.values()]
+    hours = {line: sum(daily.values()) for tasks in work for line, daily in tasks.items()}
+    tasks = {line.id: line.task.hours for line in plan.lines.values() if line.task}
+    assert len(tasks) == 3
+    assert hours == pytest.approx(tasks)
+
+
+def supersede(conninfo: str, rooms: set[str], successor: str) -> None:
+    """Edit a saved room of 0.5.0, as if it had been opened to supersede the decisions of other rooms."""
+    with psycopg.connect(conninfo) as connection:
+        closings = "SELECT id::text FROM event WHERE stream = ANY(%s) AND payload ->> 'closed_by' IS NOT NULL"
+        ids = [id for (id,) in connection.execute(closings, [[f"room/{room}" for room in rooms]])]
+        for key in ("supersedes", "replaces"):
+            connection.execute(
+                "UPDATE event SET payload = replace(payload::text, %s, %s)::jsonb WHERE stream = %s",
+                [f'"{key}": []', f'"{key}": {json.dumps(ids)}', f"room/{successor}"],
+            )
+
+
 def list_lines(schema: str) -> set[str]:
     """Return a schema's lines. A restored database has its objects in another order."""
     return {line.rstrip(",") for line in schema.splitlines()}
@@ -199,7 +250,8 @@ def test_the_rooms_of_0_5_0_can_be_read_rebuilt_and_erased(
         assert [row.marks[BEN].answer for row in (days.rows[1], dishes.rows[1])] == ["yes", "if_need_be"]
         assert not secret.voters
 
-        decided = {decision.room_id for decision in api.list_decisions(PROJECT)}
+        plan = api.get_plan(PROJECT)
+        decided = {decision.room_id for decision in (*plan.decisions, *plan.history)}
         assert decided == {room for name, room in rooms.items() if name not in ("open", "cancelled", "draft")}
         client.wait_for_jobs()
         for person in (ANA, BEN):
@@ -217,4 +269,5 @@ def test_the_rooms_of_0_5_0_can_be_read_rebuilt_and_erased(
             client.wait_for_jobs()
             assert not any(trace in str(client.room(room)) for trace in (BEN, COMMENT, "blanket"))
             client.api.delete_room(room)
-        assert not client.api.list_decisions(PROJECT)
+        plan = client.api.get_plan(PROJECT)
+        assert plan.decisions == plan.history == []

@@ -1,7 +1,7 @@
 """Lists, the inbox, chat and advice read rooms from outside, and mostly from their summaries alone."""
 
 from collections.abc import AsyncIterator, Iterator
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
 from unittest.mock import AsyncMock, Mock
@@ -10,8 +10,9 @@ import pytest
 
 from actors.judging.answers import record_answer
 from memory import embedded_postgres
+from memory.notifications.addresses import AddressStore
 from memory.notifications.conflicts import ConflictStore
-from memory.notifications.inbox import InboxStore
+from memory.notifications.inbox import NOTIFICATION_KINDS, InboxStore
 from memory.notifications.outbox import NewNotification, NotificationOutbox
 from negotiation.conflicts import RoomConflict, build_decision_query
 from negotiation.debate.mediator import Move
@@ -27,13 +28,15 @@ from parley.llm.cause import Priority, current_cause
 from parley.options import Facts, Task, make_option
 from parley.rooms.debate import Withdrawal
 from parley.rooms.proposals import PrivateQuestion
-from parley.rooms.submissions import Joined, Reopened, Submission
+from parley.rooms.submissions import CloseRequested, Joined, Reopened, Submission
+from parley.settings import Settings
 from serving.api.conflicts import report_conflicts
 from serving.api.disclosure_log import list_disclosures
 from serving.api.notifications import list_notifications
 from serving.api.people import PersonIn, ProjectIn, put_person, put_project
 from serving.api.privacy import OwnVerdict, list_notices
 from serving.api.profiles import CorrectionIn, EntriesIn, add_entries, correct_entry
+from serving.api.project_plan import TaskMarkIn, get_plan, mark_task
 from serving.api.proposals import list_open_proposals
 from serving.api.questions import list_questions
 from serving.api.recommendations import RecommendationIn, recommend
@@ -50,9 +53,10 @@ from serving.workers.tasks import Dispatcher
 from tests.contracts.journal_events import event
 from tests.fakes.debaters import Debater, ScriptedMediator, make_proposal
 from tests.fakes.events import make_appointment
-from tests.fakes.room_people import ScriptedTwin, make_config, make_list, make_time
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list, make_time
 from tests.fakes.twin_handle import make_handle
 from tests.integration.twin_fixtures import TwinHarness, open_harness
+from tests.mail import MailServer, read_text
 from tests.stores_fixtures import new_database
 
 
@@ -153,24 +157,103 @@ async def test_the_inbox_quotes_a_private_question_only_to_its_person(ana: Ana) 
     assert "knee" not in str(notices)
 
 
-async def test_open_rooms_tasks_and_next_steps_wait_after_the_inbox_is_read(ana: Ana) -> None:
-    tasks = [Task(label="Book a table", owner="ana", hours=1), Task(label="Drive", owner="ben")]
-    pizza = make_proposal("Pizza.", explanation="### Next steps\nAna rings Luigi.", facts=Facts(tasks=tasks))
-    await ana.run_debate("dinner", Move(pizza), wait_for_people=False)
+async def assign_tasks(ana: Ana) -> dict[str, str]:
+    """Decide three tasks of Ana's, due on 10 and 12 June and never, and one of Ben's. Return their IDs by label."""
+    tasks = [
+        {"label": "Flyers", "owner": "ana", "days": {"start": "2026-06-02", "end": "2026-06-12"}},
+        {"label": "Hosting", "owner": "ana", "days": {"start": "2026-06-02", "end": "2026-06-10"}},
+        {"label": "Tidying", "owner": "ana"},
+        {"label": "Driving", "owner": "ben", "days": {"start": "2026-06-02", "end": "2026-06-10"}},
+    ]
+    proposal = make_proposal("Pizza.", facts=Facts(tasks=tuple(map(Task.model_validate, tasks))))
+    await ana.run_debate("dinner", Move(proposal), wait_for_people=False)
+    return {task.label: task.id for task in (await get_plan(*ana.calls, "p")).tasks}
+
+
+async def end_line(ana: Ana, line: str) -> None:
+    """Adopt a poll that ends a line of the plan."""
+    adapters = ana.adapters
+    config = make_config(("ana", "ben"), {"lists": [make_list("film", "up", "heat")], "expected": 2}, room="change")
+    context = config.question.project_context.replace(ends=(line,))
+    room = RoomHarness(config.replace(question=config.question.replace(project_context=context)))
+    room.journal = adapters.journal
+    room.leases = adapters.leases
+    await room.submit(CloseRequested())
+    await room.room(ScriptedTwin("ana", {"up": 5, "heat": 0}), ScriptedTwin("ben", {"up": 5, "heat": 0})).run()
+
+
+async def test_the_plate_has_exactly_the_open_tasks_of_its_person(ana: Ana) -> None:
+    async def list_plate() -> list[str]:
+        texts = [result.text for result in await ana.chat.list_waiting("ana")]
+        return [text for text in texts if any(label in text for label in lines)]
+
+    lines = await assign_tasks(ana)
+    await remind(ana, "06-09")
+    assert await list_plate() == [
+        "Your task: “Hosting” in “p”, due Wednesday 10 June 2026.",
+        "Your task: “Flyers” in “p”, due Friday 12 June 2026.",
+        "Your task: “Tidying” in “p”, without a date.",
+    ]
+    assert "Hosting" in str([target.fields for target in await ana.chat.list_targets("ana")])
+
+    hosting, *_ = await ana.chat.list_tasks("ana")
+    await ana.chat.mark_task("ana", hosting, is_done=True)
+    await end_line(ana, lines["Flyers"])
+    assert await list_plate() == ["Your task: “Tidying” in “p”, without a date."]
+    assert [(task.label, task.is_done) for task in await ana.chat.list_tasks("ana")] == [
+        ("Tidying", False),
+        ("Hosting", True),
+    ]
+    assert "A later decision has ended" in (await ana.chat.report_room("ana", "dinner")).result.text
+    assert "Waiting for you: “Which one?”" in str(await ana.chat.list_waiting("ana"))
+
+
+async def remind(ana: Ana, day: str, mail: MailServer | None = None) -> list[str]:
+    """Run a new worker at noon on a day of 2026, as after a restart, and return the reminders in Ana's inbox."""
+    adapters = ana.adapters
+    settings = Settings(now=f"2026-{day}T12:00:00Z", smtp=mail.settings if mail else {}, public_url="https://p.example")
+    worker = NotificationWorker(settings, adapters.postgres, adapters.journal)
+    await worker.remind_due(adapters.plans)
+    await worker.notify_due()
+    if worker.sending:
+        await worker.sending
+    inbox = await list_notifications(*ana.calls, "ana")
+    return [f"{notice.heading}: {notice.title}" for notice in inbox.notifications if notice.task]
+
+
+async def test_each_task_is_mailed_the_day_before_and_once_when_it_is_overdue(ana: Ana) -> None:
+    await assign_tasks(ana)
+    addresses = AddressStore(ana.adapters.postgres)
+    await addresses.request("ana", "ana@example.org", "token")
+    await addresses.confirm("token")
+    await addresses.set_muted("ana", {kind for kind in NOTIFICATION_KINDS if not kind.startswith("task")})
+
+    with MailServer() as mail:
+        assert await remind(ana, "06-08", mail) == []
+        for day in ("06-09", "06-09", "06-10"):
+            assert await remind(ana, day, mail) == ["Due soon: Hosting"]
+        assert sorted(await remind(ana, "06-11", mail)) == ["Due soon: Flyers", "Overdue: Hosting"]
+        for day in ("06-13", "06-14"):
+            assert await remind(ana, day, mail) == ["Overdue: Flyers", "Overdue: Hosting"]
+
+    subjects = sorted(message["Subject"] for message in mail.messages)
+    assert subjects == ["Due soon: Flyers", "Due soon: Hosting", "Overdue: Flyers", "Overdue: Hosting"]
+    assert "is due on Wednesday 10 June 2026" in read_text(mail.messages[0])
+    assert await NotificationOutbox(ana.adapters.postgres).list_due_checks(datetime(2026, 6, 15, tzinfo=UTC), 9) == []
+
+
+async def test_a_reminder_goes_when_its_task_is_done_or_ended_and_is_never_new_again(ana: Ana) -> None:
+    lines = await assign_tasks(ana)
+    assert sorted(await remind(ana, "06-20")) == ["Overdue: Flyers", "Overdue: Hosting"]  # after a downtime
+    await mark_task(*ana.calls, "p", lines["Hosting"], TaskMarkIn(is_done=True))
+    assert await remind(ana, "06-20") == ["Overdue: Flyers"]
+    await end_line(ana, lines["Flyers"])
+    assert await remind(ana, "06-20") == []
+
     await InboxStore(ana.adapters.postgres).mark_read("ana")
-
-    *_, vote, work = await ana.chat.list_waiting("ana")
-    assert vote.text.startswith("Waiting for you: “Which one?”")
-    assert work.text == "From the decision on “Which one?”: Book a table: you, 1 h"
-    [adopted] = await ana.chat.list_adopted_texts("ana")
-    assert "Ana rings Luigi." in adopted.text
-    assert list(adopted.quoted_rooms) == ["dinner"]
-
-    await ana.run_debate(
-        "again", Move(make_proposal("Sushi.").replace(replaces=[work.evidence[0].id])), wait_for_people=False
-    )
-    assert "Book a table" not in str(await ana.chat.list_waiting("ana"))
-    assert "Luigi" not in str(await ana.chat.list_adopted_texts("ana"))
+    await mark_task(*ana.calls, "p", lines["Hosting"], TaskMarkIn(is_done=False))
+    assert await remind(ana, "06-20") == ["Overdue: Hosting"]
+    assert (await list_notifications(*ana.calls, "ana")).unread == 0
 
 
 async def test_chat_dates_rooms_in_its_persons_time_zone(ana: Ana) -> None:
@@ -178,7 +261,6 @@ async def test_chat_dates_rooms_in_its_persons_time_zone(ana: Ana) -> None:
     await put_person(*ana.calls, "ana", PersonIn(name="Ana", timezone="Pacific/Honolulu"))  # where it is not yet June
 
     assert "2026-05-31" in str(await ana.chat.list_targets("ana"))
-    assert "on 2026-05-31" in str(await ana.chat.list_adopted_texts("ana"))
 
 
 async def test_questions_are_paged_by_room(ana: Ana) -> None:
@@ -215,9 +297,7 @@ async def test_chat_reads_the_words_that_its_person_may_read_now(ana: Ana, monke
     assert "balloons" not in str(await ana.chat.report_room("ana", "closed"))
 
 
-async def test_advice_knows_the_description_the_decisions_and_their_open_points(
-    ana: Ana, monkeypatch: pytest.MonkeyPatch
-) -> None:
+async def test_advice_knows_the_description_and_each_decision_once(ana: Ana, monkeypatch: pytest.MonkeyPatch) -> None:
     await put_project(*ana.calls, "p", ProjectIn(title="p", members=["ana", "ben"], description="A film club."))
     twin = Mock(call=AsyncMock(side_effect=InterruptedError))
     monkeypatch.setattr(Services, "twin", Mock(return_value=twin))
@@ -225,9 +305,9 @@ async def test_advice_knows_the_description_the_decisions_and_their_open_points(
     monkeypatch.setattr(type(ana.adapters.llm), "name", "a model")
     with pytest.raises(InterruptedError):
         await recommend(*ana.calls, RecommendationIn(person="ana", project="p", context="What next?", options=[]))
-    *_, open_point, decision, description = (note.quote for note in twin.call.call_args.args[1].notes)
-    assert (decision, description) == ("Which one? Not binding: up", "A film club.")
-    assert open_point.startswith("Still open after “Which one?”")
+    notes = twin.call.call_args.args[1].notes
+    assert [note.quote for note in notes[-2:]] == ["Which one? Decided, but not firmly:\n- up", "A film club."]
+    assert len({note.source for note in notes}) == len(notes)
 
 
 async def test_news_is_checked_against_exactly_the_decisions_that_it_can_break(ana: Ana) -> None:
