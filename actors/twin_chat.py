@@ -31,6 +31,7 @@ from actors.chat.request import build_history, build_request
 from actors.chat.retraction import preview_events
 from actors.chat.retrieval import RetrievalRequest, Retrieved
 from actors.chat.stopwatch import Stopwatch
+from actors.chat.tasks import TASK_ACTIONS
 from actors.chat.tool_calls import parse_call
 from actors.chat.toolbox import Toolbox
 from actors.chat.workspace import SearchMemory
@@ -273,15 +274,16 @@ class TwinChat:
         exchange.recorded = _refresh_recorded(exchange.recorded, message, exchange.fold)
         if command.question:
             fresh += self._build_memories(previewed, before=exchange.fold.position + 1)
-            await self._answer_after_command(exchange, command.question, fresh)
+            await self._answer_after_command(exchange, command, fresh)
 
-    async def _answer_after_command(self, exchange: _Exchange, question: str, fresh: Sequence[Memory]) -> None:
+    async def _answer_after_command(self, exchange: _Exchange, command: Command, fresh: Sequence[Memory]) -> None:
         """Answer a question that came with a command, from what the command left and without the earlier turns."""
-        search = replace(exchange.search, text=question)
+        search = replace(exchange.search, text=command.question)
         found = await self._retrieve(search, fresh)
         request = build_request(search, found, exchange.fold, self._dependencies.clock.now())
 
-        reply = await self._dependencies.answerer.answer(replace(request, history=()), exchange.sink)
+        tools = exchange.toolbox if command.action in TASK_ACTIONS else None  # They would find what is to be forgotten.
+        reply = await self._dependencies.answerer.answer(replace(request, history=(), tools=tools), exchange.sink)
         exchange.answer = _join_answers(exchange.answer, _convert_reply(reply, found))
 
     async def _add_warnings(self, exchange: _Exchange, stated: Sequence[ProfileEntry], *, was_importing: bool) -> None:

@@ -7,7 +7,7 @@ from parley.records import Value
 
 
 class Command(Value):
-    """A request to change what the twin remembers or shares."""
+    """A request to change what the twin remembers or shares, or to mark a task."""
 
     action: Action
     quote: str = Field(description="The words of the message that make the request, verbatim, and no other words.")

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
+from datetime import date, datetime
 from textwrap import shorten
 from zoneinfo import ZoneInfo
 
@@ -10,6 +11,7 @@ from actors.chat.workspace import (
     AskTeam,
     OfferComment,
     OfferGroupQuestion,
+    OwnTask,
     ParticipantReport,
     Recommend,
     ToolResult,
@@ -17,9 +19,10 @@ from actors.chat.workspace import (
 )
 from negotiation.view import RoomState, RoomView
 from parley.chat import Answer, GroupQuestion, OptionCard, PageLink, PickList
+from parley.description import format_day
 from parley.errors import RequestError
 from parley.identity import derive_event_id, room_address, twin_address
-from parley.options import Facts
+from parley.plan import Decision, PlanLine
 from parley.records import Evidence
 from parley.rooms.outcomes import Question
 from parley.text.quotation import join_sentences
@@ -28,6 +31,7 @@ from serving.api.notifications import NotificationOut, load_inbox
 from serving.api.people import get_person
 from serving.api.planning import InquiryIn, ReportItem, ask_twins
 from serving.api.privacy import OwnVerdict, list_own_verdicts
+from serving.api.project_plan import TaskMarkIn, mark_task
 from serving.api.projects import ProjectSummary, list_projects
 from serving.api.questions import list_questions
 from serving.api.recommendations import ChoiceIn, Recommendation, RecommendationIn, choose, recommend
@@ -41,7 +45,6 @@ from serving.services import Services
 
 _MAX_ROOMS = 20
 _MAX_CURRENT_ROOMS = 100
-_MAX_ADOPTED_TEXTS = 5
 _MAX_PARTICIPANTS = 24
 _MAX_REASONS = 24
 _MAX_QUESTION_CHARS = 500
@@ -71,19 +74,20 @@ class ChatWorkspace:
         self._postgres = adapters.postgres
         self._journal = adapters.journal
         self._clock = adapters.clock
-        self._decisions = adapters.decisions
+        self._plans = adapters.plans
         self._services = Services(adapters, listens=False)
 
     async def list_targets(self, person: str) -> Sequence[ToolTarget]:
-        """Describe the person's projects and their latest 20 rooms."""
+        """Describe the person's projects, their open tasks and their latest 20 rooms."""
         projects = [
             ToolTarget(
                 {"project": project.id, "title": project.title, "with": _name_others(person, project)}, ToolResult("")
             )
             for project in await list_projects(self._services, self._act_as(person), person)
         ]
+        tasks = [ToolTarget({"task": cited.text}, replace(cited, text="")) for cited in await self._cite_open(person)]
         timezone = await self._load_timezone(person)
-        return projects + [_describe_target(room, timezone) for room in await self._list_recent(person)]
+        return projects + tasks + [_describe_target(room, timezone) for room in await self._list_recent(person)]
 
     async def report_room(self, person: str, room: str | None) -> ParticipantReport:
         """Report a room's record and messages as the person may read them, and their verdicts with the reasons.
@@ -94,7 +98,7 @@ class ChatWorkspace:
         state = view.build_state()
         listed = await load_listed_room(self._journal, state.room_id)
 
-        warning = await self._warn_if_superseded(listed)
+        warning = await self._warn_if_ended(listed)
         record = _cite_room(_write_record(state, warning), listed)
         verdicts = await list_own_verdicts(self._services, self._act_as(person), person, view)
         reasons = [_cite_reason(verdict, listed) for verdict in verdicts if verdict.reason]
@@ -111,21 +115,19 @@ class ChatWorkspace:
         )
 
     async def list_waiting(self, person: str) -> Sequence[ToolResult]:
-        """List the person's questions, open rooms and tasks, then the notifications that are unread or call for action.
+        """List the person's open tasks, questions and open rooms, then what is unread or calls for action.
 
         There is at most one notification for each room or project, and none for a room that has a question.
         """
+        results = [replace(cited, text=f"Your task: {cited.text}.") for cited in await self._cite_open(person)]
         questions = await list_questions(self._services, self._act_as(person), person)
-        results = await self._cite_questions(questions)
+        results += await self._cite_questions(questions)
 
         timezone = await self._load_timezone(person)
         rooms = await self._list_current(person)
         for room in rooms:
             if room.summary.status == "open":
                 results.append(_cite_room(_describe_open_room(room, person, timezone), room))
-        for room in rooms:
-            if (tasks := _describe_tasks(room, person, timezone)) and await self._still_holds(room):
-                results.append(_quote_room(tasks, room))
 
         inbox = await load_inbox(self._services, self._act_as(person), person, _MAX_NOTIFICATIONS)
         still_open = {room.asked.room for room in rooms if room.summary.status == "open"}
@@ -133,29 +135,31 @@ class ChatWorkspace:
         for notification in sorted(inbox.notifications, key=_needs_reply, reverse=True):
             if notification.room_id in still_open and notification.kind in ("invited", "proposed", "deadline"):
                 continue  # The room's own line says that.
+            if notification.kind in ("task_due", "task_overdue"):
+                continue  # So does the task's.
             subject = notification.room_id or notification.project
             if subject and subject not in seen and (_needs_reply(notification) or not notification.read):
                 seen.add(subject)
                 results.append(await self._cite_notification(notification))
         return results
 
-    async def list_adopted_texts(self, person: str) -> Sequence[ToolResult]:
-        """Quote the person's latest five adopted proposals that still hold, as they may read them now.
+    async def list_tasks(self, person: str) -> Sequence[OwnTask]:
+        """List the person's open tasks in all their projects by date, then those that are done, the latest first."""
+        now = self._clock.now()
+        tasks: list[tuple[PlanLine, OwnTask]] = []
+        for project in await list_projects(self._services, self._act_as(person), person):
+            for decision in (await self._plans.load(project.id)).decisions:
+                for line in decision.lines:
+                    if line.task and line.task.owner == person and line.state != "ended":
+                        cited = _cite_task(line.task.label, line, decision, project.title, now)
+                        tasks.append((line, OwnTask(project.id, line.id, line.task.label, line.state == "done", cited)))
 
-        Next steps are prose in any language, so only the chat's LLM can tell which are the person's.
-        """
-        zone = ZoneInfo(await self._load_timezone(person))
-        results = []
-        for room in await self._list_current(person):
-            if len(results) == _MAX_ADOPTED_TEXTS:
-                break
-            is_adopted = room.summary.status == "closed" and room.summary.has_debate and room.closings[-1].adopted
-            if is_adopted and await self._still_holds(room):
-                record = (await self._load_room(person, room.asked.room)).build_record()
-                day = room.closings[-1].at.astimezone(zone).date()
-                heading = f"Adopted for “{room.title}” on {day}, perhaps with steps for you:"
-                results.append(_quote_room(f"{heading}\n{room.summary.decision}\n{record.text}", room))
-        return results
+        tasks.sort(key=lambda pair: _rank_task(pair[0]))
+        return [task for _, task in tasks]
+
+    async def mark_task(self, person: str, task: OwnTask, *, is_done: bool) -> None:
+        """Mark a task as done, or as open again. Raises RequestError (403, 404, 409)."""
+        await mark_task(self._services, self._act_as(person), task.project, task.line, TaskMarkIn(is_done=is_done))
 
     async def report_conflicts(self, person: str, entries: Collection[str]) -> Sequence[ToolResult]:
         """Describe the decisions that conflict with the entries with these IDs, newest room first.
@@ -268,9 +272,9 @@ class ChatWorkspace:
         rooms = await query_rooms(self._journal, "current_rooms", person=person, now=now, limit=_MAX_CURRENT_ROOMS)
         return [room for room in rooms if not room.summary.is_under_review]
 
-    async def _still_holds(self, room: ListedRoom) -> bool:
-        """Return whether no later decision has replaced that of a room which has closed at least once."""
-        return not await self._decisions.describe_sequel(room.closings[-1].question)
+    async def _cite_open(self, person: str) -> list[ToolResult]:
+        """Describe the person's open tasks, by their date."""
+        return [task.cited for task in await self.list_tasks(person) if not task.is_done]
 
     async def _load_room(self, person: str, room: str | None) -> RoomView:
         """Load the person's view of a room: by default their newest with a result, or else their newest.
@@ -302,18 +306,21 @@ class ChatWorkspace:
             return ToolResult(f"{text} {notification.text}", link=link)
 
         room = await load_listed_room(self._journal, notification.room_id)
-        if notification.kind != "conflict":  # its words must be erased with their evidence
-            text += f" {await self._warn_if_superseded(room)}{notification.text}"
+        if notification.kind in ("decided", "changed"):  # Its words name tasks that may since be done or ended.
+            text += f" ({notification.heading})"
+        elif notification.kind != "conflict":  # its words must be erased with their evidence
+            text += f" {notification.text}"
         return _quote_room(text, room)
 
-    async def _warn_if_superseded(self, room: ListedRoom) -> str:
-        """Return a warning to put before a room's result if later decisions affect it, or else "".
+    async def _warn_if_ended(self, room: ListedRoom) -> str:
+        """Return a warning to put before a room's result if later decisions have ended any of it, or else "".
 
         It names no successor, which a guest may not know.
         """
-        is_closed = room.summary.status == "closed"
-        sequel = await self._decisions.describe_sequel(room.closings[-1].question) if is_closed else ""
-        return f"{sequel} At the time: " if sequel else ""
+        plan = await self._plans.load(room.asked.project)
+        lines = [line for line in plan.lines.values() if line.room_id == room.asked.room]
+        is_amended = any(line.ended_by not in (None, line.room_id) for line in lines)
+        return "A later decision has ended some or all of this. At the time: " if is_amended else ""
 
 
 def _build_card(advice: Recommendation, recommended: str | None) -> OptionCard:
@@ -367,19 +374,24 @@ def _describe_open_room(room: ListedRoom, person: str, timezone: str) -> str:
     return f"Open: “{room.title}”"
 
 
-def _describe_tasks(room: ListedRoom, person: str, timezone: str) -> str:
-    """Describe the tasks that a room's latest decision gives the person, or return "" if it gives them none."""
-    if not room.closings:
-        return ""
-    closing = room.closings[-1]
-    winner = closing.winner
-    tasks = tuple(task for task in winner.facts.tasks if task.owner == person) if winner else ()
-    if not tasks:
-        return ""
+def _cite_task(label: str, line: PlanLine, decision: Decision, project: str, now: datetime) -> ToolResult:
+    """Describe a task, as in "“Hosting” in “Club”, due Friday 15 January 2027, overdue", and cite its room."""
+    details = [f"“{label}” in “{project}”", f"due {format_day(line.due)}" if line.due else "without a date"]
+    if decision.is_overdue(line, now):
+        details.append("overdue")
+    if not decision.is_firm:
+        details.append("not firmly decided")
 
-    caveat = ", which is not firm yet" if closing.provisional or closing.is_best_guess else ""
-    work = Facts(tasks=tasks).describe(lambda _: "you", ZoneInfo(timezone))
-    return f"From the decision on “{room.title}”{caveat}: {'; '.join(work)}"
+    room = f"Room: {decision.title}"
+    cited = Evidence(
+        id=decision.evidence_id, source="result", quote=room, whose="record", valid_from=decision.decided_at
+    )
+    return ToolResult(", ".join(details), (cited,), PageLink(label=decision.title, fragment=f"#/rooms/{line.room_id}"))
+
+
+def _rank_task(line: PlanLine) -> tuple[bool, float]:
+    """Return a sort key: open tasks by their date, and then those that are done, the latest first."""
+    return (True, -line.left_at.timestamp()) if line.left_at else (False, (line.due or date.max).toordinal())
 
 
 def _write_record(state: RoomState, warning: str) -> str:

@@ -1,4 +1,4 @@
-"""Carry out "forget", "keep private", "share", "do not use", "undo" and "choose".
+"""Carry out "forget", "keep private", "share", "do not use", "undo" and "choose", and mark tasks.
 
 The generator selects targets; nothing here interprets language.
 """
@@ -25,6 +25,7 @@ from actors.chat.confirmation import (
 from actors.chat.interface import AnswerRequest, CommandTarget, Selection
 from actors.chat.retraction import build_forgetting_events, list_exchange_ids, preview_events
 from actors.chat.retrieval import Retrieval
+from actors.chat.tasks import TASK_ACTIONS, mark_tasks
 from actors.dependencies import TwinDependencies
 from actors.profile.citations import (
     cite_entries,
@@ -108,7 +109,7 @@ class _Source(NamedTuple):
 
 @dataclass(frozen=True)
 class CommandRunner:
-    """Runs one command. The twin commits the result. Only a choice, which is safe to repeat, is written here.
+    """Runs one command. The twin commits the result. Only choices and marks, safe to repeat, are written here.
 
     Attributes:
         message: The owner's message.
@@ -136,6 +137,8 @@ class CommandRunner:
             return await self._undo()
         if self.command.action == "choose":
             return await self._choose()
+        if self.command.action in TASK_ACTIONS:
+            return await self._mark_tasks()
 
         try:
             sources = await self._load_sources()
@@ -164,6 +167,8 @@ class CommandRunner:
         """Apply the command to exactly the targets that the owner has picked from a list."""
         if self.command.action == "choose":
             return await self._choose(keys)
+        if self.command.action in TASK_ACTIONS:
+            return await self._mark_tasks(keys)
 
         try:
             sources = await self._load_sources()
@@ -483,6 +488,11 @@ class CommandRunner:
 
         workspace = await self.dependencies.open_workspace()
         return CommandResult(await workspace.choose(self.request.asker, keys[0]))
+
+    async def _mark_tasks(self, keys: Sequence[str] = ()) -> CommandResult:
+        """Mark the tasks that the message means, or those with the `keys` that the owner has picked by number."""
+        last = _get_last_answer(self.turns)
+        return CommandResult(await mark_tasks(self.command, self.request, last, keys, self.dependencies))
 
     async def _undo(self) -> CommandResult:
         """Bring back what the previous message made the twin forget, or say that it is too late."""

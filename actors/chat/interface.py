@@ -168,7 +168,7 @@ class Reply(Value):
 
 @dataclass(frozen=True)
 class CommandTarget:
-    """Something that a command may apply to: a profile entry, or a sentence of the owner.
+    """Something that a command may apply to: a profile entry, a sentence of the owner, an option or a task.
 
     Attributes:
         key: The ID of the entry, or the sentence's fingerprint.

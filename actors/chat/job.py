@@ -29,7 +29,9 @@ from parley.records import Evidence
 
 log = logging.getLogger(__name__)
 
-NOT_CARRIED_OUT = "If you asked me to forget something or to change how it is used or shared, I have not done that."
+NOT_CARRIED_OUT = (
+    "If you asked me to forget something, to change how it is used or shared, or to mark a task, I have not done that."
+)
 _MAX_QUOTED_ON_FAILURE = 3
 
 

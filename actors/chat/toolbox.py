@@ -194,9 +194,7 @@ class Toolbox:
                 report = await workspace.report_room(person, tool.room)
                 return [*_explain_room(report, request), *(report.words if in_full else ())]
             case ListWaiting():
-                waiting = await workspace.list_waiting(person)
-                adopted = await workspace.list_adopted_texts(person) if in_full else ()
-                return [*waiting, *adopted] or [ToolResult("Nothing is waiting for you.")]
+                return await workspace.list_waiting(person) or [ToolResult("Nothing is waiting for you.")]
             case Recommend():
                 return await workspace.recommend(person, tool)
             case AskTeam():

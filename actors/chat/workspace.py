@@ -125,7 +125,7 @@ class ExplainDecision(Tool):
 
 
 class ListWaiting(Tool):
-    """List what waits for the person: questions, open rooms, news, and their tasks and next steps from decisions."""
+    """List what waits for the person: all their open tasks with dates, their questions, open rooms and news."""
 
 
 class ListEntries(Tool):
@@ -183,6 +183,22 @@ class ToolTarget:
 
 
 @dataclass(frozen=True)
+class OwnTask:
+    """A task of the person's in a project's plan. `cited` describes it with its project and date."""
+
+    project: str
+    line: str
+    label: str
+    is_done: bool
+    cited: ToolResult
+
+    @property
+    def key(self) -> str:
+        """What stands for it in a pick list."""
+        return f"{self.project}:{self.line}"
+
+
+@dataclass(frozen=True)
 class ParticipantReport:
     """A room as one person may read it.
 
@@ -207,16 +223,19 @@ class Workspace(Protocol):
     """Acts with the rights of `person`. Methods raise `RequestError` if that is refused or the input is invalid."""
 
     async def list_targets(self, person: str) -> Sequence[ToolTarget]:
-        """Describe the person's projects and latest rooms, with the IDs that tools take."""
+        """Describe the person's projects, open tasks and latest rooms, with the IDs that tools take."""
 
     async def report_room(self, person: str, room: str | None) -> ParticipantReport:
         """Report on a room, by default the newest with a result."""
 
     async def list_waiting(self, person: str) -> Sequence[ToolResult]:
-        """List the person's questions, open rooms, tasks and news, without marking anything as read."""
+        """List the person's open tasks, questions, open rooms and news, without marking anything as read."""
 
-    async def list_adopted_texts(self, person: str) -> Sequence[ToolResult]:
-        """Quote what the person's latest debates have adopted, in which an LLM can find their next steps."""
+    async def list_tasks(self, person: str) -> Sequence[OwnTask]:
+        """List the person's open tasks by their date, and then those that are done, the latest first."""
+
+    async def mark_task(self, person: str, task: OwnTask, *, is_done: bool) -> None:
+        """Mark a task as done, or as open again. That is safe to repeat."""
 
     async def report_conflicts(self, person: str, entries: Collection[str]) -> Sequence[ToolResult]:
         """List the conflicts that the entries with these IDs cause, newest room first. They then count as told."""

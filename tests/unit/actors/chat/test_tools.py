@@ -17,7 +17,6 @@ def set_up(*script: Script) -> tuple[TwinWorld, ScriptedModel, AsyncMock]:
     world = make_world(model := ScriptedModel(*script))
     workspace = AsyncMock(Workspace)
     workspace.list_targets.return_value = []
-    workspace.list_adopted_texts.return_value = []
     world.dependencies = replace(world.dependencies, open_workspace=AsyncMock(return_value=workspace))
     return world, model, workspace
 
@@ -92,20 +91,10 @@ async def test_offline_what_is_waiting_is_listed_at_once_and_only_for_the_owner(
     world = make_world()
     workspace = AsyncMock(Workspace)
     workspace.list_waiting.return_value = [ToolResult("Vote by Friday.", quoted_rooms={"dog": 7})]
-    workspace.list_adopted_texts.return_value = [ToolResult("A page for an LLM.")]
     world.dependencies = replace(world.dependencies, open_workspace=AsyncMock(return_value=workspace))
     assert await world.chat("ana", "What is waiting?") == ["Vote by Friday."]
     assert (await send(world, "What is waiting for me?")).quoted_rooms == {"dog": 7}
     assert await world.chat("ana", "What is waiting?", asker="ben") == ["Ana Sousa has not shared that."]
-
-
-async def test_the_llm_reads_adopted_texts_for_next_steps() -> None:
-    world, model, workspace = set_up(*call("list_waiting"), "Ring Luigi [1].")
-    workspace.list_waiting.return_value = []
-    workspace.list_adopted_texts.return_value = [ToolResult("Ana rings Luigi.")]
-    await send(world, "What is on my plate?")
-    assert "Ana rings Luigi." in str(model.prompts[-1])
-    assert "Nothing is waiting" not in str(model.prompts[-1])
 
 
 async def test_the_llm_reads_a_rooms_words_and_its_answer_always_cites_that_room() -> None:
