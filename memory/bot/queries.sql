@@ -66,13 +66,14 @@ SELECT chat, topic, key, nonce, message, digest, actions, account FROM bot_messa
 WHERE chat = %(chat)s AND message = %(message)s AND message <> '';
 
 -- Those of an erased room, of a direct chat that is no longer its account's, and the notes from before a person's
--- latest erasure.
+-- latest erasure. A plan or a list of tasks is not kept up to date, so it goes after any erasure, or after a day.
 -- name: obsolete_bot_messages
 SELECT m.chat, topic, key, nonce, message, digest, actions, account
 FROM bot_message m LEFT JOIN bot_account a ON (a.id, a.chat) = (m.account, m.chat)
 WHERE (m.account IS NOT NULL AND a.id IS NULL)
    OR (starts_with(topic, 'room/') AND NOT EXISTS (SELECT FROM room WHERE stream = topic))
    OR (topic IN ('objection', 'forwarding') AND sent_at < now() - interval '1 day')  -- They quote a room's title.
+   OR (topic IN ('plan', 'tasks') AND (sent_at < now() - interval '1 day' OR EXISTS (SELECT FROM erasure WHERE begun_at > sent_at)))
    OR (starts_with(topic, 'note/') AND EXISTS (SELECT FROM erasure e WHERE e.person = a.person AND begun_at > sent_at));
 
 -- name: put_bot_message
@@ -134,7 +135,8 @@ SELECT ARRAY['answers', person], concat_ws(' ', version, (
 )) FROM accounts a
 UNION ALL
 SELECT ARRAY['inbox', person], concat_ws(' ', version, (
-    SELECT max(created_at) FROM notification n WHERE n.person = a.person AND kind <> 'message'
+    SELECT concat(max(created_at), ' ', count(*) FILTER (WHERE NOT obsolete))
+    FROM notification n WHERE n.person = a.person AND kind <> 'message'
 ), (SELECT count(*) FROM bot_message m WHERE m.chat = a.chat AND starts_with(topic, 'upload/'))) FROM accounts a
 UNION ALL
 SELECT ARRAY['upload', person, split_part(topic, '/', 2)], now()::text

@@ -32,6 +32,7 @@ from parley.llm.cause import bind_cause, current_cause
 from parley.plan import ProjectPlan
 from parley.rooms.config import MAX_PARTICIPANTS, MAX_TITLE_CHARS, Mode, RoomConfig, RoomStatus, RoomTerms
 from parley.rooms.outcomes import Outcome, Turnout
+from parley.rooms.public import RecordSection
 from parley.rooms.public_debate import ENDS, EndedLine, OwnAnswer, ShownProposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.requests import MAX_LISTS, ListRequest
@@ -659,7 +660,15 @@ async def list_room_tasks(
 @operation(in_room("id"))
 async def get_record_markdown(services: Services, access: Access, id: Uid) -> str:
     """Get a room's decision record as Markdown."""
-    return format_markdown((await load_room(id, services, access)).build_record())
+    state = (await load_room(id, services, access)).build_state()
+    proposal = state.debate and state.debate.proposal
+    ends = await name_lines(state.project, [line.id for line in proposal.ends], id, services) if proposal else []
+    if not ends:
+        return format_markdown(state.record)
+
+    title = "This would have ended" if state.status == "closed" and not state.winner else "This ends"
+    section = RecordSection(name="decision", title=title, lines=tuple(line.describe() for line in ends))
+    return format_markdown(state.record.replace(sections=(section,)))
 
 
 @route("GET /rooms", errors=[404])

@@ -4,14 +4,16 @@ from dataclasses import replace
 from textwrap import shorten
 
 from memory.erasure.references import ERASED_ANSWER
+from parley.chat import GroupQuestion
 from parley.events.chat import WITHDRAWN_ANSWER
 from parley.identity import derive_id
 from parley.profile.sources import POSTED
 from parley.rooms.requests import ListRequest, OptionRequest
 from serving.api.chat import ChatIn, TurnOut, list_turns, send_message, stream_message
-from serving.api.messages import MessageIn, post_room_message
+from serving.api.messages import MessageIn, ProjectMessageIn, post_message, post_room_message
 from serving.api.projects import list_projects
 from serving.api.questions import list_questions
+from serving.api.recommendations import ChoiceIn, choose, get_recommendation
 from serving.api.rooms import RoomIn, open_room
 from serving.bot import inbox
 from serving.bot.context import OUTDATED, BotMember
@@ -134,14 +136,35 @@ async def pass_on(member: BotMember, _: Incoming, message_id: str, project: str)
     """Post the comment, or put to a project the question, that the twin's answer has offered."""
     turns = await member.call(list_turns, member.uid, _SESSION)
     offer = {turn.message_id: turn.group_question for turn in turns if turn.role == "twin"}.get(message_id)
-    if offer is None:
-        return OUTDATED
+    return await _send_offer(member, offer, project, message_id) if offer else OUTDATED
 
+
+async def take_up(member: BotMember, _: Incoming, recommendation: str, project: str) -> str:
+    """Send the draft of what the twin has noticed to its project, and let the twin learn from that."""
+    noticed = await member.call(get_recommendation, recommendation)
+    assert noticed.group_question is not None
+    result = await _send_offer(member, noticed.group_question, project, recommendation)
+    await member.call(choose, recommendation, ChoiceIn(option=noticed.recommended))
+    return result
+
+
+async def dismiss(member: BotMember, _: Incoming, recommendation: str) -> str:
+    """Dismiss what the twin has noticed."""
+    await member.call(choose, recommendation, ChoiceIn(dismiss=True))
+    return "Nothing is sent. Your twin learns from that."
+
+
+async def _send_offer(member: BotMember, offer: GroupQuestion, project: str, key: str) -> str:
+    """Post a comment or a message, or open a room, once for each `key`."""
     if offer.room:
-        await member.call(post_room_message, offer.room, MessageIn(text=offer.question), message_id)
+        await member.call(post_room_message, offer.room, MessageIn(text=offer.question), key)
+    elif offer.is_post:
+        await member.call(post_message, project, ProjectMessageIn(text=offer.question), key)
     else:
         options = tuple(OptionRequest(text=label) for label in offer.options)
         lists = [ListRequest(name="choice", options=options)] if options else None
-        body = RoomIn(project=project, question=offer.question, lists=lists, wait_for_people=True)
-        await member.call(open_room, body, message_id)
+        body = RoomIn(
+            project=project, question=offer.question, lists=lists, ends=list(offer.ends), wait_for_people=True
+        )
+        await member.call(open_room, body, key)
     return "It is passed on."

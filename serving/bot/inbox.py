@@ -1,16 +1,22 @@
 """What waits for a person, in their direct chat: private questions and notices."""
 
+from contextlib import suppress
+from dataclasses import replace
+
 from negotiation.debate.count import SAY_THIS
+from parley.errors import RequestError
 from parley.rooms.outcomes import Question
 from serving.api.invitations import join_project
-from serving.api.notifications import load_inbox
+from serving.api.notifications import NotificationOut, load_inbox
 from serving.api.people import get_person
 from serving.api.questions import answer_question, list_questions
+from serving.api.recommendations import get_recommendation
 from serving.api.submissions.votes import AnswerIn
 from serving.bot.context import OUTDATED, BotMember
 from serving.bot.messenger import Incoming, identify_button
 from serving.bot.screen import BotAction, Card
 from serving.bot.text import Block, Titled
+from serving.runtime.record import find_base_url
 
 _SHOWN_OTHERWISE = ("invited", "proposed", "question", "seat", "conflict", "message")  # notifications about a room
 _GUESS_IS_PRIVATE = "Only you and the mediator, an AI, see it. “Say this” posts it to the group as your own words."
@@ -47,11 +53,37 @@ async def _show_notices(member: BotMember) -> None:
                     Titled(f"{notice.heading}: {notice.title}", notice.text),
                     zone if notice.kind in ("decided", "changed") else "",
                 ],
-                {"Join": ("accept_invitation", notice.project or "")} if is_invitation else {},
+                _list_buttons(notice),
                 is_past=notice.read or notice.created_at < member.account.linked_at,
             )
+            if notice.recommendation:
+                card = replace(card, blocks=await _describe_noticed(member, notice, notice.recommendation))
             cards[f"{notice.id} {card.digest}"] = card
     await member.screen.show("notices", cards)
+
+
+def _list_buttons(notice: NotificationOut) -> dict[str, BotAction]:
+    project = notice.project or ""
+    if notice.task:
+        return {"Done": ("mark_task", project, notice.task, "Done")}
+    if notice.recommendation:
+        return {"Send it": ("take_up", notice.recommendation, project), "Dismiss": ("dismiss", notice.recommendation)}
+    return {"Join": ("accept_invitation", project)} if notice.kind == "invited" else {}
+
+
+async def _describe_noticed(member: BotMember, notice: NotificationOut, recommendation: str) -> list[Block]:
+    """Describe what the twin has noticed, with the exact words that it offers to send. Nothing if that is gone."""
+    with suppress(RequestError):  # They have just had their twin forget something.
+        noticed = await member.call(get_recommendation, recommendation)
+        draft = noticed.group_question
+        assert draft is not None
+        sending = "post this in the project's conversation" if draft.is_post else "ask the group to decide this"
+        return [
+            Titled(f"{notice.heading}: {notice.title}", f"{noticed.summary} Only you see this."),
+            Titled(f"If you send it, you {sending}", draft.question),
+            f"To edit it first: {find_base_url(member.bot.services.settings)}/{notice.link}",
+        ]
+    return []
 
 
 def _build_guess(question: Question) -> Card:

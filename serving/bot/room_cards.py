@@ -9,13 +9,13 @@ from negotiation.shared.reader import Reader
 from negotiation.view import RoomState, RoomView
 from parley.errors import RequestError
 from parley.identity import derive_id, is_pseudonym, room_address
-from parley.rooms.public_debate import OwnAnswer, PublicDebate, ShownProposal
+from parley.rooms.public_debate import EndedLine, OwnAnswer, PublicDebate, ShownProposal
 from parley.rooms.public_poll import Answer
 from serving.api.calendars import get_room_calendar
 from serving.api.participants import OwnBallot, get_ballot, present_ballot
 from serving.api.people import get_person
 from serving.api.reports import describe_votes
-from serving.api.rooms import get_room_details, name_ended
+from serving.api.rooms import get_room_details, name_ended, name_lines
 from serving.auth.tokens import OWNER
 from serving.bot.context import BotMember, ChatBot
 from serving.bot.messenger import ChatFile, ChatRefusal
@@ -138,15 +138,19 @@ async def _find_placeholder(bot: ChatBot, chat: str, view: RoomView) -> Card | N
 
     group = await bot.get_group(chat)
     question = view.config.question
-    shown = await bot.store.list_messages(chat, room_address(view.id))
-    is_shown = any(not sent.key.startswith("elsewhere") for sent in shown)
-    people = question.participants if is_shown else view.config.names  # Nobody's leaving may publish a hidden room.
+    # Nobody's leaving may publish a hidden room.
+    people = question.participants if await is_shown(bot, chat, view.id) else view.config.names
     others = set(people).difference(group.joined)
     if not question.admits_guests and all(map(is_pseudonym, others)):
         return None
     if question.admits_guests or question.opened_by not in group.joined:
         return Card([])
     return Card([Titled(question.text, _ELSEWHERE)], {"Join": ("invite",)}, ("comment", view.id))
+
+
+async def is_shown(bot: ChatBot, chat: str, room: str) -> bool:
+    """Return whether a group has a room's messages, and not only a placeholder."""
+    return any(not sent.key.startswith("elsewhere") for sent in await bot.store.list_messages(chat, room_address(room)))
 
 
 def _describe_debate(bot: ChatBot, state: RoomState) -> list[Block]:
@@ -170,7 +174,8 @@ async def _build_group_card(bot: ChatBot, view: RoomView, state: RoomState) -> C
     """
     on_reply: BotAction = ("comment", state.room_id)
     if state.debate is None:
-        blocks = _describe_poll(state)
+        ends = await name_lines(state.project, view.config.question.project_context.ends, view.id, bot.services)
+        blocks = [*_describe_poll(state), _strike_out(ends)]
         buttons = {} if view.config.is_secret else _list_option_buttons(state.room_id, present_ballot(view))
         advice = f"{view.config.poll_notice} Your full ballot is in your direct chat with me."
     elif proposal := state.debate.proposal:
@@ -192,14 +197,18 @@ def _describe_proposal(state: RoomState, debate: PublicDebate, proposal: ShownPr
         Titled(f"{name}: {proposal.headline}", debate.notice),
         Markdown(proposal.decision) if proposal.author == "mediator" else proposal.decision,
         _list_lines("Facts", proposal.fact_lines),
-        _list_lines("This ends", [line.describe() for line in proposal.ends]),
         Markdown(proposal.explanation),
+        _strike_out(proposal.ends),
         f"{debate.agreed} of {len(state.people.participants)} have agreed.",
     ]
 
 
-def _list_lines(title: str, lines: Sequence[str]) -> Block:
-    return Titled(title, "\n".join(f"• {line}" for line in lines)) if lines else ""
+def _list_lines(title: str, lines: Sequence[str], tag: str = "") -> Block:
+    return Titled(title, "\n".join(f"• {line}" for line in lines), tag) if lines else ""
+
+
+def _strike_out(ended: Sequence[EndedLine]) -> Block:
+    return _list_lines("This ends", [line.describe() for line in ended], "s")
 
 
 def _list_answer_buttons(room: str, proposal: ShownProposal) -> dict[str, BotAction]:
@@ -249,7 +258,7 @@ async def build_own_card(member: BotMember, state: RoomState, own_facts: Block =
         ballot = await member.call(get_ballot, room, member.uid)
         if not ballot.rows:
             return Card([])
-        blocks = [*_describe_poll(state), *_describe_ballot(ballot)]
+        blocks = [*_describe_poll(state), _strike_out(state.poll.ends if state.poll else ()), *_describe_ballot(ballot)]
         buttons = _list_option_buttons(room, ballot)
         if all(row.answer or row.suggested or row.in_doubt for row in ballot.rows):
             buttons["Looks right"] = ("accept", room, *ballot.option_ids)

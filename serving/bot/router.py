@@ -9,7 +9,7 @@ from pydantic import ValidationError
 from memory.bot.store import LinkedGroup
 from parley.errors import LlmError, RequestError
 from serving.api.schema import convert_validation_error
-from serving.bot import conversation, deciding, groups, inbox, own_data, posts
+from serving.bot import conversation, deciding, groups, inbox, own_data, plan, posts
 from serving.bot.context import OUTDATED, BotMember, ChatBot
 from serving.bot.messenger import ChatOutage, ChatRefusal, Incoming
 from serving.bot.screen import ON_REPLY, BotAction, Card
@@ -35,6 +35,9 @@ _ACTIONS: dict[str, _Handler] = {
     "tell_twin": conversation.tell_twin,
     "forward": conversation.forward,
     "pass_on": conversation.pass_on,
+    "take_up": conversation.take_up,
+    "dismiss": conversation.dismiss,
+    "mark_task": plan.mark,
     "pick_answer": inbox.pick_answer,
     "write_answer": inbox.write_answer,
     "accept_invitation": inbox.accept_invitation,
@@ -50,8 +53,11 @@ _GROUP_COMMANDS: dict[str, _Handler] = {
     "poll": deciding.decide,
     "secret": deciding.decide,
     "learn": groups.set_learning,
+    "plan": plan.show_group_plan,
 }
 _DIRECT_COMMANDS: dict[str, _Handler] = {
+    "plan": plan.show_own_plans,
+    "tasks": plan.show_tasks,
     "files": own_data.list_files,
     "timezone": own_data.set_timezone,
     "export": own_data.export,
@@ -66,6 +72,7 @@ _ROOM_REPLIES = ("comment", "remark", "mark_ballot")  # Their first argument is 
 _HELP = """In the group:
 /decide QUESTION lets the twins negotiate a proposal. Without an AI model, it is a poll.
 /poll QUESTION and /secret QUESTION put options to a vote.
+/plan shows what is open, the tasks and what holds.
 /learn on or off: whether twins learn from the group's talk.
 
 As a reply to one of my messages on a question:
@@ -76,6 +83,7 @@ Your words in the group are a comment. In your direct chat, begin one with /tell
 In your direct chat with me:
 Talk to your twin, ask it for advice, or send it files and voice notes.
 /start joins a group, and /account CODE links a Parley account.
+/plan shows your projects' plans, and /tasks lets you mark your tasks as done.
 /files shows what your twin may speak from.
 /timezone, /export and /erase concern your account."""
 

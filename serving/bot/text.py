@@ -29,10 +29,11 @@ class Markdown(NamedTuple):
 
 
 class Titled(NamedTuple):
-    """A line in bold, with any plain text below it."""
+    """A line in bold, with any text below it, which is plain or within an HTML `tag`."""
 
     title: str
     text: str = ""
+    tag: str = ""
 
 
 type Block = str | Markdown | Titled
@@ -96,7 +97,7 @@ def _style_block(block: Block) -> list[Styled]:
     if isinstance(block, Markdown):
         return _style_node(SyntaxTreeNode(_PARSER.parse(block.source)))
     if isinstance(block, Titled):
-        return _join([[Styled(block.title, "b")], [Styled(block.text)]], "\n")
+        return _join([[Styled(block.title, "b")], [Styled(block.text, block.tag)]], "\n")
     return [Styled(block)]
 
 

@@ -9,8 +9,10 @@ from pathlib import Path
 import psycopg
 import pytest
 
+from memory.jobs import QUEUE
 from parley.settings import Settings
 from serving.runtime.embedded_servers import postgres_source
+from serving.workers.periodic import WATCH_TASK
 from tests.bot.matrix import run_matrix
 from tests.bot.network import ChatNetwork, ChatUser, SeenMessage
 from tests.bot.telegram import run_telegram
@@ -39,7 +41,7 @@ class Club:
         self.network = network
         self.is_matrix = network.settings["service"] == "matrix"
         self.llm = stack.enter_context(ScriptedEndpoint(STORY))
-        self.admins = [network.add_user("Ana") for _ in range(5)]  # one for each test
+        self.admins = [network.add_user("Ana") for _ in range(6)]  # one for each test
         self._state = state
         self._stack = stack
         self._settings = {f"PARLEY_BOT__{name.upper()}": value for name, value in network.settings.items()}
@@ -65,6 +67,12 @@ class Club:
 
     def list_posts(self) -> list[str]:
         return [post.text for post in self.api.list_messages(self.find_project()).messages if post.text]
+
+    def watch_plans(self) -> None:
+        """Start the job in which twins watch their plans, without waiting for its hour."""
+        with psycopg.connect(postgres_source(Settings(state=self._state))()) as connection:
+            insert = "INSERT INTO procrastinate_jobs (queue_name, task_name) VALUES (%s, %s)"
+            connection.execute(insert, [QUEUE, WATCH_TASK])
 
     def kill(self) -> None:
         """Kill the server, but not between sending a message and storing its ID, which Telegram would double."""
@@ -328,3 +336,61 @@ def test_who_may_link_a_group_or_an_account_and_whose_rooms_the_group_reads(club
     wait_for(lambda: "Proposal: Karaoke" not in ben.dump(of_ben), "the room leaves his direct chat")
     ben.say(of_ben, "I owe her money.", reply_to=ben.say(of_ben, "/help"))
     see(ben, of_ben, "takes no reply")
+
+
+def test_the_plan_is_read_its_tasks_are_finished_and_twins_watch_it(club: Club) -> None:
+    tasks = [
+        {"label": "Hosting", "owner": "Ben", "last_day": "2026-06-02"},
+        {"label": "Flyers", "owner": "Ben", "last_day": "2026-06-20"},
+    ]
+    notice = {"rests_on": [1], "text": "Mondays clash.", "step": "Move it", "kind": "question", "changes": [1]}
+    story = Scenario(
+        question="Who does what?",
+        moves=[
+            Move("Ben does it", "- We meet on Mondays.\n- Ben does the hosting and flyers.", facts={"tasks": tasks})
+        ],
+        replies={"are finished": "[command]"},
+        answers={
+            "DetectedCommand": {"command": {"action": "finish_task", "quote": "Flyers are finished"}},
+            "SelectedTargets": {"ids": [2], "certain": True},
+            "WatchAnswer": {"notice": notice | {"draft": "Shall we meet on Tuesdays?"}},
+        },
+    )
+    club.llm.play(story)
+    group, (ana, ben, cleo) = club.link_group()
+    of_ana = join(ana, group)
+    ana.say(of_ana, "/timezone oslo")  # where it is day
+    see(ana, of_ana, "Your time zone is Europe/Oslo")
+    of_ben = join(ben, group)
+    ana.say(group, "/decide Who does what?")
+    for user in (ana, ben):
+        tap(user, group, "Agree")
+
+    ben.tap(see(ben, of_ben, "Due soon: Hosting", "Done"), "Done")
+    wait_for(lambda: "Due soon" not in ben.dump(of_ben), "the reminder is deleted")
+    ana.say(group, "/plan")
+    plan = see(cleo, group, "The whole plan")
+    assert (
+        "Tasks\n• Flyers: Ben, due Saturday 20 June 2026\n\nDecided: Who does what?\n• We meet on Mondays." in plan.text
+    )
+    tap(ben, of_ben, "Undo 1: Hosting")
+    see(ben, of_ben, "Your tasks", "Done 1: Hosting")
+    ben.say(of_ben, "Flyers are finished.")
+    see(ben, of_ben, "Marked as done: “Flyers”")
+    ben.say(of_ben, "/plan")
+    assert "Tasks\n• Hosting: Ben, due Tuesday 2 June 2026\n\n" in see(ben, of_ben, "The whole plan").text
+    ana.say(of_ana, "/tasks")
+    see(ana, of_ana, "You have no open task.")
+
+    club.api.post_message(club.find_project(), text="The hall is shut on Mondays.")
+    club.watch_plans()
+    ben.tap(see(ben, of_ben, "Mondays clash.", "Dismiss"), "Dismiss")
+    wait_for(lambda: "Mondays clash" not in ben.dump(of_ben), "the notice is deleted")
+    ana.tap(see(ana, of_ana, "Shall we meet on Tuesdays?", "Dismiss"), "Send it")
+    see(cleo, group, "Shall we meet on Tuesdays?\nAsked by Ana")
+    assert "Mondays clash" not in cleo.dump(group)
+
+    [monday] = [line.id for line in club.api.get_plan(club.find_project()).decisions[0].lines if "Mon" in line.text]
+    club.api.open_room(project=club.find_project(), question="Friday or Sunday?", mode="poll", ends=[monday])
+    for chat in (group, of_ben):
+        assert "This ends\n• We meet on Mondays." in see(ben, chat, "", "Yes: Friday").text

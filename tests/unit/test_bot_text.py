@@ -5,8 +5,11 @@ import pytest
 
 from parley.chat import OptionCard, Receipt
 from parley.rooms.outcomes import Question
+from parley.rooms.public_debate import EndedLine
+from parley.settings import Settings
 from serving.api.chat import TurnOut
-from serving.bot import groups, inbox, room_cards
+from serving.api.project_plan import PlanOut
+from serving.bot import groups, inbox, plan, room_cards
 from serving.bot.conversation import _describe_answer
 from serving.bot.deciding import agree
 from serving.bot.text import Markdown, Titled, format_messages
@@ -70,7 +73,7 @@ async def test_a_hidden_room_is_named_only_if_its_asker_has_joined(
 
 async def test_a_proposal_opens_with_its_revision_and_its_changes_and_has_all_that_an_agreement_names() -> None:
     proposal = Mock(version=2, headline="Grill", decision="[Ben]: pays", explanation="", fact_lines=["Lamb"])
-    proposal.configure_mock(author="mediator", ends=["No meat"])
+    proposal.configure_mock(author="mediator", ends=[EndedLine(id="a", text="No meat")])
     proposal.configure_mock(added=["|---|:-:|", "| Lamb | **Ben** |"], removed=["- Nuts"])
     debate = Mock(proposal=proposal, notice="Provisional.", agreed=1, you=Mock(response="objected"))
     state = Mock(title="Lunch", debate=debate, people=Mock(participants=["ana", "ben"]), you=debate.you)
@@ -102,3 +105,36 @@ async def test_only_an_answer_in_its_room_ends_the_request_for_an_objection(answ
     member.screen.list_replies.return_value = [("object", "dinner", "a" * 32)]
     await agree(member, AsyncMock(), answered, "a" * 32)
     assert member.screen.show.called == is_taken_down
+
+
+def test_ended_lines_are_struck_out() -> None:
+    [message] = format_messages([room_cards._strike_out([EndedLine(id="a", text="Tea <at> 5")])], 4000)
+    assert message.html == "<b>This ends</b>\n<s>• Tea &lt;at&gt; 5</s>"
+
+
+async def test_a_groups_plan_of_fifty_decisions_is_one_message_without_its_hidden_rooms() -> None:
+    def make_decision(room: str) -> dict[str, object]:
+        lines = [{"id": f"{room}-{n}", "room_id": room, "text": f"In {room} " + "word " * 20} for n in range(8)]
+        fields = {"headline": "", "is_firm": True, "decided_on": "2026-06-01"}
+        return fields | {"room_id": room, "title": f"What about {room}?", "lines": lines}
+
+    def make_task(room: str) -> dict[str, object]:
+        fields = {"id": room, "room_id": room, "label": f"Work for {room}", "text": "", "due": "2026-06-02"}
+        flags = {"is_done": False, "is_overdue": False, "may_mark": True}
+        return fields | flags | {"owner": "ana", "owner_name": "Ana", "hours": None}
+
+    rooms = ["hidden", *(f"r{n}" for n in range(49))]
+    whole = {"open": [], "tasks": list(map(make_task, rooms)), "decisions": list(map(make_decision, rooms))}
+    screen = AsyncMock()
+    bot = AsyncMock(open_screen=Mock(return_value=screen))
+    bot.services.settings = Settings(public_url="https://p.example")
+    bot.store.list_messages = AsyncMock(
+        side_effect=lambda _, topic: [Mock(key="elsewhere" if "hidden" in topic else "debate")]
+    )
+    loaded = PlanOut.model_validate(whole | {"project": "club", "title": "Club", "history": []})
+    await plan.show_group_plan(Mock(bot=bot, call=AsyncMock(return_value=loaded)), Mock(id="1"))
+
+    [message] = format_messages(screen.show.call_args.args[1]["1"].blocks, 4096)
+    assert "hidden" not in message.text
+    assert "… and 44 more" in message.text
+    assert message.text.endswith("with 46 more of its decisions: https://p.example/#/projects/club")
