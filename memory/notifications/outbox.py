@@ -1,9 +1,10 @@
-"""The transactional outbox of notifications: rooms with new events, and e-mail that is due.
+"""The transactional outbox of notifications: rooms with new events, and reminders and e-mail that are due.
 
 Triggers fill it. It is separate from the projections' outbox, which a rebuild refills and a graph outage holds up.
 """
 
-from datetime import date
+from collections.abc import Sequence
+from datetime import date, datetime
 
 from pydantic import AwareDatetime, Field
 
@@ -40,6 +41,23 @@ class RoomNotifications(Value):
     notifications: tuple[NewNotification, ...]
     remind_in_s: float | None = None
     closing: int | None = None
+
+
+class ReminderCheck(Value):
+    """A project whose reminders may have changed, and the `ids` of the rows that ask to check that."""
+
+    project: str
+    ids: list[int]
+
+
+class TaskReminder(Value):
+    """A reminder that applies to a `line` of the plan, from the room at `stream`. Unless `may_send`, it is not new."""
+
+    person: str
+    stream: str
+    line: str
+    kind: NotificationKind
+    may_send: bool
 
 
 class EventCancellation(Value):
@@ -99,6 +117,30 @@ class NotificationOutbox:
 
         async def work(connection: Connection) -> None:
             for statement in ("retire_notifications", "put_notifications", "settle_notifying_room"):
+                await connection.execute(SQL[statement], values)
+
+        await self._postgres.run(work)
+
+    async def list_due_checks(self, now: datetime, limit: int) -> list[ReminderCheck]:
+        """List up to `limit` projects whose plan has changed, or in which a reminder may be due at `now`."""
+        return await self._postgres.fetch_records(ReminderCheck, "due_reminder_checks", now=now, limit=limit)
+
+    async def settle_check(
+        self, check: ReminderCheck, reminders: Sequence[TaskReminder], again_at: datetime | None
+    ) -> None:
+        """Store a project's new reminders, hide those that are not listed, and schedule any next check."""
+        values = check.model_dump() | {
+            "people": [reminder.person for reminder in reminders],
+            "streams": [reminder.stream for reminder in reminders],
+            "lines": [reminder.line for reminder in reminders],
+            "kinds": [reminder.kind for reminder in reminders],
+            "may_send": [reminder.may_send for reminder in reminders],
+            "again_at": again_at,
+            "transaction_id": new_transaction(),
+        }
+
+        async def work(connection: Connection) -> None:
+            for statement in ("retire_reminders", "put_reminders", "settle_reminder_checks"):
                 await connection.execute(SQL[statement], values)
 
         await self._postgres.run(work)

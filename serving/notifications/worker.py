@@ -4,6 +4,7 @@ import asyncio
 import logging
 from collections.abc import Awaitable
 from datetime import UTC, date, datetime
+from zoneinfo import ZoneInfo
 
 from memory.journal.events import PostgresJournal
 from memory.journal.registry import Registry
@@ -12,9 +13,10 @@ from memory.notifications.inbox import InboxStore, Notification
 from memory.notifications.outbox import EventCancellation, FormerAddress, NotificationOutbox, OrphanedEvent
 from memory.postgres import Postgres
 from parley.events.room import RoomOpened
+from parley.plan import list_plan_lines
 from parley.settings import Settings
 from parley.system.concurrency import Backoff
-from serving.notifications.calendar_events import FeedEvent, RoomCalendar
+from serving.notifications.calendar_events import FeedEvent, load_calendars
 from serving.notifications.content import NotificationContent, describe_notification
 from serving.notifications.emails import (
     attach_invitation,
@@ -23,8 +25,10 @@ from serving.notifications.emails import (
     compose_notification,
 )
 from serving.notifications.mailer import Mailer, MailError
+from serving.notifications.reminders import derive_reminders
 from serving.notifications.rules import derive_notifications
-from serving.room_index import ListedRoom, load_listed_rooms, read_listed_room
+from serving.plan_reader import PlanReader
+from serving.room_index import ListedRoom, load_listed_rooms, query_rooms, read_listed_room
 from serving.runtime.record import find_base_url
 
 log = logging.getLogger(__name__)
@@ -59,6 +63,16 @@ class NotificationWorker:
         self._registry = Registry(postgres)
         self._inbox = InboxStore(postgres)
         self.sending: asyncio.Task[None] | None = None
+
+    async def remind_due(self, plans: PlanReader) -> None:
+        """Update the reminders of tasks, in the projects whose plan has changed or in which it is morning."""
+        now = self._settings.clock.now()
+        for check in await self._outbox.list_due_checks(now, _MAX_ROOMS_PER_STEP):
+            members = (await self._registry.get_project(check.project)).members
+            people = await self._registry.list_people(list(members))
+            zones = {person.uid: ZoneInfo(person.timezone) for person in people}
+            reminders, again_at = derive_reminders(await plans.load(check.project), zones, now)
+            await self._outbox.settle_check(check, reminders, again_at)
 
     async def notify_due(self) -> None:
         """Update the inboxes, and start sending e-mail. Work that raises is due again when its lease ends."""
@@ -176,25 +190,46 @@ class NotificationWorker:
         if not events:
             await self._mailer.deliver(compose_notification(self._mailer, content, recipient, base_url))
 
-        for event in events:
+        for about, event in events:
             message = compose_notification(self._mailer, content, recipient, base_url)
             await asyncio.to_thread(attach_invitation, message, event)
             cancellation = _prepare_cancellation(event)  # stored first, so that a crash cannot lose it
-            await self._outbox.record_mailed_event(notification, event.uid, None, cancellation)
+            await self._outbox.record_mailed_event(about, event.uid, None, cancellation)
             await self._mailer.deliver(message)
             remaining = None if event.status == "CANCELLED" else cancellation
-            await self._outbox.record_mailed_event(notification, event.uid, event.sequence, remaining)
+            await self._outbox.record_mailed_event(about, event.uid, event.sequence, remaining)
 
-    async def _list_unsent_events(self, notification: Notification, room: ListedRoom | None) -> list[FeedEvent]:
-        """List new and changed events, and the cancellations of those that the person may have received."""
+    async def _list_unsent_events(
+        self, notification: Notification, room: ListedRoom | None
+    ) -> list[tuple[Notification, FeedEvent]]:
+        """List new and changed events, and the cancellations of those that the person may have received.
+
+        They include those of the rooms whose lines this one has ended. Each comes with the notification as if it were
+        about its own room, under which it is recorded.
+        """
         if room is None or notification.kind not in _CALENDAR_KINDS:
             return []
-        mailed = await self._outbox.list_mailed_events(notification)
-        return [
-            event
-            for event in RoomCalendar(room).list_invitations(notification.person)
-            if mailed.get(event.uid) != event.sequence and (event.uid in mailed or event.status != "CANCELLED")
-        ]
+
+        unsent = []
+        rooms = [*await self._list_amended(room), room]
+        for listed, calendar in zip(rooms, await load_calendars(self._journal, rooms), strict=True):
+            about = notification.replace(stream=listed.stream)
+            mailed = await self._outbox.list_mailed_events(about)
+            for event in calendar.list_invitations(notification.person):
+                is_new = listed is room and event.status != "CANCELLED"
+                if mailed.get(event.uid) != event.sequence and (event.uid in mailed or is_new):
+                    unsent.append((about, event))
+        return unsent
+
+    async def _list_amended(self, room: ListedRoom) -> list[ListedRoom]:
+        """Return the rooms of which this one has ever ended a line."""
+        ends = {id for closing in room.closings for id in closing.ends}
+        amended = []
+        for other in await query_rooms(self._journal, "decided_rooms", project=room.asked.project) if ends else ():
+            lines = (line for closing in other.closings for line in list_plan_lines(closing.question, closing.adopted))
+            if any(line.id in ends for line in lines):
+                amended.append(other)
+        return amended
 
 
 def _prepare_cancellation(event: FeedEvent) -> EventCancellation:

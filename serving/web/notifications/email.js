@@ -12,6 +12,8 @@ const KINDS = [
   ["proposed", "The twins propose something, or I am asked again"],
   ["message", "There are comments or messages that I have not read"],
   ["deadline", "A deadline is near"],
+  ["task_due", "A task of mine is due soon"],
+  ["task_overdue", "A task of mine is overdue"],
   ["decided", "Something is decided, with a calendar invitation"],
   ["changed", "A decision changes, with a calendar update"],
   ["reopened", "A decision is reopened"],
