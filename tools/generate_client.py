@@ -26,7 +26,8 @@ _FORMATS = {"date-time": "datetime", "date": "date", "binary": "File"}
 _JSON = "application/json"
 _FORM = "multipart/form-data"
 _EVENTS = "text/event-stream"
-_REUSED_MODULES = re.compile(r"parley\.(?!people)(\w+|rooms\.(debate|outcomes))")  # `Person` needs tzdata
+# `Person` needs tzdata, and `parley.plan` imports what only a server needs.
+_REUSED_MODULES = re.compile(r"parley\.(?!people|plan)(\w+|rooms\.(debate|outcomes))")
 _HEAD = '''# Generated from the OpenAPI document by `make client`: do not edit.
 """{title}"""
 from __future__ import annotations
