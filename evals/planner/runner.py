@@ -111,13 +111,13 @@ async def _plan(planner: _MeteredPlanner, story: PlanningStory) -> None:
     await planner.call("ask_twins", project=_PROJECT, question=story.question)
 
     first, *revisions = story.list_texts()
-    submitted = await planner.call("submit_plan", project=_PROJECT, title=story.title, text=first)
+    submitted = await planner.call("submit_proposal", project=_PROJECT, title=story.title, text=first)
     room = submitted["room_id"]
     review = await planner.wait_for_twins(room, submitted)
     for text in revisions:
         if "objections" not in review:
             raise ValueError(f"no twin objected: {review}")
-        revised = await planner.call("revise_plan", room_id=room, title=story.title, text=text)
+        revised = await planner.call("revise_proposal", room_id=room, title=story.title, text=text)
         review = await planner.wait_for_twins(room, revised)
 
     closed = await planner.wait_for_twins(room, await planner.call("close_room", room_id=room))

@@ -20,7 +20,7 @@ from serving.integrations.a2a_tasks import OPEN_STATES, load_task
 from serving.integrations.agent_tool import ToolCall
 from serving.integrations.roles import get_tool
 
-_STARTS_TASK = ("open_room", "submit_plan")
+_STARTS_TASK = ("open_room", "submit_proposal")
 
 
 async def handle_message(message: Message, call: ToolCall) -> Task | Message:

@@ -31,7 +31,7 @@ class ToolCall:
 
     Attributes:
         key: The idempotency key, unless the arguments have one.
-        review_wait_s: How long to wait for the twins' review of a plan. It fills the parameter of this name.
+        review_wait_s: How long to wait for the twins' review of a proposal. It fills the parameter of this name.
     """
 
     services: Services

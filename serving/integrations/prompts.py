@@ -6,12 +6,12 @@ INSTRUCTIONS = (
 )
 """What every calling agent reads, from the MCP server or the A2A agent card."""
 
-PLANNER_STEPS = "To plan for a group: list_projects, get_brief, ask_twins and submit_plan."
+PLANNER_STEPS = "To add to a project's plan or change it: list_projects, get_brief, ask_twins and submit_proposal."
 """Follows the instructions for a planner."""
 
 ASSISTANT_STEPS = (
-    "As one person's agent: tell_twin, get_inbox, get_room and the tools that pass on their answers, only with what "
-    "that person has told you. Their part in a room is under `you`."
+    "As one person's agent: tell_twin, get_inbox, get_plan, get_room and the tools that pass on their answers, only "
+    "with what that person has told you. Their part in a room is under `you`."
 )
 """Follows the instructions for a person's own agent."""
 

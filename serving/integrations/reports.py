@@ -12,6 +12,7 @@ from parley.rooms.public import PublicMessage
 from serving.api.chat import ChatOut
 from serving.api.notifications import Inbox
 from serving.api.planning import Brief, InquiryOut, ReportItem
+from serving.api.project_plan import PlanDecision, PlanOut, PlanTask, describe_task
 from serving.api.reports import RoomReport
 from serving.api.rooms import RoomOut, SubmissionOut
 from serving.integrations.agent_tool import Json
@@ -23,14 +24,42 @@ def report_projects(projects: Sequence[Project]) -> Json:
     return {"projects": listed}
 
 
+def report_plan(plan: PlanOut, *, with_history: bool) -> Json:
+    """Report a plan's open rooms, open tasks and lines. `decisions` is there even if none holds."""
+    others = {
+        "open": [{"room_id": room.room_id, "title": room.title} for room in plan.open],
+        "tasks": [report_task(task) for task in plan.tasks if not task.is_done],
+        "history": list(map(_report_decision, plan.history)) if with_history else [],
+    }
+    return {"decisions": list(map(_report_decision, plan.decisions))} | _drop_empty(others)
+
+
+def report_task(task: PlanTask) -> Json:
+    """Report a task with its owner and date in one line."""
+    return _drop_empty({"id": task.id, "text": describe_task(task), "is_done": task.is_done})
+
+
+def _report_decision(decision: PlanDecision) -> Json:
+    """Report a decision's lines by ID and text. Only those that are history have a `state`."""
+    lines = [line.model_dump(include={"id", "text", "state"}, exclude_defaults=True) for line in decision.lines]
+    about = decision.model_dump(mode="json", include={"room_id", "title", "decided_on"})
+    return _drop_empty(about | {"is_tentative": not decision.is_firm, "lines": lines})
+
+
 def report_brief(brief: Brief) -> Json:
-    """Report a brief's sections. A section's note is its last line."""
+    """Report a brief's part of the plan, and its sections. A section's note is its last line."""
     sections = []
     for section in brief.sections:
         lines = _join_items(section.items) + ([section.note] if section.note else [])
         if lines:
             sections.append({"title": section.title, "lines": lines})
-    return {"sections": sections}
+
+    plan = {
+        "decisions": list(map(_report_decision, brief.decisions)),
+        "decisions_left_out": brief.decisions_left_out or None,
+        "tasks": list(map(report_task, brief.tasks)),
+    }
+    return _drop_empty(plan) | {"sections": sections}
 
 
 def report_answers(inquiry: InquiryOut) -> Json:
@@ -49,7 +78,7 @@ def shorten_room(room: RoomReport) -> Json:
 
 
 def report_review(room: RoomReport) -> Json:
-    """Report what the twins make of a plan, without its planner's own text or the earlier reviews.
+    """Report what the twins make of a planner's proposal, without its own text or the earlier reviews.
 
     Any other room is reported in full.
     """

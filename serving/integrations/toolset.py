@@ -15,6 +15,7 @@ from serving.api import (
     participants,
     planning,
     plans,
+    project_plan,
     projects,
     questions,
     releases,
@@ -40,7 +41,7 @@ _TOOLS_BY_ROUTE = {
     "GET /me": "list_projects",
     "GET /people/[^/]+/questions": "get_inbox",
     "GET /people/[^/]+/releases": "list_sources",
-    "GET /projects/[^/]+/decisions": "get_brief",
+    "GET /projects/[^/]+/plan": "get_plan",
     "GET /rooms/[^/]+": "get_room",
     "POST /rooms": "open_room",
     "POST /rooms/[^/]+/reopen": "reopen_room",
@@ -69,6 +70,14 @@ class _Vote(Schema):
         return self
 
 
+async def _read_plan(
+    services: Services, access: Access, id: Uid, as_of: project_plan.AsOf = None, history: bool = False
+) -> Json:
+    """Report a project's plan. Its history only grows, so it is left out unless it is asked for."""
+    plan = await project_plan.get_plan(services, access, id, as_of)
+    return reports.report_plan(plan, with_history=history)
+
+
 async def _read_room(services: Services, access: Access, id: Uid, person: PersonId | None = None) -> Json:
     """Wait briefly for a room's twins, and report it."""
     room = await get_room(services, access, id, person=person, wait_s=WAIT_S)
@@ -84,18 +93,18 @@ async def _close_room(services: Services, access: Access, id: Uid, body: changes
     return reports.report_review(await get_room(services, access, id, wait_s=WAIT_S))
 
 
-async def _submit_plan(
+async def _submit_proposal(
     services: Services, access: Access, body: plans.PlanIn, idempotency_key: str | None, review_wait_s: int = 0
 ) -> RoomReport:
-    """Submit a plan, and wait briefly for the twins' review."""
+    """Submit a planner's proposal, and wait briefly for the twins' review."""
     opened = await plans.submit_plan(services, access, body, idempotency_key)
     return await get_room(services, access, opened.room_id, wait_s=review_wait_s)
 
 
-async def _revise_plan(
+async def _revise_proposal(
     services: Services, access: Access, id: Uid, body: plans.PlanTextIn, review_wait_s: int = 0
 ) -> RoomReport:
-    """Replace a plan, and wait briefly for the twins' review."""
+    """Replace a planner's proposal, and wait briefly for the twins' review."""
     await plans.revise_plan(services, access, id, body)
     return await get_room(services, access, id, wait_s=review_wait_s)
 
@@ -162,10 +171,18 @@ COMMON_TOOLS = {
         [],
         reports.report_projects,
     ),
+    "get_plan": AgentTool(
+        _read_plan,
+        "reads",
+        "Get the project's plan: open rooms and tasks, and the decided lines that hold.",
+        ["project", "as_of", "history"],
+        hints={"as_of": "", "history": "Add done, past and ended lines."},
+        id="project",
+    ),
     "get_brief": AgentTool(
         planning.get_brief,
         "reads",
-        "Get the decisions that a plan must keep, and members' views, skills and hours. It omits private needs.",
+        "Get the plan's relevant lines, and members' views, skills and hours. It omits private needs.",
         ["project", "topic"],
         reports.report_brief,
         hints={"topic": "What you are planning."},
@@ -187,7 +204,7 @@ COMMON_TOOLS = {
         [
             *("project", "question", "title", "lists.name", "lists.kind", "lists.options", "lists.picks"),
             *("period.start", "period.end", "mode", "participants", "wait_for_people", "closes_at", "secret"),
-            "idempotency_key",
+            *("ends", "idempotency_key"),
         ],
         reports.report_opened_room,
         hints={
@@ -202,6 +219,7 @@ COMMON_TOOLS = {
             "wait_for_people": "Otherwise the twins decide at once.",
             "closes_at": "",
             "secret": "Show nobody's vote.",
+            "ends": "IDs of the plan's lines to change.",
         },
     ),
     "get_room": AgentTool(
@@ -229,27 +247,31 @@ COMMON_TOOLS = {
 """For every agent."""
 
 PLANNER_TOOLS = {
-    "submit_plan": AgentTool(
-        _submit_plan,
+    "submit_proposal": AgentTool(
+        _submit_proposal,
         "adds",
-        "Have the twins check your plan. Nobody is told or bound yet. Returns any `objections` and `impossible` "
-        "lines; if still `counting`, call get_room. Then revise_plan, put_plan_to_people or close_room.",
-        ["project", "title", "text", "participants", "idempotency_key"],
+        "Have the twins check your proposal. Nobody is told or bound yet. Returns any `objections` and `impossible` "
+        "lines; if still `counting`, call get_room. Then revise_proposal or put_to_people.",
+        ["project", "title", "text", "ends", "participants", "idempotency_key"],
         reports.report_review,
-        hints={"text": "One point on a line, with its times, prices, owners and hours."},
+        hints={
+            "title": "",
+            "text": "One point on a line, with its times, prices, owners and hours.",
+            "ends": "IDs of the plan's lines that it changes or drops.",
+        },
     ),
-    "revise_plan": AgentTool(
-        _revise_plan,
+    "revise_proposal": AgentTool(
+        _revise_proposal,
         "replaces",
-        "Replace your plan by its next version, in full. Otherwise like submit_plan.",
-        ["room_id", "title", "text"],
+        "Replace your proposal in full, with all its `ends`.",
+        ["room_id", "title", "text", "ends"],
         reports.report_review,
-        hints={"title": "", "text": ""},
+        hints={"title": "", "text": "", "ends": ""},
     ),
-    "put_plan_to_people": AgentTool(
+    "put_to_people": AgentTool(
         plans.put_plan_to_people,
         "replaces",
-        "Ask people to agree. The plan is adopted once all do, or counted at `closes_at`.",
+        "Ask people to agree to your proposal. It is adopted once all do, or counted at `closes_at`.",
         ["room_id", "closes_at"],
         hints={"closes_at": "Default: in three days."},
     ),
@@ -264,6 +286,15 @@ ASSISTANT_TOOLS = {
         ["message", "person"],
         reports.report_reply,
         hints={"message": "Their own words, in the first person, such as: I am allergic to peanuts."},
+    ),
+    "mark_task": AgentTool(
+        project_plan.mark_task,
+        "replaces",
+        "Mark a task as done, or as open again, only if your person says so. They must own it or the project.",
+        ["project", "line", "is_done"],
+        reports.report_task,
+        hints={"line": "The task's `id` in get_plan."},
+        id="project",
     ),
     "get_inbox": AgentTool(
         _read_inbox,
@@ -306,8 +337,8 @@ ASSISTANT_TOOLS = {
     "cast_vote": AgentTool(
         _cast_vote,
         "replaces",
-        "Pass on your person's own answers to the `ballot` in get_room, after telling them its `notice`. They replace "
-        "any earlier vote. No to a time rules it out. Never vote in their place.",
+        "Pass on your person's own answers to the `ballot` in get_room, after telling them its `notice` and the "
+        "room's `ends`. They replace any earlier vote. No to a time rules it out. Never vote in their place.",
         ["room_id", "answers.option", "answers.answer", "why", "reopen", "person"],
     ),
     "accept_ballot": AgentTool(

@@ -12,6 +12,7 @@ import pytest
 from serving.auth.tokens import issue_local_token
 from serving.integrations.toolset import ASSISTANT_TOOLS, PLANNER_TOOLS, TOOLS
 from tests.e2e.mcp_client import call_expecting_error, call_tool, connect_mcp, load_mcp
+from tests.e2e.proposals import adopt, agree_all
 from tests.e2e.server import ApiClient, RunningServer, wait_for
 from tests.fakes.gemini_endpoint import CallReply, GeminiEndpoint, RawReply
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint
@@ -69,9 +70,9 @@ def test_a_member_sees_which_planner_asked(client: ApiClient, team: Team) -> Non
 
 async def test_both_protocols_list_only_the_tools_of_a_role(server: RunningServer, team: Team) -> None:
     expected = {
-        team.tokens["planner"]: {"submit_plan"},
+        team.tokens["planner"]: {"submit_proposal"},
         team.tokens["ana"]: {"tell_twin"},
-        "": {"submit_plan", "tell_twin"},
+        "": {"submit_proposal", "tell_twin"},
     }
     for token, own in expected.items():
         async with connect_mcp(server, token) as mcp:
@@ -84,7 +85,7 @@ async def test_both_protocols_list_only_the_tools_of_a_role(server: RunningServe
         assert card.headers["cache-control"] == "no-store"
         assert ("person" in tools["get_room"].input_schema["properties"]) == (not token)
         for told in (tools, card.text, *texts):
-            assert {name for name in ("submit_plan", "tell_twin") if name in told} == own
+            assert {name for name in ("submit_proposal", "tell_twin") if name in told} == own
 
 
 async def test_gemini_plans_until_the_twins_accept(server: RunningServer, client: ApiClient, team: Team) -> None:
@@ -101,11 +102,11 @@ async def test_gemini_plans_until_the_twins_accept(server: RunningServer, client
     def script() -> Iterator[CallReply | RawReply]:
         yield CallReply("list_projects", {})
         yield CallReply("get_brief", {"project": read_last_result()["projects"][0]["id"]})
-        yield CallReply("submit_plan", {"project": team.id, "title": "Picnic", "text": "- Corn\n- Peanut satay"})
+        yield CallReply("submit_proposal", {"project": team.id, "title": "Picnic", "text": "- Corn\n- Peanut satay"})
         room = {"room_id": read_last_result()["room_id"]}
         yield from read(room)
         impossible.extend(line["text"] for line in read_last_result()["impossible"])
-        yield CallReply("revise_plan", room | {"title": "Picnic", "text": "- Corn"})
+        yield CallReply("revise_proposal", room | {"title": "Picnic", "text": "- Corn"})
         yield from read(room)
         yield CallReply("close_room", room)
         yield from read(room)
@@ -127,21 +128,78 @@ async def test_gemini_plans_until_the_twins_accept(server: RunningServer, client
     assert impossible == ["- Peanut satay"]
     assert "llergic" not in seen
     assert len(seen) < 8_000
-    [decision] = wait_for(lambda: client.api.list_decisions(team.id), "the plan is logged")
-    assert decision.wording == "Picnic\n\n- Corn"
+    [decision] = client.api.get_plan(team.id).decisions
+    assert (decision.headline, [line.text for line in decision.lines]) == ("Picnic", ["Corn"])
 
 
-async def test_a_plan_is_answered_without_its_own_text(server: RunningServer, client: ApiClient, team: Team) -> None:
+async def test_a_proposal_is_answered_without_its_own_text(
+    server: RunningServer, client: ApiClient, team: Team
+) -> None:
     plan = {"project": team.id, "title": "Picnic", "text": "- Lemonade\n- Peanut satay", "idempotency_key": "1"}
     async with connect_mcp(server, team.tokens["planner"]) as planner:
         review: Any = {"status": "counting"}
         while review["status"] == "counting":  # `call_tool` would go on with get_room, which has the whole text.
-            review = json.loads((await planner.call_tool("submit_plan", plan)).content[0].text)
+            review = json.loads((await planner.call_tool("submit_proposal", plan)).content[0].text)
     assert [line["text"] for line in review["impossible"]] == ["- Peanut satay"]
     assert review["proposal"].pop("id"), "closing has to name it"
     assert review["proposal"] == {"version": 1, "is_vetoed": True}
     assert "Lemonade" not in str(review)
     assert len(client.api.list_rooms(project=team.id)) == 1
+
+
+async def test_a_planner_changes_a_line_of_the_plan(server: RunningServer, client: ApiClient, team: Team) -> None:
+    first = adopt(client, team.id, "Picnic", "- Corn\n- Lemonade")
+    async with connect_mcp(server, team.tokens["planner"]) as planner:
+        [decision] = (await call_tool(planner, "get_plan", project=team.id))["decisions"]
+        assert (await call_tool(planner, "get_brief", project=team.id))["decisions"] == [decision]
+        corn, lemonade = decision["lines"]
+        assert (decision["room_id"], lemonade["text"]) == (first, "Lemonade")
+
+        change = {"title": "Drinks", "text": "- Iced tea"}
+        assert "get_plan" in await call_expecting_error(
+            planner, "submit_proposal", project=team.id, **change, ends=["unknown"]
+        )
+        review = await call_tool(planner, "submit_proposal", project=team.id, **change, ends=[corn["id"]])
+        room = review["room_id"]
+        revised = await call_tool(planner, "revise_proposal", room_id=room, **change, ends=[lemonade["id"]])
+        assert [line["text"] for line in revised["proposal"]["ends"]] == ["Lemonade"]
+        await call_tool(planner, "put_to_people", room_id=room)
+        agree_all(client, room)
+
+        plan = await call_tool(planner, "get_plan", project=team.id, history=True)
+        earlier = await call_tool(planner, "get_plan", project=team.id, as_of="2020-01-01T00:00Z")
+        amended = await call_tool(planner, "get_room", room_id=first)
+    assert {line["text"] for decision in plan["decisions"] for line in decision["lines"]} == {"Iced tea", "Corn"}
+    assert plan["history"][0]["lines"] == [lemonade | {"state": "ended"}]
+    assert earlier == {"decisions": []}
+    assert [line["text"] for line in amended["ended"]] == ["Lemonade"]
+
+
+async def test_a_poll_names_the_line_that_it_ends(server: RunningServer, client: ApiClient, team: Team) -> None:
+    adopt(client, team.id, "Picnic", "- Lemonade")
+    [line] = client.api.get_plan(team.id).decisions[0].lines
+    async with connect_mcp(server, team.tokens["ana"]) as ana:
+        asked = {"project": team.id, "question": "Tea or coffee?", "mode": "poll", "ends": [line.id]}
+        room = await call_tool(ana, "get_room", room_id=(await call_tool(ana, "open_room", **asked))["room_id"])
+    assert (room["status"], [ended["text"] for ended in room["ends"]]) == ("open", ["Lemonade"])
+
+
+async def test_only_its_owners_agent_marks_a_task(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, team: Team
+) -> None:
+    llm.play(Scenario(plan_facts={"tasks": [{"label": "Shop", "owner": "Ben", "hours": 2}]}))
+    adopt(client, team.id, "Picnic", "- Corn")
+    async with connect_mcp(server, team.tokens["ben"]) as ben, connect_mcp(server, team.tokens["planner"]) as planner:
+        [task] = (await call_tool(ben, "get_plan", project=team.id))["tasks"]
+        assert task["text"].startswith("Shop: Ben")
+        assert (await call_tool(planner, "get_brief", project=team.id))["tasks"] == [task]
+
+        mark = {"project": team.id, "line": task["id"]}
+        assert (await call_expecting_error(planner, "mark_task", **mark, is_done=True)).startswith("403")
+        assert (await call_tool(ben, "mark_task", **mark, is_done=True))["is_done"]
+        assert "tasks" not in await call_tool(planner, "get_brief", project=team.id)
+        assert "tasks" not in await call_tool(ben, "get_plan", project=team.id)
+        assert await call_tool(ben, "mark_task", **mark, is_done=False) == task
 
 
 async def test_pydantic_ai_tells_a_twin_and_votes_from_the_inbox(
@@ -356,8 +414,8 @@ async def test_errors_and_a_closing_tell_an_agent_what_happened(server: RunningS
         assert "list_projects" in refused
         assert "GET" not in refused
         plan = {"project": team.id, "title": "Lunch"}
-        assert "Value error" not in await call_expecting_error(planner, "submit_plan", **plan)
-        room = (await call_tool(planner, "submit_plan", **plan, text="- Peanut satay"))["room_id"]
+        assert "Value error" not in await call_expecting_error(planner, "submit_proposal", **plan)
+        room = (await call_tool(planner, "submit_proposal", **plan, text="- Peanut satay"))["room_id"]
         await call_tool(planner, "get_room", room_id=room)
         closed = await call_tool(planner, "close_room", room_id=room)
         assert closed["result"].startswith("Nothing was decided.")

@@ -63,7 +63,7 @@ def test_an_unfinished_review_has_no_objection_to_the_version_before() -> None:
         result="",
         objections=[old],
     )
-    assert TOOLS["revise_plan"].report(room) == {"room_id": "r", "status": "counting"}
+    assert TOOLS["revise_proposal"].report(room) == {"room_id": "r", "status": "counting"}
 
 
 def test_a_list_may_be_json_text_and_null_is_omitted() -> None:
