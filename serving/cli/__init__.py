@@ -11,7 +11,7 @@ from collections.abc import Sequence
 import typer
 
 from parley.system.processes import reduce_garbage_collection
-from serving.cli import debates, experiments, imports, messages, neo4j, samples, server, twins, votes
+from serving.cli import debates, experiments, imports, messages, neo4j, plan, samples, server, twins, votes
 
 app = typer.Typer(
     help="Digital twins that negotiate for the people they represent.",
@@ -20,7 +20,7 @@ app = typer.Typer(
     pretty_exceptions_enable=False,
     context_settings={"help_option_names": ["-h", "--help"]},
 )
-for commands in (twins, debates, votes, messages, imports, server, experiments):
+for commands in (twins, plan, debates, votes, messages, imports, server, experiments):
     app.add_typer(commands.app)
 app.add_typer(samples.app, name="sample", rich_help_panel=twins.PANEL)
 app.add_typer(neo4j.app, name="neo4j", rich_help_panel=server.PANEL)

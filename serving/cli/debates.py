@@ -1,4 +1,4 @@
-"""Commands by which people answer a debate, an organiser steers it, and a planner submits a plan."""
+"""Commands by which people answer a debate, an organiser steers it, and a planner submits a proposal."""
 
 from functools import partial
 from pathlib import Path
@@ -8,19 +8,19 @@ from typer import Argument, Option, Typer
 
 from serving.cli.console import Json, Url, open_client, report, show_and_confirm
 from serving.cli.names import find_person, find_project
-from serving.cli.rooms import RoomId, describe_room, list_heard, show_link, wait_for_count
-from serving.cli.twins import PANEL, Person
+from serving.cli.rooms import Ends, RoomId, describe_room, list_heard, show_link, wait_for_count
+from serving.cli.twins import PANEL, Person, ProjectName
 
 if TYPE_CHECKING:
     from parley.client import Client
 
 app = Typer()
 command = partial(app.command, rich_help_panel=PANEL)
-plans = Typer(help="Have the twins check a plan, and put it to the people.", no_args_is_help=True)
-app.add_typer(plans, name="plan", rich_help_panel=PANEL)
+proposals = Typer(help="Have the twins check your own proposal, and put it to the people.", no_args_is_help=True)
+app.add_typer(proposals, name="proposal", rich_help_panel=PANEL)
 
 ProposalId = Annotated[str | None, Option(help="The ID of the proposal that they read. Default: show it, and ask.")]
-PlanTitle = Annotated[str, Argument(help="The plan in one sentence.")]
+Headline = Annotated[str, Argument(help="The proposal in one sentence.")]
 
 
 @command()
@@ -90,7 +90,7 @@ def propose(room_id: RoomId, url: Url = None, as_json: Json = False) -> None:
 
 @command()
 def close(room_id: RoomId, proposal: ProposalId = None, url: Url = None, as_json: Json = False) -> None:
-    """Decide now, with twins standing in for those who have not answered. This also adopts a plan."""
+    """Decide now, with twins standing in for those who have not answered."""
     with open_client(url) as client:
         client.close_room(room_id, proposal=proposal or _confirm_closing(client, room_id))
         room = wait_for_count(client, room_id)
@@ -119,47 +119,50 @@ def poll(room_id: RoomId, url: Url = None, as_json: Json = False) -> None:
     report(as_json, room, *describe_room(room))
 
 
-@plans.command()
+@proposals.command()
 def submit(
-    project: Annotated[str, Argument(help="A project's title or ID.")],
-    title: PlanTitle,
-    file: Annotated[Path | None, Argument(help="The plan's text.")] = None,
-    item: Annotated[list[str] | None, Option(help="A line of the plan. Repeatable.")] = None,
+    project: ProjectName,
+    title: Headline,
+    file: Annotated[Path | None, Argument(help="The proposal's text.")] = None,
+    item: Annotated[list[str] | None, Option(help="A line of the proposal. Repeatable.")] = None,
+    ends: Ends = None,
     url: Url = None,
     as_json: Json = False,
 ) -> None:
-    """Have the twins check a plan. Nobody is told or bound yet. It needs an LLM."""
+    """Have the twins check a proposal. Nobody is told or bound yet. It needs an LLM."""
     from parley.client import models
 
     text = file.read_text(encoding="utf-8") if file else ""
     items = [models.PlanItem(label=label) for label in item or ()]
     with open_client(url) as client:
-        opened = client.submit_plan(project=find_project(client, project), title=title, text=text, items=items)
+        project = find_project(client, project)
+        opened = client.submit_plan(project=project, title=title, text=text, items=items, ends=ends or [])
         show_link(client, opened.room_id)
         room = wait_for_count(client, opened.room_id, heard=set())
     report(as_json, room, *describe_room(room))
 
 
-@plans.command()
+@proposals.command()
 def revise(
     room_id: RoomId,
-    title: PlanTitle,
+    title: Headline,
     file: Annotated[Path, Argument(help="The whole new text.")],
+    ends: Ends = None,
     url: Url = None,
     as_json: Json = False,
 ) -> None:
-    """Replace a plan by its next version, which the twins check again."""
+    """Replace a proposal by its next version, with all that it ends. The twins check it again."""
     text = file.read_text(encoding="utf-8")
     with open_client(url) as client:
         heard = list_heard(client, room_id)
-        client.revise_plan(room_id, title=title, text=text)
+        client.revise_plan(room_id, title=title, text=text, ends=ends or [])
         room = wait_for_count(client, room_id, heard=heard)
     report(as_json, room, *describe_room(room))
 
 
-@plans.command()
+@proposals.command()
 def put(room_id: RoomId, url: Url = None, as_json: Json = False) -> None:
-    """Put a plan to the people, who have three days to agree or object."""
+    """Put a proposal to the people, who have three days to agree or object."""
     with open_client(url) as client:
         client.put_plan_to_people(room_id)
         room = wait_for_count(client, room_id)

@@ -2,7 +2,7 @@
 
 from functools import partial
 from textwrap import indent
-from typing import Annotated
+from typing import TYPE_CHECKING, Annotated
 
 from typer import Argument, Option, Typer
 
@@ -10,6 +10,9 @@ from serving.cli.console import Json, Url, open_client, report
 from serving.cli.names import find_person
 from serving.cli.rooms import RoomId, describe_question
 from serving.cli.twins import Person
+
+if TYPE_CHECKING:
+    from parley.client import Client, models
 
 app = Typer()
 command = partial(app.command, rich_help_panel="Twins and decisions")
@@ -85,13 +88,18 @@ def release(
 
 @command()
 def inbox(person: Person, url: Url = None, as_json: Json = False) -> None:
-    """Show the questions that wait for a person, and their unread news."""
+    """Show the questions and proposals that wait for a person, and their unread news."""
     lines: list[str] = []
     with open_client(url) as client:
         person = find_person(client, person)
         questions = client.list_questions(person)
         for question in questions:
             lines += describe_question(question)
+
+        rooms = _list_unanswered(client, person)
+        for room in rooms:
+            lines.append(f"A proposal waits for you: {room.title}")
+            lines.append(f"  parley show {room.room_id} --as {person}")
 
         unread = [notice for notice in client.list_notifications(person).notifications if not notice.read]
         news = [notice for notice in unread if notice.kind not in ("question", "conflict", "seat")]
@@ -100,7 +108,15 @@ def inbox(person: Person, url: Url = None, as_json: Json = False) -> None:
         lines += dict.fromkeys(blocks)  # A token's use is reported on each day.
         if news and page.notice:
             lines.append(page.notice)
-    report(as_json, {"questions": questions, "news": news}, "\n".join(lines) or "Nothing is waiting.")
+    report(as_json, {"questions": questions, "rooms": rooms, "news": news}, "\n".join(lines) or "Nothing is waiting.")
+
+
+def _list_unanswered(client: "Client", person: str) -> list["models.RoomReport"]:
+    """Return the rooms whose proposal a person has yet to answer. They may have read its notification long ago."""
+    seats = [listed.room_id for listed in client.list_rooms(person=person) if listed.status == "open"]
+    rooms = [client.get_room(room_id, person=person) for room_id in seats]
+    put = [room for room in rooms if room.proposal and not room.is_under_review]
+    return [room for room in put if room.you and (room.you.response == "none" or room.you.is_asked_again)]
 
 
 @command()

@@ -6,7 +6,7 @@ from datetime import datetime
 from textwrap import indent
 from typing import TYPE_CHECKING, Annotated
 
-from typer import Argument
+from typer import Argument, Option
 
 from serving.cli.console import show_aside
 
@@ -15,6 +15,7 @@ if TYPE_CHECKING:
     from parley.rooms.outcomes import Question
 
 RoomId = Annotated[str, Argument(metavar="ROOM", help="The room's ID, which ends its link.")]
+Ends = Annotated[list[str] | None, Option(metavar="LINE", help="The ID of a line of the plan to change. Repeatable.")]
 
 _PROGRESS_INTERVAL_S = 5
 
@@ -72,11 +73,18 @@ def describe_room(room: "models.RoomState") -> Iterator[str]:
     for section in room.record.sections:
         yield from _write_section(section.title, section.lines)
     yield from _describe_debate(room)
+    yield from describe_poll_ends(room)
+    yield from _write_ended("No longer holds", room.follow_up.ended, "ended by")
 
     if room.progress.next_pass_at:
         yield f"The twins go on by {_format_time(room.progress.next_pass_at)}."
     if room.progress.closes_at:
         yield f"The room is open until {_format_time(room.progress.closes_at)}."
+
+
+def describe_poll_ends(room: "models.RoomState") -> Iterator[str]:
+    """Yield the lines of the plan that a poll's result ends. People must see them before they vote."""
+    return _write_ended("This ends", room.poll.ends if room.poll else (), "from")
 
 
 def describe_question(question: "Question") -> Iterator[str]:
@@ -93,21 +101,21 @@ def describe_question(question: "Question") -> Iterator[str]:
 
 
 def _describe_debate(room: "models.RoomState") -> Iterator[str]:
-    """Yield what stands beside a debate's record: facts, changes, a plan's review, and the reader's own part."""
+    """Yield what stands beside a debate's record: facts, changes, a planner's review, and the reader's own part."""
     debate = room.debate
     if debate is None:
         return
 
     if proposal := debate.proposal:
         yield from _write_section("Facts", proposal.fact_lines)
-        yield from _write_section("This ends", proposal.ends)
+        yield from _write_ended("This ends", proposal.ends, "from")
         changes = [*(f"Gone: {line}" for line in proposal.removed), *(f"New: {line}" for line in proposal.added)]
         yield from _write_section("Changes", changes if room.status == "open" else ())
     for title, is_certain in ("Not possible for somebody", True), ("Perhaps not possible", False):
         lines = [f"{line.text} (limit: {line.kind})" for line in debate.impossible if line.is_certain == is_certain]
         yield from _write_section(title, lines)
     if debate.is_under_review and room.status == "open":
-        yield "\nNobody has been told yet. Next: `parley plan revise`, `parley plan put` or `parley close`."
+        yield "\nNobody has been told yet. Next: `parley proposal revise` or `parley proposal put`."
 
     if debate.you:
         yield from _write_section("For you", room.you.for_you)
@@ -119,6 +127,15 @@ def _describe_debate(room: "models.RoomState") -> Iterator[str]:
         for question in debate.you.questions:
             yield ""
             yield from describe_question(question)
+
+
+def _write_ended(title: str, lines: Sequence["models.EndedLine"], relation: str) -> Iterator[str]:
+    """Yield a section with lines of the plan. `relation` is what each has to do with the room that it names."""
+    texts = []
+    for line in lines:
+        remarks = ". ".join(filter(None, [line.title and f"{relation} “{line.title}”", line.note]))
+        texts.append(f"{line.text} ({remarks})" if remarks else line.text)
+    return _write_section(title, texts)
 
 
 def _write_section(title: str, lines: Sequence[str]) -> Iterator[str]:

@@ -22,7 +22,7 @@ from serving.cli.console import (
     show_spinner,
 )
 from serving.cli.names import choose_person, find_person, find_project, is_id, load_own_name, match_names, require_one
-from serving.cli.rooms import describe_room, show_link, wait_for_count
+from serving.cli.rooms import Ends, describe_room, show_link, wait_for_count
 
 if TYPE_CHECKING:
     from parley.client import Client, models
@@ -34,6 +34,7 @@ people = Typer(help="Add and list people.", no_args_is_help=True)
 app.add_typer(people, name="people", rich_help_panel=PANEL)
 
 Person = Annotated[str, Argument(help="The person's name or ID.")]
+ProjectName = Annotated[str, Argument(help="A project's title or ID.")]
 
 
 @people.command("add")
@@ -150,6 +151,7 @@ def decide(
         list[str] | None, Option(help="food, place (or an activity) or neither. Repeatable. Default: what it names.")
     ] = None,
     secret: Annotated[bool, Option("--secret", help="Show nobody's vote, and no count until it closes.")] = False,
+    ends: Ends = None,
     url: Url = None,
     as_json: Json = False,
 ) -> None:
@@ -184,6 +186,7 @@ def decide(
             max_proposals=max_proposals,
             wait_for_people=wait,
             secret=secret,
+            ends=ends or [],
         )
 
         with show_spinner("Reading the question…"):
@@ -226,5 +229,5 @@ def _find_group(client: "Client", project: str | None, names: Sequence[str]) -> 
 
 
 def _derive_project_id(participants: Sequence[str]) -> str:
-    """Derive a project ID from the participants in any order, so that the same people's decisions share one history."""
+    """Derive a project ID from the participants in any order, so that the same people's decisions share one plan."""
     return "group-" + hashlib.sha256(" ".join(sorted(participants)).encode()).hexdigest()[:12]

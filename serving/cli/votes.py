@@ -8,11 +8,11 @@ from typer import Option, Typer
 
 from serving.cli.console import Json, Url, open_client, report, show_and_confirm
 from serving.cli.names import find_person
-from serving.cli.rooms import RoomId, describe_room, wait_for_count
+from serving.cli.rooms import RoomId, describe_poll_ends, describe_room, wait_for_count
 from serving.cli.twins import PANEL, Person
 
 if TYPE_CHECKING:
-    from parley.client import Client, models
+    from parley.client import models
     from parley.rooms.public_poll import Answer
 
 app = Typer()
@@ -25,8 +25,10 @@ Labels = Annotated[list[str] | None, Option(metavar="OPTION", help="An option on
 def show_ballot(person: Person, room_id: RoomId, url: Url = None, as_json: Json = False) -> None:
     """Show a person's ballot, with their own answers and what their twin suggests."""
     with open_client(url) as client:
-        ballot = _load_ballot(client, room_id, find_person(client, person))
-    report(as_json, ballot, *_describe_ballot(ballot), ballot.notice)
+        person = find_person(client, person)
+        room = wait_for_count(client, room_id)
+        ballot = client.get_ballot(room_id, person)
+    report(as_json, ballot, *_describe_ballot(ballot, room), ballot.notice)
 
 
 @command()
@@ -47,9 +49,10 @@ def vote(
 
     with open_client(url) as client:
         person = find_person(client, person)
-        ballot = _load_ballot(client, room_id, person)
+        room = wait_for_count(client, room_id)
+        ballot = client.get_ballot(room_id, person)
         answers = _match_answers(ballot, {"yes": yes, "if_need_be": if_need_be, "no": no})
-        show_and_confirm(["Your ballot so far:", *_describe_ballot(ballot), ballot.notice], "Send your new vote?")
+        show_and_confirm(["Your ballot so far:", *_describe_ballot(ballot, room), ballot.notice], "Send your new vote?")
         client.cast_vote(
             room_id,
             person,
@@ -67,9 +70,10 @@ def accept(person: Person, room_id: RoomId, url: Url = None, as_json: Json = Fal
     """Say "Looks right" to the ballot that a person's twin has filled in. It stays sealed."""
     with open_client(url) as client:
         person = find_person(client, person)
-        _require_open(wait_for_count(client, room_id))
+        room = wait_for_count(client, room_id)
+        _require_open(room)
         ballot = client.get_ballot(room_id, person)
-        show_and_confirm(_describe_ballot(ballot), "Does this look right?")
+        show_and_confirm(_describe_ballot(ballot, room), "Does this look right?")
 
         client.accept_ballot(room_id, person, options=[row.option.id for row in _list_rows(ballot)])
         room = wait_for_count(client, room_id)
@@ -102,12 +106,6 @@ def _require_open(room: "models.RoomState") -> None:
         raise ValueError(f"The room is not open, so it needs no answer. {room.record.headline}")
 
 
-def _load_ballot(client: "Client", room_id: str, person: str) -> "models.OwnBallot":
-    """Return a person's ballot, once the twins have finished."""
-    wait_for_count(client, room_id)
-    return client.get_ballot(room_id, person)
-
-
 def _list_rows(ballot: "models.OwnBallot") -> list["models.BallotRow"]:
     return [row for section in ballot.sections for row in section.rows]
 
@@ -127,8 +125,8 @@ def _match_answers(ballot: "models.OwnBallot", given: Mapping["Answer", list[str
     return answers
 
 
-def _describe_ballot(ballot: "models.OwnBallot") -> Iterator[str]:
-    """Yield a line for each option, with a warning where a no would be a veto."""
+def _describe_ballot(ballot: "models.OwnBallot", room: "models.RoomState") -> Iterator[str]:
+    """Yield a line for each option, with a warning where a no would be a veto, and then what the poll ends."""
     caution = "  This may conflict with one of your limits, so a no rules it out."
     if not ballot.secret:
         caution += " Others see that no. To stay unnamed, leave it out: if it would win, a private question follows."
@@ -137,6 +135,7 @@ def _describe_ballot(ballot: "models.OwnBallot") -> Iterator[str]:
         yield f"- {row.option.label}{_describe_answer(row.answer, row.suggested)}"
         if row.in_doubt:
             yield caution
+    yield from describe_poll_ends(room)
 
 
 def _describe_answer(own: str | None, suggested: str | None = None) -> str:

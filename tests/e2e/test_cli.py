@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from tests.cli import run_cli
+from tests.e2e.proposals import adopt, agree_all
 from tests.e2e.server import ApiClient, RunningServer
 from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
 
@@ -83,21 +84,54 @@ def test_a_debate_is_shown_and_answered(
     assert "no open proposal" in parley(f"agree {finn} {room}", 2)
 
 
-def test_a_plan_is_revised_and_adopted(
+def test_a_proposal_is_revised_and_adopted(
     parley: Parley, client: ApiClient, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    client.create_group("snacks", {"fay": {"a.md": "I am allergic to peanuts."}, "gil": {}})
-    review = parley("plan submit snacks 'Friday snacks' --item Peanuts --item Crisps", with_notes=True)
+    fay, _ = client.create_group("snacks", {"fay": {"a.md": "I am allergic to peanuts."}, "gil": {}})
+    review = parley("proposal submit snacks 'Friday snacks' --item Peanuts --item Crisps", with_notes=True)
     assert "Not possible for somebody\n- Peanuts" in review
     [room] = re.findall(r"#/rooms/(\w+)", review)
 
     (tmp_path / "plan.md").write_text("- Crisps")
-    assert "Not possible" not in parley(f"plan revise {room} 'Friday snacks' {tmp_path / 'plan.md'}")
-    assert "The room is open until" in parley(f"plan put {room}")
+    assert "Not possible" not in parley(f"proposal revise {room} 'Friday snacks' {tmp_path / 'plan.md'}")
+    assert "A proposal waits" not in parley(f"inbox {fay}")
+    assert "The room is open until" in parley(f"proposal put {room}")
+    client.wait_for_projections()
+    client.api.mark_notifications_read(fay, room_id=room)
+    assert f"A proposal waits for you: Friday snacks\n  parley show {room}" in parley(f"inbox {fay}")
+    parley(f"delegate {fay} {room}")
+    assert "A proposal waits" not in parley(f"inbox {fay}")
+
     monkeypatch.setattr("sys.stdin", StringIO("n\ny\n"))
     assert "- Crisps" in parley(f"close {room}", 1)
     assert "The proposal has changed" in parley(f"close {room} --proposal another", 2)
     assert "AI twins stood in for all 2" in parley(f"close {room}")
+
+
+def test_the_plan_is_read_marked_and_changed(parley: Parley, client: ApiClient, llm: ScriptedEndpoint) -> None:
+    uma, _ = client.create_group("fete", {"uma": {}, "vic": {}})
+    llm.play(Scenario(plan_facts={"tasks": [{"label": "Posters", "owner": "Vic", "hours": 2}]}))
+    first = adopt(client, "fete", "The fete", "- A raffle\n- Free entry")
+    [task] = re.findall(r"(\w+)  Posters: Vic\n", parley("plan fete"))
+    assert parley(f"done fete {task}") == "Done: Posters.\n"
+    assert "Posters" not in parley("plan fete")
+    assert parley(f"done fete {task} --undo") == "Open again: Posters.\n"
+
+    [raffle] = re.findall(r"(\w+)  A raffle", parley("plan fete"))
+    poll = json.loads(parley(f"decide 'Tombola or bingo?' --project fete --poll --ends {raffle} --json"))["room_id"]
+    for command in (f"show {poll}", f"ballot {uma} {poll}"):
+        assert "This ends\n- A raffle (from “The fete”)" in parley(command)
+    changed = parley(f"proposal submit fete 'A quiz' --item 'A quiz' --ends {raffle}", with_notes=True)
+    assert "This ends\n- A raffle" in changed
+    [room] = re.findall(r"#/rooms/(\w+)", changed)
+    parley(f"proposal put {room}")
+    agree_all(client, room)
+
+    assert "raffle" not in parley("plan fete")
+    assert f"{raffle}  [ended] A raffle" in parley("plan fete --history")
+    assert "No longer holds\n- A raffle (ended by “A quiz”)" in parley(f"show {first}")
+    assert "\n- A quiz\n" in parley("plan fete --markdown")
+    assert json.loads(parley("plan fete --as-of 2020-01-01 --json"))["decisions"] == []
 
 
 def open_lunch(parley: Parley, first: str, second: str) -> str:

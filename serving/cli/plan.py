@@ -1,0 +1,83 @@
+"""Commands that read a project's plan, and mark its tasks."""
+
+from collections.abc import Iterator
+from datetime import datetime
+from functools import partial
+from typing import TYPE_CHECKING, Annotated
+
+from typer import Argument, Option, Typer
+
+from serving.cli.console import Json, Url, open_client, report
+from serving.cli.names import find_project
+from serving.cli.twins import PANEL, ProjectName
+
+if TYPE_CHECKING:
+    from parley.client import models
+
+app = Typer()
+command = partial(app.command, rich_help_panel=PANEL)
+
+
+@command("plan")
+def show_plan(
+    project: ProjectName,
+    as_of: Annotated[datetime | None, Option(help="Show it as it was at this local time.")] = None,
+    history: Annotated[bool, Option("--history", help="Add done tasks, past meetings and ended lines.")] = False,
+    markdown: Annotated[bool, Option("--markdown", help="Print it as Markdown, without IDs or history.")] = False,
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Show a project's plan: what is open, its tasks, and what holds. Each line begins with its ID."""
+    at = as_of and as_of.astimezone()
+    with open_client(url) as client:
+        project = find_project(client, project)
+        plan = client.get_plan(project, as_of=at)
+        lines = [client.get_plan_markdown(project, as_of=at)] if markdown else _describe_plan(plan, history=history)
+    report(as_json, plan, *lines)
+
+
+@command("done")
+def mark_task(
+    project: ProjectName,
+    task: Annotated[str, Argument(help="Its ID, as `parley plan` shows it.")],
+    undo: Annotated[bool, Option("--undo", help="Mark it as open again.")] = False,
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Mark a task as done, which frees its hours. Its owner may, and the project's."""
+    with open_client(url) as client:
+        marked = client.mark_task(find_project(client, project), task, is_done=not undo)
+    report(as_json, marked, f"{'Done' if marked.is_done else 'Open again'}: {marked.label}.")
+
+
+def _describe_plan(plan: "models.PlanOut", *, history: bool) -> Iterator[str]:
+    """Yield the lines to print of a plan."""
+    yield f"{plan.title}: the plan"
+    if plan.open:
+        yield "\nOpen rooms"
+        yield from (f"  {room.room_id}  {room.title}" for room in plan.open)
+    if tasks := [task for task in plan.tasks if not task.is_done]:
+        yield "\nTasks"
+        yield from map(_describe_task, tasks)
+
+    yield "\nWhat holds" if plan.decisions else "\nNo decision holds."
+    for decision in plan.decisions:
+        yield from _describe_decision(decision)
+    if history and plan.history:
+        yield "\nHistory"
+        for decision in plan.history:
+            yield from _describe_decision(decision)
+
+
+def _describe_task(task: "models.PlanTask") -> str:
+    details = [task.owner_name or "no owner", task.due and f"due {task.due}", task.is_overdue and "overdue"]
+    return f"  {task.id}  {task.label}: {', '.join(str(detail) for detail in details if detail)}"
+
+
+def _describe_decision(decision: "models.PlanDecision") -> Iterator[str]:
+    """Yield a decision's title, with its day and room, and its lines. Those that are history say why."""
+    firmness = "" if decision.is_firm else ", not firmly"
+    yield f"  {decision.title} (decided on {decision.decided_on}{firmness}, in room {decision.room_id})"
+    for line in decision.lines:
+        state = "" if line.state == "holds" else f"[{line.state}] "
+        yield f"    {line.id}  {state}{line.text}"
