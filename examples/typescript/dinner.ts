@@ -57,7 +57,8 @@ const { conversation, proposal } = await readRoom(id);
 for (const { speaker, text } of conversation) console.log(`${speaker}: ${text}`);
 
 if (proposal) {
-  console.log([proposal.headline, proposal.decision, ...proposal.fact_lines, ...proposal.ends].join("\n"));
+  const ended = proposal.ends.map((line) => `This ends: ${line.text}`);
+  console.log([proposal.headline, proposal.decision, ...proposal.fact_lines, ...ended].join("\n"));
   const body = { proposal: proposal.id };
   for (const uid of members) {
     unwrap(await api.PUT("/rooms/{id}/agreements/{uid}", { params: { path: { id, uid } }, body }));

@@ -16,7 +16,8 @@ from a2a.utils import errors
 from examples import planner
 from parley.client import Problem
 from serving.auth.tokens import issue_local_token
-from tests.e2e.server import ApiClient, RunningServer
+from tests.e2e.proposals import adopt, agree_all
+from tests.e2e.server import ApiClient, RunningServer, wait_for
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint
 from tests.fakes.scripted import Scenario, ScriptedEndpoint
 
@@ -74,7 +75,7 @@ def test_a_plan_binds_nobody_until_its_people_agree(
     revised = api.get_room(room, wait_s=50)
     assert (revised.proposal.version, revised.impossible, revised.objections) == (2, [], [])
     client.wait_for_projections()
-    assert (api.list_notifications(helen).notifications, api.list_decisions(family)) == ([], [])
+    assert (api.list_notifications(helen).notifications, api.get_plan(family).decisions) == ([], [])
 
     api.put_plan_to_people(room)
     for person in (helen, sam):
@@ -97,38 +98,87 @@ async def test_the_example_planner_says_that_its_server_has_no_llm(
     keyless_server: RunningServer, keyless_client: ApiClient, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     keyless_client.create_group("unplanned", {"helen": {}, "sam": {}})
-    with ModelEndpoint(map(ChatReply, [{"inquiries": []}, {"title": "Hiking", "lines": ["Soup"]}])) as model:
+    with ModelEndpoint(
+        map(ChatReply, [{"questions": []}, {"title": "Hiking", "lines": ["Soup"], "ends": []}])
+    ) as model:
         monkeypatch.setenv("OPENAI_BASE_URL", model.base_url)
         monkeypatch.setenv("PARLEY_MODEL__NAME", "scripted")
-        with pytest.raises(SystemExit, match=r"needs an LLM.*Open a poll.*open_room"):
+        with pytest.raises(SystemExit, match=r"needs an LLM.*Open a poll"):
             await planner.main(["unplanned", "A holiday", "--url", keyless_server.url])
 
 
-async def test_the_example_planner_revises_its_plan_until_it_is_adopted(
-    server: RunningServer, family: str, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+async def test_the_example_planner_changes_two_lines_of_the_plan(
+    server: RunningServer,
+    client: ApiClient,
+    family: str,
+    capsys: pytest.CaptureFixture[str],
+    monkeypatch: pytest.MonkeyPatch,
 ) -> None:
+    adopt(client, family, "Our holiday", "- We go in July.\n- We stay at home.\n- We eat out.")
+    _, *ends = (line.id for line in client.api.get_plan(family).decisions[0].lines)
     scripted = [
-        {"inquiries": ["Who likes hiking?"]},
-        {"title": "A cruise", "lines": ["Satay with peanuts"]},
-        {"title": "Hiking", "lines": ["Soup"]},
+        {"questions": ["Who likes hiking?"]},
+        {"title": "A cruise", "lines": ["A boat", "Satay with peanuts"], "ends": ends},
+        {"title": "Hiking", "lines": ["The Alps", "Soup"], "ends": ends},
+        {"title": "Hiking", "lines": ["The Alps", "Pasta"], "ends": ends},
     ]
+
+    def answer_as_people() -> None:
+        [asked] = wait_for(lambda: [room for room in client.api.get_plan(family).open if room.closes_at], "it is put")
+        client.api.object_to_proposal(asked.room_id, f"helen-{family}", text="Soup is too little.")
+        wait_for(lambda: "Pasta" in client.api.get_room(asked.room_id).proposal.decision, "it is revised")
+        agree_all(client, asked.room_id)
+
+    client.api.change_project(family, planners={"bot": True})
     with ModelEndpoint(map(ChatReply, scripted)) as model:
         monkeypatch.setenv("OPENAI_BASE_URL", model.base_url)
         monkeypatch.setenv("PARLEY_MODEL__NAME", "scripted")
-        await planner.main([family, "A holiday", "--adopt", "--url", server.url])
+        monkeypatch.setenv("PARLEY_TOKEN", issue_local_token(server.state, "bot", plans=[family]))
+        monkeypatch.setattr(planner, "POLL_S", 0.1)
+        running = planner.main([family, "Let us travel", "--url", server.url])
+        await asyncio.gather(running, asyncio.to_thread(answer_as_people))
 
-    _, drafting, revising = (request.prompt for request in model.requests)
+    reading, drafting, for_twins, for_people = (request.prompt for request in model.requests)
+    assert all(id in reading for id in ends)
     assert "I love hiking" in drafting
-    assert "Sam's twin: I object. I hate cruises." in revising
-    assert "Not possible for somebody (food): - Satay with peanuts" in revising
-    assert "llergic" not in revising
-    steps = "A cruise, version 1.*Sam's twin: I object.*Hiking, version 2.*Adopted: Hiking"
-    assert re.search(steps, capsys.readouterr().out, re.DOTALL)
+    assert "Sam's twin: I object. I hate cruises." in for_twins
+    assert "Not possible for somebody (food): - Satay with peanuts" in for_twins
+    assert "Helen: Soup is too little." in for_people
+    assert "llergic" not in for_people
+
+    printed = capsys.readouterr().out
+    assert re.search("Version 1: A cruise.*Ends: We stay at home.*Version 3: Hiking.*Adopted", printed, re.DOTALL)
+    assert set(re.findall("- (.*)", printed.partition("The plan now:")[2])) == {"The Alps", "Pasta", "We go in July."}
+
+
+async def test_the_example_planner_asks_nobody_about_what_is_impossible(
+    server: RunningServer, client: ApiClient, family: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    stubborn = {"title": "Dinner", "lines": ["Satay with peanuts"], "ends": []}
+    with ModelEndpoint(map(ChatReply, [{"questions": []}, stubborn, stubborn])) as model:
+        monkeypatch.setenv("OPENAI_BASE_URL", model.base_url)
+        monkeypatch.setenv("PARLEY_MODEL__NAME", "scripted")
+        with pytest.raises(SystemExit, match="The plan has not changed"):
+            await planner.main([family, "Satay", "--url", server.url])
+    [asked] = client.api.get_plan(family).open
+    assert client.api.get_room(asked.room_id).is_under_review
+
+
+async def test_the_plan_is_read_and_marked_over_a2a(
+    http: httpx.AsyncClient, client: ApiClient, llm: ScriptedEndpoint, family: str
+) -> None:
+    llm.play(Scenario(plan_facts={"tasks": [{"label": "Pack", "owner": "Sam", "hours": 2}]}))
+    adopt(client, family, "Hiking", "- Soup")
+    agent = await connect_a2a(http)
+    [plan] = get_data_parts((await send(agent, write("get_plan", project=family))).message.parts)
+    assert plan["decisions"][0]["lines"][0]["text"] == "Soup"
+    await send(agent, write("mark_task", project=family, line=plan["tasks"][0]["id"], is_done=True))
+    assert [task.is_done for task in client.api.get_plan(family).tasks] == [True]
 
 
 async def test_a_repeated_a2a_message_acts_once(http: httpx.AsyncClient, client: ApiClient, family: str) -> None:
     agent = await connect_a2a(http)
-    message = write("submit_plan", project=family, **CRUISE)
+    message = write("submit_proposal", project=family, **CRUISE)
     message.context_id = f"chat-{family}"
     copies = [*await asyncio.gather(send(agent, message), send(agent, message)), await send(agent, message)]
     [room] = (listed.room_id for listed in client.api.list_rooms(project=family))
@@ -137,7 +187,7 @@ async def test_a_repeated_a2a_message_acts_once(http: httpx.AsyncClient, client:
         task.id for task in (await agent.list_tasks(types.ListTasksRequest(context_id=message.context_id))).tasks
     ] == [room]
 
-    hike, cruise = (write("revise_plan", room, room_id="", **plan) for plan in (HIKE, CRUISE))
+    hike, cruise = (write("revise_proposal", room, room_id="", **plan) for plan in (HIKE, CRUISE))
     for revision in (hike, cruise, hike):
         task = (await send(agent, revision)).task
     [report] = get_data_parts(task.status.message.parts)
