@@ -111,7 +111,8 @@ async def describe_notification(
     if notification.stream is None:
         title = sanitize_title((await registry.get_project(notification.project)).title, "A project")
         heading, text = _PROJECT_WORDS[notification.kind]
-        link = f"#/projects/{notification.project}" if notification.kind in ("message", "noticed") else "#/projects"
+        home = f"#/projects/{notification.project}"
+        link = {"message": f"{home}/conversation", "noticed": home}.get(notification.kind, "#/projects")
         return NotificationContent(heading=heading, title=title, text=text, link=link)
 
     if room is None:

@@ -38,7 +38,7 @@ def dinner(client: ApiClient) -> Dinner:
 def test_a_message_is_unread_for_the_others_in_its_place(dinner: Dinner) -> None:
     api = dinner.api
     in_room = f"#/rooms/{dinner.room}"
-    in_project = f"#/projects/{dinner.project}"
+    in_project = f"#/projects/{dinner.project}/conversation"
     api.post_room_message(dinner.room, person=dinner.ana, text="I like rice.")
     api.post_message(dinner.project, person=dinner.ana, text="@Ben, will you book?")
     assert dinner.list_unread(dinner.ana) == []

@@ -168,6 +168,12 @@ export function upload(template, input, onProgress) {
 }
 
 /**
+ * @template {Path<"get">} P
+ * @param {P} template @param {Input<"get", P>} input
+ */
+export const getText = async (template, input) => (await request("get", template, input)).text();
+
+/**
  * Save a response as a file. A plain link would not carry the token.
  * @template {Path<"get">} P
  * @param {P} template @param {Input<"get", P>} input @param {string} name

@@ -97,6 +97,15 @@ export const formatDay = (day, parts = { dateStyle: "full" }) =>
   new Date(day).toLocaleDateString(LOCALE, { ...parts, timeZone: "UTC" }).replace(",", "");
 
 /**
+ * "2027-01-04" as "Mon 4 Jan", with its year if that is not the current one.
+ * @param {string} day
+ */
+export function formatShortDay(day) {
+  const year = day.startsWith(String(new Date().getFullYear())) ? undefined : "numeric";
+  return formatDay(day, { weekday: "short", day: "numeric", month: "short", year });
+}
+
+/**
  * "4 Jan to 8 Jan".
  * @param {Api.Period} period
  */

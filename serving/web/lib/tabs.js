@@ -2,11 +2,11 @@
 
 import { fill, h } from "./dom.js";
 
-/** @typedef {{ name: string, label: Child, content: Child, isDefault?: boolean }} TabContent */
+/** @typedef {{ name: string, label: Child, content: Child }} TabContent */
 
 /**
  * Return the `element` and `getSelected()`, which gives a name. Switching keeps what was typed in the view.
- * @param {string} title @param {string} base The view's fragment, which shows the default tab, or else the first.
+ * @param {string} title @param {string} base The view's fragment, which shows the first tab.
  * @param {TabContent[]} contents @param {Action} onSwitch @param {AbortSignal} signal
  */
 export function createTabs(title, base, contents, onSwitch, signal) {
@@ -17,8 +17,7 @@ export function createTabs(title, base, contents, onSwitch, signal) {
   const panels = contents.map(({ name, content }) =>
     h("div", { role: "tabpanel", id: `panel-${name}`, "aria-labelledby": `tab-${name}` }, content),
   );
-  const preferred = contents.findIndex(({ isDefault }) => isDefault);
-  const findSelected = () => Math.max(location.hash === base ? preferred : addresses.indexOf(location.hash), 0);
+  const findSelected = () => Math.max(addresses.indexOf(location.hash), 0);
   const show = () => {
     for (const [index, tab] of tabs.entries()) {
       const isSelected = index === findSelected();

@@ -54,14 +54,24 @@ export function renderBadge(me, open, signal) {
 /** @param {string} line */
 const renderLine = (line) => h("p", { dir: "auto" }, line);
 
-/** @param {Api.NotificationOut} notification */
-const renderNotification = ({ heading, title, text, link, created_at, read }) =>
+/**
+ * A room and a conversation mark their own news as read. The plan does not, so the tap that leads there does.
+ * @param {Session} me @param {Api.NotificationOut} notification
+ */
+async function markFollowed(me, { kind, link, project, room_id }) {
+  if (link !== path`#/projects/${project}`) return;
+  await markRead(me, room_id ? { room_id, kind } : { project, kind });
+  dispatchEvent(new Event("messages-read"));
+}
+
+/** @param {Api.NotificationOut} notification @param {Action} onclick */
+const renderNotification = ({ heading, title, text, link, created_at, read }, onclick) =>
   h(
     "li",
     { "aria-label": `${heading}: ${title}` },
     h(
       "a.spread",
-      { href: link },
+      { href: link, onclick },
       h(
         "div",
         h("small", joinParts(heading, formatTime(created_at))),
@@ -145,7 +155,8 @@ export async function inboxView({ me }) {
     const news = [...loaded.values()]
       .filter((notification) => !announces(notification, questions))
       .filter(({ room_id, kind }) => !isCovered(room_id, kind));
-    fill(list, news.map(renderNotification)).hidden = !news.length;
+    const rows = news.map((notification) => renderNotification(notification, () => markFollowed(me, notification)));
+    fill(list, rows).hidden = !news.length;
   };
   /** @param {Api.Inbox} inbox */
   const append = ({ notifications }) => {

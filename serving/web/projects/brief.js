@@ -16,7 +16,7 @@ export function renderBrief(id) {
     submitButton("Get the brief"),
     h("small.thinking", "Asking the twins…"),
   );
-  const lead = h("p", "What is settled, where you agree and differ, and who can do what.");
+  const lead = h("p", "Where you agree and differ, and who can do what.");
   return h("details", h("summary", "A brief from the twins"), h(".card.stack.brief", lead, briefForm, parts));
 }
 

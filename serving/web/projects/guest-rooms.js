@@ -15,12 +15,4 @@ export async function listGuestRooms(me, projects) {
 
 /** @param {Api.RoomSummary[]} rooms */
 export const renderGuestRooms = (rooms) =>
-  rooms.length > 0 &&
-  section(
-    "Where you are a guest",
-    "",
-    h(
-      "ul.rows",
-      rooms.map((room) => renderRoomRow(room)),
-    ),
-  );
+  rooms.length > 0 && section("Where you are a guest", "", h("ul.rows", rooms.map(renderRoomRow)));

@@ -14,7 +14,7 @@ const HIDING =
   "It disappears for everybody, and no twin repeats it. Its author’s twin keeps what it learned, so an allergy still counts. Questions and decisions that came from it stay.";
 
 /**
- * Return the `element`, whether it `startsEmpty`, and `countFrom(number)` for the others' messages from that one on.
+ * Return the `element`, and `countFrom(number)` for the others' messages from that one on.
  * @param {ViewContext} context @param {string[]} members In the order of their colours. @param {boolean} isOwner
  */
 export async function createMessages({ me, id, signal }, members, isOwner) {
@@ -91,7 +91,7 @@ export async function createMessages({ me, id, signal }, members, isOwner) {
   const countFrom = (first) =>
     [...known.values()].filter(({ number, is_yours, is_withdrawn }) => number >= first && !is_yours && !is_withdrawn)
       .length;
-  return { element: h("div", invitation, conversation), startsEmpty: !known.size, countFrom };
+  return { element: h("div", invitation, conversation), countFrom };
 }
 
 /**
@@ -138,5 +138,5 @@ function raiseQuestion(project, message, answered) {
  */
 export function renderOrigin({ project, config, is_guest }) {
   if (!config.from_message || is_guest) return null;
-  return h("p.hint", "From ", h("a", { href: path`#/projects/${project}` }, "a message of the project"));
+  return h("p.hint", "From ", h("a", { href: path`#/projects/${project}/conversation` }, "a message of the project"));
 }

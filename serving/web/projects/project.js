@@ -1,4 +1,4 @@
-// A project's home: what waits for the reader, one box to ask the group, and tabs for the rest.
+// A project's home: what waits for the reader, one box to ask the group, and tabs, the first of which is its plan.
 
 import { renderInvitationLink } from "../invitations/share.js";
 import { Problem, get, path, poll } from "../lib/api.js";
@@ -8,13 +8,15 @@ import { renderFaces, isSample } from "../lib/people.js";
 import { createTabs, createUnreadBadge } from "../lib/tabs.js";
 import { actions, button, fold, form } from "../lib/widgets.js";
 import { markRead } from "../notifications/inbox.js";
+import { listLines } from "../plan/filter.js";
+import { createPlan } from "../plan/plan.js";
+import { createWatch } from "../plan/watch.js";
 import { renderChoiceOffer } from "../privacy/choice.js";
 import { askQuestion, questionField } from "../question/ask.js";
-import { describeTurnout, isBusy } from "../room/status.js";
+import { describeTurnout } from "../room/status.js";
 import { renderTeachingOffer } from "../twin/profile.js";
 import { renderBrief } from "./brief.js";
 import { renderContext } from "./context.js";
-import { createDecisions } from "./decisions.js";
 import { renderInviteButton, renderMembers } from "./members.js";
 import { createMessages } from "./messages.js";
 import { renderPlanners } from "./planners.js";
@@ -22,7 +24,7 @@ import { ownsProject } from "./projects.js";
 import { renderSampleGuide } from "./sample.js";
 
 const POLL_SECONDS = 4;
-const LATEST_ROOMS = 20;
+const LINES_PER_POLL = 100; // A longer plan is loaded less often, since each load has all of it.
 const VISIBLE_WAITING = 3;
 const EXAMPLES = ["Shall we meet on Tuesday or Thursday?", "Lunch: pizza, sushi or curry?"];
 
@@ -30,77 +32,75 @@ const EXAMPLES = ["Shall we meet on Tuesday or Thursday?", "Lunch: pizza, sushi 
 export async function projectView(context) {
   const { me, id, signal } = context;
   const first = await loadHome(me, id);
-  const [messages, notes, guide] = await Promise.all([
+  const [messages, notes, watch, guide] = await Promise.all([
     createMessages(context, first.project.members, ownsProject(me, first.project)),
     renderContext(id),
+    createWatch(me, id),
     isSample(id) && renderSampleGuide(me, first.project, () => stopPolling()),
   ]);
   const heading = h("header.project-heading");
   const invitation = h("div");
   const waiting = h("div");
   const asking = createAskBox(id);
-  const decisions = createDecisions(me, id);
+  const planView = createPlan(me, id, () => reload());
   const members = h("div");
   const planners = h("div");
   const unreadMessages = createUnreadBadge();
-  const unreadRooms = createUnreadBadge();
+  let pollSeconds = POLL_SECONDS;
 
   /** @param {typeof first} home */
-  const show = async ({ project, rooms, news }) => {
+  const show = async ({ project, plan, news }) => {
     signal.throwIfAborted();
     redraw(heading, project, () => renderHeading(me, project));
     const needsPeople = isAlone(project) && mayInvite(me, project);
     redraw(invitation, needsPeople, () => needsPeople && renderFirstInvitation(me, project));
-    const busy = rooms.filter(isBusy).map(({ room_id }) => room_id);
+    const busy = plan.open.filter(({ phase }) => phase !== "done").map(({ room_id }) => room_id);
     redraw(waiting, [news.waiting, busy], () => news.waiting.length > 0 && renderWaiting(news.waiting, busy));
     redraw(members, project, () => renderMembers(me, project, reload));
     redraw(planners, project, () => renderPlanners(project, ownsProject(me, project), reload));
-    asking.examples.hidden = rooms.length > 0 || isSample(id);
+    asking.fit(plan);
+    pollSeconds =
+      POLL_SECONDS * (1 + Math.floor(listLines([...plan.decisions, ...plan.history]).length / LINES_PER_POLL));
+    planView.update(plan, news);
 
     const isReading = tabs.getSelected() === "conversation";
     const hasUnread = news.first_unread !== null;
     unreadMessages.show(hasUnread && !isReading ? messages.countFrom(news.first_unread) : 0);
     if (hasUnread && isReading) {
-      await markRead(me, { project: id });
+      await markRead(me, { project: id, kind: "message" });
       dispatchEvent(new Event("messages-read"));
     }
-    await decisions.update(rooms, news);
-    unreadRooms.show(decisions.countUnread());
   };
   const reload = () => loadHome(me, id).then(show);
   const contents = [
-    { name: "conversation", label: ["Conversation", unreadMessages.element], content: messages.element },
+    { name: "plan", label: "Plan", content: planView.element },
     {
-      name: "decisions",
-      label: ["Decisions", unreadRooms.element],
-      content: [decisions.element, renderBrief(id)],
-      isDefault: messages.startsEmpty && first.rooms.length > 0,
+      name: "conversation",
+      label: ["Conversation", unreadMessages.element],
+      content: [messages.element, renderBrief(id)],
     },
-    { name: "settings", label: "Settings", content: h(".stack", members, notes, planners) },
+    { name: "settings", label: "Settings", content: h(".stack", members, watch.setting, notes, planners) },
   ];
   const tabs = createTabs("Project", path`#/projects/${id}`, contents, reload, signal);
 
   await show(first);
   const watching = new AbortController();
-  const polling = poll(reload, () => POLL_SECONDS, AbortSignal.any([signal, watching.signal]));
+  const polling = poll(reload, () => pollSeconds, AbortSignal.any([signal, watching.signal]));
   /** @returns {Promise<void>} */
   const stopPolling = async () => {
     watching.abort();
     await Promise.allSettled([polling]);
   };
   const offers = [!isSample(id) && renderTeachingOffer(me), renderChoiceOffer(me, id)];
-  return h(".project.stack", heading, waiting, guide, invitation, asking.element, offers, tabs.element);
+  return h(".project.stack", heading, waiting, watch.notices, guide, invitation, asking.element, offers, tabs.element);
 }
 
 /** @param {Session} me @param {string} id */
 async function loadHome(me, id) {
   const news = await get("/people/{uid}/news", { uid: me.uid });
   if (!Object.hasOwn(news, id)) throw new Problem({ detail: "You are not a member of this project." });
-  const [project, rooms] = await Promise.all([
-    get("/projects/{id}", { id }),
-    get("/rooms", { project: id, reader: me.uid, limit: LATEST_ROOMS }),
-  ]);
-  return { project, rooms, news: news[id] };
+  const [project, plan] = await Promise.all([get("/projects/{id}", { id }), get("/projects/{id}/plan", { id })]);
+  return { project, plan, news: news[id] };
 }
 
 /** @param {Api.ProjectDetails} project */
@@ -154,7 +154,7 @@ function renderWaitingRoom({ room_id, title, needs, turnout, closes_at }, twinsA
   return h("li", h("a.spread", { href: path`#/rooms/${room_id}` }, about, action));
 }
 
-/** Return the `element`, and the `examples` in it, which fill in the box. @param {string} project */
+/** Return the `element` and `fit(plan)`: it has examples at first, and shrinks once there is a plan. @param {string} project */
 function createAskBox(project) {
   const question = questionField("");
   const box = question.querySelector("textarea");
@@ -169,5 +169,14 @@ function createAskBox(project) {
     actions(EXAMPLES.map((example) => button(example, () => tryOut(example)))),
   );
   const asking = form((data) => askQuestion(data.get("question"), project), question, h("button.primary", "Continue"));
-  return { element: h(".card.stack.ask-box", asking, examples), examples };
+  const element = h(".card.stack.ask-box", asking, examples);
+  /** @param {Api.PlanOut} plan */
+  const fit = ({ open, decisions, history }) => {
+    const hasPlan = decisions.length + history.length > 0;
+    examples.hidden = hasPlan || open.length > 0 || isSample(project);
+    element.classList.toggle("slim", hasPlan);
+    question.querySelector("span").classList.toggle("visually-hidden", hasPlan);
+    if (hasPlan) box.placeholder = "What shall we decide?";
+  };
+  return { element, fit };
 }

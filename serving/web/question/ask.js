@@ -6,6 +6,7 @@ import { slugify } from "../lib/format.js";
 import { formatNames, isSample } from "../lib/people.js";
 import { actions, button, field, form, input, quietButton, submitButton } from "../lib/widgets.js";
 import { isNamed, renderTitle } from "../room/title.js";
+import { createLineChoice } from "./ends.js";
 import { createListEditor } from "./lists.js";
 import { renderSummary } from "./summary.js";
 import {
@@ -19,9 +20,16 @@ import {
   renderTopics,
 } from "./terms.js";
 
-/** @typedef {{ me: Session, question: string, project: string, earlier?: Api.RoomState, listed: Api.ListRequest[], sharesLink: boolean } & Pick<Api.ProjectDetails, "names" | "guests">} Asking */
+/** @typedef {{ me: Session, question: string, project: string, earlier?: Api.RoomState, listed: Api.ListRequest[], sharesLink: boolean, ends: ReturnType<typeof createLineChoice> } & Pick<Api.ProjectDetails, "names" | "guests">} Asking */
 
 const MAX_TITLE = 60; // characters
+const QUESTION_BOX = {
+  name: "question",
+  required: true,
+  minlength: 3,
+  maxlength: 2000,
+  "data-missing": "Type your question.",
+};
 /** @type {Api.GroupQuestion | undefined} */
 let handedOver;
 
@@ -29,21 +37,23 @@ let handedOver;
 export const questionField = (text, { required = true, hint } = {}) =>
   field(
     "What shall we decide?",
-    h(
-      "textarea",
-      {
-        name: "question",
-        rows: 2,
-        required,
-        minlength: 3,
-        maxlength: 2000,
-        placeholder: "Dinner on Thursday, Friday or Saturday?",
-        "data-missing": "Type your question.",
-      },
-      text,
-    ),
+    h("textarea", { ...QUESTION_BOX, rows: 2, required, placeholder: "Dinner on Thursday, Friday or Saturday?" }, text),
     hint,
   );
+
+/** @param {string} text */
+const changeField = (text) =>
+  field(
+    "What should change?",
+    h("textarea", { ...QUESTION_BOX, rows: 3, autofocus: true, placeholder: "Shall we … instead?" }, text),
+    "Ask it as a question for the group, with or without options. You see a preview before anybody is asked.",
+  );
+
+/** @param {string} project */
+const renderLineGone = (project) => [
+  h("h1", "This line no longer holds"),
+  h("a.button", { href: path`#/projects/${project}` }, "Open the plan"),
+];
 
 /**
  * Continue with a question that was typed in another view. Without `project`, it gets a new one.
@@ -64,8 +74,11 @@ export async function askAgainView(context) {
   return askView({ ...context, id: earlier.project }, earlier);
 }
 
-/** @param {ViewContext} context @param {Api.RoomState} [earlier] */
-export async function askView({ me, id }, earlier) {
+/**
+ * The `part` of the address is the line of the project's plan that is to be changed, if any.
+ * @param {ViewContext} context @param {Api.RoomState} [earlier]
+ */
+export async function askView({ me, id, part }, earlier) {
   const view = h(".narrow");
   const { voting_rules: votingRules } = await get("/server");
   const groups = id
@@ -82,6 +95,9 @@ export async function askView({ me, id }, earlier) {
       ),
       groupLinks,
     );
+  const plan = id && !earlier ? await get("/projects/{id}/plan", { id }) : undefined;
+  const ends = createLineChoice(plan, part ? [part] : []);
+  if (part && !ends.read().length) return renderLineGone(id);
   const listing = h("div");
   let reading = new AbortController();
   /** @param {string[]} labels */
@@ -106,13 +122,14 @@ export async function askView({ me, id }, earlier) {
   const showQuestion = (text) =>
     fill(
       view,
-      h("h1", earlier ? "Ask them something else" : "Ask your group"),
-      h("p.lead", "List the options, or leave them to the group. You see a preview before anybody is asked."),
+      h("h1", part ? "Change the plan" : earlier ? "Ask them something else" : "Ask your group"),
+      !part && h("p.lead", "List the options, or leave them to the group. You see a preview before anybody is asked."),
       h(
         ".card",
         form(
           readQuestion,
-          questionField(text),
+          ends.element,
+          part ? changeField(text) : questionField(text),
           listing,
           submitButton("Continue"),
           h(
@@ -137,7 +154,7 @@ export async function askView({ me, id }, earlier) {
     const sharesLink = !earlier && me.may_invite && Object.keys(names).every((uid) => uid === me.uid);
     const within = id ? { project: id, wait_for_people: true, admits_guests: sharesLink } : {};
     const preview = await post("/rooms/preview", {
-      body: { question, lists, ...who, ...within },
+      body: { question, lists, ends: ends.read(), ...who, ...within },
       signal: reading.signal,
     });
     fill(
@@ -146,7 +163,7 @@ export async function askView({ me, id }, earlier) {
       h(
         ".card",
         renderPreview(
-          { me, question, project: id, earlier, names, guests, listed: lists, sharesLink },
+          { me, question, project: id, earlier, names, guests, listed: lists, sharesLink, ends },
           preview,
           votingRules,
           () => showQuestion(question),
@@ -174,7 +191,7 @@ async function loadPeople(me, project, earlier) {
 
 /** @param {Asking} asking @param {Api.PreviewOut} preview @param {Record<string, string>} votingRules @param {Action} goBack */
 function renderPreview(
-  { me, question, project: existing, earlier, names: allNames, guests, listed, sharesLink },
+  { me, question, project: existing, earlier, names: allNames, guests, listed, sharesLink, ends },
   preview,
   votingRules,
   goBack,
@@ -198,6 +215,7 @@ function renderPreview(
       admits_guests: needsLink,
       topics: readTopics(data, understanding.topics),
       mode: mode.read(),
+      ends: ends.read(),
       ...readTerms(data),
     };
     const participants = earlier ? Object.keys(names) : readParticipants(data, Object.keys(names));
@@ -223,7 +241,7 @@ function renderPreview(
   // A room for members knows whom it awaits. One with a link closes by itself only if it has a number.
   const asksGuestsAgain = size > 1 && earlier?.config.question.admits_guests;
   const expected = expectedField(asksGuestsAgain ? size : null);
-  const mayAddGuests = size > 1 && me.may_invite && !earlier && !isSample(project);
+  const mayAddGuests = size > 1 && me.may_invite && !earlier && !isSample(project) && !ends.read().length;
   const projectName = input("project_name", { required: true, maxlength: 200, value: projectTitle });
   const fields = h(
     ".stack",
@@ -255,6 +273,7 @@ function renderPreview(
     summary,
     fields,
     mode.element,
+    ends.element,
     awaitsMembers &&
       h(
         "p",

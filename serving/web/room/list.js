@@ -1,13 +1,34 @@
-// A room as a row of a list.
+// Lists of rooms.
 
-import { path } from "../lib/api.js";
-import { h } from "../lib/dom.js";
+import { get, path } from "../lib/api.js";
+import { fill, h } from "../lib/dom.js";
 import { formatDate, joinParts } from "../lib/format.js";
-import { tag } from "../lib/widgets.js";
+import { quietButton, tag } from "../lib/widgets.js";
 import { describeTurnout, statusTag } from "./status.js";
 
+const PAGE_SIZE = 10;
+
+/**
+ * All rooms of a project, also those that decided nothing. They are loaded when the list is unfolded.
+ * @param {Session} me @param {string} project
+ */
+export function createRoomList(me, project) {
+  const list = h("ul.rows", { "aria-label": "Every room" });
+  /** @param {number} offset @returns {Promise<HTMLElement[]>} */
+  const loadRows = async (offset) => {
+    const rooms = await get("/rooms", { project, reader: me.uid, limit: PAGE_SIZE, offset });
+    const showMore = async () => more.replaceWith(...(await loadRows(offset + PAGE_SIZE)));
+    /** @type {HTMLElement} */
+    const more = h("li", quietButton("Show more", showMore));
+    return [...rooms.map(renderRoomRow), ...(rooms.length === PAGE_SIZE ? [more] : [])];
+  };
+  const element = h("details", h("summary", "Every room"), list);
+  element.addEventListener("toggle", async () => element.open && fill(list, await loadRows(0)));
+  return element;
+}
+
 /** @param {Api.RoomSummary} room */
-export function renderRoomRow(room, isUnread = room.has_unread) {
+export function renderRoomRow(room) {
   const { room_id, title, asked_at, status, turnout, decision } = room;
   const isOpen = status === "open";
   const facts = joinParts(`Asked ${formatDate(asked_at)}`, isOpen && turnout && describeTurnout(turnout));
@@ -17,7 +38,7 @@ export function renderRoomRow(room, isUnread = room.has_unread) {
       "a.spread",
       { href: path`#/rooms/${room_id}` },
       h("div", h("h3", title), h("p", decision), h("small", facts)),
-      isUnread && tag(room.has_unread ? "New comments" : "New", "chosen news"),
+      room.has_unread && tag("New comments", "chosen news"),
       statusTag(room),
     ),
   );

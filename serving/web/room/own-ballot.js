@@ -1,8 +1,9 @@
 // The reader's own ballot in a poll. Updates of the room keep what they have entered.
 
 import { get, put } from "../lib/api.js";
-import { fill, h } from "../lib/dom.js";
+import { fill, h, redraw } from "../lib/dom.js";
 import { actions, createFoldedCard, form, quietButton, tag, toast } from "../lib/widgets.js";
+import { renderEnded } from "../plan/lines.js";
 import { createBallot, describeSending, renderDelegation } from "./ballot.js";
 import { ASKED_AGAIN } from "./response.js";
 import { announceChange } from "./status.js";
@@ -23,6 +24,7 @@ export function createOwnBallot(first) {
   const send = h("button.primary", "Send my answer");
   const progress = h("span");
   const askedAgain = h("p.asked-again", ASKED_AGAIN);
+  const ends = h(".stack");
   const delegation = renderDelegation(ids.id, ids.uid, announceChange);
   const ballot = createBallot(() => fill(send, describeButton()));
   ballot.element.addEventListener("click", () => (isInUse = true));
@@ -45,7 +47,7 @@ export function createOwnBallot(first) {
   };
 
   const buttons = actions(send, delegation, quietButton("Give exact scores", giveScores));
-  const voting = form(() => cast(ballot.read()).then(finish), askedAgain, ballot.element, buttons);
+  const voting = form(() => cast(ballot.read()).then(finish), askedAgain, ends, ballot.element, buttons);
   const card = createFoldedCard([h("h2", "Your answer"), " ", progress], voting);
 
   /** @param {Room} state */
@@ -62,6 +64,7 @@ export function createOwnBallot(first) {
     const lacksOpinions = state.closed_by === "twins" && !state.winner;
     askedAgain.hidden = !(isAwaited && state.is_asked_again);
     delegation.hidden = !isAwaited;
+    redraw(ends, state.poll?.ends, () => renderEnded("A decision here ends", state.poll?.ends ?? []));
     ballot.show(paper, config.question.timezone);
     fill(progress, renderProgress(response, paper));
     card.present(!ballot.isEmpty(), isAwaited || isInUse || lacksOpinions);

@@ -4,6 +4,7 @@ import { h } from "../lib/dom.js";
 import { dropMarkup, renderMarkdown } from "../lib/markdown.js";
 import { renderTypedText } from "../lib/typed-text.js";
 import { tag } from "../lib/widgets.js";
+import { renderEnded } from "../plan/lines.js";
 
 /** @type {Record<Api.ImpossibleLine["kind"], string>} */
 const LIMITS = {
@@ -19,7 +20,7 @@ const LIMITS = {
 const renderItem = (text) => h("li", { dir: "auto" }, text);
 
 /**
- * All that an agreement names, with nothing folded: the headline, the decision, its facts and the decisions that it ends.
+ * All that an agreement names, with nothing folded: the headline, the decision, its facts and the lines that it ends.
  * A planner's words are shown as typed.
  * @param {Api.ShownProposal} proposal @param {string[]} forYou The facts that ask something of the reader.
  */
@@ -30,7 +31,7 @@ export function renderProposal({ author, headline, decision, fact_lines, ends },
     renderForYou(forYou),
     author === "mediator" ? renderMarkdown(decision) : renderTypedText(decision),
     renderList(otherFacts.length < fact_lines.length ? "Other facts" : "Facts", otherFacts),
-    renderList("This ends", ends),
+    renderEnded("This ends", ends),
   ];
 }
 
@@ -78,7 +79,7 @@ export function renderTwinView({ twin, reasons, objection, response, is_asked_ag
   );
 }
 
-/** @param {Api.ImpossibleLine[]} lines Those of a plan. */
+/** @param {Api.ImpossibleLine[]} lines Those of a planner’s proposal. */
 export function renderImpossible(lines) {
   /** @param {Api.ImpossibleLine} line */
   const renderLine = ({ text, kind, is_certain }) =>

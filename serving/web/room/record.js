@@ -5,12 +5,12 @@ import { h } from "../lib/dom.js";
 import { capitalise } from "../lib/format.js";
 import { renderMarkdown } from "../lib/markdown.js";
 import { actions, button, openFormDialog, quietButton, submitButton, tag } from "../lib/widgets.js";
+import { renderEnded } from "../plan/lines.js";
 import { changeRoom, closeRoom, renderMediation, renderNextStep } from "./manage.js";
 import { describeMeetings, getMeetings } from "./marks.js";
 import { renderForYou, renderImpossible, renderProposal } from "./proposal.js";
 import { mayAnswer, renderCautions } from "./response.js";
 import { isActive } from "./status.js";
-import { renderTimeline } from "./timeline.js";
 
 const OUTCOME = ["decision", "open_points", "next_steps"];
 const REASONS = ["reasons", "alternatives", "dissent", "notes"]; // The conversation has the positions.
@@ -27,6 +27,7 @@ export function renderHeadline(state) {
     h("h2.headline", { dir: "auto" }, record.headline),
     state.status !== "open" && h("p.count", { dir: "auto" }, record.count),
     renderForYou(for_you),
+    state.status === "closed" && state.result?.winner && renderEnded("This has ended", state.poll?.ends ?? []),
     !state.isParticipant && time && h("p", time),
   ];
 }
@@ -47,8 +48,8 @@ function renderDebated(state) {
 /** @param {Room} state */
 function nameProposal({ status, debate, result }) {
   if (status === "closed") return result?.winner ? "Decided" : "Not adopted";
-  if (debate.is_under_review) return "Plan under review";
-  if (debate.proposal.author === "planner") return "Plan";
+  if (debate.is_under_review) return "A planner’s proposal, under review";
+  if (debate.proposal.author === "planner") return "A planner’s proposal";
   return debate.proposal.version > 1 ? "Revised proposal" : "Proposal";
 }
 
@@ -76,7 +77,6 @@ export function renderOutcome(state) {
     debate?.proposal && h("p.count", describeAnswers(state)),
     isBooked && actions(button("Add to my calendar", saveEvent, { class: "primary" })),
     record.sections.filter((section) => OUTCOME.includes(section.name) && !repeatsHeadline(section)).map(renderSection),
-    result?.winner && renderTimeline(state),
     action && h("p", tag(capitalise(action.status), "good"), " ", action.note),
     state.may_manage && actions(debate ? renderMediation(state) : renderRemedies(state), renderNextStep(state)),
   ];

@@ -5,6 +5,7 @@ import { renderPersonSwitcher } from "../account/welcome.js";
 import { get, path } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import { actions, toast } from "../lib/widgets.js";
+import { renderEnded } from "../plan/lines.js";
 import { renderRoomChoiceOffer } from "../privacy/choice.js";
 import { renderNotices } from "../privacy/notices.js";
 import { renderUsage } from "../settings/rereading.js";
@@ -27,7 +28,7 @@ import { renderTitle } from "./title.js";
 /** @param {Room} state */
 export function renderBackLink({ isParticipant, is_guest, project }) {
   if (!isParticipant || is_guest) return h("a.kicker.back", { href: "#/projects" }, "← All rooms");
-  const link = h("a.kicker.back", { href: path`#/projects/${project}/decisions` }, "← All rooms");
+  const link = h("a.kicker.back", { href: path`#/projects/${project}` }, "← The plan");
   get("/projects/{id}", { id: project }).then(({ title }) => link.append(` of ${title}`));
   return link;
 }
@@ -66,7 +67,7 @@ export function createScreen(first, remove) {
     h("summary", h("h2", "Please check in private"), " ", h("small", "Does this decision work for you?")),
     inPrivate,
   );
-  const questions = h(".stack.if-filled", unfolded, privateCard, shared.superseded);
+  const questions = h(".stack.if-filled", unfolded, privateCard, shared.ended);
   const top = h(".stack", questions);
   const belowResult = h(".stack");
   const beforeResult = h(".stack");
@@ -136,7 +137,7 @@ function createSharedParts(remove) {
   const parts = {
     status: h("p.status"),
     draft: h("div"),
-    superseded: h(".stack"),
+    ended: h(".stack"),
     headline: h(".stack.headlines", { "aria-live": "polite" }),
     response: h(".response"),
     outcome: h(".stack"),
@@ -151,11 +152,7 @@ function createSharedParts(remove) {
     const { status, result, understanding, record, poll, debate } = state;
     redraw(parts.status, state.fingerprint, () => renderStatus(state));
     redraw(parts.draft, [status, understanding], () => status === "draft" && renderDraft(state));
-    redraw(
-      parts.superseded,
-      state.superseded,
-      () => state.superseded && h("p.card.notice.fair.superseded", state.superseded),
-    );
+    redraw(parts.ended, state.ended, () => state.ended.length > 0 && renderEndedSince(state));
     redraw(parts.headline, [record, result, state.for_you, debate], () => renderHeadline(state));
     const answer = mayAnswer(state) && [debate.proposal.id, debate.you];
     redraw(parts.response, [answer, debate?.you?.notice], () => [
@@ -177,6 +174,10 @@ function createSharedParts(remove) {
   };
   return { ...parts, update };
 }
+
+/** @param {Room} state */
+const renderEndedSince = ({ ended }) =>
+  h(".card.notice.fair.ended-since", renderEnded("This no longer holds", ended, "Ended by"));
 
 /** What the reader's twin has to say to them. It may need an LLM, so the room does not wait for it. */
 function createPrivateParts() {

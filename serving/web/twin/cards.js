@@ -19,16 +19,25 @@ export const renderOptionCards = (cards, pick) =>
 /** @param {Api.OptionCard} card @param {number} number @param {Action} choose */
 function renderOptionCard({ label, is_recommended, score, proposal, explanation, to_check }, number, choose) {
   const fit = score === null ? "I don’t know if you like it" : `${Number(score.toFixed(1))} of 5 for you`;
-  return h(
-    "li.card.stack",
-    { class: is_recommended && "recommended", "aria-label": label },
-    h(".spread", h("b", { dir: "auto" }, `${number}. ${label}`), is_recommended && tag("My pick", "chosen")),
+  return renderRecommendation({ label, number, isPick: is_recommended }, [
     proposal && renderMarkdown(proposal),
     explanation && h(".explanation", renderMarkdown(explanation)),
     to_check.length > 0 && h("p.caution", `To check: ${to_check.join(" ")}`),
     h(".spread", h("small", fit), button("Choose", choose, { class: "latest-only", "aria-label": `Choose ${label}` })),
-  );
+  ]);
 }
+
+/**
+ * The card of a twin's advice, asked for or not. Only one of several has a `number`.
+ * @param {{ label: string, number?: number, isPick: boolean }} advice @param {Child} body
+ */
+export const renderRecommendation = ({ label, number, isPick }, body) =>
+  h(
+    "li.card.stack",
+    { class: isPick && "recommended", "aria-label": label },
+    h(".spread", h("b", { dir: "auto" }, number && `${number}. `, label), number && isPick && tag("My pick", "chosen")),
+    body,
+  );
 
 /**
  * Show a comment that the person can edit, and post in an open room.
