@@ -5,7 +5,7 @@ from functools import lru_cache
 from markdown_it import MarkdownIt
 from markdown_it.tree import SyntaxTreeNode
 
-from parley.text.words import normalise_text
+from parley.text.words import normalise_text, space_characters
 
 _MARKDOWN = MarkdownIt("commonmark", {"html": False}).enable("table")
 
@@ -35,10 +35,11 @@ def list_points(markdown: str) -> tuple[str, ...]:
 
 def find_point(markdown: str, quote: str) -> int:
     """Return the number, from 1, of the point whose line begins with a quote, or else has it. 0 unless there is one."""
-    words = normalise_text(quote)
+    words = normalise_text(space_characters(quote))
     lines = markdown.splitlines()
-    found = [index for index, line in enumerate(lines) if words in normalise_text(line)]
-    found = [index for index in found if normalise_text(lines[index]).startswith(words)] or found
+    plain = [normalise_text(space_characters(line)) for line in lines]
+    found = [index for index, line in enumerate(plain) if words in line]
+    found = [index for index in found if plain[index].startswith(words)] or found
     if len(found) != 1 or not words.strip():
         return 0
 

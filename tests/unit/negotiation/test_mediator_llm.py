@@ -8,11 +8,15 @@ import pytest
 
 from negotiation.debate.mediator import Briefing
 from negotiation.debate.mediator_llm import LlmMediator
-from parley.context import ProjectBriefing
+from negotiation.shared.written_facts import WrittenFacts, read_facts
+from parley.context import BriefedDecision, ProjectBriefing
 from parley.errors import LlmUnusable
+from parley.options import Facts
 from parley.ports import ChatMessage
 from parley.records import Value
 from parley.rooms.debate import Source
+from parley.rooms.proposals import Proposal, make_resolution
+from parley.rooms.submissions import PlanSubmitted
 from tests.fakes.debaters import make_proposal
 from tests.fakes.room_people import OPENED_AT, make_config
 
@@ -20,6 +24,13 @@ DINNER = {"name": "dinner", "options": ["pizza", "sushi"]}
 QUESTION = make_config(["ana", "ben"], {"lists": [DINNER]}, timezone="Europe/Rome").question
 BRIEFING = Briefing(QUESTION, OPENED_AT)
 PIZZA = {"headline": "We have pizza.", "decision": "- At Luigi"}
+DECISIONS = [
+    BriefedDecision(heading="Dinner", lines={"fish": "Sushi"}),
+    BriefedDecision(heading="Money", lines={"cap": "At most 20 each"}, may_end=False),
+    BriefedDecision(heading="Day", lines={"day": "Fridays"}),
+]
+PROJECT = ProjectBriefing(decisions=DECISIONS, done_tasks=["Ana books"], shares=["Ben gave way"])
+AMENDING = replace(BRIEFING, project=PROJECT)
 
 
 @dataclass
@@ -81,64 +92,82 @@ async def test_a_decision_that_is_both_kept_and_changed_goes_back_for_repair():
     assert "keeps_decision" in model.requests[1][-1].content
 
 
-def write_dinner(decision: str, start: str = "2026-06-05T19:00", amount: float = 12.5) -> Repeating:
-    """Return a model whose facts are a dinner on a Friday."""
-    meeting = {"label": "Dinner", "start": start, "end": "2026-06-05T23:00"}
-    cost = {"label": "Menu", "amount": amount, "currency": "EUR", "per": "person"}
-    return Repeating(PIZZA | {"decision": decision, "facts": {"meetings": [meeting], "costs": [cost]}})
+def test_a_time_in_utc_is_local_as_models_write_it_from_habit():
+    meeting = {"label": "Dinner", "start": "2026-06-05T19:00:00Z", "end": "2026-06-05T23:00"}
+    facts = read_facts(WrittenFacts(meetings=[meeting]), {}, OPENED_AT, QUESTION.zone)
+    assert facts.meetings[0].start.isoformat() == "2026-06-05T19:00:00+02:00"
+
+
+async def test_the_plan_is_numbered_through_its_decisions_and_marked():
+    model = Repeating(PIZZA | {"ends": [3, 1]})
+    standing = Proposal(resolution=make_resolution("Soup.", "Soup.", Facts(), ["fish"]))
+    move = await LlmMediator(model).propose(replace(AMENDING, question=QUESTION.with_ends(["day"]), standing=standing))
+
+    data = json.loads(model.requests[0][1].content)
+    assert data["plan"] == [
+        {"decision": "Dinner", "lines": {"1": "Sushi"}},
+        {"decision": "Money", "cannot_end": True, "lines": {"2": "At most 20 each"}},
+        {"decision": "Day", "lines": {"3": "Fridays"}},
+    ]
+    assert (data["asked_to_change"], data["standing_proposal_ends"]) == ([3], [1])
+    assert data["project"] == {"done_tasks": ["Ana books"], "earlier_shares": ["Ben gave way"]}
+    assert move.proposal
+    assert move.proposal.resolution.ends == ("day", "fish")
 
 
 @pytest.mark.parametrize(
-    ("model", "complaint"),
+    ("answer", "complaint"),
     [
-        (write_dinner("We meet at 20:00."), "Friday 5 June at 19:00"),
-        (write_dinner("We meet at 7 am."), "Friday 5 June at 19:00"),
-        (write_dinner("Wir treffen uns um 18 Uhr."), "Friday 5 June at 19:00"),
-        (write_dinner("We meet on Sunday at 19:00."), "Friday 5 June at 19:00"),
-        (write_dinner("We meet at 19:00.", "2026-06-05T17:00:00Z"), "Friday 5 June at 17:00"),
-        (write_dinner("We meet at 19:00.", "2026-06-05T19:00:00+01:00"), "Friday 5 June at 20:00"),
-        (write_dinner("We meet on Friday 12 June."), "Friday 5 June at 19:00"),
-        (write_dinner("We meet from 17:00 to 19:00."), "Friday 5 June at 19:00"),
-        (write_dinner("We meet at 07:00."), "Friday 5 June at 19:00"),
-        (write_dinner("It costs €60 each."), "12.5"),
-        (write_dinner("On 5 June, it costs €60 each.", amount=5), "costs 5"),
-        (write_dinner("It costs 12.50 euros each.", amount=60), "60"),
+        (PIZZA | {"ends": [1, 2]}, "cannot end line 2 of"),
+        (PIZZA | {"ends": [4]}, "no line of the plan with the number 4"),
+        ({"keeps_decision": True, "ends": [1]}, "keeps_decision"),
     ],
 )
-async def test_a_text_that_contradicts_its_facts_goes_back_for_repair(model: Repeating, complaint: str):
+async def test_a_line_that_cannot_be_ended_so_goes_back_for_repair(answer: dict[str, object], complaint: str):
+    model = Repeating(answer)
     with pytest.raises(LlmUnusable):
-        await LlmMediator(model).propose(BRIEFING)
+        await LlmMediator(model).propose(replace(AMENDING, standing=make_proposal("We have soup.")))
 
     assert complaint in model.requests[1][-1].content
 
 
+DECISION = """\
+### Who does what
+1. **Ana books** the table.
+2. Ben pays once Ana books it.
+
+| Task | Who |
+| --- | --- |
+| Flowers | Ben |
+| Cake | Ben |
+
+我们周五吃饭。"""
+
+
 @pytest.mark.parametrize(
-    "model",
+    ("quote", "point"),
     [
-        write_dinner("We meet at Luigi, at seven."),
-        write_dinner("Friday, 7:00 to 11:00, for €12.50. Book by Wednesday."),
-        write_dinner("Friday from 7 to 11 p.m., for €12.50 each or €25 for two."),
-        write_dinner("Freitagabend von 19 bis 23 Uhr, für 12,50 €."),
-        write_dinner("Am 5. Juni um 19:00 am Bahnhof, für CHF 1'200.", amount=1200),
-        write_dinner("June 5th at 7\u00a0pm, at TGI Fridays. Book by June 3."),
-        write_dinner("Le montage est à 19h."),
-        write_dinner("Vendredi à 19h00, pour 1 200 €.", amount=1200),
-        write_dinner("Friday at 19:00, for $1,200.", "2026-06-05T19:00:00Z", 1200),
+        ("Ana books the", 1),
+        ("2. Ben pays", 2),
+        ("| Cake | Ben", 4),
+        ("我们周五", 5),
+        ("Ana books", 0),
+        ("Who does what", 0),
+        ("Cleo drives", 0),
+        ("", 0),
     ],
 )
-async def test_a_text_that_agrees_with_its_facts_is_taken_at_once(model: Repeating):
-    move = await LlmMediator(model).propose(BRIEFING)
+async def test_a_fact_is_tied_to_the_one_point_that_it_quotes(quote: str, point: int):
+    facts = {
+        "dishes": [{"label": "Roses", "line": "Flowers"}],
+        "tasks": [{"label": "X", "owner": "Ana", "line": quote}],
+    }
+    move = await LlmMediator(Repeating(PIZZA | {"decision": DECISION, "facts": facts})).propose(BRIEFING)
+    plan = PlanSubmitted(title="We have pizza.", text=DECISION)
 
     assert move.proposal
-    assert move.proposal.resolution.facts.meetings[0].start.isoformat() == "2026-06-05T19:00:00+02:00"
-
-
-async def test_a_decision_of_absent_members_is_not_replaced():
-    project = ProjectBriefing(decisions={"ours": "Sushi", "theirs": "No dinners"}, protected=("theirs",))
-    move = await LlmMediator(Repeating(PIZZA | {"replaces": [1, 2]})).propose(replace(BRIEFING, project=project))
-
-    assert move.proposal
-    assert move.proposal.replaces == ("ours",)
+    assert move.proposal.resolution.stated_in == (3, point)
+    assert await LlmMediator(Repeating(facts)).read_facts(QUESTION, plan, OPENED_AT) == move.proposal.resolution
 
 
 async def test_only_those_who_may_be_asked_get_one_question():

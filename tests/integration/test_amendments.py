@@ -1,0 +1,243 @@
+"""What a debate reads of its project's plan, and how it ends lines of it. Mediators and twins are scripted."""
+
+from collections.abc import AsyncIterator, Iterator, Sequence
+from datetime import date, timedelta
+from itertools import count
+from pathlib import Path
+from unittest.mock import AsyncMock
+
+import pytest
+
+from memory import embedded_postgres
+from negotiation.commands import Command
+from negotiation.debate.commands import Agree, Object, RequestPass
+from negotiation.room import Room
+from negotiation.rooms import Rooms
+from negotiation.shared.journal import RoomJournal
+from negotiation.shared.turns import PlainTeam
+from parley.context import ProjectBriefing
+from parley.errors import RequestError
+from parley.options import Facts, Task
+from parley.rooms.config import RoomConfig
+from parley.rooms.debate import Withdrawal
+from parley.rooms.proposals import Proposal, make_resolution
+from parley.rooms.public_debate import ShownProposal
+from parley.rooms.submissions import PlanSubmitted, Reopened
+from parley.schedule import Period
+from serving.api.plans import PlanIn, PlanTextIn, revise_plan, submit_plan
+from serving.api.project_plan import TaskMarkIn, mark_task
+from serving.api.rooms import get_record_markdown, get_room_details
+from serving.auth.access import Access
+from serving.auth.tokens import Caller
+from serving.erasure.receipts import ErasureTarget
+from serving.services import Services
+from tests.fakes.debaters import Debater, ScriptedMediator
+from tests.fakes.room_people import make_config
+from tests.integration.erasure import make_eraser
+from tests.integration.twin_fixtures import TwinHarness, open_harness
+from tests.stores_fixtures import new_database
+
+PEOPLE = ("ana", "ben", "cleo")
+MONDAYS = "We meet on Mondays."
+ONLINE = "We meet online."
+SHARE = "Ben: gives up his evening."
+
+
+def propose(*lines: str, ends: Sequence[str] = (), share: str = "") -> Proposal:
+    resolution = make_resolution("It is settled.", "\n".join(f"- {line}" for line in lines), Facts(), ends)
+    return Proposal(resolution=resolution, shares={"ben": share} if share else {})
+
+
+class Team:
+    """A project, as Ana sees it. Its rooms are titled with their IDs."""
+
+    def __init__(self, harness: TwinHarness) -> None:
+        self.harness = harness
+        self.adapters = adapters = harness.adapters
+        self.services = Services(adapters, listens=False)
+        self.calls = self.services, Access(Caller("ana", "ana"), adapters.postgres, self.services.limiter)
+        self.rooms = Rooms(adapters.journal, adapters.clock)
+        self.mediators: dict[str, ScriptedMediator] = {}
+
+    def configure(self, id: str, people: Sequence[str] = PEOPLE, **terms: object) -> RoomConfig:
+        terms = {"question": f"What about {id}?", "title": id, "mode": "debate", "wait_for_people": True} | terms
+        config = make_config(people, terms, room=id, model="scripted")
+        return config.replace(open_to_members=people == PEOPLE, question=config.question.replace(opened_by="ana"))
+
+    async def open(self, config: RoomConfig, *proposals: Proposal, plan: PlanSubmitted | None = None) -> None:
+        self.mediators[config.question.room] = ScriptedMediator(list(proposals))
+        await self.rooms.open(config, plan=plan)
+        await self.send(config.question.room)
+
+    async def send(self, id: str, *commands: Command) -> None:
+        for command in commands:
+            await self.rooms.submit(id, command)
+        adapters = self.adapters
+        config = (await self.rooms.view(id)).opening
+        twins = {person: Debater(person, says="I am in.") for person in config.question.participants}
+        journal = RoomJournal(id, adapters.journal, adapters.leases, adapters.clock, "test")
+        await Room(config, twins, journal, PlainTeam, mediator=self.mediators[id], project=self.services.context).run()
+
+    async def agree(self, id: str) -> None:
+        people = (await self.rooms.view(id)).config.question.participants
+        proposal = await self.read(id)
+        await self.send(id, *(Agree(person, proposal.id) for person in people))
+
+    async def decide(self, id: str, proposal: Proposal, people: Sequence[str] = PEOPLE) -> dict[str, str]:
+        """Adopt a proposal, and return the IDs of all lines that then hold, by their text."""
+        await self.open(self.configure(id, people), proposal)
+        await self.agree(id)
+        return await self.list_holding()
+
+    async def list_holding(self) -> dict[str, str]:
+        plan = await self.adapters.plans.load("p")
+        return {line.text: line.id for line in plan.lines.values() if line.state == "holds"}
+
+    async def read(self, id: str) -> ShownProposal:
+        return (await get_room_details(*self.calls, id)).debate.proposal
+
+    async def brief(self, people: Sequence[str] = PEOPLE, **terms: object) -> ProjectBriefing:
+        return await self.services.context.load_briefing(self.configure("new", people, **terms))
+
+
+@pytest.fixture
+def database(postgres_folder: Path) -> Iterator[str]:
+    server = embedded_postgres.start_or_join(postgres_folder)
+    with new_database(server) as created:
+        yield created.build_conninfo(server)
+
+
+@pytest.fixture
+async def team(
+    tmp_path: Path, database: str, falkordb_socket: str, monkeypatch: pytest.MonkeyPatch
+) -> AsyncIterator[Team]:
+    async with open_harness(tmp_path, database, falkordb_socket) as harness:
+        await harness.project("p", *[await harness.person(person) for person in PEOPLE])
+        monkeypatch.setattr("serving.workers.hosts.Hosts.start_room", AsyncMock())
+        start, ticks = harness.adapters.clock.now(), count()
+        monkeypatch.setattr(type(harness.adapters.clock), "now", lambda _: start + timedelta(milliseconds=next(ticks)))
+        yield Team(harness)
+
+
+async def test_a_briefing_has_the_lines_that_hold_and_the_done_tasks(team: Team) -> None:
+    days = Period(start=date(2099, 1, 5), end=date(2099, 1, 9))
+    tasks = [Task(label="Hosting", owner="ana", days=days), Task(label="Logo", owner="ben", days=days)]
+    resolution = make_resolution("We start.", f"{MONDAYS}\nAna hosts.\nBen draws.", Facts(tasks=tasks), (), (2, 3))
+    ids = await team.decide("start", Proposal(resolution=resolution))
+    await team.decide("place", propose(ONLINE, ends=[ids[MONDAYS]]))
+    await mark_task(*team.calls, "p", ids["Ana hosts."], TaskMarkIn(is_done=True))
+
+    briefing = await team.brief()
+    assert [list(decision.lines.values()) for decision in briefing.decisions] == [
+        [ONLINE],
+        ["Ben draws. [Logo: Ben, 5 Jan to 9 Jan 2099]"],
+    ]
+    assert briefing.done_tasks == ("Ana hosts. [Hosting: Ana, 5 Jan to 9 Jan 2099]",)
+    assert {decision.evidence_id for decision in (await team.adapters.plans.load("p")).decisions} == {*briefing.sources}
+    assert await team.brief(admits_guests=True) == ProjectBriefing()
+
+
+async def test_a_room_may_end_only_what_its_people_decided_and_only_if_it_waits_for_them(team: Team) -> None:
+    await team.decide("all", propose(MONDAYS))
+    await team.decide("two", propose(ONLINE), ("ana", "ben"))
+
+    async def list_endable(people: Sequence[str], **terms: object) -> list[bool]:
+        return [decision.may_end for decision in (await team.brief(people, **terms)).decisions]
+
+    assert await list_endable(PEOPLE) == [True, True]
+    assert await list_endable(("ana", "ben")) == [True, False]
+    assert await list_endable(PEOPLE, wait_for_people=False) == [False, False]
+
+
+async def test_a_plan_that_is_too_long_keeps_the_lines_that_the_room_names(
+    team: Team, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    await team.decide("day", propose(MONDAYS))
+    await team.decide("food", propose("We eat soup."))
+    ids = await team.decide("place", propose(ONLINE))
+    monkeypatch.setattr("serving.project_context._DECISION_CHARS", 100)
+    assert list((await team.brief()).lines.values()) == [ONLINE]
+    assert list((await team.brief(ends=[ids[MONDAYS]])).lines.values()) == [MONDAYS, ONLINE]
+
+    await team.open(team.configure("new"), propose("We meet on Fridays.", ends=[ids[MONDAYS]]))
+    await team.send("new", RequestPass(None, is_organiser=True))
+    assert [MONDAYS in briefing.project.lines.values() for briefing in team.mediators["new"].briefings] == [False, True]
+
+
+async def test_who_gave_way_is_told_only_to_those_who_could_read_it_and_until_it_is_withdrawn(team: Team) -> None:
+    await team.decide("all", propose(MONDAYS, share=SHARE))
+    await team.decide("two", propose(ONLINE, share="Ben: gives up the office."), ("ana", "ben"))
+
+    async def list_shares(people: Sequence[str]) -> list[str]:
+        return [share.splitlines()[-1] for share in (await team.brief(people)).shares]
+
+    assert await list_shares(("ana", "ben")) == ["Ben: gives up the office.", SHARE]
+    assert await list_shares(PEOPLE) == [SHARE]
+
+    said = (await get_room_details(*team.calls, "all")).conversation
+    await team.send("all", Withdrawal(person="ben", message=next(post.id for post in said if post.author == "ben")))
+    assert await list_shares(PEOPLE) == []
+
+
+async def test_an_erasure_reaches_a_later_text_that_may_repeat_who_gave_way(team: Team) -> None:
+    await team.decide("first", propose(MONDAYS, share=SHARE))
+    await team.decide("second", propose(ONLINE, share="Ben: gave up his evening before."), ("ana", "ben"))
+    assert "his evening before" in (await team.read("second")).explanation
+
+    await make_eraser(team.harness).erase(ErasureTarget(what="person", of="cleo"))
+    assert "his evening" not in str(await team.adapters.journal.read("room/second"))
+
+
+async def test_two_open_rooms_end_the_same_line_and_the_later_one_says_so(team: Team) -> None:
+    ids = await team.decide("day", propose(MONDAYS, ONLINE))
+    for id in ("one", "other"):
+        await team.open(team.configure(id), propose(f"Room {id} has spoken.", ends=[ids[MONDAYS]]))
+    assert [line.describe() for line in (await team.read("other")).ends] == [f"{MONDAYS} (from “day”)"]
+
+    await team.agree("one")
+    assert [(line.room_id, line.note) for line in (await team.read("one")).ends] == [("day", "")]
+    assert "already ended" in (await team.read("other")).ends[0].note
+
+    await team.agree("other")
+    assert (await team.list_holding()).keys() == {ONLINE, "Room one has spoken.", "Room other has spoken."}
+    assert f"## This ends\n\n- {MONDAYS} (from “day”)\n" in await get_record_markdown(*team.calls, "one")
+
+
+async def test_a_change_of_what_ends_is_a_new_version_and_is_shown_in_words(team: Team) -> None:
+    ids = await team.decide("day", propose(MONDAYS, ONLINE))
+    versions = [propose("We rest.", ends=ends) for ends in ([ids[MONDAYS]], [ids[ONLINE]], [])]
+    await team.open(team.configure("new"), *versions)
+    await team.send("new", Object("ana", "Not that one."), RequestPass(None, is_organiser=True))
+    second = await team.read("new")
+    assert (second.version, second.added, second.removed) == (2, (f"Ends: {ONLINE}",), (f"Ends: {MONDAYS}",))
+
+    await team.send("new", Object("ana", "Nor that."), RequestPass(None, is_organiser=True))
+    third = await team.read("new")
+    assert (third.ends, third.removed) == ((), (f"Ends: {ONLINE}",))
+
+
+async def test_a_reopened_room_reads_the_lines_that_it_has_ended_and_not_its_own(team: Team) -> None:
+    ids = await team.decide("day", propose(MONDAYS))
+    await team.decide("new", propose("We meet on Fridays.", ends=[ids[MONDAYS]]))
+    await team.rooms.submit("new", Reopened(), reopen_as="organiser")
+    assert list((await team.brief()).lines.values()) == [MONDAYS]
+
+
+async def test_a_planner_names_only_lines_that_hold_and_whose_makers_take_part(
+    team: Team, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(type(team.adapters), "model", AsyncMock())
+    ids = await team.decide("day", propose(MONDAYS, ONLINE))
+    text = {"title": "Fridays", "text": "We meet on Fridays."}
+    with pytest.raises(RequestError, match="no line 'nope'"):
+        await submit_plan(*team.calls, PlanIn(project="p", ends=["nope"], **text))
+    with pytest.raises(RequestError, match="members who made it"):
+        await submit_plan(*team.calls, PlanIn(project="p", participants=["ana", "ben"], ends=[ids[MONDAYS]], **text))
+
+    config = team.configure("new", wait_for_people=False).replace(is_plan=True)
+    await team.open(config, plan=PlanSubmitted(**text))
+    with pytest.raises(RequestError, match="no line 'nope'"):
+        await revise_plan(*team.calls, "new", PlanTextIn(ends=["nope"], **text))
+    await revise_plan(*team.calls, "new", PlanTextIn(ends=[ids[MONDAYS]], **text))
+    await team.send("new")
+    assert [line.text for line in (await team.read("new")).ends] == [MONDAYS]

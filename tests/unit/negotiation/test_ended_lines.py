@@ -1,0 +1,151 @@
+"""What polls end of a plan, and what that frees for real twins."""
+
+from datetime import timedelta
+from typing import Any
+
+import pytest
+
+from negotiation.shared.reader import Reader
+from negotiation.view import RoomView
+from parley.errors import RequestError
+from parley.options import Facts, Meeting, Task, make_option
+from parley.plan import drop_lines, list_plan_lines
+from parley.rooms.submissions import CloseRequested, Left, RoomCancelled
+from serving.notifications.calendar_events import Removal, RoomCalendar
+from serving.room_index import ListedRoom
+from tests.unit.parley.test_plan import FIRST, HOSTING, LAUNCH, LAUNCH_ID, LOGO, ask
+from tests.unit.privacy.group import Group, add_entry, list_ruled_out
+from tests.unit.rating.fixtures import PEANUT
+from tests.unit.rating.test_conflicts import DINNER, WHEN, check, decide, import_appointment, make_list, open_room
+
+PLACE = make_list("place", "Park", "Hall")
+
+
+@pytest.fixture
+async def group() -> Group:
+    return await Group.create(ana="", ben="", cy="")
+
+
+async def list_lines(group: Group, room: str) -> list[str]:
+    history = await group.get_history(room)
+    return [line.id for line in list_plan_lines(history.get_config().question, history.decision.result.adopted)]
+
+
+async def count_booked(group: Group, person: str) -> int:
+    return len((await (await group.world.twin(person)).memory.profile()).busy)
+
+
+@pytest.mark.parametrize(("answer", "is_ended"), [("Yes", True), ("No", False)])
+async def test_a_motion_ends_lines_unless_it_is_refused(group: Group, answer: str, is_ended: bool) -> None:
+    room = await open_room(group, make_list("drop it", "Yes", "No"), ends=["line"])
+    assert [line.id for line in (await group.read(room, "ana")).poll.ends] == ["line"]
+    for person in group.twins:
+        await group.vote(room, person, option=answer)
+    result = await group.submit(room, CloseRequested(), reopen=False)
+
+    assert (result.winner.label, result.ends) == (answer, ("line",) if is_ended else ())
+    assert ("This ends what the room" in str((await group.read(room, "ana")).record)) == is_ended
+
+
+async def test_a_result_that_is_not_firm_ends_lines(group: Group) -> None:
+    room = await open_room(group, PLACE, ends=["line"])
+    await group.vote(room, "ana", answers={"Park": "yes", "Hall": "if_need_be"})
+    await group.vote(room, "ben", answers={"Park": "if_need_be", "Hall": "yes"})
+    result = await group.submit(room, CloseRequested())
+    assert (result.is_firm, result.ends) == (False, ("line",))
+
+
+async def test_a_poll_with_an_undecided_list_ends_nothing(group: Group) -> None:
+    await add_entry(group, "cy", PEANUT)
+    room = await decide(group, PLACE, make_list("dinner", "peanut stew", "peanut soup"), ends=["line"])
+    result = (await group.get_history(room)).decision.result
+    assert (result.winner.label, result.ends) == ("Park", ())
+
+
+async def test_a_room_that_changes_the_plan_waits_for_people_and_admits_no_guests(group: Group) -> None:
+    room = await group.decide("Park", "Hall", ends=["line"])
+    assert (await group.get_history(room)).status == "open"
+    with pytest.raises(RequestError, match="admits no guests"):
+        await group.decide("Park", "Hall", ends=["line"], admits_guests=True)
+
+
+async def test_a_meeting_does_not_stand_in_the_way_of_the_room_that_ends_it(group: Group) -> None:
+    lines = await list_lines(group, await decide(group, WHEN))
+    assert list_ruled_out(await group.read(await open_room(group, WHEN), "ana")) == ["Friday"]
+    assert list_ruled_out(await group.read(await open_room(group, WHEN, ends=lines), "ana")) == []
+
+
+@pytest.mark.parametrize("leaves", ["before", "after"])
+async def test_an_ended_meeting_is_free_for_a_leaver_until_its_ending_is_cancelled(group: Group, leaves: str) -> None:
+    lines = await list_lines(group, await decide(group, WHEN))
+    room = await open_room(group, PLACE, ends=lines)
+    assert await count_booked(group, "cy") == 1
+
+    steps = [Left(person="cy"), CloseRequested()]
+    for person in ("ana", "ben"):
+        await group.vote(room, person, option="Park")
+    for step in steps if leaves == "before" else reversed(steps):
+        await group.submit(room, step, reopen=False)
+    assert [await count_booked(group, person) for person in ("ana", "cy")] == [0, 0]
+
+    await group.submit(room, RoomCancelled(), reopen=False)
+    assert [await count_booked(group, person) for person in ("ana", "cy")] == [1, 1]
+
+
+async def test_only_the_lines_that_hold_can_conflict(group: Group) -> None:
+    first = await decide(group, WHEN, DINNER)
+    when, dinner = await list_lines(group, first)
+    await import_appointment(group)
+    await add_entry(group, "ana", PEANUT)
+
+    async def find_label() -> str | None:
+        conflict = await check(group, first)
+        return conflict.label if conflict else None
+
+    assert await find_label() == "Friday · peanut stew"
+    await decide(group, PLACE, ends=[when])
+    assert await find_label() == "peanut stew"
+    await decide(group, PLACE, ends=[dinner])
+    assert await find_label() is None
+
+
+async def test_a_closed_room_asks_nothing_for_an_ended_line(group: Group) -> None:
+    room = await decide(group, WHEN, PLACE)
+    when, place = await list_lines(group, room)
+    view = RoomView((await group.get_history(room)).events, Reader("ana", insider=True))
+    assert [len(view.describe_for_reader(gone=[line])) for line in (place, when)] == [1, 0]
+
+
+async def test_a_calendar_event_is_cancelled_and_restored_with_a_rising_sequence(group: Group) -> None:
+    id = await decide(group, WHEN, PLACE)
+    when, place = await list_lines(group, id)
+    room = ListedRoom.from_events((await group.get_history(id)).events)
+    steps = [("a", [place]), ("b", [when]), ("c", [when]), ("b", []), ("c", [])]
+    removals = [Removal(room.closings[0].at + timedelta(days=day), *step) for day, step in enumerate(steps, 1)]
+
+    states: list[Any] = []
+    for count in range(1, len(removals) + 1):
+        [event] = RoomCalendar(room, removals[:count]).list_events("ana")
+        states.append((event.status, event.sequence))
+    assert states == [("CONFIRMED", 0), *[("CANCELLED", 1)] * 3, ("CONFIRMED", 2)]
+
+
+def test_an_amended_resolution_loses_its_headline_and_the_ended_words_and_facts() -> None:
+    [left] = drop_lines(ask("first"), [FIRST], [LAUNCH_ID])
+    assert (left.id, left.facts) == (FIRST.id, Facts(tasks=(HOSTING, LOGO)))
+    assert "February" not in left.text
+    assert "No adverts." in left.text
+
+
+def test_finishing_a_task_cannot_end_a_meeting_of_the_group() -> None:
+    def split(meeting: Meeting) -> list[Task | None]:
+        option = make_option("Launch\n\nAna hosts the launch.", Facts(meetings=[meeting], tasks=[HOSTING]))
+        return [line.task for line in list_plan_lines(ask("first"), [option.replace(stated_in=(1, 1))])]
+
+    assert split(LAUNCH) == [None, HOSTING]
+    assert split(LAUNCH.replace(people=["ana"])) == [HOSTING]
+
+
+def test_a_polls_option_with_remarks_is_one_line() -> None:
+    [line] = list_plan_lines(ask("first"), [make_option("Pizza\nwood-fired", Facts(meetings=[LAUNCH]))])
+    assert line.text == "Pizza (wood-fired)"
