@@ -687,9 +687,9 @@ CREATE FUNCTION pg_temp.write_ends(payload text) RETURNS jsonb LANGUAGE plpgsql 
 DECLARE
     decisions text;
 BEGIN
-    FOR decisions IN SELECT DISTINCT found[1] FROM regexp_matches(payload, '"ends": (\[[^]]+\])', 'g') AS found LOOP
+    FOR decisions IN SELECT DISTINCT groups[1] FROM regexp_matches(payload, '"ends": (\[[^]]+\])', 'g') AS groups LOOP
         payload := replace(payload, '"ends": ' || decisions, '"ends": ' || (
-            SELECT pg_temp.collect(DISTINCT to_jsonb(id)) FROM pg_temp.items(decisions::jsonb), pg_temp.list_plan_lines(item ->> 0)));
+            SELECT pg_temp.collect(DISTINCT to_jsonb(id))::text FROM pg_temp.items(decisions::jsonb), pg_temp.list_plan_lines(item ->> 0)));
     END LOOP;
     RETURN payload::jsonb;
 END $$;

@@ -3,6 +3,8 @@
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import UTC, date, datetime, timedelta
+from heapq import merge
+from operator import attrgetter
 from typing import TYPE_CHECKING, Literal, NamedTuple
 from zoneinfo import ZoneInfo
 
@@ -14,7 +16,7 @@ from parley.plan import PlanLine, list_plan_lines
 from parley.profile.calendars import build_slot, derive_event_uid
 from parley.rooms.summary import Closing, Departure
 from parley.schedule import write_rule
-from serving.room_index import ListedRoom, query_rooms
+from serving.room_index import ListedRoom, load_decided_rooms, query_rooms
 
 if TYPE_CHECKING:
     from icalendar import Calendar
@@ -65,16 +67,16 @@ class RoomCalendar:
     """Every time that a room has decided. Reasons are never included, because third parties store calendars.
 
     Args:
-        removals: All of its project's, including those that were undone, so that no event's sequence falls.
+        removals: All of its project's in order, including those that were undone, so that no event's sequence falls.
     """
 
     def __init__(self, room: ListedRoom, removals: Iterable[Removal] = ()) -> None:
         self._changes: list[tuple[datetime, list[_Decided]]] = []
         decided: list[_Decided] = []
         removed: dict[str, Collection[str]] = {}
-        departures = (departure for closing in room.closings for departure in closing.departures)
+        own = [step for closing in room.closings for step in (closing, *closing.departures)]
 
-        for step in sorted([*room.closings, *departures, *removals], key=lambda step: step.at):
+        for step in merge(own, removals, key=attrgetter("at")):
             match step:
                 case Closing():
                     lines = list_plan_lines(step.question, step.adopted)
@@ -134,14 +136,16 @@ async def load_calendars(journal: PostgresJournal, rooms: Sequence[ListedRoom]) 
 
 
 async def _load_removals(journal: PostgresJournal, project: str) -> list[Removal]:
-    """Return each time that lines have left a project's plan, or come back."""
-    removals = []
-    for room in await query_rooms(journal, "decided_rooms", project=project):
-        if any(closing.ends for closing in room.closings):
-            removals += [Removal(closing.at, room.asked.room, closing.ends) for closing in room.closings]
+    """Return each time that lines have left a project's plan, or come back, oldest first."""
+    marks = []
     for mark in await journal.read_kinds(project_address(project), [TaskMarked]):
-        removals.append(Removal(mark.occurred_at, mark.event.line, [mark.event.line] if mark.event.is_done else []))
-    return removals
+        marks.append(Removal(mark.occurred_at, mark.event.line, [mark.event.line] if mark.event.is_done else []))
+
+    sources = [marks]
+    for room in await load_decided_rooms(journal, project):
+        if any(closing.ends for closing in room.closings):
+            sources.append([Removal(closing.at, closing.question.room, closing.ends) for closing in room.closings])
+    return list(merge(*sources, key=attrgetter("at")))  # Unlike sorting, it keeps a stream's order under any clock.
 
 
 def _build_events(closing: Closing, lines: Sequence[PlanLine], title: str) -> Iterator[_Decided]:

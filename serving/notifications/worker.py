@@ -13,6 +13,7 @@ from memory.notifications.inbox import InboxStore, Notification
 from memory.notifications.outbox import EventCancellation, FormerAddress, NotificationOutbox, OrphanedEvent
 from memory.postgres import Postgres
 from parley.events.room import RoomOpened
+from parley.identity import room_address
 from parley.plan import list_plan_lines
 from parley.settings import Settings
 from parley.system.concurrency import Backoff
@@ -28,7 +29,7 @@ from serving.notifications.mailer import Mailer, MailError
 from serving.notifications.reminders import derive_reminders
 from serving.notifications.rules import derive_notifications
 from serving.plan_reader import PlanReader
-from serving.room_index import ListedRoom, load_listed_rooms, query_rooms, read_listed_room
+from serving.room_index import ListedRoom, load_decided_rooms, load_listed_rooms, read_listed_room
 from serving.runtime.record import find_base_url
 
 log = logging.getLogger(__name__)
@@ -224,12 +225,12 @@ class NotificationWorker:
     async def _list_amended(self, room: ListedRoom) -> list[ListedRoom]:
         """Return the rooms of which this one has ever ended a line."""
         ends = {id for closing in room.closings for id in closing.ends}
-        amended = []
-        for other in await query_rooms(self._journal, "decided_rooms", project=room.asked.project) if ends else ():
+        streams = []
+        for other in await load_decided_rooms(self._journal, room.asked.project) if ends else ():
             lines = (line for closing in other.closings for line in list_plan_lines(closing.question, closing.adopted))
             if any(line.id in ends for line in lines):
-                amended.append(other)
-        return amended
+                streams.append(room_address(other.closings[-1].question.room))
+        return await load_listed_rooms(self._journal, streams)
 
 
 def _prepare_cancellation(event: FeedEvent) -> EventCancellation:

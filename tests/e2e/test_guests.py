@@ -11,7 +11,6 @@ from serving.auth.tokens import issue_local_token
 from tests.e2e.agent_protocols import assert_agents_are_refused, open_socket, use
 from tests.e2e.choir import DAY_AFTER, RETREAT, Choir, offer
 from tests.e2e.server import ApiClient, RunningServer, assert_problem, wait_for
-from tests.fakes.scripted import Move, Scenario, ScriptedLlm
 
 
 @pytest.fixture
@@ -282,23 +281,40 @@ def test_organisers_are_offered_to_reopen_what_discarded_people_decided(choir: C
     wait_for(lambda: "discarded" not in choir.list_inbox("ana"), "the offer lapses")
 
 
-def test_a_guest_learns_that_a_result_is_superseded_but_not_by_what(choir: Choir, llm: ScriptedLlm) -> None:
-    first = choir.ask()
-    choir.join("gus", choir.make_link(first), "Bach").raise_for_status()
-    choir.vote("ana", first, "Bach")
-    choir.decide(first)
-    choir["ana"].wait_for_projections()
-    llm.play(Scenario(moves=[Move("Ligeti", replaces=[1])]))
-    second = choir.ask(others=("ben",), lists=offer("Bach", "Ligeti"), mode="debate")
-    proposal = choir.read(second)["debate"]["proposal"]["id"]
+def test_a_guest_learns_that_a_meeting_is_ended_but_not_by_what(choir: Choir) -> None:
+    ana = choir["ana"]
+    first = choir.ask(others=("ben",), lists=[{"name": "When", "options": [RETREAT, DAY_AFTER]}])
+    choir.join("gus", choir.make_link(first), "Retreat").raise_for_status()
     for name in ("ana", "ben"):
-        choir[name].api.agree(second, choir.uid(name), proposal=proposal)
-    assert choir.read(second)["status"] == "closed"
-    assert "Ligeti" in choir.read(first)["follow_up"]["superseded"]
-    assert (
-        choir["gus"].room(first)["follow_up"]["superseded"] == "This no longer holds. A later decision has replaced it."
-    )
-    assert_problem(choir["gus"].http.get(f"{choir.path}/decisions"), 403)
+        choir.vote(name, first, "Retreat")
+    assert choir.decide(first)["you"]["for_you"]
+    assert choir.is_booked("ben")
+    [line] = ana.api.get_plan(choir.id).decisions[0].lines
+
+    body = {"project": choir.id, "question": "What instead?", "lists": offer("Bach", "Ligeti"), "ends": [line.id]}
+    for wrong, status in (
+        ({"participants": [choir.uid("ana")]}, 409),
+        ({"ends": ["none"]}, 409),
+        ({"follows": first}, 400),
+    ):
+        assert_problem(ana.http.post("/rooms/preview", json=body | wrong), status)
+    assert [shown.text for shown in ana.api.preview_room(**body).ends] == ["Retreat"]
+
+    second = ana.api.open_room(**body, mode="poll").room_id
+    assert [(shown["text"], shown["room_id"]) for shown in choir.read(second)["poll"]["ends"]] == [("Retreat", first)]
+    assert_problem(ana.http.post(f"{choir.path}/links", json={"room": second}), 409)
+    choir.vote("ana", second, "Ligeti")
+    choir.decide(second)
+
+    [ended] = ana.api.get_room(first).ended
+    assert (ended.text, ended.room_id, ended.title) == ("Retreat", second, choir.read(second)["title"])
+    assert [(shown.text, shown.room_id, shown.title) for shown in choir["gus"].api.get_room(first).ended] == [
+        ("Retreat", "", "")
+    ]
+    assert choir.read(first)["you"]["for_you"] == []
+    assert "STATUS:CANCELLED" in choir["gus"].api.get_room_calendar(first)
+    assert not choir.is_booked("ben")
+    assert_problem(ana.http.post("/rooms/preview", json=body), 409)
 
 
 def test_a_room_that_follows_another_has_its_people_and_its_link(choir: Choir) -> None:

@@ -205,8 +205,8 @@ async def test_what_was_superseded_stays_ended_and_old_tasks_can_free_their_hour
 
     work = [booking.work for fold in folds for booking in fold.state.bookings.values()]
     hours = {line: sum(daily.values()) for tasks in work for line, daily in tasks.items()}
-    tasks = {line.id: line.task.hours for line in plan.lines.values() if line.task}
-    assert len(tasks) == 3
+    tasks = {line.id: line.task.hours for line in plan.lines.values() if line.due}
+    assert len(tasks) == 2
     assert hours == pytest.approx(tasks)
 
 

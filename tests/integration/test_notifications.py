@@ -25,6 +25,7 @@ from memory.postgres import Postgres
 from negotiation.commands import CastVote, Command
 from negotiation.shared.journal import RoomSuspended
 from parley.people import Person, Project
+from parley.plan import list_plan_lines
 from parley.rooms.submissions import (
     CloseRequested,
     ContextChanged,
@@ -68,9 +69,9 @@ class Group:
         self.addresses = AddressStore(postgres)
         self.configure()
 
-    def configure(self, **request: Any) -> None:
+    def configure(self, suffix: str = "", **request: Any) -> None:
         request = {"project": self.id, "question": "Café?", "lists": [WHEN], "mode": "poll", **request}
-        config = make_config([self.ana, self.ben], request, room=self.id)
+        config = make_config([self.ana, self.ben], request, room=self.id + suffix)
         self.room = RoomHarness(config.replace(question=config.question.replace(opened_by=self.ana)))
         self.room.journal = self.journal
         self.room.leases = PostgresLeases(self.postgres)
@@ -162,6 +163,24 @@ async def test_invitation_is_updated_and_cancelled_under_the_rooms_uid(group: Gr
     assert (events[0]["organizer"], events[0]["attendee"]) == ("mailto:parley@example.org", f"mailto:{sent[0]['To']}")
     assert f"https://parley.example/#/rooms/{group.id}" in read_text(sent[0])
     assert dict(sent[0].raw_items())["List-Unsubscribe"].startswith("<https://parley.example/email/unsubscribe/")
+
+
+async def test_the_room_that_ends_a_meeting_cancels_its_invitation_until_it_is_cancelled_itself(group: Group) -> None:
+    await group.count("fri")
+    sent = await group.deliver()
+    [closing] = ListedRoom.from_events(await group.room.events()).closings
+    group.configure("b", ends=[line.id for line in list_plan_lines(closing.question, closing.adopted)])
+    await group.count("sun")
+
+    for submission, expected in (
+        (CloseRequested(), [("Decided", "CANCEL", 12, "CANCELLED"), ("Decided", "REQUEST", 14, "CONFIRMED")]),
+        (RoomCancelled(), [("Cancelled", "CANCEL", 14, "CANCELLED"), ("Cancelled", "REQUEST", 12, "CONFIRMED")]),
+    ):
+        await group.count("sun", submission=submission)
+        sent += (messages := await group.deliver())
+        assert summarise(messages) == expected
+    events = [read_calendar(message).events[0] for message in sent]
+    assert [event.sequence for event in events if event.start.day == 12] == [0, 1, 2]
 
 
 @pytest.mark.parametrize("is_deleted", [True, False])

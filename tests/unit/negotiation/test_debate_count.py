@@ -172,7 +172,7 @@ async def test_only_closing_books_the_facts_and_only_for_those_who_are_meant():
     [ana] = select_events(await room.journal.read("twin/ana"), TimeBooked)
     [ben] = select_events(await room.journal.read("twin/ben"), TimeBooked)
     assert [slot.start for slot in ana.booking.slots] == [evening]
-    assert (ben.booking.slots, ben.booking.work) == ((), {evening.date(): 2})
+    assert (ben.booking.slots, ben.booking.list_work()) == ((), [(evening.date(), 2)])
 
 
 async def test_a_debate_takes_no_marks():

@@ -5,11 +5,12 @@ from typing import Any
 
 import pytest
 
-from actors.profile.bookings import select_other_plans
 from actors.profile.selection import select_for_project
 from actors.profile.validity import resolve_entries
 from negotiation.shared.journal import build_submission_events
-from parley.context import ProjectContext
+from parley.events.project import TaskMarked
+from parley.journal import NewEvent
+from parley.plan import list_plan_lines
 from parley.profile.agenda import check_interval
 from parley.profile.calendars import Booking, Busy, KnownBusy
 from parley.profile.entries import Profile, ProfileEntry
@@ -18,10 +19,10 @@ from parley.profile.tastes import Preference
 from parley.profile.time import Availability
 from parley.profile.work import Capacity
 from parley.rooms.requests import ListRequest
-from parley.rooms.submissions import Reopened, RoomCancelled
+from parley.rooms.submissions import CloseRequested, Reopened, RoomCancelled
 from parley.schedule import Interval, Period, Recurrence, load_zone
 from tests.fakes.events import make_time_booked
-from tests.unit.negotiation.task_plans import ask, task
+from tests.unit.negotiation.task_plans import task
 from tests.unit.privacy.group import Group, add_entry
 
 NOW = datetime(2030, 1, 6, tzinfo=UTC)
@@ -59,7 +60,9 @@ def busy(start: datetime, end: datetime, **fields: Any) -> KnownBusy:
 
 
 def booked(project: str, daily: float, **fields: Any) -> Booking:
-    return make_time_booked(project=project, work=dict.fromkeys(WEEK.list_days()[:5], daily), **fields).booking
+    return make_time_booked(
+        project=project, work={"line": dict.fromkeys(WEEK.list_days()[:5], daily)}, **fields
+    ).booking
 
 
 def build_profile(*parts: Any) -> Profile:
@@ -166,19 +169,37 @@ async def test_a_closed_plan_keeps_its_hours_until_it_is_reopened_or_cancelled()
     assert (await group.submit(first, Reopened())).winner
 
 
-async def test_a_room_takes_over_the_hours_of_the_decision_that_it_replaces() -> None:
+async def find_line(group: Group, room: str) -> str:
+    history = await group.get_history(room)
+    [line] = list_plan_lines(history.get_config().question, history.decision.result.adopted)
+    return line.id
+
+
+async def test_a_room_takes_over_the_hours_of_the_task_that_it_ends_until_it_is_cancelled() -> None:
     group = await gather(10)
-    first = await plan(group, "backend", 20)
-    decision = str((await group.get_history(first)).decision.result_event.id)
+    line = await find_line(group, await plan(group, "backend", 20))
     assert not await fits(group, await plan(group, "backend tests", 5))
-    assert await fits(group, await plan(group, "backend tests", 5, supersedes=[decision]))
-    assert await fits(group, await plan(group, "maps", 15))
+
+    second = await plan(group, "backend tests", 5, ends=[line])
+    assert (await group.submit(second, CloseRequested())).ends == (line,)
+    third = await plan(group, "maps", 15)
+    assert await fits(group, third)
+
+    for room in (second, third):
+        await group.submit(room, RoomCancelled(), reopen=False)
+    assert not await fits(group, await plan(group, "roof", 5))
 
 
-def test_superseded_work_counts_again_if_its_successor_is_cancelled() -> None:
-    question = ask(task("a", 1), period=WEEK).replace(project="p")
-    old = booked("p", 2, room="old", decision="d")
-    new = booked("p", 1, room="new", replaces=["d"])
-    assert not select_other_plans({"1": old}, question.with_context(ProjectContext(supersedes=["d"])))
-    assert select_other_plans({"1": old, "2": new}, question) == {"2": new}
-    assert select_other_plans({"1": old, "2": new.release()}, question) == {"1": old}
+@pytest.mark.parametrize("marks", [[True], [True, False]])
+async def test_a_task_takes_no_hours_while_it_is_done(marks: list[bool]) -> None:
+    group = await gather(10)
+    room = await plan(group, "backend", 20)
+    line = await find_line(group, room)
+
+    for number, is_done in enumerate(marks):
+        before = await group.twins["ana"].digest_limits()
+        mark = TaskMarked(project="p", room=room, line=line, is_done=is_done)
+        new = NewEvent(stream="twin/ana", key=f"mark:{number}", occurred_at=NOW, event=mark)
+        await group.world.journal.append([new], "t")
+        assert await group.twins["ana"].digest_limits() != before, "so that open rooms check again"
+    assert await fits(group, await plan(group, "backend tests", 5)) == marks[-1]
