@@ -2,8 +2,10 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date, datetime
-from typing import Literal, NamedTuple
+from functools import cached_property
+from typing import Literal
 from zoneinfo import ZoneInfo
 
 from pydantic import AwareDatetime, Field
@@ -102,12 +104,32 @@ class ProjectPlan(Value):
         return sorted(tasks, key=lambda line: line.due or date.max)
 
 
-class DecidedRoom(NamedTuple):
+@dataclass(frozen=True)
+class DecidedRoom:
     """What a plan needs of a room. Its `closings` are oldest first."""
 
     title: str
     evidence_id: str
     closings: Sequence[Closing]
+
+    @cached_property
+    def lines(self) -> list[PlanLine]:
+        """The lines of all its closings. Each closing ends those that it does not repeat."""
+        known: dict[str, PlanLine] = {}
+        for closing in self.closings:
+            present = set(closing.question.list_present()) - {departure.person for departure in closing.departures}
+            held = {id: line for id, line in known.items() if line.state == "holds"}
+            known |= {id: _end_line(line, closing) for id, line in held.items()}
+
+            for line in list_plan_lines(closing.question, closing.adopted):
+                since = held[line.id].decided_at if line.id in held else closing.at
+                known[line.id] = line.replace(facts=line.facts.release_tasks(present), decided_at=since)
+        return list(known.values())
+
+    def rewind_to(self, at: datetime) -> "DecidedRoom":
+        """Return the room with only the closings up to a time."""
+        closings = [closing for closing in self.closings if closing.at <= at]
+        return self if len(closings) == len(self.closings) else DecidedRoom(self.title, self.evidence_id, closings)
 
 
 def list_plan_lines(question: RoomQuestion, adopted: Sequence[Option]) -> list[PlanLine]:
@@ -199,26 +221,16 @@ def derive_plan(
     decisions = []
     for room in reversed(rooms):
         closing = room.closings[-1]
-        lines = [_apply_history(line, closing, ended, done, now) for line in _collect_lines(room.closings, members)]
+        lines = room.lines if closing.question.admits_guests else [_release_task(line, members) for line in room.lines]
         if lines:
-            decisions.append(_build_decision(room, lines))
+            decisions.append(_build_decision(room, [_apply_history(line, closing, ended, done, now) for line in lines]))
     return ProjectPlan(decisions=tuple(decisions), names=names)
 
 
-def _collect_lines(closings: Sequence[Closing], members: Collection[str]) -> list[PlanLine]:
-    """Return the lines of all of a room's closings. Each closing ends those that it does not repeat."""
-    known: dict[str, PlanLine] = {}
-    for closing in closings:
-        question = closing.question
-        present = {person for person in question.list_present() if person in members or question.admits_guests}
-        present -= {departure.person for departure in closing.departures}
-        held = {id: line for id, line in known.items() if line.state == "holds"}
-        known |= {id: _end_line(line, closing) for id, line in held.items()}
-
-        for line in list_plan_lines(question, closing.adopted):
-            since = held[line.id].decided_at if line.id in held else closing.at
-            known[line.id] = line.replace(facts=line.facts.release_tasks(present), decided_at=since)
-    return list(known.values())
+def _release_task(line: PlanLine, members: Collection[str]) -> PlanLine:
+    """Return a line whose task has no owner if they have left the project."""
+    has_left = line.task and line.task.owner not in members
+    return line.replace(facts=line.facts.release_tasks(members)) if has_left else line
 
 
 def _end_line(line: PlanLine, closing: Closing) -> PlanLine:

@@ -14,7 +14,7 @@ from memory.journal.registry import Registry
 from parley.errors import RequestError, RetrievalError
 from parley.events.project import TaskMarked
 from parley.identity import project_address, project_group
-from parley.plan import DecidedRoom, Decision, ProjectPlan, derive_plan
+from parley.plan import Decision, ProjectPlan, derive_plan
 from parley.ports import Clock, FactGraph
 from parley.records import Fact
 from parley.rooms.public_debate import EndedLine
@@ -40,10 +40,9 @@ class PlanReader:
         """Return a project's plan as it is, or as it was at a time. Raises RequestError (404), or SyncError."""
         members = (await self.registry.get_project(project)).members
 
-        rooms = []
-        for room in await load_decided_rooms(self.journal, project):
-            closings = [closing for closing in room.closings if as_of is None or closing.at <= as_of]
-            rooms.append(DecidedRoom(room.title, room.evidence_id, closings))
+        rooms = await load_decided_rooms(self.journal, project)
+        if as_of:
+            rooms = [room.rewind_to(as_of) for room in rooms]
 
         marks = await self.journal.read_kinds(project_address(project), [TaskMarked])
         latest = {mark.event.line: mark for mark in marks if as_of is None or mark.occurred_at <= as_of}
