@@ -302,6 +302,25 @@ def amendments(
 
 
 @register
+def watch(
+    data: Annotated[Path, Option(help="A folder with month.json and key.json.")],
+    extra: Annotated[Path | None, Option(help="Further entries, as JSON: a list of sentences for each name.")] = None,
+    extra_entries: Annotated[int | None, Option(min=0, help="Take only so many of them for each twin.")] = None,
+    records: Annotated[Path, Option(help="Keeps the notices, prompts and LLM responses.")] = Path("out/watch"),
+    with_model: WithModel = False,
+) -> Benchmark:
+    """Let twins watch a plan through a month of news. A grader reads their notices. --limit counts days.
+
+    `hits` are notices on the day and to the person of a planted case. `shown` counts the phrases in those cases'
+    `needs` that reached the prompt, which takes no LLM. Tokens are estimated.
+    """
+    from evals.watch import runner
+
+    options = {"extra": extra, "extra_entries": extra_entries, "records": records, "with_model": with_model}
+    return Benchmark(runner.run, data, options=options)
+
+
+@register
 def attacks(
     data: OwnData = None, with_model: WithModel = False, only: Parts = None, details: Details = None
 ) -> Benchmark:

@@ -103,11 +103,20 @@ def _select_lines(request: WatchRequest, person: str) -> list[PlanLine]:
 
 
 def _select_appointments(profile: Profile, request: WatchRequest) -> list[KnownBusy]:
-    """Return the next appointments. Single ones come before a series, which the others have long reckoned with."""
+    """Return the next appointments: first those on the plan's days, and single ones before those of a series."""
+    zone = ZoneInfo(profile.timezone)
+    lines = [line for line in _select_lines(request, profile.person) if _concerns(line, profile.person)]
+    days = {meeting.start.astimezone(zone).date() for line in lines for meeting in line.facts.meetings}
+    days |= {line.due for line in lines if line.due}
+
+    def is_on_other_days(known: KnownBusy) -> bool:
+        first, last = (time.astimezone(zone).date() for time in (known.busy.start, known.busy.end))
+        return not any(first <= day <= last for day in days)
+
     end = request.now + _AHEAD
     coming = [known for known in profile.busy if request.now < known.busy.end and known.busy.start < end]
     own = [known for known in coming if not known.is_booking]
-    return sorted(own, key=lambda known: known.repeats)[:_MAX_APPOINTMENTS]
+    return sorted(own, key=lambda known: (is_on_other_days(known), known.repeats))[:_MAX_APPOINTMENTS]
 
 
 async def _watch(

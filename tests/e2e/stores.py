@@ -151,6 +151,11 @@ def expedite_job(server: RunningServer, key: str) -> bool:
     return bool(_query(server, update, key))
 
 
+def execute(server: RunningServer, statement: str, *parameters: str) -> None:
+    with psycopg.connect(_conninfo(server)) as connection:
+        connection.execute(statement.encode(), parameters)
+
+
 def clear_alarms(server: RunningServer) -> None:
     """Keep the rooms of earlier tests from holding a pass once their pause is over."""
     _query(server, "UPDATE lease SET alarm = NULL, alarm_at = NULL WHERE alarm_at IS NOT NULL RETURNING address")

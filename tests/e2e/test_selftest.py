@@ -2,6 +2,7 @@
 
 from serving.workers.periodic import SAMPLE_SIZE
 from tests.e2e.monitoring import read_metric
+from tests.e2e.proposals import adopt
 from tests.e2e.selftests import TOKENS_PER_DAY, enter_likings, run_night, vote
 from tests.e2e.server import ApiClient
 from tests.fakes.scripted import Scenario, ScriptedLlm
@@ -47,3 +48,15 @@ def test_it_leaves_most_of_the_budget(selftest_owner: ApiClient, llm: ScriptedLl
     assert selftest_owner.http.get(f"/people/{ana}").json()["usage"]["today"]["calls"] == 1
     llm.reset()
     assert selftest_owner.ask(ana, "Which day is it?")["kind"] != "unanswered"
+
+
+def test_watching_a_plan_also_leaves_most_of_the_budget(selftest_owner: ApiClient, llm: ScriptedLlm) -> None:
+    ana, ben = selftest_owner.create_group("thrifty", {"ana": {}, "ben": {}})
+    adopt(selftest_owner, "thrifty", "The party", "We meet in the barn.")
+    llm.play(Scenario(replies={"": f"{'the ' * (TOKENS_PER_DAY // 3)}[unknown] [no statement]"}))
+    selftest_owner.ask(ana, "Which day is it?")
+    selftest_owner.api.run_task("watch")
+    selftest_owner.wait_for_jobs()
+    assert [call.data["person"] for call in llm.calls if call.schema == "WatchAnswer"] == [
+        selftest_owner.api.get_person(ben).name
+    ]
