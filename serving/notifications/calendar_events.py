@@ -11,6 +11,7 @@ from zoneinfo import ZoneInfo
 from memory.journal.events import PostgresJournal
 from parley.events.project import TaskMarked
 from parley.identity import derive_id, project_address, sanitize_title
+from parley.journal import StoredEvent
 from parley.options import Meeting
 from parley.plan import PlanLine, list_plan_lines
 from parley.profile.calendars import build_slot, derive_event_uid
@@ -53,6 +54,11 @@ class Removal(NamedTuple):
     at: datetime
     cause: str
     lines: Collection[str]
+
+    @classmethod
+    def from_mark(cls, mark: StoredEvent[TaskMarked]) -> "Removal":
+        """Return the removal of a task that is done. That of a task which is open again has no lines."""
+        return cls(mark.occurred_at, mark.event.line, [mark.event.line] if mark.event.is_done else [])
 
 
 class _Decided(NamedTuple):
@@ -137,14 +143,12 @@ async def load_calendars(journal: PostgresJournal, rooms: Sequence[ListedRoom]) 
 
 async def _load_removals(journal: PostgresJournal, project: str) -> list[Removal]:
     """Return each time that lines have left a project's plan, or come back, oldest first."""
-    marks = []
-    for mark in await journal.read_kinds(project_address(project), [TaskMarked]):
-        marks.append(Removal(mark.occurred_at, mark.event.line, [mark.event.line] if mark.event.is_done else []))
-
-    sources = [marks]
+    marks = await journal.read_kinds(project_address(project), [TaskMarked])
+    sources = [[Removal.from_mark(mark) for mark in marks]]
     for room in await load_decided_rooms(journal, project):
-        if any(closing.ends for closing in room.closings):
-            sources.append([Removal(closing.at, closing.question.room, closing.ends) for closing in room.closings])
+        removals = [Removal(closing.at, closing.question.room, closing.ends) for closing in room.closings]
+        if any(removal.lines for removal in removals):
+            sources.append(removals)
     return list(merge(*sources, key=attrgetter("at")))  # Unlike sorting, it keeps a stream's order under any clock.
 
 
