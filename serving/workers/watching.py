@@ -64,8 +64,8 @@ async def _run_watch(watch: Watch, adapters: Adapters, twins: Directory) -> Reco
     """Show a twin the oldest news that fits a prompt, and then notify its person and move on in one step."""
     store = WatchStore(adapters.postgres)
     now = adapters.clock.now()
-    unread = await store.list_news(watch, now)
-    if is_sample(watch.person) or not any(event.wakes for event in unread):
+    unread = [] if is_sample(watch.person) else await store.list_news(watch, now)
+    if not any(event.wakes for event in unread):
         return None
     plan = await adapters.plans.load(watch.project)
     if not any(decision.holding for decision in plan.decisions):

@@ -51,12 +51,11 @@ def test_it_leaves_most_of_the_budget(selftest_owner: ApiClient, llm: ScriptedLl
 
 
 def test_watching_a_plan_also_leaves_most_of_the_budget(selftest_owner: ApiClient, llm: ScriptedLlm) -> None:
-    ana, ben = selftest_owner.create_group("thrifty", {"ana": {}, "ben": {}})
+    ana, _ = selftest_owner.create_group("thrifty", {"ana": {}, "ben": {}})
     adopt(selftest_owner, "thrifty", "The party", "We meet in the barn.")
     llm.play(Scenario(replies={"": f"{'the ' * (TOKENS_PER_DAY // 3)}[unknown] [no statement]"}))
     selftest_owner.ask(ana, "Which day is it?")
     selftest_owner.api.run_task("watch")
     selftest_owner.wait_for_jobs()
-    assert [call.data["person"] for call in llm.calls if call.schema == "WatchAnswer"] == [
-        selftest_owner.api.get_person(ben).name
-    ]
+    [prompt] = llm.list_prompts("WatchAnswer", containing="barn")
+    assert '"person":"Ben"' in prompt
