@@ -152,9 +152,9 @@ export async function askView({ me, id, part }, earlier) {
     const { names, guests } = await loadPeople(me, id, earlier);
     const who = earlier ? { follows: earlier.room_id } : { participants: Object.keys(names) };
     const sharesLink = !earlier && me.may_invite && Object.keys(names).every((uid) => uid === me.uid);
-    const within = id ? { project: id, wait_for_people: true, admits_guests: sharesLink } : {};
+    const within = id ? { project: id, wait_for_people: true, admits_guests: sharesLink, ends: ends.read() } : {};
     const preview = await post("/rooms/preview", {
-      body: { question, lists, ends: ends.read(), ...who, ...within },
+      body: { question, lists, ...who, ...within },
       signal: reading.signal,
     });
     fill(

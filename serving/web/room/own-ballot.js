@@ -64,7 +64,7 @@ export function createOwnBallot(first) {
     const lacksOpinions = state.closed_by === "twins" && !state.winner;
     askedAgain.hidden = !(isAwaited && state.is_asked_again);
     delegation.hidden = !isAwaited;
-    redraw(ends, state.poll?.ends, () => renderEnded("A decision here ends", state.poll?.ends ?? []));
+    redraw(ends, state.poll?.ends, () => renderEnded("If this is decided, it ends", state.poll?.ends ?? []));
     ballot.show(paper, config.question.timezone);
     fill(progress, renderProgress(response, paper));
     card.present(!ballot.isEmpty(), isAwaited || isInUse || lacksOpinions);

@@ -25,19 +25,21 @@ const renderItem = (text) => h("li", { dir: "auto" }, text);
  * @param {Api.ShownProposal} proposal @param {string[]} forYou The facts that ask something of the reader.
  */
 export function renderProposal({ author, headline, decision, fact_lines, ends }, forYou = []) {
+  const addsToHeadline = ![headline, `${headline}.`].includes(dropMarkup(decision));
   const otherFacts = fact_lines.filter((line) => !forYou.includes(line));
   return [
     h("h2.headline", { dir: "auto" }, headline),
     renderForYou(forYou),
-    author === "mediator" ? renderMarkdown(decision) : renderTypedText(decision),
+    addsToHeadline && (author === "mediator" ? renderMarkdown(decision) : renderTypedText(decision)),
     renderList(otherFacts.length < fact_lines.length ? "Other facts" : "Facts", otherFacts),
     renderEnded("This ends", ends),
   ];
 }
 
 /** @param {string} title @param {string[]} lines */
-const renderList = (title, lines) =>
-  lines.length > 0 && h("div", h("p.kicker", title), h("ul.facts", { "aria-label": title }, lines.map(renderItem)));
+export const renderList = (title, lines) =>
+  lines.length > 0 &&
+  h(".small-print", h("p.kicker", title), h("ul.facts", { "aria-label": title }, lines.map(renderItem)));
 
 /** @param {string[]} lines What a proposal or a result means for the reader. */
 export const renderForYou = (lines) =>

@@ -5,10 +5,9 @@ import { h } from "../lib/dom.js";
 import { capitalise } from "../lib/format.js";
 import { renderMarkdown } from "../lib/markdown.js";
 import { actions, button, openFormDialog, quietButton, submitButton, tag } from "../lib/widgets.js";
-import { renderEnded } from "../plan/lines.js";
 import { changeRoom, closeRoom, renderMediation, renderNextStep } from "./manage.js";
 import { describeMeetings, getMeetings } from "./marks.js";
-import { renderForYou, renderImpossible, renderProposal } from "./proposal.js";
+import { renderForYou, renderImpossible, renderList, renderProposal } from "./proposal.js";
 import { mayAnswer, renderCautions } from "./response.js";
 import { isActive } from "./status.js";
 
@@ -22,12 +21,13 @@ const REASONS = ["reasons", "alternatives", "dissent", "notes"]; // The conversa
 export function renderHeadline(state) {
   const { record, for_you, debate } = state;
   if (debate?.proposal) return renderDebated(state);
+  const toChange = state.poll?.ends.map(({ text }) => text) ?? [];
   const time = state.result?.winner && describeMeetings(state.result.winner, state.config.question.timezone);
   return [
     h("h2.headline", { dir: "auto" }, record.headline),
     state.status !== "open" && h("p.count", { dir: "auto" }, record.count),
     renderForYou(for_you),
-    state.status === "closed" && state.result?.winner && renderEnded("This has ended", state.poll?.ends ?? []),
+    state.status === "closed" && renderList("Opened to change", toChange), // The record says whether it did.
     !state.isParticipant && time && h("p", time),
   ];
 }

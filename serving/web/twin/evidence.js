@@ -11,7 +11,7 @@ const ORIGINS = {
   preference: "Said to your twin",
   calendar: "Your calendar",
   context: "Shared with a project",
-  decision: "The decision log",
+  decision: "The plan",
   result: "A room’s result",
 };
 

@@ -1,5 +1,6 @@
 """Members follow a negotiation and take part in it, in a real browser. The LLM's words are scripted."""
 
+from dataclasses import replace
 from threading import Event
 
 from playwright.sync_api import expect
@@ -218,18 +219,19 @@ def test_agree_and_close_follow_the_whole_resolution_that_they_name(
     llm.play(Scenario(moves=[Move("Nobody is checked")]))
     ana, ben, _ = people = create_team(client, "page-whole")
     client.decide("page-whole", "Do we check members?", people, mode="debate")
-    client.wait_for_projections()
-    [earlier] = client.api.list_decisions("page-whole")
+    [earlier] = client.api.get_plan("page-whole").decisions[0].lines
     licence = {"label": "Licence", "amount": 300, "currency": "EUR", "per": "person", "members": ["Chloe"]}
     facts = FACTS | {"costs": [licence]}
-    llm.play(Scenario(moves=[Move(FIRST.headline, facts=facts), Move(SECOND.headline, facts=facts, when="too slow")]))
-    room = client.decide("page-whole", QUESTION, people, wait_for_people=True, supersedes=[earlier.id])["room_id"]
+    first = Move(FIRST.headline, facts=facts, ends=[earlier.text])
+    llm.play(Scenario(moves=[first, replace(first, headline=SECOND.headline, when="too slow")]))
+    room = client.decide("page-whole", QUESTION, people, ends=[earlier.id])["room_id"]
 
     tab.page.set_viewport_size(PHONE)
     tab.open_as(ben, f"{server.url}/#/rooms/{room}")
     expect(tab.record.get_by_role("list", name="Facts")).to_contain_text("Build the check: Ana, 12 h")
     ends = tab.record.get_by_role("list", name="This ends")
-    expect(ends).to_have_text("Nobody is checked (on “Do we check members?”)")
+    expect(ends.get_by_role("deletion")).to_have_text("Nobody is checked")
+    expect(ends.get_by_role("link")).to_have_attribute("href", f"#/rooms/{earlier.room_id}")
     assert tab.record.get_by_role("button", name="Agree").bounding_box()["y"] > ends.bounding_box()["y"]
     tab.check_layout("whole")
 

@@ -53,7 +53,7 @@ def test_a_persons_words_are_shown_as_typed(server: RunningServer, client: ApiCl
 
 def test_a_member_talks_and_raises_a_question(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     kai, lu = client.create_group("page-garden", {"kai": {}, "lu": {}})
-    tab.open_as(lu, f"{server.url}/#/projects/page-garden")
+    tab.open_as(lu, f"{server.url}/#/projects/page-garden/conversation")
     tab.expect_text("Start the conversation")
     client.api.post_message("page-garden", person=kai, text="What do we plant: roses or tulips?")
     asked = tab.page.get_by_role("article", name="Kai")
@@ -79,7 +79,7 @@ def test_the_owner_hides_a_post_and_a_comment(server: RunningServer, client: Api
     client.api.post_room_message(room, person=nell, text="Buy my bicycle!")
 
     for place, noun, hider in (
-        ("projects/page-hiding", "message", "the owner"),
+        ("projects/page-hiding/conversation", "message", "the owner"),
         (f"rooms/{room}", "comment", "an organiser"),
     ):
         tab.open_as(mo, f"{server.url}/#/{place}")

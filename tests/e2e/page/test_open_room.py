@@ -144,5 +144,5 @@ def test_the_organiser_accepts_the_best_attended_time_and_reopens(
     expect(tab.decision).to_contain_text("23 June")
     tab.unfold("Why?")
     tab.expect_text("This replaces its earlier result: 22 June")
-    tab.follow("All rooms")
-    expect(tab.page.get_by_role("listitem").filter(has_text="Drinks")).to_contain_text("Decided")
+    tab.follow("The plan")
+    expect(tab.page.get_by_role("region", name="What holds")).to_contain_text("23 June")

@@ -158,8 +158,8 @@ def decide_barbecue(deployment: Deployment, tab: Tab) -> None:
     assert re.search("DTSTART.*:20260620", tab.download("Add to my calendar").read_text())
     tab.unfold("Why?")
     assert "20 June" in tab.download("Download the record").read_text()
-    tab.follow("All rooms")
-    tab.expect_text("Decided 1 Jun 2026")
+    tab.follow("The plan")
+    expect(tab.page.get_by_role("region", name="What holds")).to_contain_text("20 June")
     tab.check_layout("project")
 
 

@@ -54,10 +54,9 @@ def test_privacy_from_onboarding_to_a_deleted_room(
     project = page.url.rpartition("/")[2]
     for uid in ("sam", "ugo"):
         keyless_client.api.change_disclosure(uid, project, mode="only_vote")
-    page.goto(f"{keyless_server.url}/#/projects/{project}/decisions")
+    page.goto(f"{keyless_server.url}/#/projects/{project}/conversation")
     page.get_by_text("A brief from the twins").click()
     tab.press("Get the brief")
-    tab.expect_text("No decision stands yet.")
     expect(page.get_by_text("I love pizza.")).to_have_count(2)  # Rosalind's and Tess's
     tab.check_layout("brief")
 

@@ -47,7 +47,7 @@ def team(client: ApiClient) -> list[str]:
 @NEEDS_AXE
 def test_the_height_of_a_project(server: RunningServer, team: list[str], tab: Tab) -> None:
     tab.open_as(team[0], f"{server.url}/#/projects/home-height")
-    for name, text in {"Conversation": "sowing calendar", "Decisions": "Python", "Settings": "Planners"}.items():
+    for name, text in {"Plan": "Python", "Conversation": "sowing calendar", "Settings": "Planners"}.items():
         tab.switch_to(name)
         tab.expect_text(text)
         tab.check_layout(f"home-{name.lower()}")
@@ -58,10 +58,10 @@ def test_the_height_of_a_project(server: RunningServer, team: list[str], tab: Ta
 def test_tabs_follow_the_keyboard_back_and_a_reload(server: RunningServer, team: list[str], tab: Tab) -> None:
     page = tab.page
     selected = page.get_by_role("tab", selected=True)
-    tab.open_as(team[0], f"{server.url}/#/projects/home-height")
+    tab.open_as(team[0], f"{server.url}/#/projects/home-height/conversation")
     tab.type("Your message", "Half a thought")
-    selected.press("ArrowRight")
-    expect(selected).to_contain_text("Decisions")
+    selected.press("ArrowLeft")
+    expect(selected).to_contain_text("Plan")
     expect(selected).to_be_focused()
 
     page.go_back()
@@ -79,7 +79,7 @@ def test_messages_are_unread_until_their_tab_is_shown(server: RunningServer, cli
     people = client.create_group("home-unread", {"ana": {}, "ben": {}, "cleo": {}})
     ana = people[0]
     post_two_messages(client, "home-unread", people)
-    tab.open_as(ana, f"{server.url}/#/projects/home-unread/decisions")
+    tab.open_as(ana, f"{server.url}/#/projects/home-unread")
     tab.switch_to("Conversation 2 unread")
     wait_for(lambda: client.api.get_news(ana)["home-unread"].first_unread is None, "they are read")
 
@@ -97,7 +97,7 @@ def test_a_room_is_listed_once_while_it_waits_and_after(server: RunningServer, c
     tab.check_layout("home-projects")
 
     tab.follow("Sprout")
-    expect(tab.page.get_by_role("tab", name="Decisions 2 unread", selected=True)).to_be_visible()  # Nobody has written.
+    expect(tab.page.get_by_role("tab", name="Plan", selected=True)).to_be_visible()
     link = tab.page.get_by_role("link", name="Logo")
     waiting = tab.page.get_by_role("region", name="Waiting for you")
     expect(waiting).to_contain_text("0 of 3 have answered")
@@ -110,7 +110,7 @@ def test_a_room_is_listed_once_while_it_waits_and_after(server: RunningServer, c
     expect(link).to_contain_text("1 of 3 has answered")
 
     client.api.close_room(room)
-    expect(link).not_to_contain_text("Open")
+    expect(tab.page.get_by_role("region", name="What holds")).to_contain_text("Logo")
     expect(link).to_have_count(1)
 
 
@@ -123,6 +123,7 @@ def test_an_empty_project_has_one_box(server: RunningServer, client: ApiClient, 
 
     tab.press("Lunch: pizza, sushi or curry?")
     expect(tab.page.get_by_role("textbox")).to_have_value("Lunch: pizza, sushi or curry?")
+    tab.switch_to("Conversation")
     tab.press("Write a message")
     expect(tab.page.get_by_label("Your message")).to_be_focused()
 
@@ -154,7 +155,7 @@ def test_guests_are_invited_from_the_preview(server: RunningServer, client: ApiC
 
     token = tab.page.get_by_label("Invitation link").input_value().rpartition("/")[2]
     assert not client.api.preview_invitation(token=token).needs_approval
-    tab.expect_text("All rooms of Home-Guests")
+    tab.expect_text("The plan of Home-Guests")
     assert client.room(tab.last_segment)["config"]["expected"] == 5
     tab.expect_text("Your twin has posted nothing on this")
     tab.check_layout("room-guests")

@@ -151,12 +151,10 @@ def test_a_debate_needs_no_list(server: RunningServer, client: ApiClient, llm: S
     expect(tab.record).to_contain_text("We write to the landlord")
 
 
-def test_tasks_get_a_period_and_rules_and_then_a_timeline(
-    keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab
-) -> None:
+def test_tasks_get_a_period_and_rules(keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab) -> None:
     notes = {"notes.md": "I can work at most 10 hours a week."}
-    people = keyless_client.create_group("page-timeline", {"rae": notes, "sol": notes})
-    tab.open_as(people[0], f"{keyless_server.url}/#/projects/page-timeline")
+    people = keyless_client.create_group("page-tasks", {"rae": notes, "sol": notes})
+    tab.open_as(people[0], f"{keyless_server.url}/#/projects/page-tasks")
     tab.type("What shall we decide?", "Split: sand the boat (12 h), then paint it (14 h)")
     tab.press("Continue")
     tab.expect_text("over which period?")
@@ -168,9 +166,7 @@ def test_tasks_get_a_period_and_rules_and_then_a_timeline(
     tab.press("Ask the group")
     expect(tab.record.get_by_role("list", name="For you")).to_contain_text("Jul 2026")
 
-    rows = tab.page.get_by_role("list", name="Timeline").get_by_role("listitem")
-    expect(rows).to_contain_text(["6 Jul to 17 Jul", "18 Jul to 31 Jul · 14 h · after sand the boat"])
     expect(tab.page.get_by_role("radiogroup", name="paint it").locator("small").first).to_have_text("14 h")
     [tasks] = keyless_client.room(tab.last_segment)["understanding"]["lists"]
     assert tasks["options"][1]["facts"]["tasks"][0]["not_same_person"] == ["sand the boat"]
-    tab.check_layout("task-timeline")
+    tab.check_layout("task-room")

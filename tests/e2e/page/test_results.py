@@ -77,22 +77,3 @@ def test_times_are_on_the_viewers_clock_and_follow_their_hours(
     tab.check_layout("hours")
     tab.press("Save")
     tab.expect_text("09:00-17:00 (working hours)")
-
-
-def test_a_superseded_decision_is_in_the_history(server: RunningServer, client: ApiClient, tab: Tab) -> None:
-    people = client.create_group("page-log", {"ida": {}, "jo": {}})
-    for person in people:
-        client.ask(person, "I love chess. I hate karaoke.")
-    client.decide("page-log", "Party game: chess or karaoke?", people)
-    [first] = client.api.list_decisions("page-log")
-    client.decide("page-log", "Entertainment: chess or karaoke?", people, supersedes=[first.id])
-    tab.open_as(people[0], f"{server.url}/#/rooms/{first.room_id}")
-    tab.expect_text("This no longer holds.")
-    tab.page.goto(f"{server.url}/#/projects/page-log/decisions")
-    decisions = tab.page.get_by_role("list", name="Decisions").get_by_role("listitem")
-    expect(decisions).to_have_count(1)
-    tab.page.get_by_text("Search and history").click()
-    tab.page.get_by_label("Include superseded decisions").check()
-    tab.press("Search")
-    expect(decisions).to_contain_text(["Entertainment", "Superseded on"])
-    tab.check_layout("decisions")

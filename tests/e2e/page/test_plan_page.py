@@ -1,0 +1,184 @@
+"""A project's plan, in a real browser. The LLM's words are scripted."""
+
+import psycopg
+from playwright.sync_api import expect
+
+from memory.jobs import QUEUE
+from parley.settings import Settings
+from serving.runtime.embedded_servers import postgres_source
+from serving.workers.periodic import WATCH_TASK
+from tests.axe import NEEDS_AXE, list_serious_findings
+from tests.e2e.page.effort import Newcomer
+from tests.e2e.page.tab import Tab
+from tests.e2e.server import ApiClient, RunningServer, wait_for
+from tests.fakes.scripted import Call, Move, Scenario, ScriptedEndpoint
+
+PRICE = "A plot costs 5 euros a year."
+FREE = "Societies pay nothing."
+HOSTING = "Ana sets up the hosting by 19 June."
+POINTS = (PRICE, FREE, HOSTING, "Ben draws the logo by 2 June.")
+TASKS = [
+    {"label": "Hosting", "owner": "Ana", "hours": 4, "last_day": "2026-06-19", "line": HOSTING},
+    {"label": "Logo", "owner": "Ben", "last_day": "2026-06-02", "line": POINTS[3]},
+]
+
+
+def decide_launch(client: ApiClient, llm: ScriptedEndpoint, project: str, *more: str) -> list[str]:
+    """Create a project with one decision, which has `POINTS` and `more`, and return its members."""
+    decision = "\n".join(f"- {point}" for point in (*POINTS, *more))
+    llm.play(Scenario(moves=[Move("We launch small", decision, facts={"tasks": TASKS})]))
+    people = client.create_group(
+        project, {"ana": {}, "ben": {}, "cleo": {}}, "Europe/Oslo"
+    )  # Reminders wait for the day.
+    room = client.decide(project, "How do we launch?", people, mode="debate", title="Launch", wait_for_people=True)
+    for person in people:
+        client.api.agree(room["room_id"], person, proposal=room["debate"]["proposal"]["id"])
+    wait_for(lambda: client.api.get_plan(project).decisions, "the room closes")
+    return people
+
+
+@NEEDS_AXE
+def test_tasks_are_marked_on_the_plan(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    ana, ben, _ = decide_launch(client, llm, "page-todo")
+    logo, _ = client.api.get_plan("page-todo").tasks
+    own = tab.page.get_by_role("region", name="Your tasks")
+
+    def count_reminders() -> int:
+        return sum(
+            each.kind == "task_due" and not each.read for each in client.api.list_notifications(ben).notifications
+        )
+
+    wait_for(count_reminders, "Ben is reminded")
+    tab.open_as(ben, f"{server.url}/#/inbox")
+    tab.follow("Due soon")
+    expect(own).to_contain_text("Logo")
+    wait_for(lambda: not count_reminders(), "the reminder is read")
+
+    tab.continue_as(ana, "projects/page-todo")
+    expect(own.locator("summary")).to_have_text("HostingYou · 4 h · due Fri 19 Jun 2026")
+    expect(tab.page.get_by_role("region", name="What holds").locator("summary")).to_have_text([PRICE, FREE])
+    tab.check_layout("plan")
+    assert list_serious_findings(tab.page) == []
+
+    own.get_by_label("Done: Hosting").check()
+    expect(own.locator("s")).to_have_text("Hosting")
+    assert [task.label for task in client.api.get_plan("page-todo").tasks if task.is_done] == ["Hosting"]
+    own.get_by_label("Done: Hosting").uncheck()
+    expect(own.locator("s")).to_have_count(0)
+
+    client.api.mark_task("page-todo", logo.id, is_done=True)
+    expect(tab.item("Logo")).to_have_count(0)
+    tab.unfold("History")
+    expect(tab.page.get_by_role("region", name="Done").get_by_label("Done: Logo")).to_be_checked()
+    markdown = tab.download("Download").read_text()
+    assert "Hosting: Ana" in markdown
+    tab.page.context.grant_permissions(["clipboard-read", "clipboard-write"])
+    tab.press("Copy as Markdown")
+    tab.expect_text("Copied.")
+    assert tab.page.evaluate("navigator.clipboard.readText()") == markdown
+
+    tab.type("See the plan as it was on", "2026-05-31")
+    tab.expect_text("No decision held on that day.")
+    tab.press("Back to today")
+    expect(own).to_be_visible()
+
+
+def test_a_poll_changes_two_lines(server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab) -> None:
+    people = decide_launch(client, llm, "page-amend", *(f"Rule {letter} stays." for letter in "ABCDEFGHIJ"))
+    llm.reset()
+    tab.open_as(people[0], f"{server.url}/#/projects/page-amend")
+    holding = tab.page.get_by_role("region", name="What holds")
+    tab.type("Search the plan", "EUROS plot")
+    expect(holding.locator("summary")).to_have_text([PRICE])
+
+    holding.get_by_text(PRICE).click()
+    member = Newcomer("Ana", tab)
+    member.tap("Change this")
+    expect(tab.page.get_by_role("list", name="To change in the plan")).to_have_text(f"{PRICE} (Launch)")
+    member.write("What should change?", "Price: flat or tiered?")
+    member.tap("Continue")
+    assert member.taps == ["Change this", "Continue"]
+    tab.press("Just vote instead")
+    tab.page.get_by_text("Choose further lines").click()
+    tab.page.get_by_label(FREE).check()
+    tab.check_layout("plan-change")
+    tab.press("Ask the group")
+
+    expect(tab.page.get_by_role("list", name="If this is decided, it ends").get_by_role("deletion")).to_have_text(
+        [PRICE, FREE]
+    )
+    tab.check_layout("plan-poll")
+    room = tab.last_segment
+    tab.follow("The plan")
+    for person in people:
+        client.api.cast_vote(room, person, option="flat")
+    expect(holding).to_contain_text("flat")
+    expect(holding).not_to_contain_text(PRICE)
+    tab.unfold("History")
+    history = tab.page.get_by_role("region", name="Ended or over")
+    expect(history.get_by_role("deletion")).to_have_text([PRICE, FREE])
+    expect(history.get_by_role("link").last).to_have_attribute("href", f"#/rooms/{room}")
+    tab.check_layout("plan-history")
+
+    tab.follow("Launch")
+    ended = tab.page.get_by_role("list", name="This no longer holds")
+    expect(ended.get_by_role("deletion")).to_have_text([PRICE, FREE])
+    expect(ended.get_by_role("link")).to_have_attribute("href", f"#/rooms/{room}")
+    tab.check_layout("plan-ended")
+
+
+def test_a_twins_notice_is_sent_or_dismissed(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    news = "The council now charges us for each plot."
+    drafts = {"Ana": ("question", "Shall we raise the price?"), "Ben": ("message", "Who pays the council?")}
+    drafts["Cleo"] = ("message", "I will write to the council.")
+
+    def notice_news(call: Call) -> dict[str, object] | None:
+        if news not in call.prompt:
+            return None  # The job also visits the projects of other tests.
+        kind, draft = drafts[call.data["person"]]
+        [price] = [int(number) for number, line in call.data["plan"]["Launch"].items() if PRICE in line]
+        words = {"text": "The fee eats up the price.", "step": "Raise the fee", "kind": kind, "draft": draft}
+        return {"notice": words | {"rests_on": [price], "changes": [price]}}
+
+    ana, ben, cleo = decide_launch(client, llm, "page-watch")
+    llm.play(Scenario(answers={"WatchAnswer": notice_news}))
+    client.api.post_message("page-watch", text=news)
+    client.wait_for_jobs()
+    with psycopg.connect(postgres_source(Settings(state=server.state))()) as connection:
+        insert = "INSERT INTO procrastinate_jobs (queue_name, task_name) VALUES (%s, %s)"
+        connection.execute(insert, [QUEUE, WATCH_TASK])
+    client.wait_for_jobs()
+
+    card = tab.item("Raise the fee")
+    tab.open_as(ana, f"{server.url}/#/inbox")
+    tab.follow("Your twin noticed something")
+    card.get_by_text("Evidence").click()
+    expect(card.locator("q")).to_contain_text(PRICE)
+    tab.check_layout("plan-notice")
+    tab.press("Open the draft question")
+    expect(tab.page.get_by_label("Question")).to_have_value("Shall we raise the price?")
+    tab.type("Question", "Shall a plot cost more?")
+    tab.check_layout("plan-draft")
+    tab.press("Ask all members")
+    tab.page.wait_for_url("**/rooms/*")
+    asked = client.room(tab.last_segment)["config"]["question"]
+    assert asked["text"] == "Shall a plot cost more?"
+    assert asked["project_context"]["ends"] == [client.api.get_plan("page-watch").decisions[0].lines[0].id]
+    client.api.wait_for_result(tab.last_segment)
+
+    tab.continue_as(ben, "projects/page-watch")
+    tab.press("Open the draft message")
+    tab.press("Post it")
+    expect(tab.page.get_by_role("article", name="Ben")).to_contain_text("Who pays the council?")
+
+    tab.continue_as(cleo, "projects/page-watch/settings")
+    tab.press("Dismiss")
+    expect(card).to_have_count(0)
+    tab.page.get_by_label("My twin watches the plan").uncheck()
+    tab.expect_text("Saved.")
+    watches = [client.api.get_watch(person, "page-watch") for person in (ana, ben, cleo)]
+    assert [(watch.is_on, watch.recommendations) for watch in watches] == [(True, []), (True, []), (False, [])]
