@@ -87,7 +87,8 @@ async def test_a_long_plan_keeps_the_persons_tasks_and_no_history() -> None:
     llm = ScriptedLlm()
     rules = [PlanLine(id=str(number), room_id="r", text=f"Rule {number} " * 50) for number in range(200)]
     ended = PlanLine(id="old", room_id="r", text="Bake scones", state="ended")
-    await (await create_twin(llm)).twin.watch(build_request("Hello.", lines=(ended, *rules, PRINT)))
+    own = PRINT.replace(text="Print posters. " * 50)  # too long to fit into a gap
+    await (await create_twin(llm)).twin.watch(build_request("Hello.", lines=(ended, *rules, own)))
     prompt = llm.calls[0].prompt
     assert "Print posters" in prompt
     assert "scones" not in prompt
