@@ -4,7 +4,7 @@ from importlib.metadata import PackageNotFoundError, version
 
 EXTRAS = {
     "embedded": ("falkordb-bin",),
-    "bot": ("aiogram", "aiohttp", "markdown-it-py", "matrix-nio"),
+    "bot": ("aiogram", "aiohttp", "matrix-nio"),
     "caldav": ("caldav", "requests"),
     "google-calendar": (
         "google-api-python-client",
