@@ -12,7 +12,7 @@ from parley.rooms.public import PublicMessage
 from serving.api.chat import ChatOut
 from serving.api.notifications import Inbox
 from serving.api.planning import Brief, InquiryOut, ReportItem
-from serving.api.project_plan import PlanDecision, PlanOut, PlanTask, describe_task
+from serving.api.project_plan import PlanDecision, PlanOut, PlanTask
 from serving.api.reports import RoomReport
 from serving.api.rooms import RoomOut, SubmissionOut
 from serving.integrations.agent_tool import Json
@@ -35,8 +35,9 @@ def report_plan(plan: PlanOut, *, with_history: bool) -> Json:
 
 
 def report_task(task: PlanTask) -> Json:
-    """Report a task with its owner and date in one line."""
-    return _drop_empty({"id": task.id, "text": describe_task(task), "is_done": task.is_done})
+    """Report a task with its owner and date. Its wording is in the line with its ID."""
+    fields = {"id", "label", "owner_name", "due", "is_overdue", "is_done"}
+    return _drop_empty(task.model_dump(mode="json", include=fields))
 
 
 def _report_decision(decision: PlanDecision) -> Json:

@@ -191,7 +191,7 @@ async def test_only_its_owners_agent_marks_a_task(
     adopt(client, team.id, "Picnic", "- Corn")
     async with connect_mcp(server, team.tokens["ben"]) as ben, connect_mcp(server, team.tokens["planner"]) as planner:
         [task] = (await call_tool(ben, "get_plan", project=team.id))["tasks"]
-        assert task["text"].startswith("Shop: Ben")
+        assert (task["label"], task["owner_name"]) == ("Shop", "Ben")
         assert (await call_tool(planner, "get_brief", project=team.id))["tasks"] == [task]
 
         mark = {"project": team.id, "line": task["id"]}
