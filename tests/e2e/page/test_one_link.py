@@ -280,7 +280,7 @@ def join_team(member: Newcomer, notes: Path) -> None:
     member.tap("Upload")
     expect(member.tab.page.get_by_role("group", name="Learned")).to_be_visible()
     member.tap("Continue to Dating site")
-    member.tab.expect_text("Start the conversation")
+    member.tab.expect_text("What you decide becomes your plan")
 
 
 def read_proposal(person: Newcomer) -> None:
