@@ -8,7 +8,7 @@ from rich.markdown import Markdown
 from rich.table import Column, Table
 from rich.text import Text
 
-from parley.client.models import DecisionRecord
+from parley.client.models import DecisionRecord, PlanOut
 from scenarios.demo.story import Story
 
 _SPEAKER_WIDTH = 14
@@ -55,6 +55,19 @@ class Narrator:
             self.print_line(section.title, "bold green")
             for line in section.lines:
                 self.print_row("-", line, width=1)
+
+    def print_plan(self, plan: PlanOut) -> None:
+        """Print the lines that hold, by decision, and those that have been ended."""
+        self.print_heading("The plan")
+        for decision in plan.decisions:
+            self.print_line(decision.title, "bold green")
+            for line in decision.lines:
+                self.print_row("-", line.text, width=1)
+
+        for decision in plan.history:
+            for line in decision.lines:
+                if line.ended_by not in (None, line.room_id):
+                    self.print_line(f"Ended: {line.text}", "dim strike")
 
 
 def _make_plain_text(text: str, style: str = "") -> Text:

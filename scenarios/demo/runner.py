@@ -14,7 +14,7 @@ from parley.rooms.outcomes import Question
 from scenarios.demo.checks import check_answer, check_room, check_vote
 from scenarios.demo.consent import opt_in
 from scenarios.demo.narrator import Narrator
-from scenarios.demo.story import Story, StoryPerson
+from scenarios.demo.story import Story, StoryNews, StoryPerson, StoryRoom
 
 _MESSAGE_ID = "first-question"  # Fixed, so that a repeated run does not store the question twice.
 _ROUNDS_OF_QUESTIONS = 2  # An LLM could go on asking.
@@ -26,7 +26,7 @@ _STEPS_OF_A_DEBATE = {
 
 
 def run_story(story: Story, base_url: str, out: Path, console: Console, timeouts: Timeouts | None = None) -> int:
-    """Run a story, print its progress and the room's record, and save the record as decision.md in `out`.
+    """Run a story, print its progress, its record and the plan, and save the record as decision.md in `out`.
 
     Args:
         base_url: The address of the Parley server to run it on.
@@ -49,6 +49,7 @@ def run_story(story: Story, base_url: str, out: Path, console: Console, timeouts
     file.write_text(markdown, encoding="utf-8")
 
     narrator.print_line(f"\nRecord: {file}\nRoom: {_build_room_url(base_url, room)}", "bold")
+    narrator.print_line(f"Plan: {base_url.rstrip('/')}/#/projects/{story.project.id}", "bold")
     for problem in run.problems:
         narrator.print_line(f"✗ {problem}", "red")
     return 1 if run.problems else 0
@@ -91,12 +92,13 @@ class _StoryRun:
         self._confirm_limits()
         self._ask_twins()
 
-        room = self._follow(self._open_room())
-        room = self._finish_debate(room) if room.debate else self._finish_poll(room)
-
-        self.narrator.print_record(room.record)
-        self.problems += check_room(self.story.expect, room)
+        self._cancel_earlier_runs()
+        room = self._decide(self.story.room)
         self._read_votes(room)
+        self.narrator.print_plan(self.client.get_plan(self.story.project.id))
+
+        if self.model and self.story.news:
+            self._break_news(self.story.news)
         return room.room_id
 
     def _create_project(self) -> None:
@@ -162,25 +164,61 @@ class _StoryRun:
             asked = "A twin may have missed an allergy or another limit, so its person checks the list."
             self.narrator.print_line(f"{asked} Confirmed by {', '.join(names)}.", "dim")
 
-    def _open_room(self) -> str:
-        """Open the story's room, and return its ID.
-
-        An earlier run's room is cancelled first, to free the time that it booked.
-        """
-        project = self.story.project.id
-        plan = self.story.room
-        for earlier in self.client.list_rooms(project=project):
-            if earlier.winner and earlier.question.split() == plan.question.split():
+    def _cancel_earlier_runs(self) -> None:
+        """Cancel the room of an earlier run on this server, to free the time that it booked."""
+        for earlier in self.client.list_rooms(project=self.story.project.id):
+            if earlier.winner and earlier.question.split() == self.story.room.question.split():
                 self.client.change_room(earlier.room_id, cancelled=True)
+
+    def _decide(self, asked: StoryRoom, ends: Sequence[str] = ()) -> RoomState:
+        """Hold a room, print and check its record, and return it. It is about the lines of the plan in `ends`."""
+        self._wait_for_stores()
+        self.narrator.print_heading("The twins negotiate")
+        self.narrator.print_line(asked.question, "bold")
+        request = asked.model_dump(exclude_none=True, exclude_defaults=True)
+        request |= {"wait_for_people": asked.wait_for_people, "participants": self.story.members, "ends": ends}
+        id = self.client.open_room(project=self.story.project.id, **request).room_id
+        self.narrator.print_line(f"Watch it live: {_build_room_url(str(self.client.http.base_url), id)}\n", "dim")
+
+        room = self._follow(id)
+        room = self._finish_debate(room) if room.debate else self._finish_poll(room)
+        self.narrator.print_record(room.record)
+        self.problems += check_room(self.story.expect, room)
+        return room
+
+    def _break_news(self, news: StoryNews) -> None:
+        """Post news, let the twins watch the plan, and have the group decide on the first draft."""
+        project = self.story.project.id
+        self.narrator.print_heading("News in the project's conversation")
+        names = {person.id: person.name for person in self.story.people}
+        self.narrator.print_row(names[news.person], news.text, news.person)
+        self.client.post_message(project, text=news.text, person=news.person)
         self._wait_for_stores()
 
-        self.narrator.print_heading("The twins negotiate")
-        self.narrator.print_line(plan.question, "bold")
-        request = plan.model_dump(exclude_none=True, exclude_defaults=True)
-        request["wait_for_people"] = plan.wait_for_people
-        room = self.client.open_room(project=project, participants=self.story.members, **request).room_id
-        self.narrator.print_line(f"Watch it live: {_build_room_url(str(self.client.http.base_url), room)}\n", "dim")
-        return room
+        self.narrator.print_line("\nEach twin compares it with the plan, and speaks only to its own person.", "italic")
+        self.client.run_task("watch")  # instead of waiting for the next hour
+        self._wait_for_jobs()
+        noticed = [(uid, notice) for uid in names for notice in self.client.get_watch(uid, project).recommendations]
+        for uid, notice in noticed:
+            self.narrator.print_row(f"{names[uid]}'s twin", notice.summary, uid)
+        if not noticed:
+            self.problems.append("No twin noticed the news.")
+            return
+
+        uid, notice = noticed[0]
+        draft = notice.group_question
+        assert draft is not None
+        self.narrator.print_row(names[uid], f"Reads the twin's draft, and sends it: {draft.question}", uid)
+        if draft.is_post:
+            self.client.post_message(project, text=draft.question, person=uid)
+        self.client.choose(notice.id, option=notice.recommended)
+
+        question = news.question if draft.is_post else draft.question
+        room = self._decide(StoryRoom(question=question, wait_for_people=True), ends=draft.ends)
+        plan = self.client.get_plan(project)
+        self.narrator.print_plan(plan)
+        if not any(line.ended_by == room.room_id for decision in plan.history for line in decision.lines):
+            self.problems.append("The second decision ended no line of the plan.")
 
     def _follow(self, room: str) -> RoomState:
         """Poll a room and print its new messages until it is done, then return its final state."""
@@ -276,6 +314,12 @@ class _StoryRun:
         """Wait until the memory store and the graph have caught up with the journal."""
         delays = self.client.timeouts.iter_delays("the memory and the graph")
         while self.client.get_health().lag.rows:
+            self.client.timeouts.sleep(next(delays))
+
+    def _wait_for_jobs(self) -> None:
+        """Wait until no background job is due or running."""
+        delays = self.client.timeouts.iter_delays("the twins' watch")
+        while (jobs := self.client.get_jobs()).waiting or jobs.running:
             self.client.timeouts.sleep(next(delays))
 
 

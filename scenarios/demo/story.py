@@ -56,7 +56,7 @@ class StoryProject(Value):
     context: tuple[str, ...] = ()
 
 
-class RoomPlan(Value):
+class StoryRoom(Value):
     """The room request. If it has no lists, they are read from the question."""
 
     question: str
@@ -65,6 +65,14 @@ class RoomPlan(Value):
     seed: int | None = None
     deadline_s: float | None = None
     wait_for_people: bool = False
+
+
+class StoryNews(Value):
+    """What a `person` posts after the decision. The group is asked the `question` if no twin drafts one."""
+
+    person: PersonId
+    text: str
+    question: str
 
 
 class Expectation(Value):
@@ -97,14 +105,17 @@ class Story(Value):
     timezone: str = "UTC"
     project: StoryProject
     people: tuple[StoryPerson, ...] = Field(min_length=1)
-    room: RoomPlan
+    room: StoryRoom
+    news: StoryNews | None = None
     expect: Expectation = Expectation()
 
     @model_validator(mode="after")
     def _check_references(self) -> Self:
-        """Require distinct person IDs, and that every file exists in the story's folder."""
+        """Require distinct and known person IDs, and that every file exists in the story's folder."""
         if len(set(self.members)) < len(self.people):
             raise ValueError("two people have the same id")
+        if self.news and self.news.person not in self.members:
+            raise ValueError("the news must come from one of the people")
         for person in self.people:
             for name in person.files:
                 self.resolve_file(name)

@@ -13,7 +13,7 @@ from parley.iterables import take_within
 from parley.llm.cause import Cause, bind_cause
 from parley.plan import ProjectPlan
 from parley.records import Evidence
-from parley.rooms.recommendations import RecommendationRecord, WatchRequest
+from parley.rooms.recommendations import WatchRequest
 from parley.system.concurrency import finish_all
 from serving.composition import Adapters
 from serving.project_context import ProjectContextService
@@ -48,28 +48,16 @@ async def watch_plans(adapters: Adapters, twins: Directory) -> None:
         await finish_all(map(run, await WatchStore(adapters.postgres).list_due(adapters.clock.now())))
 
 
-async def watch_plan(adapters: Adapters, twins: Directory, person: str, project: str) -> RecommendationRecord | None:
-    """Have a member's twin look at a project's news now, even if it has today. Return what it tells them, if anything.
-
-    No LLM is called if there is no news, no line of the plan holds, or they have switched watching off.
-
-    Raises:
-        LlmUnavailable: The LLM is down, or their share of the budget is spent. The news waits.
-    """
-    watch = await WatchStore(adapters.postgres).find(person, project)
-    return await _run_watch(watch, adapters, twins) if watch and adapters.model else None
-
-
-async def _run_watch(watch: Watch, adapters: Adapters, twins: Directory) -> RecommendationRecord | None:
+async def _run_watch(watch: Watch, adapters: Adapters, twins: Directory) -> None:
     """Show a twin the oldest news that fits a prompt, and then notify its person and move on in one step."""
     store = WatchStore(adapters.postgres)
     now = adapters.clock.now()
     unread = [] if is_sample(watch.person) else await store.list_news(watch, now)
     if not any(event.wakes for event in unread):
-        return None
+        return
     plan = await adapters.plans.load(watch.project)
     if not any(decision.holding for decision in plan.decisions):
-        return None
+        return
 
     events = take_within(unread, _measure, _NEWS_CHARS)
     request = await _build_request(watch, events, plan, adapters, twins)
@@ -83,7 +71,6 @@ async def _run_watch(watch: Watch, adapters: Adapters, twins: Directory) -> Reco
     # After a crash, the twin returns the notice that it has stored, which has not read what came since.
     read_until = record.read_until if record else request.read_until
     await store.finish(watch.replace(read_until=read_until), now, record.request.id if record else None)
-    return record
 
 
 def _measure(event: NewsEvent) -> int:

@@ -25,6 +25,7 @@ def test_a_twins_proposal_ends_the_deadlock(barbecue: tuple[RoomState, str]) -> 
     assert {message.kind for message in room.conversation if "halloumi" in message.text.lower()} == {"position"}
     assert not any("ribs" in message.text for message in room.conversation), "Ben has given up pork"
     assert printed.index("Deadlock") < printed.index("The record") < printed.index("read back from Graphiti")
+    assert "Grilled halloumi" in printed.rpartition("The plan")[2]
 
 
 def test_the_barbecue_asks_only_about_a_tentative_plan_and_explains_its_day(barbecue: tuple[RoomState, str]) -> None:

@@ -12,9 +12,11 @@ from scenarios.demo.story import load_story
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import RunningServer, running_server
 from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint, entry
+from tests.fakes.scripted.watching import notice_words
 
 NEED = "Teaching a computer to compare faces is two months' work, unless somebody has done it before"
 GADGET = "It compares your face with the picture on your member's card."
+DRAFT = "How do we verify dating-site photos now?"
 DATING = Scenario(
     question="dating-site",
     sentences={
@@ -26,9 +28,13 @@ DATING = Scenario(
     moves=[
         Move("Photos, unverified"),
         Move("Photos, perhaps verified", when="I made a gadget", ask_people={"Tariq": "Could you reuse it?"}),
-        Move("Verified photos", "Tariq builds the check **in a week**.", when="Give me a week"),
+        Move("Verified photos", "Tariq builds the check **in a week**.\nNo income.", when="Give me a week"),
+        Move("Checks by hand", "Noor checks each photo by hand.", when=DRAFT, ends=["Tariq builds"]),
     ],
-    answers={"Speech": lambda call: {"text": ""} if "gadget" in str(call.data["entries"]) else None},
+    answers={
+        "Speech": lambda call: {"text": ""} if "gadget" in str(call.data["entries"]) else None,
+        "WatchAnswer": notice_words("ticketing", text="The gadget is sold.", draft=DRAFT),
+    },
 )
 
 
@@ -58,6 +64,10 @@ def test_a_question_changes_the_decision_of_the_demo(
     steps = [NEED, "Who has built", "I made a gadget", "perhaps verified", "Could you reuse it?", "Give me a week"]
     steps += ["Verified photos", "Agrees.", "Tariq builds the check in a week.", "read back from Graphiti"]
     assert sorted(steps, key=printed.index) == steps
+    news = printed[printed.index("read back from Graphiti") :]
+    steps = ["The plan", "A ticketing company", "The gadget is sold.", DRAFT, "Checks by hand", "Ended: Tariq builds"]
+    assert sorted(steps, key=news.index) == steps
+    assert "No income." in news.rpartition("The plan")[2]
     assert printed.count("Agreed in person") == printed.count("Rates “Verified photos") == 4
     assert "**in a week**" in (tmp_path / "decision.md").read_text()
 

@@ -19,5 +19,12 @@ people:
     reply: I can build a verified-photo badge from the door check that I made for my jazz club. Give me a week.
 room:
   question: What fields should a dating-site profile have?
+# It names neither the badge nor the plan.
+news:
+  person: tariq
+  text: >-
+    Off topic, but drinks are on me! A ticketing company has bought my jazz club gadget, code and all. I signed today,
+    so from now on only they may use it.
+  question: What do we do about verified photos at launch?
 expect:
   private: ["4,000 euros", debt, 163 cm, filtered away]

@@ -21,7 +21,16 @@ from parley.settings import REPOSITORY
 from scenarios.demo import command, runner
 from scenarios.demo.narrator import strip_control_characters
 from scenarios.demo.runner import run_story
-from scenarios.demo.story import Expectation, RoomPlan, Story, StoryPerson, StoryProject, list_stories, load_story
+from scenarios.demo.story import (
+    Expectation,
+    Story,
+    StoryNews,
+    StoryPerson,
+    StoryProject,
+    StoryRoom,
+    list_stories,
+    load_story,
+)
 from tests.cli import run_cli
 from tests.sse import parse_events
 
@@ -180,7 +189,8 @@ REFERENCE = (REPOSITORY / "docs/reference/scenario.md").read_text()
         "The story": Story,
         "project": StoryProject,
         "people": StoryPerson,
-        "room": RoomPlan,
+        "room": StoryRoom,
+        "news": StoryNews,
         "expect": Expectation,
     }.items(),
 )
