@@ -8,15 +8,13 @@ import pytest
 from negotiation.shared.reader import Reader
 from negotiation.view import RoomView
 from parley.errors import RequestError
-from parley.options import Facts, Meeting, Task, make_option
-from parley.plan import drop_lines, list_plan_lines
+from parley.plan import list_plan_lines
 from parley.rooms.submissions import CloseRequested, Left, RoomCancelled
 from serving.notifications.calendar_events import Removal, RoomCalendar
 from serving.room_index import ListedRoom
-from tests.unit.parley.test_plan import FIRST, HOSTING, LAUNCH, LAUNCH_ID, LOGO, ask
 from tests.unit.privacy.group import Group, add_entry, list_ruled_out
+from tests.unit.rating.decisions import DINNER, WHEN, check, decide, import_appointment, make_list, open_room
 from tests.unit.rating.fixtures import PEANUT
-from tests.unit.rating.test_conflicts import DINNER, WHEN, check, decide, import_appointment, make_list, open_room
 
 PLACE = make_list("place", "Park", "Hall")
 
@@ -128,24 +126,3 @@ async def test_a_calendar_event_is_cancelled_and_restored_with_a_rising_sequence
         [event] = RoomCalendar(room, removals[:count]).list_events("ana")
         states.append((event.status, event.sequence))
     assert states == [("CONFIRMED", 0), *[("CANCELLED", 1)] * 3, ("CONFIRMED", 2)]
-
-
-def test_an_amended_resolution_loses_its_headline_and_the_ended_words_and_facts() -> None:
-    [left] = drop_lines(ask("first"), [FIRST], [LAUNCH_ID])
-    assert (left.id, left.facts) == (FIRST.id, Facts(tasks=(HOSTING, LOGO)))
-    assert "February" not in left.text
-    assert "No adverts." in left.text
-
-
-def test_finishing_a_task_cannot_end_a_meeting_of_the_group() -> None:
-    def split(meeting: Meeting) -> list[Task | None]:
-        option = make_option("Launch\n\nAna hosts the launch.", Facts(meetings=[meeting], tasks=[HOSTING]))
-        return [line.task for line in list_plan_lines(ask("first"), [option.replace(stated_in=(1, 1))])]
-
-    assert split(LAUNCH) == [None, HOSTING]
-    assert split(LAUNCH.replace(people=["ana"])) == [HOSTING]
-
-
-def test_a_polls_option_with_remarks_is_one_line() -> None:
-    [line] = list_plan_lines(ask("first"), [make_option("Pizza\nwood-fired", Facts(meetings=[LAUNCH]))])
-    assert line.text == "Pizza (wood-fired)"

@@ -3,7 +3,7 @@
 from datetime import UTC, date, datetime, timedelta
 
 from parley.options import Facts, Meeting, Option, OptionList, Task, make_option
-from parley.plan import DecidedRoom, ProjectPlan, derive_plan, list_plan_lines
+from parley.plan import DecidedRoom, ProjectPlan, derive_plan, drop_lines, list_plan_lines
 from parley.rooms.question import RoomQuestion
 from parley.rooms.summary import Closing, Departure
 from parley.schedule import Period
@@ -140,3 +140,24 @@ def test_points_can_be_read_alone() -> None:
         "Ana: Backups",
         "Ana: Task: Logo; Hours: 3",
     )
+
+
+def test_an_amended_resolution_loses_its_headline_and_the_ended_words_and_facts() -> None:
+    [left] = drop_lines(ask("first"), [FIRST], [LAUNCH_ID])
+    assert (left.id, left.facts) == (FIRST.id, Facts(tasks=(HOSTING, LOGO)))
+    assert "February" not in left.text
+    assert "No adverts." in left.text
+
+
+def test_finishing_a_task_cannot_end_a_meeting_of_the_group() -> None:
+    def split(meeting: Meeting) -> list[Task | None]:
+        option = make_option("Launch\n\nAna hosts the launch.", Facts(meetings=[meeting], tasks=[HOSTING]))
+        return [line.task for line in list_plan_lines(ask("first"), [option.replace(stated_in=(1, 1))])]
+
+    assert split(LAUNCH) == [None, HOSTING]
+    assert split(LAUNCH.replace(people=["ana"])) == [HOSTING]
+
+
+def test_a_polls_option_with_remarks_is_one_line() -> None:
+    [line] = list_plan_lines(ask("first"), [make_option("Pizza\nwood-fired", Facts(meetings=[LAUNCH]))])
+    assert line.text == "Pizza (wood-fired)"

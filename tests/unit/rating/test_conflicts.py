@@ -6,9 +6,9 @@ from typing import Any
 import pytest
 
 from actors.judging.conflicts import drop_plain_views
-from negotiation.conflicts import RoomConflict, find_conflict, is_current
+from negotiation.conflicts import is_current
 from parley.attributes import Price
-from parley.options import Expense, Facts, Meeting, Task
+from parley.options import Expense, Facts, Task
 from parley.profile.calendars import derive_event_uid
 from parley.profile.food import Allergy
 from parley.profile.scope import Scope
@@ -17,23 +17,21 @@ from parley.rooms.submissions import CloseRequested, Joined, Reopened
 from tests.fakes.judgements import judge_all
 from tests.fakes.scripted import Call, Scenario, entry
 from tests.unit.privacy.group import Group, add_entry
+from tests.unit.rating.decisions import (
+    DINNER,
+    WHEN,
+    check,
+    decide,
+    import_appointment,
+    make_list,
+    open_room,
+    vote,
+)
 from tests.unit.rating.fixtures import PEANUT, like
 
-
-def make_evening(label: str, day: int) -> dict[str, Any]:
-    meeting = Meeting(label=label, start=f"2026-06-{day}T18:00:00Z", end=f"2026-06-{day}T20:00:00Z")
-    return {"text": label, "facts": Facts(meetings=[meeting])}
-
-
-WHEN = {"name": "when", "options": [make_evening("Friday", 12), make_evening("Sunday", 14)]}
 ALLERGY = "I am allergic to peanuts."
 
 
-def make_list(name: str, *labels: str) -> dict[str, Any]:
-    return {"name": name, "options": [{"text": label} for label in labels]}
-
-
-DINNER = make_list("dinner", "peanut stew", "rice")
 TICKET = Expense(label="ticket", price=Price(amount=80, currency="EUR", per="person"))
 OPERA = {"name": "outing", "options": [{"text": "opera", "facts": Facts(costs=[TICKET])}, {"text": "walk"}]}
 SENTENCES = {
@@ -58,34 +56,6 @@ async def tell(group: Group, person: str, message: str) -> str:
     [reply] = await group.world.chat(person, message)
     group.twins[person] = await group.world.twin(person)
     return reply
-
-
-async def vote(group: Group, room: str, person: str, *labels: str) -> None:
-    await group.vote(room, person, answers=dict.fromkeys(labels, "yes"))
-
-
-async def open_room(group: Group, *lists: dict[str, Any], **terms: Any) -> str:
-    return await group.decide(question="Which one?", lists=lists, wait_for_people=True, mode="poll", **terms)
-
-
-async def decide(group: Group, *lists: dict[str, Any], **terms: Any) -> str:
-    """Open a room, let Ana and Ben vote for each list's first option, close it, and return its ID."""
-    room = await open_room(group, *lists, **terms)
-    for person in ("ana", "ben"):
-        await vote(group, room, person, *(listed["options"][0]["text"] for listed in lists))
-    assert (await group.submit(room, CloseRequested())).winner
-    return room
-
-
-async def check(group: Group, room: str, person: str = "ana") -> RoomConflict | None:
-    history = await group.get_history(room)
-    return await find_conflict(history, person, group.twins[person].find_conflicts, group.world.clock.now())
-
-
-async def import_appointment(group: Group, uid: str = "audit") -> None:
-    event = f"UID:{uid}\nSUMMARY:Audit\nDTSTART:20260612T180000Z\nDTEND:20260612T200000Z"
-    text = f"BEGIN:VCALENDAR\nVERSION:2.0\nBEGIN:VEVENT\n{event}\nEND:VEVENT\nEND:VCALENDAR\n"
-    await group.world.upload("ana", "work.ics", text, shared=False)
 
 
 @pytest.mark.parametrize(
