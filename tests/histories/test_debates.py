@@ -152,3 +152,11 @@ def test_a_withdrawal_brings_back_no_plan_that_was_replaced() -> None:
         room.revise_plan("risotto")
         room.withdraw(which=0)
         assert room.referee.shown.dish == "risotto"
+
+
+@pytest.mark.parametrize("commits", range(8))
+def test_a_check_that_a_crash_has_lost_shows_no_veto(commits: int) -> None:
+    with open_room() as room:
+        room.add_limit(who=0, dish="curry", is_told=False)
+        room.crash_in_next_run(commits)
+        room.comment(who=1, intents=[Intent("keep"), Intent("fail"), Intent("fail")])

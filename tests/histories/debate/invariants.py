@@ -179,10 +179,7 @@ class Referee:
         if self.shown is None:
             assert state.debate.has_failed or self._history.list_open_questions(), "no proposal, and nothing is done"
             return
-        is_vetoed = group.is_vetoed(self.shown)
-        # A crash can lose the check by which the room would have learnt of an untold limit. Closing checks again.
-        may_lack_check = is_vetoed and "restarted in a round" in self.seen
-        assert state.debate.proposal.is_vetoed == is_vetoed or may_lack_check, "a veto is lost or invented"
+        assert state.debate.proposal.is_vetoed == group.is_vetoed(self.shown), "a veto is lost or invented"
         if group.waits and not self._has_missed_check():
             assert not group.is_agreed(self.shown), "the room waits for nobody"
 

@@ -1,6 +1,7 @@
 """One real debate with its real mediator, between scripted twins. The stores and the clock are in memory."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
+from copy import deepcopy
 from datetime import timedelta
 from typing import Any
 
@@ -16,6 +17,7 @@ from negotiation.shared.state import RoomHistory, apply_event
 from negotiation.shared.turns import PlainTeam
 from negotiation.view import RoomView
 from parley.errors import RequestError
+from parley.events.room import VerdictsGiven
 from parley.events.twin import TimeBooked
 from parley.identity import room_address, twin_address
 from parley.journal import select_events
@@ -23,7 +25,7 @@ from parley.rooms.debate import Withdrawal
 from parley.rooms.submissions import PlanSubmitted
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from tests.fakes.room_people import OPENED_AT, make_config
-from tests.histories.debate.model import DISHES, Group
+from tests.histories.debate.model import DISHES, Checked, Group, Text
 from tests.histories.debate.players import MediatorModel, Twin, Weather
 from tests.histories.harness import Crash, MortalJournal
 from tests.unit.actors.world import ManualClock
@@ -84,10 +86,28 @@ class System:
 
     async def crash(self) -> bool:
         """Run the room until the crash that is planned, if any. Return whether it came."""
+        version = self.history.version
+        earlier = {uid: deepcopy(person.checks) for uid, person in self._group.people.items()}
         if self.crash_after is None or await self._run(self.crash_after):
             return False
         self.crash_after = None
+        await self._forget_lost_checks(earlier, version)
         return True
+
+    async def _forget_lost_checks(self, earlier: Mapping[str, Mapping[Text, list[Checked]]], version: int) -> None:
+        """Make the model forget the checks that followed the `earlier` ones, unless they are stored after `version`."""
+        events = (await self._journal.read_all(room_address(_ROOM)))[version:]
+        stored = {
+            (given.check.person, self._group.ids[verdict.option], verdict.rating, given.check.limits_digest)
+            for given in select_events(events, VerdictsGiven)
+            for verdict in given.check.verdicts
+        }
+        for uid, person in self._group.people.items():
+            for text, checks in list(person.checks.items()):
+                old = earlier.get(uid, {}).get(text, [])
+                new = [x for x in checks[len(old) :] if (uid, text, x.rating, str(sorted(x.limits))) in stored]
+                person.checks[text] = old + new
+            person.checks = {text: checks for text, checks in person.checks.items() if checks}
 
     async def settle(self) -> None:
         assert await self._run(_MAX_WRITES), "the room does not come to rest"
