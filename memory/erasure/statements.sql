@@ -127,8 +127,11 @@ SELECT id FROM referring_to('author/' || %(person)s) WHERE kind IN ('note_added'
 SELECT id FROM event
 WHERE stream = 'project/' || %(project)s AND kind IN ('message_posted', 'message_withdrawn', 'question_raised');
 
+-- What a project's stream has about a room: the message that raised its question, and the marks on its tasks.
 -- name: links_to_room
-SELECT id FROM event WHERE stream = %(project)s AND key = 'question:' || %(room)s;
+SELECT id FROM event WHERE stream = %(project)s AND key = 'question:' || %(room)s
+UNION ALL
+SELECT id FROM referring_to('room/' || %(room)s) WHERE stream = %(project)s AND kind = 'task_marked';
 
 -- name: notes_by
 SELECT id FROM referring_to('author/' || %(person)s) WHERE kind = 'note_added';
