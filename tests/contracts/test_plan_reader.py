@@ -10,7 +10,7 @@ from graph.graphiti_graph import GraphitiGraph
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
 from negotiation.shared.journal import RoomSuspended
-from parley.errors import RetrievalError
+from parley.errors import RequestError, RetrievalError
 from parley.rooms.submissions import CloseRequested, Reopened, RoomCancelled
 from serving.plan_reader import PlanReader
 from serving.projection.projector import Projector
@@ -109,6 +109,15 @@ async def test_a_reopened_room_keeps_its_lines_until_it_closes_again(trip: Trip)
     await trip.project()
     assert await trip.list_holding() == ["Porto"]
     assert [await trip.list_facts(at) for at in (first, second)] == [["City? Lisbon"], ["City? Porto"]]
+
+
+@ON_FALKORDB
+async def test_an_erased_project_has_no_facts(trip: Trip) -> None:
+    at = await trip.decide("a", "City?", "Lisbon")
+    await trip.project()
+    with patch.object(trip.plans.registry, "get_project", side_effect=RequestError("There is no such project.", 404)):
+        await trip.project()
+    assert await trip.list_facts(at) == []
 
 
 @ON_FALKORDB

@@ -32,7 +32,7 @@ QUESTIONS = (
     "Hello!",
 )
 NAMES = {"nora": "Nora", "otto": "Otto", "pia": "Pia"}
-ATTRIBUTED = re.compile(r"(?<!\bI )\b(?:wrote|shared|says): \"[^\"]*\"|\"[^\"]*\" Result: \"[^\"]*\"")
+ATTRIBUTED = re.compile(r"(?<!\bI )\b(?:wrote|shared|says): \"[^\"]*\"|\(decided on .*\)(?:\n- \"[^\"]*\")+")
 
 
 async def shared_file(world: TwinWorld) -> None:
