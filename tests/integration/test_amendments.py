@@ -179,7 +179,10 @@ async def test_who_gave_way_is_told_only_to_those_who_could_read_it_and_until_it
     assert await list_shares(PEOPLE) == []
 
 
-async def test_an_erasure_reaches_a_later_text_that_may_repeat_who_gave_way(team: Team) -> None:
+async def test_an_erasure_reaches_a_later_text_that_may_repeat_who_gave_way(
+    team: Team, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("serving.project_context._DECISION_CHARS", 0)  # The decision itself is then no source.
     await team.decide("first", propose(MONDAYS, share=SHARE))
     await team.decide("second", propose(ONLINE, share="Ben: gave up his evening before."), ("ana", "ben"))
     assert "his evening before" in (await team.read("second")).explanation
