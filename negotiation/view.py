@@ -262,6 +262,10 @@ class RoomView:
         past._history.hide_words_as_in(self._history)
         return past
 
+    def list_named_lines(self) -> list[str]:
+        """Return the IDs of the plan's lines that the room may end."""
+        return self._history.list_named_lines()
+
     def find_version(self, at: datetime) -> int | None:
         """Return the room's stream version at a time, or None if it did not exist yet."""
         return max((stored.version for stored in self._events if stored.occurred_at <= at), default=None)

@@ -5,7 +5,7 @@ A twin that is late or fails is absent. Its last verdicts then stand, so no veto
 
 import asyncio
 import logging
-from collections.abc import Awaitable, Callable, Coroutine, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Coroutine, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any, Protocol
@@ -13,7 +13,6 @@ from typing import Any, Protocol
 from negotiation.shared.deadline import may_propose
 from negotiation.shared.journal import RoomJournal
 from negotiation.shared.parsing.interface import QuestionParser
-from negotiation.shared.state import RoomHistory
 from negotiation.shared.turns import list_heard, run_together
 from parley.context import (
     CitedBudget,
@@ -24,8 +23,6 @@ from parley.events.room import (
     ContextRead,
     MessageWritten,
     PositionWritten,
-    ProposalMade,
-    Submitted,
 )
 from parley.identity import derive_id
 from parley.llm.cause import get_llm_time
@@ -33,9 +30,7 @@ from parley.options import Option, make_option
 from parley.ports import Participant
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Message, MessageKind, Opening
-from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
-from parley.rooms.submissions import PlanSubmitted
 from parley.rooms.verdicts import Check, Draft, Response, Verdict
 from parley.schedule import Interval, Period
 from parley.system.concurrency import BATCH_SIZE
@@ -75,7 +70,7 @@ class RoundContext:
         """Load the briefing, and journal the budgets if they have changed."""
         history = self.journal.history
         config = history.get_config(history.current)
-        asked = config.question.with_ends([*config.question.project_context.ends, *_list_proposed_ends(history)])
+        asked = config.question.with_ends(history.list_named_lines())
         self.briefing = await load_briefing(self.project, config.replace(question=asked))
         if self.project is None:
             return
@@ -84,16 +79,6 @@ class RoundContext:
         budgets = await self.project.load_budgets(config.question.project)
         if budgets != known.budgets:
             await self.journal.write(ContextRead(context=known.replace(budgets=budgets)))
-
-
-def _list_proposed_ends(history: RoomHistory) -> Iterator[str]:
-    """Yield the IDs of the lines of the plan that any version of a room's proposal ends. Its briefing needs them."""
-    for stored in history.events:
-        match stored.event:
-            case ProposalMade(proposal=Proposal(resolution=resolution)):
-                yield from resolution.ends
-            case Submitted(submission=PlanSubmitted(ends=ends)):
-                yield from ends
 
 
 class Panel:

@@ -40,11 +40,13 @@ from parley.journal import StoredEvent
 from parley.options import MAX_OPTIONS, Option
 from parley.rooms.config import CloseReason, RoomConfig, RoomStatus
 from parley.rooms.outcomes import Attendance, Awaited, Question
+from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
 from parley.rooms.submissions import (
     CloseRequested,
     ListsReviewed,
+    PlanSubmitted,
     Removed,
     Reopened,
     RoomCancelled,
@@ -280,6 +282,17 @@ class RoomHistory:
         ideas = [vote.proposed for vote in self.get_submissions(round).select(Vote)]
         added = [round.days, *ideas, *self.conversation.list_proposed(round.input_version, end)]
         return _add_options(self.get_config(round).question, added)
+
+    def list_named_lines(self) -> list[str]:
+        """Return the IDs of the plan's lines that it was opened to change, or that any version of its proposal ends."""
+        ids = list(self.get_config().question.project_context.ends)
+        for stored in self.events:
+            match stored.event:
+                case ProposalMade(proposal=Proposal(resolution=resolution)):
+                    ids += resolution.ends
+                case Submitted(submission=PlanSubmitted(ends=ends)):
+                    ids += ends
+        return ids
 
     def list_adopted(self) -> list[Option]:
         """Return all that the room has ever adopted."""

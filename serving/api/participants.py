@@ -107,12 +107,24 @@ async def remove_participant(
         await access.spend("rooms")
         if uid in config.question.participants and view.status in ("draft", "open"):
             check_can_remove(config, uid)
+            await _require_no_maker(uid, view, services)
         departure = Removed(person=uid, discards_vetoes=discard_vetoes)
 
     await services.seats.decline_request(id, uid)
     await vacate_seat(departure, id, services)
     if uid in config.names and not await has_place(uid, config.question.project, services):
         await end_consent(uid, config.question.project, services)
+
+
+async def _require_no_maker(person: str, view: RoomView, services: Services) -> None:
+    """Raise RequestError (409) if a member has decided a line of the plan that the room may end."""
+    project = await services.adapters.registry.get_project(view.config.question.project)
+    plan = await services.adapters.plans.load(project.id)
+    named = set(view.list_named_lines())
+    decided = (line.id for decision in plan.decisions if person in decision.makers for line in decision.lines)
+    if person in project.members and not named.isdisjoint(decided):
+        problem = "This room may change a decision that they made, so they must take part."
+        raise RequestError(problem, 409, "They can leave it themselves, or you can cancel it.")
 
 
 @route("GET /rooms/{id}/ballots/{uid}", errors=[404, 409], core=True)

@@ -24,6 +24,7 @@ from parley.rooms.proposals import Proposal, make_resolution
 from parley.rooms.public_debate import ShownProposal
 from parley.rooms.submissions import PlanSubmitted, Reopened
 from parley.schedule import Period
+from serving.api.participants import remove_participant
 from serving.api.plans import PlanIn, PlanTextIn, revise_plan, submit_plan
 from serving.api.project_plan import TaskMarkIn, mark_task
 from serving.api.rooms import get_record_markdown, get_room_details
@@ -217,6 +218,16 @@ async def test_a_change_of_what_ends_is_a_new_version_and_is_shown_in_words(team
     await team.send("new", Object("ana", "Nor that."), RequestPass(None, is_organiser=True))
     third = await team.read("new")
     assert (third.ends, third.removed) == ((), (f"Ends: {ONLINE}",))
+
+
+async def test_the_organiser_cannot_remove_a_member_whose_decision_the_proposal_ends(team: Team) -> None:
+    ids = await team.decide("day", propose(MONDAYS), people=("ana", "ben"))
+    await team.open(team.configure("new"), propose("We meet on Fridays.", ends=[ids[MONDAYS]]))
+    with pytest.raises(RequestError, match="they must take part"):
+        await remove_participant(*team.calls, "new", "ben")
+
+    await remove_participant(*team.calls, "new", "cleo")
+    assert (await team.rooms.view("new")).config.question.participants == ("ana", "ben")
 
 
 async def test_a_reopened_room_reads_the_lines_that_it_has_ended_and_not_its_own(team: Team) -> None:
