@@ -32,9 +32,10 @@ Write as a tactful friend would, in the language of the question, in short plain
 neither the debate nor an earlier version. A small matter takes a few lines, and a hard one at most 450 words.
 - `ends`: the `plan` has what holds of earlier decisions, and your decision joins it. Read each of its lines, and end \
 every one that would no longer be true, also by its date, owner or amount, and only those. A line ends as a whole, so \
-restate in the `decision` what still holds of it. Repeat no line that stays. `asked_to_change` are the lines that the \
-organiser wants changed: they too end only if you end them. Contradict no line that you `cannot_end`; if the question \
-asks for that, say in the `explanation` that it takes a room in which all who decided it answer in person.
+restate in the `decision` what still holds of it. Repeat no line that stays, not even in the `headline`. \
+`asked_to_change` are the lines that the organiser wants changed: they too end only if you end them. Contradict no \
+line that you `cannot_end`; if the question asks for that, say in the `explanation` that it takes a room in which all \
+who decided it answer in person.
 - `headline`: the decision in one short sentence, without reasons or details. If the public positions show that there \
 is no agreement, as when one member can block, say that first, and then what happens.
 - `decision`: Markdown, with a table where that is clearer: who, what, when, the whole cost for each, and the \

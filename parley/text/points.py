@@ -14,22 +14,18 @@ _MARKDOWN = MarkdownIt("commonmark", {"html": False}).enable("table")
 def list_points(markdown: str) -> tuple[str, ...]:
     """Return each line of a paragraph or a list, and each row of a table, in order.
 
-    A heading is no point: it is put before those under it, as in "Ana: Hosting". A cell gets its column's name.
+    A heading is no point: it is put before those under it, as in "Ana: Hosting". So is the line that introduces a list
+    or a table, if it is bold or ends with a colon. A cell gets its column's name.
     """
     points = []
     heading = ""
-    columns: list[str] = []
-    for node in SyntaxTreeNode(_MARKDOWN.parse(markdown)).walk():
-        lines = []
-        if node.type == "heading":
-            heading = _flatten(node).removesuffix(":") + ": "
-        elif node.type == "thead":
-            columns = [_flatten(cell) for cell in node.children[0].children]
-        elif node.type == "tbody":
-            lines = [_describe_row(columns, row) for row in node.children]
-        elif node.type in ("paragraph", "fence", "code_block"):
-            lines = _flatten(node).splitlines()
-        points += [heading + line.strip() for line in lines if line.strip()]
+    for block in SyntaxTreeNode(_MARKDOWN.parse(markdown)).children:
+        if block.type == "heading":
+            heading = _make_prefix(block)
+        elif not _is_introduction(block):
+            before = block.previous_sibling
+            prefix = heading + (_make_prefix(before) if before and _is_introduction(before) else "")
+            points += [prefix + line.strip() for line in _list_lines(block) if line.strip()]
     return tuple(points)
 
 
@@ -45,12 +41,36 @@ def find_point(markdown: str, quote: str) -> int:
 
     before = list_points("\n".join(lines[: found[0]]))
     with_line = list_points("\n".join(lines[: found[0] + 1]))
-    return len(with_line) if len(with_line) > len(before) else 0  # A heading is no point.
+    return len(with_line) if with_line != before else 0  # A heading is no point.
 
 
-def _describe_row(columns: list[str], row: SyntaxTreeNode) -> str:
-    """Return a table's row as in "Task: Hosting; Who: Ana"."""
-    cells = zip(columns, map(_flatten, row.children), strict=True)
+def _is_introduction(block: SyntaxTreeNode) -> bool:
+    """Return whether a block is one line, bold or with a final colon, that a list or a table follows."""
+    following = block.next_sibling
+    if block.type != "paragraph" or not following or following.type not in ("bullet_list", "ordered_list", "table"):
+        return False
+    text = _flatten(block)
+    is_bold = any(node.type == "strong" and _flatten(node) == text for node in block.walk())
+    return "\n" not in text and (is_bold or text.endswith(":"))
+
+
+def _make_prefix(block: SyntaxTreeNode) -> str:
+    return _flatten(block).rstrip(":.") + ": "
+
+
+def _list_lines(node: SyntaxTreeNode) -> list[str]:
+    """Return the lines of a block, with each row of a table as in "Task: Hosting; Who: Ana"."""
+    if node.type in ("paragraph", "heading", "fence", "code_block"):
+        return _flatten(node).splitlines()
+    if node.type != "table":
+        return [line for child in node.children for line in _list_lines(child)]
+
+    columns, *rows = (list(map(_flatten, row.children)) for row in node.walk() if row.type == "tr")
+    return [_describe_row(columns, row) for row in rows]
+
+
+def _describe_row(columns: list[str], row: list[str]) -> str:
+    cells = zip(columns, row, strict=True)
     return "; ".join(f"{column}: {cell}" if column else cell for column, cell in cells if cell)
 
 

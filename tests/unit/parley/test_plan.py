@@ -7,7 +7,7 @@ from parley.plan import DecidedRoom, ProjectPlan, derive_plan, drop_lines, list_
 from parley.rooms.question import RoomQuestion
 from parley.rooms.summary import Closing, Departure
 from parley.schedule import Period
-from parley.text.points import list_points
+from parley.text.points import find_point, list_points
 
 START = datetime(2027, 1, 4, 12, tzinfo=UTC)
 MEMBERS = ("ana", "ben")
@@ -161,3 +161,16 @@ def test_finishing_a_task_cannot_end_a_meeting_of_the_group() -> None:
 def test_a_polls_option_with_remarks_is_one_line() -> None:
     [line] = list_plan_lines(ask("first"), [make_option("Pizza\nwood-fired", Facts(meetings=[LAUNCH]))])
     assert line.text == "Pizza (wood-fired)"
+
+
+def test_a_line_that_introduces_a_list_is_no_point() -> None:
+    markdown = "**Launch**\n- On Saturday\n\nRules:\n1. No adverts\n\n**We pay nothing.**\n\nWe meet.\n- Online"
+
+    assert list_points(markdown) == (
+        "Launch: On Saturday",
+        "Rules: No adverts",
+        "We pay nothing.",
+        "We meet.",
+        "Online",
+    )
+    assert find_point(markdown, "No adverts") == 2
