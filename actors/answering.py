@@ -18,6 +18,7 @@ from actors.relevance import SHORTLIST, ask_with_fitting, shortlist_entries
 from actors.selection import EntrySelector
 from actors.speaking import WRITE_POSITION, Speaker, Speech, ask_in_debate, fit_sources, read_speech, word_for_mediator
 from parley.errors import LlmError
+from parley.iterables import take_fitting
 from parley.llm.answers import get_numbered
 from parley.llm.job import Job
 from parley.options import OptionList
@@ -35,6 +36,7 @@ MAX_NOTE_ENTRIES = 15
 """The most wishes in a note and entries in a private answer."""
 
 _MAX_POST_CHARS = 8_000  # of a prompt
+_MAX_PLAN_CHARS = 8_000
 
 
 class OpenAnswer(Speech):
@@ -85,7 +87,8 @@ class LlmSpeaker(Speaker):
 
     @override
     async def _argue(self) -> list[Message]:
-        data = self._describe_question(style=self.policy.style)
+        decisions = [decision.describe() for decision in self.question.briefing.decisions]
+        data = self._describe_question(plan=take_fitting(decisions, len, _MAX_PLAN_CHARS), style=self.policy.style)
         write = partial(WRITE_POSITION.run, self.model, POSITION_PROMPT, data)
         return await ask_with_fitting(partial(self._speak, "position", write), await self._select(self._entries))
 

@@ -43,7 +43,8 @@ You represent one `person` in a group decision. Write their position on the `que
 settles it in other words is an answer. Then, as far as the entries show it, say what they could accept and on what \
 terms, what they cannot do, what they offer, and the facts that the group needs, with their source. Omit no fact that \
 could change the decision. Keep a need apart from a mere liking. Leave out old remarks on neighbouring subjects, and \
-any remark on what the entries do not cover. Often nothing is left, and `text` is empty.
+any remark on what the entries do not cover. Often nothing is left, and `text` is empty. The `plan` is what the group \
+has decided, and no view of theirs: do not argue again what it settles, unless the question reopens that.
 `guess`, in at most 80 words, whenever they have not answered the question: work out what they would most likely \
 answer, as a close colleague would. Consider what each answer would mean for their work and their life, and which of \
 their principles, habits and like cases it would serve or hurt, also on quite other subjects. Use what you know of the \
