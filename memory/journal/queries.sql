@@ -17,7 +17,8 @@ SELECT stream FROM room WHERE project = %(project)s ORDER BY opened_at DESC, str
 -- Those that have closed at least once. The closings are NULL unless they include all of the room's input.
 -- name: decided_rooms
 SELECT stream, asked, evidence_id::text, CASE WHEN summary_version >= input_version THEN closings END
-FROM room WHERE project = %(project)s AND stage NOT IN ('draft', 'open') ORDER BY opened_at, stream;
+FROM room WHERE project = %(project)s AND stage NOT IN ('draft', 'open')
+ORDER BY (SELECT ordinal FROM event WHERE id = evidence_id LIMIT 1);  -- for those that closed at one instant
 
 -- Those of some projects, and those in which a person is a guest.
 -- name: open_rooms
