@@ -14,6 +14,7 @@ from actors.profile.fold import ProfileFold
 from actors.selection import EntrySelector
 from actors.speaking import Speaker
 from actors.twin import Twin
+from parley.context import BriefedDecision, ProjectBriefing
 from parley.errors import LlmUnavailable
 from parley.events.twin import Disclosed, DisclosureWithdrawn, Forgotten
 from parley.journal import NewEvent, select_events
@@ -92,6 +93,13 @@ async def test_the_mode_decides_what_is_written(mode: SpeakingMode, is_secret: b
     opening = await speaker.write_position("debate")
     assert (bool(opening.position), bool(opening.note)) == (calls > 0, calls > 0)
     assert len(model.prompts) == calls
+
+
+async def test_a_position_is_written_in_sight_of_the_plan() -> None:
+    decided = BriefedDecision(heading="Outings", lines={"a": "We never eat out."})
+    question = DINNER.replace(briefing=ProjectBriefing(decisions=(decided,)))
+    await make_speaker(make_fold(*KNOWN), question, model := make_writer()).write_position("debate")
+    assert model.prompts[0]["plan"] == ["Outings\nWe never eat out."]
 
 
 async def test_no_call_is_made_without_group_entries() -> None:
