@@ -213,6 +213,8 @@ class _StoryRun:
             self.client.post_message(project, text=draft.question, person=uid)
         self.client.choose(notice.id, option=notice.recommended)
 
+        people = [person.replace(reply="") for person in self.story.people]  # Those were for the first question.
+        self.story = self.story.replace(people=people)
         question = news.question if draft.is_post else draft.question
         room = self._decide(StoryRoom(question=question, wait_for_people=True), ends=draft.ends)
         plan = self.client.get_plan(project)
@@ -284,7 +286,7 @@ class _StoryRun:
 
             asker = "The mediator" if question.kind == "private" else f"{person.name}'s twin"
             self.narrator.print_line(f"\n{asker} is unsure, and asks in private.", "italic")
-            self.narrator.print_row(asker, f"{question.text} {question.sentence}".strip(), person.id)
+            self.narrator.print_row(asker, question.describe(), person.id)
             tells_group = answer == person.reply
             if not tells_group:  # Otherwise it is printed with the debate.
                 self.narrator.print_row(person.name, answer, person.id)
@@ -305,7 +307,7 @@ class _StoryRun:
             response = self.client.get_room_details(room.room_id, person=person.id).you.response
             self.problems += check_vote(person, votes, verdicts, has_agreed=response == "agreed")
             own = {option.label for option in adopted if option.facts.select(person.id).tasks or not option.facts.tasks}
-            rated = [verdict for verdict in verdicts if verdict.label in own]
+            rated = [verdict for verdict in verdicts if room.debate or verdict.label in own]
             for vote in votes:
                 voter = person.name if vote.cast_by == "person" else f"{person.name}'s twin"
                 self.narrator.print_row(voter, _describe_vote(vote, rated), person.id)

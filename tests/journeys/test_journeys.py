@@ -17,6 +17,7 @@ from tests.fakes.scripted.watching import notice_words
 NEED = "Teaching a computer to compare faces is two months' work, unless somebody has done it before"
 GADGET = "It compares your face with the picture on your member's card."
 DRAFT = "How do we verify dating-site photos now?"
+TASK = {"tasks": [{"label": "Tariq builds", "owner": "Tariq"}]}
 DATING = Scenario(
     question="dating-site",
     sentences={
@@ -28,7 +29,7 @@ DATING = Scenario(
     moves=[
         Move("Photos, unverified"),
         Move("Photos, perhaps verified", when="I made a gadget", ask_people={"Tariq": "Could you reuse it?"}),
-        Move("Verified photos", "Tariq builds the check **in a week**.\nNo income.", when="Give me a week"),
+        Move("Verified photos", "Tariq builds the check **in a week**.\nNo income.", when="Give me a week", facts=TASK),
         Move("Checks by hand", "Noor checks each photo by hand.", when=DRAFT, ends=["Tariq builds"]),
     ],
     answers={
