@@ -135,15 +135,13 @@ class DecidedRoom:
 def list_plan_lines(question: RoomQuestion, adopted: Sequence[Option]) -> list[PlanLine]:
     """Return the lines that a room adds to the plan by adopting these options.
 
-    Each option of a poll is one line. A resolution has one for each point of its decision, with the facts that it
-    states, and one for each other fact. IDs come from positions, because an erasure may change the words.
+    Each option of a poll is one line, and so is each of its tasks. A resolution has one for each point of its decision,
+    with the facts that it states, and one for each other fact. IDs come from positions, because an erasure may change
+    the words.
     """
     lines = []
     for option in adopted:
-        if _is_resolution(option):
-            parts = _split_resolution(question, option)
-        else:
-            parts = {"option": _word_option(question, option)}
+        parts = _split_resolution(question, option) if _is_resolution(option) else _split_option(question, option)
         for place, (text, facts) in parts.items():
             id = derive_id("line", question.room, option.id, place).hex[:12]
             lines.append(PlanLine(id=id, room_id=question.room, text=text, facts=facts))
@@ -169,13 +167,16 @@ def _is_resolution(option: Option) -> bool:
     return option.text.startswith(f"{option.label}\n\n")
 
 
-def _word_option(question: RoomQuestion, option: Option) -> tuple[str, Facts]:
-    """Return the text and facts of a poll's option. Among several lists, it says which one it answers."""
-    if option.facts.tasks:
-        return question.describe_facts(Facts(tasks=option.facts.tasks))[0], option.facts
+def _split_option(question: RoomQuestion, option: Option) -> dict[str, tuple[str, Facts]]:
+    """Return the text and facts of each line of a poll's option, by its place. Of several lists, it names its own."""
+    facts = Facts(tasks=option.facts.tasks).split()
+    tasks = {f"task {n}": (question.describe_facts(fact)[0], fact) for n, fact in enumerate(facts, 1)}
+    if len(tasks) == 1 and (not option.details or option.label == option.facts.tasks[0].label):  # It is only that task.
+        return {"option": (tasks["task 1"][0], option.facts)}
+
     names = [listed.name for listed in question.lists if option in listed.options and len(question.lists) > 1]
     remarks = f" ({' '.join(option.details.split())})" if option.details else ""
-    return ": ".join([*names[:1], option.label]) + remarks, option.facts
+    return {"option": (": ".join([*names[:1], option.label]) + remarks, option.facts.replace(tasks=()))} | tasks
 
 
 def _split_resolution(question: RoomQuestion, option: Option) -> dict[str, tuple[str, Facts]]:
@@ -271,7 +272,7 @@ def _build_decision(room: DecidedRoom, lines: Sequence[PlanLine]) -> Decision:
         title=room.title,
         headline=winner.label if winner and _is_resolution(winner) and not is_amended else "",
         is_firm=not (closing.provisional or closing.is_best_guess or closing.is_tied),
-        is_debated=bool(winner and winner.details),
+        is_debated=bool(winner and _is_resolution(winner)),
         decided_at=closing.at,
         timezone=question.timezone,
         makers=question.participants,

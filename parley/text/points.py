@@ -7,7 +7,9 @@ from markdown_it.tree import SyntaxTreeNode
 
 from parley.text.words import normalise_text, space_characters
 
-_MARKDOWN = MarkdownIt("commonmark", {"html": False}).enable("table")
+_MARKDOWN = MarkdownIt("commonmark", {"html": False}).enable("table").disable("reference")
+_MAX_DEPTH = 20  # of emphasis, which the parser does not limit
+_MAX_CHARS = 100_000  # of all points, each of which repeats its heading
 
 
 @lru_cache(maxsize=4096)  # A plan is derived anew for each reader.
@@ -15,17 +17,24 @@ def list_points(markdown: str) -> tuple[str, ...]:
     """Return each line of a paragraph or a list, and each row of a table, in order.
 
     A heading is no point: it is put before those under it, as in "Ana: Hosting". So is the line that introduces a list
-    or a table, if it is bold or ends with a colon. A cell gets its column's name.
+    or a table, if it is bold or ends with a colon. A cell gets its column's name. Markdown that is nested too deeply,
+    or whose points would be far too long, is read as plain lines.
     """
+    tokens = _MARKDOWN.parse(markdown)
+    is_deep = any(inline.level > _MAX_DEPTH for token in tokens for inline in token.children or ())
+
     points = []
     heading = ""
-    for block in SyntaxTreeNode(_MARKDOWN.parse(markdown)).children:
+    for block in () if is_deep else SyntaxTreeNode(tokens).children:
         if block.type == "heading":
             heading = _make_prefix(block)
         elif not _is_introduction(block):
             before = block.previous_sibling
             prefix = heading + (_make_prefix(before) if before and _is_introduction(before) else "")
             points += [prefix + line.strip() for line in _list_lines(block) if line.strip()]
+
+    if is_deep or sum(map(len, points)) > _MAX_CHARS:
+        points = [line.strip() for line in markdown.splitlines() if line.strip()]
     return tuple(points)
 
 

@@ -174,3 +174,26 @@ def test_a_line_that_introduces_a_list_is_no_point() -> None:
         "Online",
     )
     assert find_point(markdown, "No adverts") == 2
+
+
+def test_the_tasks_of_a_polls_option_are_lines_of_their_own() -> None:
+    for tasks in ([HOSTING], [HOSTING, LOGO]):
+        option = make_option("The proposal: a launch\nNo adverts.", Facts(meetings=[LAUNCH], tasks=tasks))
+        [decision] = derive([close("poll", 0, option)]).decisions
+
+        first, *others = decision.lines
+        assert (first.text, first.facts) == ("The proposal: a launch (No adverts.)", Facts(meetings=[LAUNCH]))
+        assert [line.task for line in others] == tasks
+        assert not decision.is_debated
+
+
+def test_markdown_that_is_too_deep_or_would_swell_is_read_as_plain_lines() -> None:
+    deep = "*" * 9_000 + "Stars" + "*" * 9_000
+    assert list_points(f"{deep}\n\nWe meet.") == (deep, "We meet.")
+
+    swelling = f"# {'Long' * 2_500}\n" + "a\n" * 5_000
+    assert sum(map(len, list_points(swelling))) < len(swelling)
+
+
+def test_a_line_that_looks_like_the_definition_of_a_link_is_a_point() -> None:
+    assert list_points("[Budget]: 500\nWe meet.") == ("[Budget]: 500", "We meet.")
