@@ -50,7 +50,7 @@ class PollView(VisibleRoom):
             lists=tuple(
                 self._publish_list(listed, results.get(listed.name), voters) for listed in self.poll.question.lists
             ),
-            ends=tuple(EndedLine(id=id) for id in config.question.project_context.ends),
+            ends=tuple(EndedLine(id=id) for id in config.question.project_context.ends if not self.reader.is_guest),
             voters=voters,
             rule=config.rule,
             quorum=config.quorum,

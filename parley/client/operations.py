@@ -894,7 +894,8 @@ class Operations:
     def follow_with_poll(self, id: str, *, idempotency_key: str | None = NOT_GIVEN) -> models.RoomOut:
         """Open a poll on a debate's options and its proposal, among the same people. The debate stays as it is.
 
-        Repeating a request with the same `Idempotency-Key` returns the same room.
+        The poll ends the lines of the plan that the debate was opened to change. Repeating a request with the
+        same `Idempotency-Key` returns the same room.
         """
 
     @operation("PUT", "/rooms/{id}/positions/{uid}")

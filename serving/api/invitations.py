@@ -153,7 +153,7 @@ async def create_link(services: Services, access: Access, id: Uid, body: LinkIn,
         question = view.config.question
         if question.project != id:
             raise RequestError("The room belongs to another project.", 422, "Create the link in the room's project.")
-        if question.project_context.ends:
+        if view.list_named_lines():
             advice = "Invite them to the project instead."
             raise RequestError("This room changes the plan, which only members can read.", 409, advice)
         if not question.admits_guests:

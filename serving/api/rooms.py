@@ -262,7 +262,7 @@ async def preview_room(services: Services, access: Access, body: PreviewIn) -> P
         may_debate=config.may_debate,
         understanding=describe_understanding(config),
         participants=list(config.question.participants),
-        ends=await name_lines(config.question.project, body.ends, config.question.room, services),
+        ends=await name_lines(body.project, body.ends, config.question.room, services) if body.project else [],
         reading=parser.reading,
         keeps_link=bool(body.follows and access.select_own_links(await services.links.list_for_room(body.follows))),
     )

@@ -22,12 +22,14 @@ from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Withdrawal
 from parley.rooms.proposals import Proposal, make_resolution
 from parley.rooms.public_debate import ShownProposal
-from parley.rooms.submissions import PlanSubmitted, Reopened
+from parley.rooms.submissions import CloseRequested, PlanSubmitted, Reopened
 from parley.schedule import Period
+from serving.api.invitations import LinkIn, create_link
 from serving.api.participants import remove_participant
 from serving.api.plans import PlanIn, PlanTextIn, revise_plan, submit_plan
 from serving.api.project_plan import TaskMarkIn, mark_task
 from serving.api.rooms import get_record_markdown, get_room_details
+from serving.api.submissions.polls import follow_with_poll
 from serving.auth.access import Access
 from serving.auth.tokens import Caller
 from serving.erasure.receipts import ErasureTarget
@@ -255,3 +257,34 @@ async def test_a_planner_names_only_lines_that_hold_and_whose_makers_take_part(
     await revise_plan(*team.calls, "new", PlanTextIn(ends=[ids[MONDAYS]], **text))
     await team.send("new")
     assert [line.text for line in (await team.read("new")).ends] == [MONDAYS]
+
+
+async def test_a_maker_cannot_be_removed_while_the_room_is_closed_either(team: Team) -> None:
+    ids = await team.decide("day", propose(MONDAYS))
+    await team.open(team.configure("new"), propose("We meet on Fridays.", ends=[ids[MONDAYS]]))
+    await team.send("new", Object("ben", "Not possible.", is_veto=True), CloseRequested())
+    assert ((await team.rooms.view("new")).status, await team.list_holding()) == ("closed", ids)
+
+    with pytest.raises(RequestError, match="they must take part"):  # It could then be reopened without him.
+        await remove_participant(*team.calls, "new", "ben", discard_vetoes=True)
+
+
+async def test_guests_never_answer_a_planners_proposal_that_ends_lines(team: Team) -> None:
+    ends = [(await team.decide("day", propose(MONDAYS)))[MONDAYS]]
+    text = {"title": "Fridays", "text": "We meet on Fridays."}
+    await team.open(team.configure("ending").replace(is_plan=True), plan=PlanSubmitted(ends=ends, **text))
+    with pytest.raises(RequestError, match="only members"):
+        await create_link(*team.calls, "p", LinkIn(room="ending"), "http://localhost")
+
+    await team.open(team.configure("open", admits_guests=True).replace(is_plan=True), plan=PlanSubmitted(**text))
+    with pytest.raises(RequestError, match="only members"):
+        await revise_plan(*team.calls, "open", PlanTextIn(ends=ends, **text))
+
+
+async def test_the_poll_that_follows_a_debate_is_to_change_those_of_its_lines_that_still_hold(team: Team) -> None:
+    ids = await team.decide("day", propose(MONDAYS, ONLINE))
+    await team.open(team.configure("new", ends=list(ids.values())), propose("We meet on Fridays."))
+    await team.decide("place", propose("We meet at Ana's.", ends=[ids[ONLINE]]))
+
+    poll = await follow_with_poll(*team.calls, "new")
+    assert (await team.rooms.view(poll.room_id)).list_named_lines() == [ids[MONDAYS]]

@@ -20,6 +20,7 @@ _MAX_DECISION_LENGTH = 3_700  # With its label, it fits into an option's text.
 async def follow_with_poll(services: Services, access: Access, id: Uid, idempotency_key: str | None = None) -> RoomOut:
     """Open a poll on a debate's options and its proposal, among the same people. The debate stays as it is.
 
+    The poll ends the lines of the plan that the debate was opened to change.
     Repeating a request with the same `Idempotency-Key` returns the same room.
     """
     view = await load_room(id, services, access)
@@ -31,6 +32,7 @@ async def follow_with_poll(services: Services, access: Access, id: Uid, idempote
     lists = list(map(restate_list, config.question.lists))
     if state.debate.proposal:
         lists = _add_proposal(lists, state.debate.proposal)
+    lines = (await services.adapters.plans.load(state.project)).lines
     poll = RoomIn(
         project=state.project,
         question=state.question,
@@ -38,6 +40,7 @@ async def follow_with_poll(services: Services, access: Access, id: Uid, idempote
         follows=id,
         mode="poll",
         lists=lists,
+        ends=[line for line in config.question.project_context.ends if line in lines and lines[line].state == "holds"],
         period=config.question.period,
         optional=config.optional,
         wait_for_people=config.wait_for_people,

@@ -126,3 +126,10 @@ async def test_a_calendar_event_is_cancelled_and_restored_with_a_rising_sequence
         [event] = RoomCalendar(room, removals[:count]).list_events("ana")
         states.append((event.status, event.sequence))
     assert states == [("CONFIRMED", 0), *[("CANCELLED", 1)] * 3, ("CONFIRMED", 2)]
+
+
+async def test_a_guest_is_not_told_which_lines_a_poll_ends(group: Group) -> None:
+    """A room from 0.5.0 can have both."""
+    room = await open_room(group, PLACE, ends=["line"])
+    events = (await group.get_history(room)).events
+    assert RoomView(events, Reader("cy", insider=True, is_guest=True)).build_state().poll.ends == ()
