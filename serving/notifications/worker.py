@@ -14,7 +14,6 @@ from memory.notifications.outbox import EventCancellation, FormerAddress, Notifi
 from memory.postgres import Postgres
 from parley.events.room import RoomOpened
 from parley.identity import room_address
-from parley.plan import list_plan_lines
 from parley.settings import Settings
 from parley.system.concurrency import Backoff
 from serving.notifications.calendar_events import FeedEvent, load_calendars
@@ -225,12 +224,9 @@ class NotificationWorker:
     async def _list_amended(self, room: ListedRoom) -> list[ListedRoom]:
         """Return the rooms of which this one has ever ended a line."""
         ends = {id for closing in room.closings for id in closing.ends}
-        streams = []
-        for other in await load_decided_rooms(self._journal, room.asked.project) if ends else ():
-            lines = (line for closing in other.closings for line in list_plan_lines(closing.question, closing.adopted))
-            if any(line.id in ends for line in lines):
-                streams.append(room_address(other.closings[-1].question.room))
-        return await load_listed_rooms(self._journal, streams)
+        decided = await load_decided_rooms(self._journal, room.asked.project) if ends else ()
+        amended = {room_address(line.room_id) for other in decided for line in other.lines if line.id in ends}
+        return await load_listed_rooms(self._journal, sorted(amended))
 
 
 def _prepare_cancellation(event: FeedEvent) -> EventCancellation:
