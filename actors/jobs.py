@@ -6,7 +6,7 @@ from functools import partial
 from typing import Protocol
 
 from actors.advising.suggestions import SUGGEST
-from actors.advising.watching import WATCH
+from actors.advising.watching import WATCH, WatchRequest
 from actors.answering import LlmSpeaker
 from actors.brief import ANSWER_INQUIRY, BriefJobs, CitedReply
 from actors.comparison import COMPARE_VIEWS, Comparison, ComparisonRequest
@@ -29,7 +29,7 @@ from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.scope import Fits
 from parley.rooms.debate import Source
 from parley.rooms.question import RoomQuestion
-from parley.rooms.recommendations import RecommendationRecord, Suggestions, WatchRequest
+from parley.rooms.recommendations import RecommendationRecord, Suggestions
 
 
 class Upkeep(Protocol):

@@ -8,7 +8,7 @@ from functools import partial
 from typing import Self
 
 from actors.advice import Adviser
-from actors.advising.watching import list_new_entries, select_watched_entries
+from actors.advising.watching import WatchRequest, list_new_entries, select_watched_entries
 from actors.brief import Briefer, MemberBrief, TwinAnswer
 from actors.chat.retrieval import RetrievalRequest
 from actors.chat.sayable import select_sayable
@@ -42,13 +42,7 @@ from parley.rooms.config import Mode
 from parley.rooms.debate import BRIEF_PREFIX, DisclosureRecord, Message, Opening, Source
 from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
-from parley.rooms.recommendations import (
-    ConflictCause,
-    ConflictQuery,
-    RecommendationRecord,
-    RecommendationRequest,
-    WatchRequest,
-)
+from parley.rooms.recommendations import ConflictCause, ConflictQuery, RecommendationRecord, RecommendationRequest
 from parley.rooms.verdicts import Check, Draft, Response
 from parley.schedule import Interval, Period
 from parley.system.log import bind_scope

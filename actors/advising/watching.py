@@ -6,6 +6,8 @@ from functools import partial
 from typing import Literal
 from zoneinfo import ZoneInfo
 
+from pydantic import AwareDatetime
+
 from actors.advising.prompts import WATCH_PROMPT
 from actors.profile.budget import select_entries
 from actors.relevance import ask_with_fitting
@@ -18,13 +20,13 @@ from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
 from parley.llm.job import Job
 from parley.llm.masking import mask_text
 from parley.options import make_option
-from parley.plan import PlanLine
+from parley.plan import PlanLine, ProjectPlan
 from parley.ports import ChatModel
 from parley.profile.calendars import KnownBusy
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.lines import sort_by_date, write_line
 from parley.records import Evidence, Value
-from parley.rooms.recommendations import Advice, RecommendationRecord, RecommendationRequest, WatchRequest
+from parley.rooms.recommendations import Advice, RecommendationRecord, RecommendationRequest
 from parley.rooms.verdicts import Verdict
 from parley.text.quotation import split_quotable
 
@@ -39,6 +41,32 @@ _PLAN_CHARS = 24_000
 _MAX_QUOTE_CHARS = 400
 _MAX_STEP_CHARS = 150
 _AHEAD = timedelta(days=60)
+
+
+class WatchRequest(Value):
+    """A project's plan and its news, for a twin to compare. It is never stored.
+
+    Attributes:
+        id: That of the recommendation, if there is one.
+        description: What the project is about.
+        plan: If it is too long for a prompt, its first decisions are shown.
+        open_questions: The titles of the project's open rooms.
+        news: Posts, notes, shared passages and decisions, oldest first. All are shown.
+        new_entries: The journal IDs of the person's own.
+        earlier: What the twin has noticed in this project before, oldest first.
+        read_until: The ordinal of the last event among the news.
+    """
+
+    id: str
+    project: str
+    now: AwareDatetime
+    plan: ProjectPlan
+    description: str = ""
+    open_questions: tuple[str, ...] = ()
+    news: tuple[Evidence, ...] = ()
+    new_entries: tuple[str, ...] = ()
+    earlier: tuple[RecommendationRecord, ...] = ()
+    read_until: int = 0
 
 
 class WatchNotice(Value):

@@ -17,7 +17,7 @@ from parley.client.models import RoomState
 from parley.llm.answers import ask, compose_prompt
 from parley.records import Value
 from scenarios.library.runtime import run_blocking
-from scenarios.reporting import Progress
+from scenarios.reporting import Figures, Progress
 
 _PROJECT = "team"
 
@@ -80,8 +80,14 @@ def run(bench: Bench, progress: Progress) -> Result:
     faults = run_blocking(ask(judge, compose_prompt(JUDGING_PROMPT, data), PlanFaults))
     write_json(records / "plan.json", data | {"ended": [line.text for line in ended]} | faults.model_dump())
 
-    counts = {name: len(found) for name, found in faults}
-    return {"all": {"decisions": len(decisions), "amendments": len({line.ended_by for line in ended}), **counts}}, {}
+    figures: Figures = {
+        "decisions": len(decisions),
+        "amendments": len({line.ended_by for line in ended}),
+        "contradictions": len(faults.contradictions),
+        "lost": len(faults.lost),
+        "repeated": len(faults.repeated),
+    }
+    return {"all": figures}, {}
 
 
 def _create_team(server: TemporaryServer, team: AmendingTeam) -> None:

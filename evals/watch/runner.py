@@ -15,6 +15,7 @@ from typing import Any
 
 from pydantic import TypeAdapter
 
+from actors.advising.watching import WatchRequest
 from evals.bench import Bench, print_progress, write_json
 from evals.negotiation.roles import Cast
 from parley.events.twin import PreferenceStated
@@ -27,7 +28,7 @@ from parley.profile.entries import Statement
 from parley.profile.extraction import Author
 from parley.profile.facts import PersonalFact
 from parley.records import Evidence, Value
-from parley.rooms.recommendations import RecommendationRecord, WatchRequest
+from parley.rooms.recommendations import RecommendationRecord
 from parley.settings import load_settings
 from scenarios.library.runtime import load_embedder, run_blocking
 from scenarios.reporting import Figures, Progress

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 
+from actors.advising.watching import WatchRequest
 from actors.brief import CitedReply
 from actors.comparison import Comparison, ComparisonRequest
 from actors.consolidation.consolidator import Consolidator, StepResult
@@ -29,7 +30,7 @@ from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.scope import QUESTION, Fit, Fits
 from parley.rooms.debate import Source
 from parley.rooms.question import RoomQuestion
-from parley.rooms.recommendations import Suggestions, WatchRequest
+from parley.rooms.recommendations import Suggestions
 from parley.text.words import collect_stems, measure_overlap
 
 _MAX_LIKES = 4

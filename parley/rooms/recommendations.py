@@ -7,7 +7,6 @@ from pydantic import AwareDatetime, Field
 from parley.chat import GroupQuestion
 from parley.context import CitedBudget, ContextCitation
 from parley.options import Meeting, Option
-from parley.plan import ProjectPlan
 from parley.records import Evidence, Value
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Verdict
@@ -114,32 +113,6 @@ class RecommendationRecord(Value):
     def subject(self) -> str:
         """The key of its journal event, which is also the subject of a decision about it."""
         return f"recommendation:{self.request.id}"
-
-
-class WatchRequest(Value):
-    """A project's plan and its news, for a twin to compare. It is never stored.
-
-    Attributes:
-        id: That of the recommendation, if there is one.
-        description: What the project is about.
-        plan: If it is too long for a prompt, its first decisions are shown.
-        open_questions: The titles of the project's open rooms.
-        news: Posts, notes, shared passages and decisions, oldest first. All are shown.
-        new_entries: The journal IDs of the person's own.
-        earlier: What the twin has noticed in this project before, oldest first.
-        read_until: The ordinal of the last event among the news.
-    """
-
-    id: str
-    project: str
-    now: AwareDatetime
-    plan: ProjectPlan
-    description: str = ""
-    open_questions: tuple[str, ...] = ()
-    news: tuple[Evidence, ...] = ()
-    new_entries: tuple[str, ...] = ()
-    earlier: tuple[RecommendationRecord, ...] = ()
-    read_until: int = 0
 
 
 class ConflictQuery(Value):

@@ -4,6 +4,7 @@ import asyncio
 import logging
 from collections.abc import Sequence
 
+from actors.advising.watching import WatchRequest
 from actors.hosting.directory import Directory
 from actors.twin import Twin
 from memory.journal.watches import NewsEvent, Watch, WatchStore
@@ -13,7 +14,6 @@ from parley.iterables import take_within
 from parley.llm.cause import Cause, bind_cause
 from parley.plan import ProjectPlan
 from parley.records import Evidence
-from parley.rooms.recommendations import WatchRequest
 from parley.system.concurrency import finish_all
 from serving.composition import Adapters
 from serving.project_context import ProjectContextService

@@ -155,6 +155,7 @@ def list_twin_events() -> list[JournalEvent]:
         EntriesLinked(later=ID, earlier=ID, relation="ends"),
         SecrecyInherited(entry=ID, audience="self", confidential=False),
         LinkAnswered(entry=ID, other=ID, holds=False),
+        TaskMarked(project="p", room="r1", line="0123456789ab", is_done=False),
         ResultRemembered(project="trip", room="r1", text="Decided: a."),
         Erased(),
     ]

@@ -5,7 +5,7 @@ from collections.abc import Awaitable, Callable
 from typing import Any
 
 from actors.advising.suggestions import SUGGEST
-from actors.advising.watching import WATCH
+from actors.advising.watching import WATCH, WatchRequest
 from actors.answering import ANSWER_OPENLY, ANSWER_PRIVATELY, PICK_LIKES, WRITE_OBJECTION
 from actors.brief import ANSWER_INQUIRY
 from actors.chat.interface import AnswerRequest, CommandTarget
@@ -32,7 +32,6 @@ from parley.plan import ProjectPlan
 from parley.ports import ChatModel
 from parley.records import Evidence
 from parley.rooms.debate import MEDIATOR, Message, Source
-from parley.rooms.recommendations import WatchRequest
 from scenarios.library.prompts import TURN_PROMPT
 from tests.fakes.right_answers import find_right_answer
 from tests.unit.actors.world import PROJECT

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from actors.advising.watching import WATCH
+from actors.advising.watching import WATCH, WatchRequest
 from parley.clock import FixedClock
 from parley.errors import LlmUnusable
 from parley.events.twin import PreferenceStated
@@ -17,7 +17,6 @@ from parley.profile.entries import Profile, Statement
 from parley.profile.extraction import Author
 from parley.profile.facts import PersonalFact
 from parley.records import Evidence, Span
-from parley.rooms.recommendations import WatchRequest
 from parley.schedule import Period
 from scenarios.volatile_twin import PROJECT, VolatileTwin
 from tests.fakes.scripted import Scenario, ScriptedLlm
