@@ -37,15 +37,15 @@ PREPARE = f"""Read the plan and the brief. Ask the twins what you need to know f
 most {MAX_QUESTIONS} questions. You need not ask any."""
 
 DRAFT = """Propose the smallest change to the plan that reaches the goal.
-- `title`: the change in one short sentence.
+- `title`: its subject in a few words, without dates or figures. It will be a heading in the plan.
 - `lines`: up to 16 new lines. Each is one concrete point that is complete by itself, with its date and price if it has
   any. Give each task one owner, realistic hours and its days.
 - `ends`: the `id` of every line of the plan that yours change, drop or contradict. A line ends as a whole, so restate
   any part of it that should stay. All other lines go on holding: do not repeat them."""
 
 REVISE = """Your proposal has met objections. Change or drop each line that is impossible, and meet each objection if
-the goal allows. Return the whole proposal, with all other lines word for word, and with all that it `ends` now. If
-nothing can change, return it as it is."""
+the goal allows. Return the whole proposal, with all other lines word for word, and with all that it `ends` of the
+`plan` as that is now. If nothing can change, return it as it is."""
 
 
 class Preparation(BaseModel):
@@ -101,11 +101,7 @@ async def run_project(parley: AsyncClient, planner: PlanningAgent, project: str,
 async def write_draft(parley: AsyncClient, planner: PlanningAgent, plan: models.PlanOut, goal: str) -> Amendment:
     """Read the brief, ask the twins what it leaves open, and write the first version."""
     brief = await parley.get_brief(plan.project, topic=goal)
-    lines = [
-        {"id": line.id, "about": decision.title, "decided_on": decision.decided_on, "text": line.text}
-        for decision in plan.decisions
-        for line in decision.lines
-    ]
+    lines = present_plan(plan)
     today = f"{datetime.now().astimezone():%A, %Y-%m-%d}"
     preparation = await planner.write(Preparation, PREPARE, goal=goal, today=today, plan=lines, brief=brief.sections)
 
@@ -152,7 +148,8 @@ async def revise(
         if not objections or room.proposal.version >= MAX_VERSIONS:
             return draft, room
 
-        revised = await planner.write(Amendment, REVISE, objections=objections)
+        plan = await parley.get_plan(room.project)  # Another room may have changed it.
+        revised = await planner.write(Amendment, REVISE, objections=objections, plan=present_plan(plan))
         if revised == draft:
             return draft, room
         draft = revised
@@ -173,7 +170,17 @@ def list_objections(room: models.RoomReport) -> list[str]:
     for line in room.impossible:
         verdict = "Not possible" if line.is_certain else "Perhaps not possible"
         objections.append(f"{verdict} for somebody ({line.kind}): {line.text}")
-    return objections
+    ends = room.proposal.ends if room.proposal else ()
+    return objections + [f"{line.note}: {line.text}" for line in ends if line.note]
+
+
+def present_plan(plan: models.PlanOut) -> list[dict[str, object]]:
+    """Return the lines of a plan that hold, as the LLM reads them."""
+    return [
+        {"id": line.id, "about": decision.title, "decided_on": decision.decided_on, "text": line.text}
+        for decision in plan.decisions
+        for line in decision.lines
+    ]
 
 
 def list_lines(plan: models.PlanOut) -> list[str]:
@@ -200,7 +207,7 @@ def connect_model() -> ChatCompletionClient:
 async def main(arguments: list[str]) -> None:
     """Plan for the project and the goal on the command line."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("project", help="its ID")
+    parser.add_argument("project", help="its ID, which ends its link")
     parser.add_argument("goal")
     parser.add_argument("--url", default="http://127.0.0.1:8000")
     options = parser.parse_args(arguments)

@@ -84,6 +84,7 @@ class ProjectBriefing(Value):
         notes: Its description, its current notes, newest first, and the shared passages nearest to the question.
         conversation: Its latest messages and those nearest to the question, as "Name: text", oldest first.
         decisions: The part of its plan that bears on the question.
+        ended: The IDs of the lines that the room names, and that another decision has ended meanwhile.
         done_tasks: Those that were finished last.
         shares: Who got and gave what in its latest debates, newest first.
         sources: The journal IDs of all of these, by which an erasure finds the rooms that may repeat them.
@@ -92,6 +93,7 @@ class ProjectBriefing(Value):
     notes: tuple[str, ...] = ()
     conversation: tuple[str, ...] = ()
     decisions: tuple[BriefedDecision, ...] = ()
+    ended: tuple[str, ...] = ()
     done_tasks: tuple[str, ...] = ()
     shares: tuple[str, ...] = ()
     sources: tuple[str, ...] = ()

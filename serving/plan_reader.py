@@ -23,6 +23,7 @@ from serving.room_index import load_decided_rooms
 _BEST = 4
 _NEWEST = 3
 _MAX_MATCHES = 40  # lines
+_ALREADY_ENDED = "Another decision has already ended it, so this cannot be adopted as it is"
 
 log = logging.getLogger(__name__)
 
@@ -112,7 +113,7 @@ def list_ended(plan: ProjectPlan, ids: Collection[str], room: str) -> list[Ended
     ended = []
     for line in plan.lines.values():
         if line.id in ids:
-            note = "" if line.ended_by in (None, room) else "Another decision has already ended it"
+            note = "" if line.ended_by in (None, room) else _ALREADY_ENDED
             title = plan.get_decision(line).title
             ended.append(EndedLine(id=line.id, text=line.text, room_id=line.room_id, title=title, note=note))
     return ended

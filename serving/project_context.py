@@ -64,6 +64,7 @@ class ProjectContextService:
         topic = " ".join([asked.text, *asked.list_labels()])
         plan = _omit_room(await self._adapters.plans.load(asked.project), asked.room)
         decisions = await self._brief_decisions(config, plan, topic)
+        ended = {id for id, line in plan.lines.items() if line.state == "ended"}
         done = _list_done_tasks(plan)
         shares = await self._load_shares(plan, asked.participants) if config.has_debate and not config.is_plan else []
         notes = await self.load_notes(asked.project, topic)
@@ -72,6 +73,7 @@ class ProjectContextService:
             notes=tuple(note.quote for note in notes),
             conversation=tuple(message.quote for message in conversation),
             decisions=tuple(decisions.values()),
+            ended=tuple(id for id in asked.project_context.ends if id in ended),
             done_tasks=tuple(task.quote for task in done),
             shares=tuple(share.quote for share in shares),
             sources=(*decisions, *(text.source for text in (*notes, *conversation, *done, *shares))),

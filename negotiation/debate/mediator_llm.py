@@ -160,6 +160,7 @@ def _present_briefing(briefing: Briefing) -> dict[str, object]:
         "in_confidence": _drop_empty(in_confidence),
         "standing_proposal": briefing.standing and briefing.standing.list_lines(question),
         "standing_proposal_ends": [number for id, number in numbers.items() if id in standing_ends],
+        "plan_has_changed_since": not set(project.ended).isdisjoint(standing_ends),
         "setback": briefing.setback and _drop_empty(asdict(briefing.setback)),
         "may_ask_twins": briefing.may_ask_twins,
         "may_ask": list(map(question.get_name, briefing.may_ask)),
@@ -221,6 +222,8 @@ def _read_proposal(briefing: Briefing, answer: MediatorText) -> Proposal:
         has_new_text = split_words(answer.decision) not in ([], split_words(standing.resolution.details))
         if has_new_text or not set(_read_ends(briefing.project, answer.ends)) <= set(standing.resolution.ends):
             raise ValueError("with `keeps_decision`, leave `decision` and `ends` empty; to change one, do not set that")
+        if not set(briefing.project.ended).isdisjoint(standing.resolution.ends):
+            raise ValueError("another decision has changed the `plan` since: write a new version that fits it")
         proposal = standing
     else:
         proposal = _read_new_proposal(briefing, answer)

@@ -29,7 +29,7 @@ _UNDECIDED = {
     "none_acceptable": "No more were for the proposal than against it.",
     "no_opinion": "Nobody was known to be for the proposal.",
     "no_options": "No proposal passed the twins' check.",
-    "outdated": "The proposal's time had passed, or it changed just as the room closed.",
+    "outdated": "The proposal's time had passed, or it or the lines of the plan that it ends had changed.",
     "incomplete": "No proposal was ready.",
     "failed": "The room stopped after an error.",
 }

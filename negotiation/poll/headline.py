@@ -16,6 +16,7 @@ REASONS_FOR_NONE: dict[Outcome, str] = {
     "all_vetoed": "there is no option that everybody can accept",
     "none_acceptable": "none of these options will do",
     "no_quorum": "too few people and twins took part",
+    "outdated": "another decision had already changed those lines of the plan",
     "incomplete": "the count is incomplete",
     "failed": "the room stopped after repeated errors",
 }

@@ -80,6 +80,12 @@ class RoundContext:
         if budgets != known.budgets:
             await self.journal.write(ContextRead(context=known.replace(budgets=budgets)))
 
+    async def has_ended_any(self, lines: Sequence[str]) -> bool:
+        """Return whether another decision has by now ended any of the plan's lines with these IDs."""
+        config = self.journal.history.get_config()
+        briefing = await load_briefing(self.project, config.replace(question=config.question.with_ends(lines)))
+        return bool(briefing.ended)
+
 
 class Panel:
     """The twins of the journal's current round."""

@@ -15,7 +15,8 @@ Outcome = Literal[
 
 `tied`: a random tie-break chose it. `none_acceptable`: each option is past, over budget or refused by most.
 `all_vetoed`: somebody cannot have each of the others. `incomplete`: there may be a winner, but the LLM gave no answer,
-or the solver's search was cut short. `outdated`: a debate's proposal is past, or changed as the room closed.
+or the solver's search was cut short. `outdated`: a debate's proposal is past or changed as the room closed, or another
+room has ended a line of the plan that this one would end.
 `failed`: the room stopped after server errors.
 """
 

@@ -4,16 +4,18 @@ from collections.abc import AsyncIterator, Iterator, Sequence
 from datetime import date, timedelta
 from itertools import count
 from pathlib import Path
-from unittest.mock import AsyncMock
+from unittest.mock import AsyncMock, Mock
 
 import pytest
 
 from memory import embedded_postgres
 from negotiation.commands import Command
+from negotiation.config import RoomRequest
 from negotiation.debate.commands import Agree, Object, RequestPass
 from negotiation.room import Room
 from negotiation.rooms import Rooms
 from negotiation.shared.journal import RoomJournal
+from negotiation.shared.parsing.job import PlanParser
 from negotiation.shared.turns import PlainTeam
 from parley.context import ProjectBriefing
 from parley.errors import RequestError
@@ -28,6 +30,7 @@ from serving.api.invitations import LinkIn, create_link
 from serving.api.participants import remove_participant
 from serving.api.plans import PlanIn, PlanTextIn, revise_plan, submit_plan
 from serving.api.project_plan import TaskMarkIn, mark_task
+from serving.api.room_setup import configure_room
 from serving.api.rooms import get_record_markdown, get_room_details
 from serving.api.submissions.polls import follow_with_poll
 from serving.auth.access import Access
@@ -194,7 +197,7 @@ async def test_an_erasure_reaches_a_later_text_that_may_repeat_who_gave_way(
     assert "his evening" not in str(await team.adapters.journal.read("room/second"))
 
 
-async def test_two_open_rooms_end_the_same_line_and_the_later_one_says_so(team: Team) -> None:
+async def test_of_two_open_rooms_that_end_the_same_line_only_the_first_decides(team: Team) -> None:
     ids = await team.decide("day", propose(MONDAYS, ONLINE))
     for id in ("one", "other"):
         await team.open(team.configure(id), propose(f"Room {id} has spoken.", ends=[ids[MONDAYS]]))
@@ -205,8 +208,32 @@ async def test_two_open_rooms_end_the_same_line_and_the_later_one_says_so(team: 
     assert "already ended" in (await team.read("other")).ends[0].note
 
     await team.agree("other")
-    assert (await team.list_holding()).keys() == {ONLINE, "Room one has spoken.", "Room other has spoken."}
+    assert (await team.list_holding()).keys() == {ONLINE, "Room one has spoken."}
+    assert (await get_room_details(*team.calls, "other")).result.outcome == "outdated"
     assert f"## This ends\n\n- {MONDAYS} (from “day”)\n" in await get_record_markdown(*team.calls, "one")
+
+
+async def test_a_poll_on_a_line_that_another_room_has_ended_decides_nothing(team: Team) -> None:
+    ids = await team.decide("day", propose(MONDAYS))
+    lists = [{"name": "day", "options": ["Friday", "Sunday"]}]
+    await team.open(team.configure("poll", mode="poll", lists=lists, ends=[ids[MONDAYS]]))
+    await team.decide("new", propose(ONLINE, ends=[ids[MONDAYS]]))
+
+    await team.send("poll", CloseRequested())
+
+    assert (await team.list_holding()).keys() == {ONLINE}
+    assert "another decision had already changed" in await get_record_markdown(*team.calls, "poll")
+
+
+async def test_a_question_is_read_beside_the_line_that_it_is_to_change(team: Team) -> None:
+    ids = await team.decide("day", propose(MONDAYS, ONLINE))
+    parser = Mock(wraps=PlanParser())
+    request = RoomRequest(project="p", question="Can we move it?", participants=PEOPLE, ends=[ids[MONDAYS]])
+
+    config = await configure_room("new", request.replace(mode="debate"), parser, team.services)
+
+    assert parser.parse.call_args.args[0].description.endswith(f"changing:\n{MONDAYS}")
+    assert MONDAYS not in config.model_dump_json()
 
 
 async def test_a_change_of_what_ends_is_a_new_version_and_is_shown_in_words(team: Team) -> None:

@@ -92,6 +92,16 @@ async def test_a_decision_that_is_both_kept_and_changed_goes_back_for_repair():
     assert "keeps_decision" in model.requests[1][-1].content
 
 
+async def test_a_decision_is_not_kept_once_another_has_ended_one_of_its_lines():
+    standing = make_proposal("We have sushi.")
+    standing = standing.replace(resolution=standing.resolution.replace(ends=["a"]))
+    model = Repeating({"keeps_decision": True})
+    with pytest.raises(LlmUnusable):
+        await LlmMediator(model).propose(replace(BRIEFING, standing=standing, project=ProjectBriefing(ended=["a"])))
+
+    assert '"plan_has_changed_since":true' in model.requests[0][-1].content
+
+
 def test_a_time_in_utc_is_local_as_models_write_it_from_habit():
     meeting = {"label": "Dinner", "start": "2026-06-05T19:00:00Z", "end": "2026-06-05T23:00"}
     facts = read_facts(WrittenFacts(meetings=[meeting]), {}, OPENED_AT, QUESTION.zone)
