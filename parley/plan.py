@@ -266,11 +266,12 @@ def _build_decision(room: DecidedRoom, lines: Sequence[PlanLine]) -> Decision:
     question = closing.question
     winner = closing.winner
     is_amended = any(line.ended_by not in (None, question.room) for line in lines)
+    headline = winner.label if winner and _is_resolution(winner) and not is_amended else ""
     return Decision(
         room_id=question.room,
         evidence_id=room.evidence_id,
         title=room.title,
-        headline=winner.label if winner and _is_resolution(winner) and not is_amended else "",
+        headline="" if headline == room.title else headline,  # A planner gives only one text for both.
         is_firm=not (closing.provisional or closing.is_best_guess or closing.is_tied),
         is_debated=bool(winner and _is_resolution(winner)),
         decided_at=closing.at,

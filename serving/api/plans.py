@@ -23,6 +23,7 @@ from serving.services import Services
 
 _MAX_NAME_LENGTH = 190
 _MAX_ENDS = 200
+_TITLE = "Its subject, without dates or figures. The first one stays its heading in the plan, whatever changes."
 
 
 class PlanItem(Schema):
@@ -55,7 +56,7 @@ class PlanTextIn(Schema):
     """A planner's whole proposal."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"title": "Barbecue", "text": "- Grilled corn"}]})
-    title: Title = Field(min_length=3, max_length=_MAX_NAME_LENGTH, description="The proposal in one sentence.")
+    title: Title = Field(min_length=3, max_length=_MAX_NAME_LENGTH, description=_TITLE)
     text: FreeText = Field("", max_length=20_000, description="Markdown, with one point on a line.")
     items: list[PlanItem] = Field([], max_length=100, description="Each becomes a further line of the text.")
     ends: list[Uid] = Field(

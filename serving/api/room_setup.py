@@ -26,6 +26,10 @@ async def configure_room(room: str, request: RoomRequest, parser: QuestionParser
     environment = await _load_environment(room, request, services)
     parse_request = make_parse_request(request, environment)
     await require_endable(request.project, request.ends, request.participants, services)
+    if request.ends:  # "Can we move it?" is only understood beside its line.
+        lines = (await services.adapters.plans.load(request.project)).lines
+        about = [parse_request.description, "The question is about changing:", *(lines[id].text for id in request.ends)]
+        parse_request = parse_request.replace(description="\n".join(about).strip())
     with bind_scope(project=request.project):
         parsed = await parser.parse(parse_request)
 

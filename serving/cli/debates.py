@@ -20,7 +20,7 @@ proposals = Typer(help="Have the twins check your own proposal, and put it to th
 app.add_typer(proposals, name="proposal", rich_help_panel=PANEL)
 
 ProposalId = Annotated[str | None, Option(help="The ID of the proposal that they read. Default: show it, and ask.")]
-Headline = Annotated[str, Argument(help="The proposal in one sentence.")]
+Headline = Annotated[str, Argument(help="Its subject, without dates or figures.")]
 
 
 @command()

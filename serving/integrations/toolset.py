@@ -255,7 +255,7 @@ PLANNER_TOOLS = {
         ["project", "title", "text", "ends", "participants", "idempotency_key"],
         reports.report_review,
         hints={
-            "title": "",
+            "title": "Its subject, without figures.",
             "text": "One point on a line, with its times, prices, owners and hours.",
             "ends": "IDs of the plan's lines that it changes or drops.",
         },
