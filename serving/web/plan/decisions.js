@@ -13,6 +13,9 @@ const VISIBLE = 10;
 /** @param {Api.PlanLine} line */
 const isTask = ({ facts }) => facts.tasks.length > 0;
 
+/** A decision of which only tasks hold needs no card: they lead to its room. @param {Api.PlanDecision} decision */
+export const hasPoints = ({ lines }) => !lines.every(isTask);
+
 /** The newest are shown in full, and older ones by their titles. @param {Api.PlanDecision[]} decisions @param {Reading} reading */
 export function renderDecisions(decisions, reading) {
   const rows = decisions.map((decision, index) =>
@@ -37,11 +40,7 @@ function renderDecision({ room_id, title, headline, is_firm, decided_on, lines }
     !is_firm && tag("Not firm", "fair"),
   );
   const items = points.map((line) => h("li", renderLine(line, line.text, reading)));
-  const body = [
-    points.length !== 1 && headline && h("p.summed-up", { dir: "auto" }, headline),
-    h("ul.points", items),
-    !isUnfolded && !points.length && h("small", "Decided in ", linkRoom(room_id, title)),
-  ];
+  const body = [points.length > 1 && headline && h("p.summed-up", { dir: "auto" }, headline), h("ul.points", items)];
   if (isUnfolded) return h("li.decision", { "aria-label": title }, heading, h("small", facts), body);
   const summary = h("summary", h("div", heading, h("small", facts)));
   return h("li.decision", { "aria-label": title }, h("details", { id: `decision-${room_id}` }, summary, body));
@@ -68,7 +67,7 @@ function renderFormerLine({ text, room_id, left_at, ended_by }, { titles }) {
   const day = formatDate(left_at);
   const describeEnd = () => {
     if (!ended_by) return `over since ${day}`;
-    if (ended_by === room_id) return `decided anew on ${day}`;
+    if (ended_by === room_id) return `withdrawn there on ${day}`;
     return [`ended on ${day} by `, linkRoom(ended_by, titles.get(ended_by) ?? "a later decision")];
   };
   return h(

@@ -6,6 +6,8 @@ import { actions } from "../lib/widgets.js";
 
 /** @import { Reading } from "./plan.js" */
 
+export const POLL_REPLACES = "What a poll picks replaces these whole lines, with any task or time in them.";
+
 /** @param {string} id @param {Child} label */
 export const linkRoom = (id, label) => h("a", { href: path`#/rooms/${id}`, dir: "auto" }, label);
 
@@ -35,7 +37,7 @@ export function renderEnded(heading, lines, relation = "Decided in") {
     h(
       "li",
       h("del", { dir: "auto" }, text),
-      note && h("small", note),
+      note && h("small.line-note", note),
       room_id && room_id !== lines[index + 1]?.room_id && h("small", `${relation} `, linkRoom(room_id, title)),
     );
   const list = h("ul.changes", { "aria-label": heading }, lines.map(renderItem));

@@ -7,7 +7,7 @@ import { actions, button, field, fold, input, quietButton, tag, toast } from "..
 import { findInstant } from "../lib/zones.js";
 import { createRoomList } from "../room/list.js";
 import { describeTurnout } from "../room/status.js";
-import { renderDecisions, renderHistory } from "./decisions.js";
+import { hasPoints, renderDecisions, renderHistory } from "./decisions.js";
 import { createFilter, listLines, narrowPlan } from "./filter.js";
 import { renderDoneTasks, renderTasks } from "./tasks.js";
 
@@ -90,8 +90,9 @@ export function createPlan(me, id, reload) {
     const listed = plan.tasks.filter((task) => !task.is_done || (!earlier && ticked.has(task.id)));
     redraw(tasks, [listed, view], () => renderTasks(listed, reading));
     const nothing = !listed.length && h("p.empty", describeNothing(whole, reading));
-    redraw(decisions, [plan.decisions, view, Boolean(nothing), titles.size], () =>
-      plan.decisions.length ? renderDecisions(plan.decisions, reading) : nothing,
+    const holding = plan.decisions.filter(hasPoints);
+    redraw(decisions, [holding, view, Boolean(nothing), titles.size], () =>
+      holding.length ? renderDecisions(holding, reading) : nothing,
     );
 
     const done = plan.tasks.filter((task) => !listed.includes(task));

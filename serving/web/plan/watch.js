@@ -43,13 +43,18 @@ function renderNotice(me, notice, reload) {
   /** @param {Api.ChoiceIn} body */
   const choose = (body) => post("/recommendations/{id}/choice", { id, body });
   const open = () => openDraft(me, draft, () => choose({ option: recommended }).then(reload));
+  const dismiss = async () => {
+    await choose({ dismiss: true });
+    toast("Dismissed.");
+    await reload();
+  };
   return renderRecommendation({ label: recommended, isPick: true }, [
     h(".actions", h("small", "Your twin noticed something"), tag("Only you see this")),
     h("p", { dir: "auto" }, summary),
     renderQuotes(me, recommendations[0].evidence, 0),
     actions(
       button(draft.is_post ? "Open the draft message" : "Open the draft question", open, { class: "primary" }),
-      quietButton("Dismiss", () => choose({ dismiss: true }).then(reload)),
+      quietButton("Dismiss", dismiss),
     ),
   ]);
 }
@@ -78,7 +83,7 @@ async function openDraft(me, { project, question, is_post, ends }, onSent) {
     submit,
     field(
       is_post ? "Message" : "Question",
-      textBox(question, { rows: 5 }),
+      textBox(question, { rows: 10, class: "draft" }),
       "Your twin wrote this from all that it knows of you. Check it: all members will read it, under your name.",
     ),
     lines.element,

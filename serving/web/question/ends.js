@@ -3,6 +3,7 @@
 import { fill, h } from "../lib/dom.js";
 import { checkbox } from "../lib/widgets.js";
 import { createFilter, listLines, narrowPlan } from "../plan/filter.js";
+import { POLL_REPLACES } from "../plan/lines.js";
 
 /**
  * Return the `element`, which keeps its choice when it moves to the next step, and `read()`, which gives IDs.
@@ -24,7 +25,7 @@ export function createLineChoice(plan, first) {
         .map(({ text }) => h("li", { dir: "auto" }, text, " ", h("small", `(${title})`))),
     );
     const title = "To change in the plan";
-    const terms = h("small", "This holds until the group decides otherwise.");
+    const terms = h("small", "This holds until the group decides otherwise. ", POLL_REPLACES);
     fill(shown, h("p.kicker", title), h("ul.facts", { "aria-label": title }, items), terms).hidden = !chosen.size;
     fill(summary, chosen.size ? "Choose further lines" : "Does it change the plan?");
   };

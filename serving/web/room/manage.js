@@ -192,9 +192,11 @@ function openClosingTermsDialog(state) {
  * @param {Room} state @param {(request: () => Promise<Api.ErasureReceipt>) => unknown} remove
  */
 export function renderEndings(state, remove) {
+  const ends = state.poll?.ends ?? state.debate?.proposal?.ends ?? [];
+  const revival = ends.length > 0 && " Any lines of the plan that it has ended will hold again.";
   /** @param {string} title @param {string} consequence @param {string} label @param {Action} action */
   const confirm = (title, consequence, label, action) =>
-    openFormDialog(title, action, h("p", consequence), actions(h("button.primary.bad", label)));
+    openFormDialog(title, action, h("p", consequence, revival), actions(h("button.primary.bad", label)));
   const cancel = async () => {
     await changeRoom(state, { cancelled: true });
     toast("The room is being cancelled.");

@@ -3,7 +3,7 @@
 import { get, put } from "../lib/api.js";
 import { fill, h, redraw } from "../lib/dom.js";
 import { actions, createFoldedCard, form, quietButton, tag, toast } from "../lib/widgets.js";
-import { renderEnded } from "../plan/lines.js";
+import { POLL_REPLACES, renderEnded } from "../plan/lines.js";
 import { createBallot, describeSending, renderDelegation } from "./ballot.js";
 import { ASKED_AGAIN } from "./response.js";
 import { announceChange } from "./status.js";
@@ -64,13 +64,17 @@ export function createOwnBallot(first) {
     const lacksOpinions = state.closed_by === "twins" && !state.winner;
     askedAgain.hidden = !(isAwaited && state.is_asked_again);
     delegation.hidden = !isAwaited;
-    redraw(ends, state.poll?.ends, () => renderEnded("If this is decided, it ends", state.poll?.ends ?? []));
+    redraw(ends, state.poll?.ends, () => renderEnds(state.poll?.ends ?? []));
     ballot.show(paper, config.question.timezone);
     fill(progress, renderProgress(response, paper));
     card.present(!ballot.isEmpty(), isAwaited || isInUse || lacksOpinions);
   };
   return { element: card.element, update, isInUse: () => isInUse };
 }
+
+/** @param {Api.EndedLine[]} lines */
+const renderEnds = (lines) =>
+  lines.length > 0 && [renderEnded("If this is decided, it ends", lines), h("p", POLL_REPLACES)];
 
 /** @param {Room["response"]} response @param {Api.OwnBallot} paper */
 function renderProgress(response, { sections }) {

@@ -2,7 +2,6 @@
 
 import { h } from "../lib/dom.js";
 import { dropMarkup, renderMarkdown } from "../lib/markdown.js";
-import { renderTypedText } from "../lib/typed-text.js";
 import { tag } from "../lib/widgets.js";
 import { renderEnded } from "../plan/lines.js";
 
@@ -19,6 +18,13 @@ const LIMITS = {
 /** @param {string} text */
 const renderItem = (text) => h("li", { dir: "auto" }, text);
 
+/** A planner writes one point on a line. Only its bullet is taken for markup. @param {string} text */
+function renderPoints(text) {
+  const lines = text.split("\n").filter((line) => line.trim());
+  const points = lines.map((line) => line.replace(/^\s*[-*•] +/, ""));
+  return h("ul.facts", points.map(renderItem));
+}
+
 /**
  * All that an agreement names, with nothing folded: the headline, the decision, its facts and the lines that it ends.
  * A planner's words are shown as typed.
@@ -30,7 +36,7 @@ export function renderProposal({ author, headline, decision, fact_lines, ends },
   return [
     h("h2.headline", { dir: "auto" }, headline),
     renderForYou(forYou),
-    addsToHeadline && (author === "mediator" ? renderMarkdown(decision) : renderTypedText(decision)),
+    addsToHeadline && (author === "mediator" ? renderMarkdown(decision) : renderPoints(decision)),
     renderList(otherFacts.length < fact_lines.length ? "Other facts" : "Facts", otherFacts),
     renderEnded("This ends", ends),
   ];

@@ -170,7 +170,7 @@ function createSharedParts(remove) {
       const usage = renderUsage(state.cost);
       return usage && h("details.card.folded-card", { id: "cost" }, h("summary", h("h2", "Cost")), usage);
     });
-    redraw(parts.endings, status === "cancelled", () => state.may_manage && renderEndings(state, remove));
+    redraw(parts.endings, status, () => state.may_manage && renderEndings(state, remove));
   };
   return { ...parts, update };
 }

@@ -315,6 +315,7 @@ def test_a_plan_is_reviewed_and_put_to_the_people(server: RunningServer, client:
     room = client.api.submit_plan(project="page-plan", title="A picnic in June", text=text).room_id
     tab.open_as(hedy, f"{server.url}/#/rooms/{room}")
     expect(tab.record.get_by_role("list", name="Impossible lines")).to_contain_text("Satay with peanuts")
+    expect(tab.record.get_by_role("listitem").get_by_text("Meet at the lake", exact=True)).to_be_visible()
     expect(tab.page.get_by_role("article", name="Ivo's twin")).to_contain_text("I object.")
     expect(tab.page.get_by_role("button", name="Agree")).to_have_count(0)
     tab.check_layout("plan")

@@ -16,6 +16,7 @@ from tests.fakes.scripted import Call, Move, Scenario, ScriptedEndpoint
 PRICE = "A plot costs 5 euros a year."
 FREE = "Societies pay nothing."
 HOSTING = "Ana sets up the hosting by 19 June."
+WHOLE_LINES = "replaces these whole lines, with any task or time in them"
 POINTS = (PRICE, FREE, HOSTING, "Ben draws the logo by 2 June.")
 TASKS = [
     {"label": "Hosting", "owner": "Ana", "hours": 4, "last_day": "2026-06-19", "line": HOSTING},
@@ -90,6 +91,9 @@ def test_a_poll_changes_two_lines(server: RunningServer, client: ApiClient, llm:
     llm.reset()
     tab.open_as(people[0], f"{server.url}/#/projects/page-amend")
     holding = tab.page.get_by_role("region", name="What holds")
+    tab.type("Search the plan", "logo")
+    expect(tab.item("Logo")).to_be_visible()
+    expect(holding).to_have_count(0)
     tab.type("Search the plan", "EUROS plot")
     expect(holding.locator("summary")).to_have_text([PRICE])
 
@@ -103,12 +107,14 @@ def test_a_poll_changes_two_lines(server: RunningServer, client: ApiClient, llm:
     tab.press("Just vote instead")
     tab.page.get_by_text("Choose further lines").click()
     tab.page.get_by_label(FREE).check()
+    tab.expect_text(WHOLE_LINES)
     tab.check_layout("plan-change")
     tab.press("Ask the group")
 
     expect(tab.page.get_by_role("list", name="If this is decided, it ends").get_by_role("deletion")).to_have_text(
         [PRICE, FREE]
     )
+    tab.expect_text(WHOLE_LINES)
     tab.check_layout("plan-poll")
     room = tab.last_segment
     tab.follow("The plan")
@@ -127,6 +133,16 @@ def test_a_poll_changes_two_lines(server: RunningServer, client: ApiClient, llm:
     expect(ended.get_by_role("deletion")).to_have_text([PRICE, FREE])
     expect(ended.get_by_role("link")).to_have_attribute("href", f"#/rooms/{room}")
     tab.check_layout("plan-ended")
+
+    tab.continue_as(people[0], f"rooms/{room}")
+    tab.unfold("More")
+    tab.press("Cancel the room")
+    tab.expect_text("Any lines of the plan that it has ended will hold again.")
+    tab.press("Cancel permanently")
+    tab.follow("The plan")
+    expect(holding).to_contain_text(PRICE)
+    tab.unfold("History")
+    expect(history).to_contain_text("withdrawn there on")
 
 
 def test_a_twins_notice_is_sent_or_dismissed(
@@ -161,6 +177,8 @@ def test_a_twins_notice_is_sent_or_dismissed(
     tab.check_layout("plan-notice")
     tab.press("Open the draft question")
     expect(tab.page.get_by_label("Question")).to_have_value("Shall we raise the price?")
+    tab.type("Question", "A long draft. " * 70)
+    assert tab.page.get_by_label("Question").evaluate("box => box.scrollHeight <= box.clientHeight")
     tab.type("Question", "Shall a plot cost more?")
     tab.check_layout("plan-draft")
     tab.press("Ask all members")
@@ -177,6 +195,7 @@ def test_a_twins_notice_is_sent_or_dismissed(
 
     tab.continue_as(cleo, "projects/page-watch/settings")
     tab.press("Dismiss")
+    tab.expect_text("Dismissed.")
     expect(card).to_have_count(0)
     tab.page.get_by_label("My twin watches the plan").uncheck()
     tab.expect_text("Saved.")
