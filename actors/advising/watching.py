@@ -1,12 +1,11 @@
 """Compare a project's plan with the news, for one person and in one call of the LLM."""
 
 from collections.abc import Iterable, Sequence
-from datetime import timedelta
+from dataclasses import dataclass
+from datetime import datetime, timedelta
 from functools import partial
 from typing import Literal
 from zoneinfo import ZoneInfo
-
-from pydantic import AwareDatetime
 
 from actors.advising.prompts import WATCH_PROMPT
 from actors.profile.budget import select_entries
@@ -43,7 +42,8 @@ _MAX_STEP_CHARS = 150
 _AHEAD = timedelta(days=60)
 
 
-class WatchRequest(Value):
+@dataclass(frozen=True)
+class WatchRequest:
     """A project's plan and its news, for a twin to compare. It is never stored.
 
     Attributes:
@@ -59,7 +59,7 @@ class WatchRequest(Value):
 
     id: str
     project: str
-    now: AwareDatetime
+    now: datetime
     plan: ProjectPlan
     description: str = ""
     open_questions: tuple[str, ...] = ()

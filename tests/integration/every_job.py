@@ -32,6 +32,7 @@ from parley.plan import ProjectPlan
 from parley.ports import ChatModel
 from parley.records import Evidence
 from parley.rooms.debate import MEDIATOR, Message, Source
+from parley.rooms.submissions import PlanSubmitted
 from scenarios.library.prompts import TURN_PROMPT
 from tests.fakes.right_answers import find_right_answer
 from tests.unit.actors.world import PROJECT
@@ -108,7 +109,7 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
         WRITE_VALUES: (ValuesMaterial([remark], (), ()),),
         ASK_TWINS: (question.replace(text="Dinner?"),),
         PROBE_TEXT: ("I love sushi.",),
-        READ_FACTS: (question, "We have sushi.", now),
+        READ_FACTS: (question, PlanSubmitted(title="Dinner", text="We have sushi."), now),
         JUDGE_OCCASIONS: (["dinner"], ["dinner"], question),
     }
     return {
