@@ -19,7 +19,7 @@ from serving.api.operation import operation, route
 from serving.api.proposals import OpenQuestion, list_open_proposals
 from serving.api.schema import Schema, Uid
 from serving.auth.access import Access
-from serving.auth.rules import in_project
+from serving.auth.rules import in_project, is_member
 from serving.services import Services
 
 AsOf = Annotated[Timestamp | None, Field(description="Get the plan as it was at this time.")]
@@ -102,7 +102,7 @@ async def get_plan_markdown(services: Services, access: Access, id: Uid, as_of: 
 
 
 @route("PUT /projects/{id}/tasks/{line}", errors=[404, 409], core=True)
-@operation(in_project("id"))
+@operation(is_member("id"))
 async def mark_task(services: Services, access: Access, id: Uid, line: Uid, body: TaskMarkIn) -> PlanTask:
     """Mark a task as done, which frees its hours, or as open again. Its owner may, and the project's."""
     plan = await services.adapters.plans.load(id)

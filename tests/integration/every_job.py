@@ -59,6 +59,9 @@ _ANSWERS = {
     "OccasionFits": {"fits": [{"occasion": 1, "applies": "yes"}]},
     "SelectedTargets": {"ids": [1], "certain": True},
     "ToldOutcome": {"reply": "I have forgotten it."},
+    "WatchAnswer": {
+        "notice": {"rests_on": [1], "text": "There is sushi.", "step": "Say so", "kind": "message", "draft": "Sushi!"}
+    },
     "WrittenSearches": {"searches": ["I love fish"]},
     "WrittenSummary": {"summary": "Ana loves sushi.", "citations": [1]},
     "WrittenValues": {"values": [{"text": "I care about freshness.", "cites": [1]}]},
