@@ -14,8 +14,6 @@ const KINDS = [
   ["deadline", "A deadline is near"],
   ["task_due", "A task of mine is due soon"],
   ["task_overdue", "A task of mine is overdue"],
-  ["task_due", "A task of mine is due soon"],
-  ["task_overdue", "A task of mine is overdue"],
   ["noticed", "My twin notices something"],
   ["decided", "Something is decided, with a calendar invitation"],
   ["changed", "A decision changes, with a calendar update"],
