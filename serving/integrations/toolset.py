@@ -255,9 +255,9 @@ PLANNER_TOOLS = {
         ["project", "title", "text", "ends", "participants", "idempotency_key"],
         reports.report_review,
         hints={
-            "title": "Its subject, without figures.",
+            "title": "Its subject.",
             "text": "One point on a line, with its times, prices, owners and hours.",
-            "ends": "IDs of the plan's lines that it changes or drops.",
+            "ends": "IDs of the plan's lines to end.",
         },
     ),
     "revise_proposal": AgentTool(
