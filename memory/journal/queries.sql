@@ -15,10 +15,11 @@ SELECT stream FROM room WHERE proposal = %(proposal)s ORDER BY opened_at LIMIT 1
 SELECT stream FROM room WHERE project = %(project)s ORDER BY opened_at DESC, stream LIMIT %(limit)s OFFSET %(offset)s;
 
 -- Those that have closed at least once. The closings are NULL unless they include all of the room's input.
+-- Their order settles that of rooms which closed at one instant.
 -- name: decided_rooms
 SELECT stream, asked, evidence_id::text, CASE WHEN summary_version >= input_version THEN closings END
 FROM room WHERE project = %(project)s AND stage NOT IN ('draft', 'open')
-ORDER BY (SELECT ordinal FROM event WHERE id = evidence_id LIMIT 1);  -- for those that closed at one instant
+ORDER BY (SELECT ordinal FROM event WHERE id = evidence_id LIMIT 1);
 
 -- Those of some projects, and those in which a person is a guest.
 -- name: open_rooms
