@@ -8,6 +8,7 @@ import asyncio
 from collections.abc import AsyncGenerator, Awaitable, Callable
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
+from datetime import datetime
 from importlib import import_module
 from typing import Literal, NamedTuple, Protocol
 
@@ -38,9 +39,13 @@ class Incoming:
         id: Unique, and the same if the service repeats it.
         kind: With `left`, the `user` is whoever is no longer in the group. With `moved`, `text` is the group's new ID.
         is_direct: The chat is a direct one, with nobody in it but the user and the bot.
+        thread: The ID of the group's topic or thread, or "" for its main timeline.
+        sent_at: When they did it, by the service's clock, if the service tells that.
         message: The ID of the new message, or of the original that was edited, deleted or tapped.
         text: A command begins with "/", whatever was typed. Forwarded lines begin with "> ", since they are not the
-            user's words. For a `tap`, it is `identify_button` of the label.
+            user's words. Struck words are within "~~", and a link's address follows its words in brackets. A message
+            with neither text nor `download` could not be read. For a `tap`, it is `identify_button` of the label.
+        forwarded_from: The name of its author, if it is forwarded.
         reply_to: The ID of the message that it answers, or "".
         download: Fetches its file, picture or voice note, if it has one.
     """
@@ -51,8 +56,11 @@ class Incoming:
     is_direct: bool
     user: str
     name: str = ""
+    thread: str = ""
+    sent_at: datetime | None = None
     message: str = ""
     text: str = ""
+    forwarded_from: str = ""
     reply_to: str = ""
     download: Callable[[], Awaitable[ChatFile]] | None = None
 
@@ -75,12 +83,14 @@ class Outgoing:
         html: The `text` with the tags b, i, s and code. Its line breaks are newlines.
         buttons: Their labels.
         file: If there is one, the text is its caption. An edit changes only that caption.
+        thread: The topic or thread to which it is sent, as in `Incoming`.
     """
 
     text: str
     html: str
     buttons: tuple[str, ...] = ()
     file: ChatFile | None = None
+    thread: str = ""
 
 
 class Messenger(Protocol):
@@ -126,6 +136,10 @@ class Messenger(Protocol):
 
     async def is_member(self, chat: str, user: str) -> bool:
         """Return whether a user is in a group now."""
+        ...
+
+    async def count_members(self, chat: str) -> int:
+        """Return how many people are in a group now, without the bots that the service lets us recognise."""
         ...
 
     async def answer_tap(self, tap: Incoming, text: str) -> bool:

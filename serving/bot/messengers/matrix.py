@@ -161,6 +161,10 @@ class MatrixMessenger:
         room = await self._fetch_room(chat)
         return all(room.get("member", "membership", member) == "join" for member in (user, self.address))
 
+    async def count_members(self, chat: str) -> int:
+        """Return how many users are in a room or invited to it, without this bot."""
+        return len((await self._fetch_room(chat)).people - {self.address})
+
     async def answer_tap(self, tap: Incoming, text: str) -> bool:
         """Return False, since Matrix shows nothing to one member alone."""
         return False

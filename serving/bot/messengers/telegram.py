@@ -130,6 +130,10 @@ class TelegramMessenger:
         member = await self._call(method, "user not found", "member not found", "PARTICIPANT_ID_INVALID")
         return member is not None and _is_present(member)
 
+    async def count_members(self, chat: str) -> int:
+        """Return how many users are in a group, without this bot."""
+        return await self._call(methods.GetChatMemberCount(chat_id=chat)) - 1
+
     async def answer_tap(self, tap: Incoming, text: str) -> bool:
         """Show a text in a pop-up. Return False if it is too long, or the tap is old or has been answered."""
         shown = text if _count_units(text) <= _MAX_POPUP else ""
