@@ -10,11 +10,13 @@ import time
 from collections.abc import Generator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from datetime import datetime
 from typing import Any
 
 from aiohttp import web
 
 from tests.bot.network import ChatUser, SeenMessage
+from tests.e2e.server import JUNE
 from tests.patience import PATIENCE_S
 
 TOKEN = "4242:not-a-real-token"
@@ -64,6 +66,7 @@ class TelegramDialog:
     statuses: dict[str, str]
     posts: dict[str, TelegramPost] = field(default_factory=dict)
     moved_to: int = 0
+    closed_topics: set[str] = field(default_factory=set)
 
 
 def parse_html(source: str, limit: int) -> str:
@@ -87,7 +90,10 @@ def parse_html(source: str, limit: int) -> str:
 
 
 class TelegramNetwork:
-    """A `ChatNetwork`. `requests` has the name and the fields of each call of the bot's."""
+    """A `ChatNetwork`. `requests` has the name and the fields of each call of the bot's.
+
+    `now` dates messages. It stands still at the time of a test server's clock, until a test sets it.
+    """
 
     def __init__(self) -> None:
         self.settings = {"service": "telegram", "token": TOKEN}
@@ -100,6 +106,7 @@ class TelegramNetwork:
         self.requests: list[tuple[str, Fields]] = []
         self.faults: list[str] = []
         self.has_privacy_mode = False
+        self.now = datetime.fromisoformat(JUNE)
         self.next_update = 500_000
         self._history: list[Fields] = []
         self._unconfirmed: list[Fields] = []
@@ -115,6 +122,10 @@ class TelegramNetwork:
     def count_sent(self, chat: str) -> int:
         with self.changed:
             return sum(post.wire["from"] == BOT for post in self.chats[chat].posts.values())
+
+    def find_topic(self, message: SeenMessage) -> str:
+        """Return the ID of the topic that a message is in, or "" for General."""
+        return str(self.chats[message.chat].posts[message.id].wire.get("message_thread_id", ""))
 
     def limit_next(self, count: int) -> None:
         """Tell the next calls that send, edit or delete to retry after a second."""
@@ -149,7 +160,7 @@ class TelegramNetwork:
         with self.changed:
             dialog = self.chats[chat]
             id = len(dialog.posts) + 1
-            post.wire = {"message_id": id, "date": int(time.time()), "chat": dialog.wire, **post.wire}
+            post.wire = {"message_id": id, "date": int(self.now.timestamp()), "chat": dialog.wire, **post.wire}
             dialog.posts[str(id)] = post
             return str(id)
 
@@ -216,6 +227,12 @@ class TelegramNetwork:
                 return {**self._get_chat(fields).wire, **details, "accepted_gift_types": dict.fromkeys(_GIFTS, False)}
             case "getChatMember":
                 return self._get_member(fields)
+            case "getChatMemberCount":
+                return sum(status != "left" for status in self._get_chat(fields).statuses.values())
+            case "getChatAdministrators":
+                members = [self._get_member({**fields, "user_id": id}) for id in self._get_chat(fields).statuses]
+                admins = [member for member in members if member["status"] == "administrator"]
+                return [each for each in admins if fields.get("return_bots") == "true" or not each["user"]["is_bot"]]
             case "getFile":
                 if len(self.files.get(fields["file_id"], b"")) > MAX_DOWNLOAD:
                     raise BotApiError("file is too big")
@@ -261,8 +278,15 @@ class TelegramNetwork:
         return post
 
     def _send(self, fields: Fields) -> Fields:
-        id = str(len(self._get_chat(fields).posts) + 1)
+        chat = self._get_chat(fields)
+        id = str(len(chat.posts) + 1)
         post = TelegramPost({"from": BOT})
+        if topic := fields.get("message_thread_id"):
+            if topic not in chat.posts or chat.posts[topic].is_deleted:
+                raise BotApiError("message thread not found")
+            if topic in chat.closed_topics:
+                raise BotApiError("TOPIC_CLOSED")
+            post.wire |= {"message_thread_id": int(topic), "is_topic_message": True}
         self._write(post, {**fields, "message_id": id})
         self.add_post(fields["chat_id"], post)
         return post.wire
@@ -362,11 +386,22 @@ class TelegramPerson:
         self._network.push(message=post.wire)
         return id
 
+    def create_topic(self, chat: str, name: str) -> str:
+        """Make a group a forum, and return the ID of a new topic. To reply to that ID is to write in the topic."""
+        self._network.chats[chat].wire.update(type="supergroup", is_forum=True)
+        id = self.post(chat, forum_topic_created={"name": name, "icon_color": 0})
+        post = self._network.chats[chat].posts[id]
+        post.wire = {**post.wire, "message_thread_id": int(id), "is_topic_message": True}
+        return id
+
     def say(self, chat: str, text: str, reply_to: str = "") -> str:
         if chat != self.id:  # In a group, the app completes a command with the bot's name.
             text = re.sub(r"^/\w+(?=\s|$)", rf"\g<0>@{BOT['username']}", text)
-        reply = {"reply_to_message": self._network.chats[chat].posts[reply_to].wire} if reply_to else {}
-        return self.post(chat, text=text, **reply)
+        if not reply_to:
+            return self.post(chat, text=text)
+        answered = self._network.chats[chat].posts[reply_to].wire
+        topic = {name: answered[name] for name in ("message_thread_id", "is_topic_message") if name in answered}
+        return self.post(chat, text=text, reply_to_message=answered, **topic)
 
     def send_file(self, chat: str, name: str, data: bytes, *, is_voice: bool = False) -> str:
         file = self._network.add_file(data)
@@ -376,7 +411,8 @@ class TelegramPerson:
 
     def edit(self, chat: str, id: str, text: str) -> None:
         post = self._network.chats[chat].posts[id]
-        post.wire = {**post.wire, "text" if "text" in post.wire else "caption": text, "edit_date": int(time.time())}
+        edited_at = max(post.wire["date"], int(self._network.now.timestamp()))
+        post.wire = {**post.wire, "text" if "text" in post.wire else "caption": text, "edit_date": edited_at}
         self._network.push(edited_message=post.wire)
 
     def delete(self, chat: str, id: str) -> None:

@@ -4,6 +4,7 @@ import asyncio
 import json
 from collections.abc import AsyncIterator
 from dataclasses import dataclass
+from datetime import timedelta
 from typing import Any
 
 import pytest
@@ -28,6 +29,7 @@ pytestmark = pytest.mark.slow  # importing aiogram takes seconds
 
 FORWARDED = {"type": "hidden_user", "date": 1, "sender_user_name": "Cy"}
 OTHER_BOT = {"id": 7, "is_bot": True, "first_name": "Other"}
+VIDEO = {"file_id": "v", "file_unique_id": "v", "width": 1, "height": 1, "duration": 4}
 CALENDAR = ChatFile("dinner.ics", b"BEGIN:VCALENDAR")
 
 
@@ -87,13 +89,22 @@ def scene(connection: tuple[TelegramNetwork, Messenger]) -> TelegramScene:
         ({"text": "Hi", "sender_chat": {"id": -5, "type": "channel"}}, []),
         ({"text": "Hi", "ephemeral_message_id": 3}, []),
         ({"text": "/erase\nI am vegan", "forward_origin": FORWARDED}, ["> /erase\n> I am vegan"]),
+        ({"video_note": {**VIDEO, "length": 240}}, [""]),
+        ({"location": {"latitude": 1, "longitude": 2}}, [""]),
+        ({"of_a_later_version": {}}, [""]),
+        ({"new_chat_members": [OTHER_BOT]}, []),
+        ({"pinned_message": {"chat": {"id": 1, "type": "group"}, "message_id": 1, "date": 0}}, []),
         ({"text": "Hi", "via_bot": OTHER_BOT}, ["> Hi"]),
         (
             {"text": "🍕🍕🍕\na\nb\nc", "entities": [{"type": "blockquote", "offset": 7, "length": 4}]},
             ["🍕🍕🍕\n> a\n> b\nc"],
         ),
         (
-            {"caption": "a\nb", "caption_entities": [{"type": "expandable_blockquote", "offset": 2, "length": 1}]},
+            {
+                "video": VIDEO,
+                "caption": "a\nb",
+                "caption_entities": [{"type": "expandable_blockquote", "offset": 2, "length": 1}],
+            },
             ["a\n> b"],
         ),
     ],
@@ -105,16 +116,40 @@ async def test_only_own_words_and_commands_count(
     assert [incoming.text for incoming in await scene.receive()] == texts
 
 
-async def test_replies_and_edits_name_their_message(scene: TelegramScene) -> None:
-    topic = scene.ana.post(scene.group, forum_topic_created={"name": "Food", "icon_color": 0})
+async def test_replies_and_edits_name_their_message_topic_and_time(scene: TelegramScene) -> None:
+    topic = scene.ana.create_topic(scene.group, "Food")
     first = scene.ana.say(scene.group, "Pizza", reply_to=topic)
     scene.ben.say(scene.group, "No", reply_to=first)
+    scene.network.now += timedelta(hours=1)
     scene.ana.edit(scene.group, first, "Tacos")
-    said, reply, edit = await scene.receive()
+    scene.ben.post(scene.group, text="A reply in General", message_thread_id=1)
+    said, reply, edit, general = await scene.receive()
+    assert [each.thread for each in (said, reply, edit, general)] == [topic, topic, topic, ""]
+    assert (said.sent_at, edit.sent_at) == (scene.network.now - timedelta(hours=1), scene.network.now)
     assert (said.user, said.name, said.is_direct, said.reply_to) == (scene.ana.id, "Ana", False, "")
     assert reply.reply_to == first
     assert (edit.kind, edit.message, edit.text) == ("edit", first, "Tacos")
     assert edit.id != said.id
+
+
+@pytest.mark.parametrize("file", [None, CALENDAR])
+async def test_a_message_goes_to_its_topic_or_else_to_general(scene: TelegramScene, file: ChatFile | None) -> None:
+    topics = live, closed, deleted = [scene.ana.create_topic(scene.group, name) for name in "ABC"]
+    scene.dialog.closed_topics.add(closed)
+    scene.ana.delete(scene.group, deleted)
+    for topic in topics:
+        await scene.bot.send(scene.group, write("Hello", buttons=("Join",), file=file, thread=topic), "")
+    for seen in scene.ben.read(scene.group):
+        scene.ben.tap(seen, "Join")
+    assert [tap.thread for tap in await scene.receive()] == [live, "", ""]
+
+
+async def test_bots_are_not_counted_as_members(scene: TelegramScene) -> None:
+    other = scene.network.add_user("Moderator")
+    other.wire["is_bot"] = True
+    for admin in (other.id, scene.ana.id, str(BOT["id"])):
+        scene.dialog.statuses[admin] = "administrator"
+        assert await scene.bot.count_members(scene.group) == 2
 
 
 async def test_an_update_keeps_its_id_when_repeated() -> None:
@@ -263,7 +298,10 @@ async def test_an_invitation_opens_the_direct_chat(scene: TelegramScene) -> None
     assert (start.chat, start.is_direct, start.text) == (direct, True, "/start")
 
 
-@pytest.mark.parametrize("fields", [{"username": "choir"}, {"active_usernames": ["choir"]}, {"linked_chat_id": -5}])
+@pytest.mark.parametrize(
+    "fields",
+    [{"username": "a"}, {"active_usernames": ["a"]}, {"linked_chat_id": -5}, {"community": {"id": 1, "name": "A"}}],
+)
 async def test_a_group_that_outsiders_read_is_refused(scene: TelegramScene, fields: dict[str, Any]) -> None:
     assert await scene.bot.check_group(scene.group) == "Choir"
     scene.dialog.wire.update(fields)

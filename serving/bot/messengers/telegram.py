@@ -5,6 +5,7 @@ import logging
 import re
 from collections.abc import AsyncGenerator, Awaitable, Callable
 from contextlib import asynccontextmanager
+from datetime import UTC, datetime
 from functools import partial
 from io import BytesIO
 from typing import Any
@@ -32,6 +33,13 @@ _WRONG_TOKEN = "Telegram does not know this bot. Set PARLEY_BOT__TOKEN to the to
 # Telegram's refusals differ only in their wording.
 _NOTHING_TO_EDIT = ("message is not modified", "message to edit not found")
 _STALE_TAP = "query is too old"
+_NO_TOPIC = ("thread not found", "TOPIC_CLOSED", "TOPIC_DELETED")
+
+# What a person can send, unlike a notice such as a pin or a new member. "unknown" is of a later Bot API.
+_SENT_KINDS = (
+    *("text", "rich_message", "checklist", "poll", "venue", "contact", "photo", "voice", "audio", "document"),
+    *("video", "video_note", "live_photo", "animation", "sticker", "story", "location", "dice", "game", "unknown"),
+)
 
 
 @asynccontextmanager
@@ -81,14 +89,15 @@ class TelegramMessenger:
         return received, cursor
 
     async def send(self, chat: str, message: Outgoing, nonce: str) -> str:
-        """Send a message, and return its ID. Telegram has nothing like a `nonce`."""
-        markup = _build_keyboard(message)
+        """Send a message, to General if its topic is closed or deleted. Telegram has nothing like a `nonce`."""
+        fields: dict[str, Any] = {"chat_id": chat, "reply_markup": _build_keyboard(message)}
         if message.file:
             file = types.BufferedInputFile(message.file.data, message.file.name)
-            method = methods.SendDocument(chat_id=chat, document=file, caption=message.html, reply_markup=markup)
+            method = partial(methods.SendDocument, document=file, caption=message.html, **fields)
         else:
-            method = methods.SendMessage(chat_id=chat, text=message.html, reply_markup=markup)
-        return str((await self._call(method)).message_id)
+            method = partial(methods.SendMessage, text=message.html, **fields)
+        sent = message.thread and await self._call(method(message_thread_id=int(message.thread)), *_NO_TOPIC)
+        return str((sent or await self._call(method())).message_id)
 
     async def edit(self, chat: str, id: str, message: Outgoing) -> None:
         """Replace a message's text and buttons."""
@@ -112,6 +121,8 @@ class TelegramMessenger:
         group = await self._call(methods.GetChat(chat_id=chat))
         if group.username or group.active_usernames or group.location:
             raise ChatRefusal("This group is public. Make it private in its settings, or use another group.")
+        if group.community:
+            raise ChatRefusal("Its community can read this group. Take it out of the community, or use another group.")
         if group.linked_chat_id:
             raise ChatRefusal("A channel's subscribers can read this group. Unlink the channel, or use another group.")
 
@@ -131,8 +142,10 @@ class TelegramMessenger:
         return member is not None and _is_present(member)
 
     async def count_members(self, chat: str) -> int:
-        """Return how many users are in a group, without this bot."""
-        return await self._call(methods.GetChatMemberCount(chat_id=chat)) - 1
+        """Return how many people are in a group. Of other bots, Telegram names only those that are administrators."""
+        admins = await self._call(methods.GetChatAdministrators(chat_id=chat, return_bots=True))
+        bots = {self._bot.id, *(admin.user.id for admin in admins if admin.user.is_bot)}
+        return await self._call(methods.GetChatMemberCount(chat_id=chat)) - len(bots)
 
     async def answer_tap(self, tap: Incoming, text: str) -> bool:
         """Show a text in a pop-up. Return False if it is too long, or the tap is old or has been answered."""
@@ -165,10 +178,8 @@ class TelegramMessenger:
 
     def _read_update(self, update: types.Update) -> Incoming | None:
         if (tap := update.callback_query) and tap.message:
-            tapped = str(tap.message.message_id)
-            return _build_incoming(
-                tap.id, tap.message.chat, tap.from_user, kind="tap", message=tapped, text=tap.data or ""
-            )
+            place = _locate(tap.message)  # Telegram does not tell when a button was tapped.
+            return _build_incoming(tap.id, tap.message.chat, tap.from_user, kind="tap", text=tap.data or "", **place)
         if (change := update.chat_member) and not _is_present(change.new_chat_member):
             id = f"{update.update_id}:{change.date.timestamp():.0f}"
             return _build_incoming(id, change.chat, change.new_chat_member.user, kind="left")
@@ -185,8 +196,8 @@ class TelegramMessenger:
             return Incoming(id=f"moved:{old}", kind="moved", chat=old, is_direct=False, user="", text=new)
         if message.left_chat_member:
             return _build_incoming(id, message.chat, message.left_chat_member, kind="left")
-        if message.sender_chat or message.ephemeral_message_id:  # Nobody's own words, or not for the whole group.
-            return None
+        if message.sender_chat or message.ephemeral_message_id or message.content_type not in _SENT_KINDS:
+            return None  # Nobody's own words, or not for the whole group.
 
         text = _read_text(message)
         if command := re.match(r"(/\w+)(@\w+)", text):
@@ -194,8 +205,6 @@ class TelegramMessenger:
                 return None
             text = command[1] + text[command.end() :]
         file = _find_file(message)
-        if not text and not file:
-            return None
 
         # In a forum, a message that answers nothing is a reply to the creation of its topic.
         answered = message.reply_to_message
@@ -204,10 +213,12 @@ class TelegramMessenger:
             message.chat,
             message.from_user,
             kind=kind,
-            message=str(message.message_id),
+            sent_at=datetime.fromtimestamp(message.edit_date, UTC) if message.edit_date else message.date,
+            forwarded_from=_name_author(message),
             text="/start" if text == f"/start {_START_PARAMETER}" else text,
             reply_to=str(answered.message_id) if answered and not answered.forum_topic_created else "",
             download=partial(self._download, message, *file) if file else None,
+            **_locate(message),
         )
 
     async def _download(self, message: types.Message, file_id: str, name: str) -> ChatFile:
@@ -258,6 +269,24 @@ def _build_incoming(id: str, chat: types.Chat, user: types.User | None, **fields
     return Incoming(
         id=id, chat=str(chat.id), is_direct=chat.type == "private", user=str(user.id), name=user.full_name, **fields
     )
+
+
+def _locate(message: types.MaybeInaccessibleMessageUnion) -> dict[str, str]:
+    """Return a message's ID and topic. Outside a forum, `message_thread_id` is only the start of a chain of replies."""
+    is_in_topic = isinstance(message, types.Message) and message.is_topic_message
+    return {"message": str(message.message_id), "thread": str(message.message_thread_id) if is_in_topic else ""}
+
+
+def _name_author(message: types.Message) -> str:
+    """Return the name of whoever wrote a forwarded message, or "" if it is its sender's own."""
+    match message.forward_origin:
+        case types.MessageOriginUser(sender_user=user):
+            return "" if message.from_user and user.id == message.from_user.id else user.full_name
+        case types.MessageOriginChat(sender_chat=chat) | types.MessageOriginChannel(chat=chat):
+            return chat.full_name
+        case types.MessageOriginHiddenUser(sender_user_name=name):
+            return name
+    return ""
 
 
 def _read_text(message: types.Message) -> str:
