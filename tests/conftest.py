@@ -38,7 +38,7 @@ In alphabetical order within a group, so that a test of two servers is sorted be
 MAX_CORES = 5
 """More would only wait for the longest group."""
 
-GROUPS = ("other servers", "main server", "journeys", "stores", "")
+GROUPS = ("other servers", "main server", "bot", "journeys", "stores", "")
 """In the order in which workers take them (`--no-loadscope-reorder`), longest first; "": each file is a group."""
 
 
@@ -53,6 +53,8 @@ def get_group(item: pytest.Item) -> str:
     """Return which of `GROUPS` a test belongs to."""
     if servers := list_shared_servers(item):
         return "main server" if servers == ["server"] else "other servers"
+    if "club" in getattr(item, "fixturenames", ()) and item.path.name != "test_journey.py":  # It starts its own.
+        return "bot"
     if item.nodeid.startswith("tests/journeys/"):
         return "journeys"
     if item.nodeid.startswith("tests/contracts/") or {"graph", "neo4j_login"} & {*getattr(item, "fixturenames", ())}:

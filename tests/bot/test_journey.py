@@ -4,21 +4,14 @@ import io
 import zipfile
 from collections.abc import Iterator
 from contextlib import ExitStack
-from pathlib import Path
 
-import psycopg
 import pytest
 
-from memory.jobs import QUEUE
-from parley.settings import Settings
-from serving.runtime.embedded_servers import postgres_source
-from serving.workers.periodic import WATCH_TASK
+from tests.bot.club import Club, be_told, join, see, tap
 from tests.bot.matrix import run_matrix
-from tests.bot.network import ChatNetwork, ChatUser, SeenMessage
 from tests.bot.telegram import run_telegram
-from tests.e2e.conftest import NO_COMPACTION, NO_ENTITIES, RUNTIME
-from tests.e2e.server import ApiClient, running_server, wait_for
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint, entry
+from tests.e2e.server import wait_for
+from tests.fakes.scripted import Move, Scenario, entry
 
 DIARY = "I love karaoke. I love figs. I love plums. I love pears. I love tea. I love golf. My tinnitus has come back."
 SECRETS = ("tinnitus", "your van", "repossessed", "stage fright", "for you alone")
@@ -34,60 +27,6 @@ STORY = Scenario(
 )
 
 
-class Club:
-    """A chat service, a server that can be killed, and a linked group of Ana, Ben and Cleo."""
-
-    def __init__(self, network: ChatNetwork, state: Path, stack: ExitStack) -> None:
-        self.network = network
-        self.is_matrix = network.settings["service"] == "matrix"
-        self.llm = stack.enter_context(ScriptedEndpoint(STORY))
-        self.admins = [network.add_user("Ana") for _ in range(6)]  # one for each test
-        self._state = state
-        self._stack = stack
-        self._settings = {f"PARLEY_BOT__{name.upper()}": value for name, value in network.settings.items()}
-        self._settings["PARLEY_BOT__ADMINS"] = ",".join(admin.id for admin in self.admins)
-        self.start()
-
-    def start(self) -> None:
-        settings = self._settings | self.llm.environment | RUNTIME | NO_ENTITIES | NO_COMPACTION
-        self.server = self._stack.enter_context(running_server(self._state, **settings))
-        self.api = self._stack.enter_context(ApiClient.at(self.server.url).api)
-
-    def link_group(self) -> tuple[str, list[ChatUser]]:
-        ana = self.admins.pop()
-        others = [self.network.add_user(name) for name in ("Ben", "Cleo")]
-        group = ana.create_group(f"Club {len(self.admins)}", others)
-        ana.say(group, "/link")
-        see(ana, group, "Nobody else's messages")
-        return group, [ana, *others]
-
-    def find_project(self) -> str:
-        [project] = [id for id in self.api.get_me().projects if id.startswith(f"club-{len(self.admins)}")]
-        return project
-
-    def list_posts(self) -> list[str]:
-        return [post.text for post in self.api.list_messages(self.find_project()).messages if post.text]
-
-    def watch_plans(self) -> None:
-        """Start the job in which twins watch their plans, without waiting for its hour."""
-        with psycopg.connect(postgres_source(Settings(state=self._state))()) as connection:
-            insert = "INSERT INTO procrastinate_jobs (queue_name, task_name) VALUES (%s, %s)"
-            connection.execute(insert, [QUEUE, WATCH_TASK])
-
-    def kill(self) -> None:
-        """Kill the server, but not between sending a message and storing its ID, which Telegram would double."""
-        with psycopg.connect(postgres_source(Settings(state=self._state))()) as connection:
-
-            def lock_if_idle() -> bool:
-                connection.rollback()
-                connection.execute("LOCK bot_message")
-                return not connection.execute("SELECT FROM bot_message WHERE message = ''").fetchall()
-
-            wait_for(lock_if_idle, "no message is being sent")
-            self.server.kill_all()
-            connection.close()
-
-
 @pytest.fixture(scope="module", params=["telegram", "matrix"])
 def club(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Club]:
     with ExitStack() as stack:
@@ -95,37 +34,8 @@ def club(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactor
         yield Club(stack.enter_context(running), tmp_path_factory.mktemp("bot"), stack)
 
 
-def see(user: ChatUser, chat: str, words: str, button: str = "") -> SeenMessage:
-    """Wait for the bot's latest message with these words, and with this button."""
-
-    def find() -> list[SeenMessage]:
-        return [seen for seen in user.read(chat) if words in seen.text and button in ("", *seen.buttons)]
-
-    try:
-        return wait_for(find, f"the bot says {words!r}")[-1]
-    except AssertionError as error:
-        error.add_note("\n".join(map(str, user.read(chat))))
-        raise
-
-
-def tap(user: ChatUser, chat: str, button: str) -> None:
-    user.tap(see(user, chat, "", button), button)
-
-
-def join(user: ChatUser, group: str) -> str:
-    """Join by three taps, and return the direct chat."""
-    tap(user, group, "Join")
-    direct = user.follow_invitation()
-    user.tap(see(user, direct, "Everybody in the group reads", "Join"), "Join")
-    see(user, direct, "You have joined")
-    return direct
-
-
-def be_told(user: ChatUser, direct: str, words: str) -> None:
-    wait_for(lambda: words in str([user.list_popups(), user.read(direct)]), f"the user is told {words!r}")
-
-
 def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None:
+    club.llm.play(STORY)
     group, (ana, ben, cleo) = club.link_group()
     direct = {ana.id: join(ana, group)}
     ana.say(direct[ana.id], "/timezone oslo")  # Those who join later get the owner's.
@@ -284,6 +194,7 @@ def test_polls_are_public_or_secret_and_a_latecomer_gets_a_seat(club: Club) -> N
 
 
 def test_who_may_link_a_group_or_an_account_and_whose_rooms_the_group_reads(club: Club) -> None:
+    club.llm.play(STORY)
     group, (ana, ben, cleo) = club.link_group()
     public = ana.create_group("Square", [ben], is_public=True)
     ben.say(public, "/link")

@@ -1,0 +1,14 @@
+from collections.abc import Iterator
+from contextlib import ExitStack
+
+import pytest
+
+from tests.bot.club import Club
+from tests.bot.telegram import run_telegram
+
+
+@pytest.fixture(scope="session")
+def club(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Club]:
+    """One server on Telegram for the tests of the bot's rules. Each links a group of its own."""
+    with ExitStack() as stack:
+        yield Club(stack.enter_context(run_telegram()), tmp_path_factory.mktemp("bot"), stack)
