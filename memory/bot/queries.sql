@@ -73,7 +73,7 @@ FROM bot_message m LEFT JOIN bot_account a ON (a.id, a.chat) = (m.account, m.cha
 WHERE (m.account IS NOT NULL AND a.id IS NULL)
    OR (starts_with(topic, 'room/') AND NOT EXISTS (SELECT FROM room WHERE stream = topic))
    OR (topic IN ('objection', 'forwarding') AND sent_at < now() - interval '1 day')  -- They quote a room's title.
-   OR (topic IN ('plan', 'tasks') AND (sent_at < now() - interval '1 day' OR EXISTS (SELECT FROM erasure WHERE begun_at > sent_at)))
+   OR (topic IN ('plan', 'tasks', 'status') AND (sent_at < now() - interval '1 day' OR EXISTS (SELECT FROM erasure WHERE begun_at > sent_at)))
    OR (starts_with(topic, 'note/') AND EXISTS (SELECT FROM erasure e WHERE e.person = a.person AND begun_at > sent_at));
 
 -- name: put_bot_message
@@ -122,7 +122,11 @@ FROM bot_group g JOIN room r USING (project) JOIN stream ON address = r.stream, 
 UNION ALL
 SELECT ARRAY['seat', person, split_part(address, '/', 2)],
        concat_ws(' ', a.id, chat, head, erasure, (SELECT count(*) FROM project_member m WHERE m.person = a.person),
-                 CASE status WHEN 'open' THEN (SELECT head FROM stream WHERE address = 'twin/' || a.person) END)
+                 CASE status WHEN 'open' THEN (SELECT head FROM stream WHERE address = 'twin/' || a.person) END,
+                 EXISTS (  -- What the group can no longer read moves to the direct chat.
+                     SELECT FROM bot_group g JOIN bot_message m USING (chat)
+                     WHERE g.project = r.project AND m.topic = r.stream AND NOT starts_with(m.key, 'elsewhere')
+                 ))
 FROM erased, bot_account a, LATERAL (
     SELECT stream FROM seats_of(a.person) WHERE is_current
     UNION SELECT topic FROM bot_message m WHERE m.chat = a.chat AND starts_with(topic, 'room/')  -- They may have left.

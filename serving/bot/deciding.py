@@ -70,11 +70,16 @@ async def withdraw_all(member: BotMember, _: Incoming, room: str) -> str:
     return "What you and your twin said there is withdrawn."
 
 
-async def agree(member: BotMember, _: Incoming, room: str, proposal: str) -> str:
+async def agree(member: BotMember, tap: Incoming, room: str, proposal: str) -> str:
     """Agree to a proposal."""
     await member.call(votes.agree, room, member.uid, votes.AgreementIn(proposal=proposal))
     await _end_objecting(member, room)
-    return "You have agreed."
+    return _confirm(member, tap, "You have agreed.")
+
+
+def _confirm(member: BotMember, tap: Incoming, receipt: str) -> str:
+    """Return a tap's receipt, unless the tap is a reaction that they see in the group. It would take a message."""
+    return "" if member.bot.messenger.shows_taps and not tap.is_direct else receipt
 
 
 async def ask_objection(member: BotMember, update: Incoming, room: str, proposal: str) -> str:
@@ -162,11 +167,11 @@ async def accept(member: BotMember, _: Incoming, room: str, *options: str) -> st
     return "Your twin's marks count as your vote."
 
 
-async def delegate(member: BotMember, _: Incoming, room: str) -> str:
+async def delegate(member: BotMember, tap: Incoming, room: str) -> str:
     """Leave a room's decision to the twin."""
     await member.call(accept_ballot, room, member.uid, delegate=True)
     await _end_objecting(member, room)
-    return "You have left this to your twin."
+    return _confirm(member, tap, "You have left this to your twin.")
 
 
 async def mark_option(member: BotMember, _: Incoming, room: str, option: str) -> str:

@@ -1,4 +1,8 @@
-"""How a room looks in the group, and in a participant's direct chat."""
+"""How a room looks in the group, and in a participant's direct chat.
+
+Chat services limit how much a bot sends, and people mute one that says much. So no message holds a running count, and a
+direct chat repeats nothing that its group reads.
+"""
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
@@ -10,15 +14,15 @@ from negotiation.view import RoomState, RoomView
 from parley.errors import RequestError
 from parley.identity import derive_id, is_pseudonym, room_address
 from parley.rooms.public_debate import EndedLine, OwnAnswer, PublicDebate, ShownProposal
-from parley.rooms.public_poll import Answer
+from parley.rooms.public_poll import Answer, BallotRow
 from serving.api.calendars import get_room_calendar
 from serving.api.participants import OwnBallot, get_ballot, present_ballot
 from serving.api.people import get_person
 from serving.api.reports import describe_votes
-from serving.api.rooms import get_room_details, name_ended, name_lines
+from serving.api.rooms import get_room_details, list_rooms, name_ended, name_lines
 from serving.auth.tokens import OWNER
 from serving.bot.context import BotMember, ChatBot
-from serving.bot.messenger import ChatFile, ChatRefusal
+from serving.bot.messenger import ChatFile, ChatRefusal, Incoming
 from serving.bot.screen import BotAction, Card
 from serving.bot.text import Block, Markdown, Titled, list_excerpts
 
@@ -32,14 +36,8 @@ _ELSEWHERE = (
     "Somebody was asked who is not in this chat or has not tapped Join, so I do not show the debate here. "
     "It is in your direct chat with me, and on the page."
 )
-_MAY_CHANGE = "The twins are taking another look, so this proposal may change."
-_TAPS_ARE_SEEN = "Everybody sees your reaction. To answer unseen, use your direct chat with me."
-_RESPONSES = {
-    "none": "",
-    "agreed": "You have agreed.",
-    "objected": "You have objected.",
-    "delegated": "You have left this to your twin.",
-}
+_TAPS_ARE_SEEN = "Everybody sees your reaction. To answer unseen, send me /status in our direct chat."
+_DELEGATE = "Leave it to my twin"
 _TWIN_VIEWS = {
     "against": "Your twin is against this.",
     "impossible": "Your twin thinks that it is not possible for you.",
@@ -50,7 +48,7 @@ async def show_room(bot: ChatBot, chat: str, room: str) -> None:
     """Bring a room's messages in the group up to date, if it is put to all members."""
     withdrawal = await bot.store.find_last_withdrawal(room)  # First, so that no older words are shown under it.
     view = await bot.services.rooms.view(room, _GROUP)
-    if not view.config.open_to_members or view.status == "draft" or view.config.is_under_review:
+    if not _is_put_to_all(view):
         return
 
     state = view.build_state()
@@ -67,21 +65,52 @@ async def show_room(bot: ChatBot, chat: str, room: str) -> None:
     await bot.open_screen(chat).show(room_address(room), cards)
 
 
+def _is_put_to_all(view: RoomView) -> bool:
+    return view.config.open_to_members and view.status != "draft" and not view.config.is_under_review
+
+
 async def show_own_room(member: BotMember, room: str) -> None:
-    """Bring a room's messages in a direct chat up to date. They are complete, since the group may not get any."""
+    """Bring a room's messages in a direct chat up to date: its person's own part, and what their group cannot read."""
     withdrawal = await member.bot.store.find_last_withdrawal(room)
     cards = {}
     if state := await _find_own_state(member, room):
-        own_facts = await _describe_own_facts(member, state)
-        card = await build_own_card(member, state, own_facts)
+        is_in_group = await _is_read_in_group(member, state)
+        card = await (_build_private_card if is_in_group else build_own_card)(member, state)
+        own = state.debate.you if state.debate else None
         # A changed proposal is a new message, so that their phone tells them. An erasure may take the reasons.
-        reasons = state.debate.you.reasons if state.debate and state.debate.you else ()
-        proposal = {derive_id("own card", card.on_reply, reasons).hex: card}
-        cards = await _build_cards(member.bot, state, withdrawal, proposal, ("remark", room), own_facts)
-        if state.debate and state.debate.you and state.debate.you.notice:
-            notice = Card([Titled(state.title, state.debate.you.notice)], on_reply=("remark", room))
+        key = derive_id("own card", card.on_reply, own.reasons if own else (), is_in_group).hex
+        if is_in_group:
+            cards[f"{key} {_identify_edition(state, withdrawal)}"] = card
+        else:
+            own_facts = await _describe_own_facts(member, state)
+            cards = await _build_cards(member.bot, state, withdrawal, {key: card}, ("remark", room), own_facts)
+        if own and own.notice:
+            notice = Card([Titled(state.title, own.notice)], on_reply=("remark", room))
             cards[f"notice {notice.digest}"] = notice
     await member.screen.show(room_address(room), cards)
+
+
+async def show_status(member: BotMember, update: Incoming) -> str:
+    """Show a person how their open rooms stand now, with buttons that nobody else sees."""
+    cards = {}
+    for room in await member.call(list_rooms, person=member.uid):
+        if room.status == "open" and (state := await _find_own_state(member, room.room_id)):
+            card = Card([state.title, *_describe_poll(state)])
+            if state.debate and (proposal := state.debate.proposal):
+                blocks = [Titled(f"{_name_proposal(proposal)}: {proposal.headline}", state.record.count)]
+                card = Card([state.title, *blocks], _list_answer_buttons(room.room_id, proposal))
+            cards[f"{update.id} {room.room_id}"] = card
+    await member.screen.show("status", cards)
+    return "" if cards else "No question is open."
+
+
+async def _is_read_in_group(member: BotMember, state: RoomState) -> bool:
+    """Return whether a person reads a room in a group. The group's messages may not have been sent yet."""
+    for group in await member.bot.store.list_groups():
+        if group.project == state.project and member.uid in group.joined:
+            view = await member.bot.services.rooms.view(state.room_id, _GROUP)
+            return _is_put_to_all(view) and await _find_placeholder(member.bot, group.chat, view) is None
+    return False
 
 
 async def _find_own_state(member: BotMember, room: str) -> RoomState | None:
@@ -110,13 +139,13 @@ async def _build_cards(
     edition = _identify_edition(state, withdrawal)
     debate = Card(_describe_debate(bot, state), on_reply=on_reply)
     cards = {}
+    if state.status == "closed":  # First, so that it does not wait for the edits of the others.
+        decision = await _build_decision(bot, state, on_reply, own_facts)
+        cards[f"decision {decision.digest}"] = decision
+
     for key, card in {"debate": debate, **proposal}.items():
         past = replace(card, buttons={}, on_reply=on_reply, is_past=True)
         cards[f"{key} {edition}"] = card if state.status == "open" else past
-
-    if state.status == "closed":
-        decision = await _build_decision(bot, state, on_reply, own_facts)
-        cards[f"decision {decision.digest}"] = decision
     return cards
 
 
@@ -175,32 +204,34 @@ async def _build_group_card(bot: ChatBot, view: RoomView, state: RoomState) -> C
     on_reply: BotAction = ("comment", state.room_id)
     if state.debate is None:
         ends = await name_lines(state.project, view.config.question.project_context.ends, view.id, bot.services)
-        blocks = [*_describe_poll(state), _strike_out(ends)]
-        buttons = {} if view.config.is_secret else _list_option_buttons(state.room_id, present_ballot(view))
+        ballot = present_ballot(view)
+        options = _list_lines("Options", [_name_option(row) for row in ballot.rows])
+        blocks = [*([options] if options and state.status == "open" else _describe_poll(state)), _strike_out(ends)]
+        buttons = {} if view.config.is_secret else _list_option_buttons(state.room_id, ballot)
         advice = f"{view.config.poll_notice} Your full ballot is in your direct chat with me."
     elif proposal := state.debate.proposal:
-        blocks = _describe_proposal(
-            state, state.debate, await name_ended(proposal, state.project, state.room_id, bot.services)
-        )
+        blocks = _describe_proposal(state.debate, await name_ended(proposal, state.project, view.id, bot.services))
         on_reply = ("comment", state.room_id, proposal.id)
         buttons = _list_answer_buttons(state.room_id, proposal)
-        advice = _TAPS_ARE_SEEN if bot.messenger.shows_taps else ""
+        advice = bot.spell(_TAPS_ARE_SEEN) if bot.messenger.shows_taps else ""
     else:
         return Card([])
     return Card([state.title, *blocks, advice if state.status == "open" else ""], buttons, on_reply)
 
 
-def _describe_proposal(state: RoomState, debate: PublicDebate, proposal: ShownProposal) -> list[Block]:
+def _describe_proposal(debate: PublicDebate, proposal: ShownProposal) -> list[Block]:
     """Describe all that an agreement names, and how it stands. A planner's words are shown as typed."""
-    name = "Proposal" if proposal.version == 1 else f"Proposal {proposal.version}"
     return [
-        Titled(f"{name}: {proposal.headline}", debate.notice),
+        Titled(f"{_name_proposal(proposal)}: {proposal.headline}", debate.notice),
         Markdown(proposal.decision) if proposal.author == "mediator" else proposal.decision,
         _list_lines("Facts", proposal.fact_lines),
         Markdown(proposal.explanation),
         _strike_out(proposal.ends),
-        f"{debate.agreed} of {len(state.people.participants)} have agreed.",
     ]
+
+
+def _name_proposal(proposal: ShownProposal) -> str:
+    return "Proposal" if proposal.version == 1 else f"Proposal {proposal.version}"
 
 
 def _list_lines(title: str, lines: Sequence[str], tag: str = "") -> Block:
@@ -212,9 +243,13 @@ def _strike_out(ended: Sequence[EndedLine]) -> Block:
 
 
 def _list_answer_buttons(room: str, proposal: ShownProposal) -> dict[str, BotAction]:
-    """Return Agree and Object. Their labels name the version, so that a tap on an earlier one is told apart."""
+    """Return the answers to a proposal. Their labels name the version, so that a tap on an earlier one is told apart."""
     version = "" if proposal.version == 1 else f" to proposal {proposal.version}"
-    return {f"Agree{version}": ("agree", room, proposal.id), f"Object{version}": ("ask_objection", room, proposal.id)}
+    return {
+        f"Agree{version}": ("agree", room, proposal.id),
+        f"Object{version}": ("ask_objection", room, proposal.id),
+        _DELEGATE: ("delegate", room),
+    }
 
 
 def _describe_poll(state: RoomState) -> list[Block]:
@@ -222,6 +257,10 @@ def _describe_poll(state: RoomState) -> list[Block]:
     blocks: list[Block] = [Titled(state.record.headline, state.record.count)]
     blocks += [Titled(section.title, "\n".join(section.lines)) for section in state.record.sections]
     return [*blocks, "\n".join(describe_votes(state))]
+
+
+def _name_option(row: BallotRow) -> str:
+    return f"{row.option.label} (ruled out)" if row.ruled_out else row.option.label
 
 
 def _list_option_buttons(room: str, ballot: OwnBallot) -> dict[str, BotAction]:
@@ -251,37 +290,48 @@ async def _build_decision(bot: ChatBot, state: RoomState, on_reply: BotAction, o
     )
 
 
-async def build_own_card(member: BotMember, state: RoomState, own_facts: Block = "") -> Card:
+async def build_own_card(member: BotMember, state: RoomState) -> Card:
     """Build the proposal or the poll with a participant's own part. It has no text if there is nothing to answer."""
-    room = state.room_id
-    if state.debate is None and state.status == "open":
-        ballot = await member.call(get_ballot, room, member.uid)
-        if not ballot.rows:
-            return Card([])
-        blocks = [*_describe_poll(state), _strike_out(state.poll.ends if state.poll else ()), *_describe_ballot(ballot)]
-        buttons = _list_option_buttons(room, ballot)
-        if all(row.answer or row.suggested or row.in_doubt for row in ballot.rows):
-            buttons["Looks right"] = ("accept", room, *ballot.option_ids)
-        on_reply = ("mark_ballot", room, *ballot.option_ids)
-    elif state.debate and state.debate.you and (proposal := state.debate.proposal):
+    if state.debate and state.debate.you and (proposal := state.debate.proposal):
         blocks = [
-            _MAY_CHANGE if state.progress.text or state.progress.next_pass_at else "",
+            state.title,
             *_describe_own_answer(state.debate.you, proposal),
-            *_describe_proposal(state, state.debate, proposal),
+            *_describe_proposal(state.debate, proposal),
+            await _describe_own_facts(member, state),
         ]
-        buttons = _list_answer_buttons(room, proposal)
-        on_reply = ("remark", room, proposal.id)
-    else:
+        return Card(blocks, _list_answer_buttons(state.room_id, proposal), ("remark", state.room_id, proposal.id))
+    return await _build_ballot(member, state, has_options=True)
+
+
+async def _build_private_card(member: BotMember, state: RoomState) -> Card:
+    """Build what an open room holds for one participant alone. Mostly that is nothing, and the card has no text."""
+    if state.status == "open" and state.debate and state.debate.you and (proposal := state.debate.proposal):
+        warnings = list(_describe_own_answer(state.debate.you, proposal))
+        own_facts = await _describe_own_facts(member, state, known=proposal.fact_lines)
+        heading = Titled(state.title, f"{_name_proposal(proposal)} is in the group.")
+        blocks = [heading, *warnings, own_facts] if warnings or own_facts else []
+        buttons = _list_answer_buttons(state.room_id, proposal) if warnings else {}
+        return Card(blocks, buttons, ("remark", state.room_id, proposal.id))
+    return await _build_ballot(member, state, has_options=state.config.is_secret)
+
+
+async def _build_ballot(member: BotMember, state: RoomState, *, has_options: bool) -> Card:
+    """Build an open poll's ballot. Unless it `has_options` as buttons, the group's message has them."""
+    room = state.room_id
+    if not state.poll or state.status != "open" or not (ballot := await member.call(get_ballot, room, member.uid)).rows:
         return Card([])
 
-    response = "" if state.you.is_asked_again else _RESPONSES.get(state.you.response, "You have answered.")
-    buttons["Leave it to my twin"] = ("delegate", room)
-    return Card([state.title, *blocks, own_facts, response], buttons, on_reply)
+    buttons = _list_option_buttons(room, ballot) if has_options else {}
+    if all(row.answer or row.suggested or row.in_doubt for row in ballot.rows):
+        buttons["Looks right"] = ("accept", room, *ballot.option_ids)
+    buttons[_DELEGATE] = ("delegate", room)
+    blocks = [state.title, _strike_out(state.poll.ends), *_describe_ballot(ballot)]
+    return Card(blocks, buttons, ("mark_ballot", room, *ballot.option_ids))
 
 
-async def _describe_own_facts(member: BotMember, state: RoomState) -> Block:
-    """Describe the reader's hours, costs and tasks. Times come with their zone, which the bot has only guessed."""
-    lines = list(state.you.for_you)
+async def _describe_own_facts(member: BotMember, state: RoomState, known: Sequence[str] = ()) -> Block:
+    """Describe the reader's share, hours, costs and tasks, unless they are `known`, and the zone that we guessed."""
+    lines = [line for line in state.you.for_you if line not in known]
     proposal = state.debate.proposal if state.debate else None
     if lines and (proposal is None or proposal.facts.select(member.uid).meetings):
         person = await member.call(get_person, member.uid)
@@ -290,10 +340,9 @@ async def _describe_own_facts(member: BotMember, state: RoomState) -> Block:
 
 
 def _describe_own_answer(own: OwnAnswer, proposal: ShownProposal) -> Iterator[Block]:
-    """Yield what has changed since the reader answered, and why their twin is against the proposal."""
-    if own.is_asked_again:
-        holds = "Your objection holds until you answer again." if own.response == "objected" else ""
-        yield Titled("Changed since you answered", holds)
+    """Yield what has changed since the reader objected, and why their twin is against the proposal."""
+    if own.is_asked_again and own.response == "objected":
+        yield Titled("Changed since you objected", "Your objection holds until you answer again.")
         for heading, lines in (("New", proposal.added), ("Dropped", proposal.removed)):
             if lines:
                 yield list_excerpts(heading, lines)
@@ -305,14 +354,12 @@ def _describe_ballot(ballot: OwnBallot) -> list[Block]:
     """Describe a person's ballot as numbered lines, and how to mark them."""
     lines = []
     for number, row in enumerate(ballot.rows, 1):
-        line = f"{number}. {row.option.label}"
+        line = f"{number}. {_name_option(row)}"
         if row.answer:
             line += f": {MARKS[row.answer]}"
         elif row.suggested:
             line += f": your twin says {MARKS[row.suggested]}"
-        if row.ruled_out:
-            line += " (ruled out)"
-        elif row.in_doubt:
+        if row.in_doubt and not row.ruled_out:
             line += " (it may break a limit of yours, so your no rules it out)"
         lines.append(line)
     return [

@@ -9,7 +9,7 @@ from pydantic import ValidationError
 from memory.bot.store import LinkedGroup
 from parley.errors import LlmError, RequestError
 from serving.api.schema import convert_validation_error
-from serving.bot import conversation, deciding, groups, inbox, own_data, plan, posts
+from serving.bot import conversation, deciding, groups, inbox, own_data, plan, posts, room_cards
 from serving.bot.context import OUTDATED, BotMember, ChatBot
 from serving.bot.messenger import ChatOutage, ChatRefusal, Incoming
 from serving.bot.screen import ON_REPLY, BotAction, Card
@@ -57,6 +57,7 @@ _GROUP_COMMANDS: dict[str, _Handler] = {
 }
 _DIRECT_COMMANDS: dict[str, _Handler] = {
     "plan": plan.show_own_plans,
+    "status": room_cards.show_status,
     "tasks": plan.show_tasks,
     "files": own_data.list_files,
     "timezone": own_data.set_timezone,
@@ -83,6 +84,7 @@ Your words in the group are a comment. In your direct chat, begin one with /tell
 In your direct chat with me:
 Talk to your twin, ask it for advice, or send it files and voice notes.
 /start joins a group, and /account CODE links a Parley account.
+/status shows how your open questions stand, and lets you answer unseen.
 /plan shows your projects' plans, and /tasks lets you mark your tasks as done.
 /files shows what your twin may speak from.
 /timezone, /export and /erase concern your account."""

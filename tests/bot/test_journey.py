@@ -77,26 +77,22 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None
     see(ben, direct[ben.id], "You have objected. Only the mediator")
     assert see(ana, group, "Is there a *bus* back?").text.count("bus") == 1
     ana.say(group, "/retry", first.id)  # The fixed clock ends no pause.
-    for chat in (group, direct[cleo.id]):
-        revised = see(cleo, chat, "Lane · Price\n• Small · $$ (<€12)", "Agree to proposal 2")
-        assert "19:00" in revised.text
-        assert "• Book a lane: Ben, 1 h" in revised.text
+    revised = see(cleo, group, "Lane · Price\n• Small · $$ (<€12)", "Agree to proposal 2")
+    assert "19:00" in revised.text
+    assert "• Book a lane: Ben, 1 h" in revised.text
     assert first.id not in [seen.id for seen in cleo.read(group)]
     ana.say(group, "/close", see(ana, group, "Asked by Ana").id)
     be_told(ana, direct[ana.id], "to the proposal that it would adopt")
     see(ben, direct[ben.id], "Your objection holds until you answer again.", "Leave it to my twin")
     tap(ana, group, "Agree to proposal 2")
     tap(ben, direct[ben.id], "Agree to proposal 2")
-    ben.say(group, "And bring socks.", see(ben, group, "2 of 3 have agreed").id)
-    ana.say(group, "/close", see(ana, group, "2 of 3 have agreed").id)
+    be_told(ben, direct[ben.id], "You have agreed")
+    ben.say(group, "And bring socks.", revised.id)
+    ana.say(group, "/close", revised.id)
     see(ben, direct[ben.id], "The room closed before the mediator")
 
     assert b"DTSTART:20260612T170000Z" in see(ben, group, "Decided: Bowling").file[1]
-    decision = see(ben, direct[ben.id], "Decided: Bowling\n\nWe go bowling.")
-    assert "For you" in decision.text
-    assert b"DTSTART:20260612T170000Z" in decision.file[1]
-    assert not see(ben, direct[ben.id], "Proposal 2: Bowling").buttons
-    see(ben, direct[ben.id], "Ana's twin\nI love karaoke.")
+    assert "We go bowling" not in cleo.dump(direct[cleo.id])
     assert club.network.count_sent(group) - sent_before == 4
     assert len(club.api.list_rooms(project=club.find_project())) == 1
     assert club.llm.list_prompts("MediatorText", "repossessed")
@@ -107,11 +103,10 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None
 
     ana.tap(review, "Erase this file")
     tap(ana, direct[ana.id], "Erase it for good")
-    wait_for(lambda: "I love karaoke" not in ben.dump(group) + ben.dump(direct[ben.id]), "her twin's words are deleted")
+    wait_for(lambda: "I love karaoke" not in ben.dump(group), "her twin's words are deleted")
     wait_for(lambda: "tinnitus" not in ana.dump(direct[ana.id]).lower(), "the answer is deleted")
     wait_for(lambda: "Loves figs" not in ana.dump(direct[ana.id]), "the review is deleted")
-    see(ben, group, "Decided: Bowling")
-    assert sum("Decided:" in seen.text for seen in ben.read(direct[ben.id])) == 1
+    assert sum("Decided:" in seen.text for seen in ben.read(group)) == 1
 
 
 def test_the_talk_teaches_only_with_consent_and_until_it_is_taken_back(club: Club) -> None:
@@ -174,16 +169,20 @@ def test_polls_are_public_or_secret_and_a_latecomer_gets_a_seat(club: Club) -> N
     group, (ana, ben, cleo) = club.link_group()
     direct = {user.id: join(user, group) for user in (ana, ben)}
     ana.say(group, "/poll Pizza or sushi?")
-    tap(ben, group, "Yes: sushi")
-    poll = see(ana, group, "sushi: Ben yes")
+    poll = see(ben, group, "Options\n• Pizza\n• sushi", "Yes: sushi")
+    ben.tap(poll, "Yes: sushi")
+    see(ben, direct[ben.id], "2. sushi: yes")
     direct[cleo.id] = join(cleo, group)
     ballot = see(cleo, direct[cleo.id], "Your ballot")
     cleo.say(direct[cleo.id], "1 perhaps", ballot.id)
     see(cleo, direct[cleo.id], "Nothing is marked")
     cleo.say(direct[cleo.id], "1 no, 2 yes", ballot.id)
-    see(ana, group, "Pizza: Cleo no")
+    see(cleo, direct[cleo.id], "1. Pizza: no")
+    ana.say(direct[ana.id], "/status")
+    see(ana, direct[ana.id], "Pizza: Cleo no")
+    assert "Cleo no" not in ana.dump(group)
     ana.say(group, "/close", poll.id)
-    wait_for(lambda: not see(ana, group, "Pizza: Cleo no").buttons, "the poll closes")
+    see(ana, group, "Pizza: Cleo no")
 
     ana.say(group, "/secret Tea or coffee?")
     assert see(ben, group, "Votes are secret").buttons == ()
@@ -224,7 +223,9 @@ def test_who_may_link_a_group_or_an_account_and_whose_rooms_the_group_reads(club
     tap(ben, of_ben, "Join")
     proposal = see(cleo, group, "Proposal: Karaoke")
 
-    ben.tap(see(ben, of_ben, "Proposal: Karaoke", "Object"), "Object")
+    wait_for(lambda: "Proposal: Karaoke" not in ben.dump(of_ben), "the room leaves his direct chat")
+    ben.say(of_ben, "/status")
+    ben.tap(see(ben, of_ben, "Proposal: Karaoke\n0 of 2 have answered", "Object"), "Object")
     assert "Darts" in see(ben, of_ben, "What should change?").text
     tap(ben, of_ben, "Never mind")
     be_told(ben, of_ben, "go to your twin again")
@@ -244,7 +245,6 @@ def test_who_may_link_a_group_or_an_account_and_whose_rooms_the_group_reads(club
     wait_for(lambda: "bus?" not in cleo.dump(group), "the comment is deleted")
 
     ben.leave(group)
-    wait_for(lambda: "Proposal: Karaoke" not in ben.dump(of_ben), "the room leaves his direct chat")
     ben.say(of_ben, "I owe her money.", reply_to=ben.say(of_ben, "/help"))
     see(ben, of_ben, "takes no reply")
 
@@ -304,4 +304,4 @@ def test_the_plan_is_read_its_tasks_are_finished_and_twins_watch_it(club: Club) 
     [monday] = [line.id for line in club.api.get_plan(club.find_project()).decisions[0].lines if "Mon" in line.text]
     club.api.open_room(project=club.find_project(), question="Friday or Sunday?", mode="poll", ends=[monday])
     for chat in (group, of_ben):
-        assert "This ends\n• We meet on Mondays." in see(ben, chat, "", "Yes: Friday").text
+        assert "This ends\n• We meet on Mondays." in see(ben, chat, "Friday or Sunday?\n\n").text

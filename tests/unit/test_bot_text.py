@@ -75,13 +75,13 @@ async def test_a_proposal_opens_with_its_revision_and_its_changes_and_has_all_th
     proposal = Mock(version=2, headline="Grill", decision="[Ben]: pays", explanation="", fact_lines=["Lamb"])
     proposal.configure_mock(author="mediator", ends=[EndedLine(id="a", text="No meat")])
     proposal.configure_mock(added=["|---|:-:|", "| Lamb | **Ben** |"], removed=["- Nuts"])
-    debate = Mock(proposal=proposal, notice="Provisional.", agreed=1, you=Mock(response="objected"))
-    state = Mock(title="Lunch", debate=debate, people=Mock(participants=["ana", "ben"]), you=debate.you)
+    debate = Mock(proposal=proposal, notice="Provisional.", you=Mock(response="objected"))
+    state = Mock(title="Lunch", debate=debate, you=Mock(for_you=[]))
     [message] = format_messages((await room_cards.build_own_card(Mock(), state)).blocks, 4000)
     assert message.text.replace("\n\n", "\n") == (
-        "Lunch\nThe twins are taking another look, so this proposal may change.\n"
-        "Changed since you answered\nYour objection holds until you answer again.\nNew\n• Lamb · Ben\nDropped\n• Nuts\n"
-        "Proposal 2: Grill\nProvisional.\n[Ben]: pays\nFacts\n• Lamb\nThis ends\n• No meat\n1 of 2 have agreed."
+        "Lunch\nChanged since you objected\nYour objection holds until you answer again.\n"
+        "New\n• Lamb · Ben\nDropped\n• Nuts\n"
+        "Proposal 2: Grill\nProvisional.\n[Ben]: pays\nFacts\n• Lamb\nThis ends\n• No meat"
     )
 
 
