@@ -1,4 +1,4 @@
-"""A real Synapse on 127.0.0.1, whose people are matrix-nio clients."""
+"""A real Synapse on 127.0.0.1, whose people are matrix-nio clients that encrypt."""
 
 import asyncio
 import base64
@@ -10,7 +10,7 @@ import socket
 import subprocess
 import threading
 from collections.abc import Generator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from io import BytesIO
 from pathlib import Path
 from typing import Any
@@ -19,6 +19,8 @@ from uuid import uuid4
 import httpx
 import nio
 from filelock import FileLock
+from nio.crypto import decrypt_attachment
+from nio.store import SqliteMemoryStore
 
 from evals.temporary_server import wait_until
 from parley.system.processes import find_free_port
@@ -28,7 +30,6 @@ from tests.patience import PATIENCE_S
 type _Json = dict[str, Any]
 
 _ROOT = Path(__file__).parents[2]
-_GENEROUS = {"per_second": 10_000, "burst_count": 10_000}
 _SHARED_SECRET = uuid4().hex
 _PAUSE_S = 0.1
 
@@ -42,9 +43,21 @@ class MatrixUser:
         self.call = network.call
         self._network = network
         self._taps: dict[tuple[str, str], str] = {}
+        self._decrypted: dict[str, _Json] = {}
+
+    def sync(self) -> None:
+        """Catch up with rooms and keys, as an app does all the time."""
+        client = self.client
+        self.call(client.sync(sync_filter={"room": {"timeline": {"limit": 1}}}))
+        if client.should_upload_keys:
+            self.call(client.keys_upload())
+        if client.should_query_keys:
+            self.call(client.keys_query())
 
     def create_room(self, **options: Any) -> str:
         """Create a room with nio's options and invite the bot, without waiting for it."""
+        if self._network.is_encrypted:
+            options.setdefault("initial_state", [nio.EnableEncryptionBuilder().as_dict()])
         return self.call(self.client.room_create(invite=[self._network.bot], **options)).room_id
 
     def add_member(self, chat: str, other: ChatUser) -> None:
@@ -66,7 +79,7 @@ class MatrixUser:
         return chat
 
     def list_invitations(self) -> list[str]:
-        self.call(self.client.sync())
+        self.sync()
         return [chat for chat, room in self.client.invited_rooms.items() if room.inviter == self._network.bot]
 
     def follow_invitation(self) -> str:
@@ -74,19 +87,26 @@ class MatrixUser:
         return self.call(self.client.join(chats[0])).room_id
 
     def send_event(self, chat: str, content: _Json, type: str = "m.room.message") -> str:
-        return self.call(self.client.room_send(chat, type, content)).event_id
+        self.sync()
+        return self.call(self.client.room_send(chat, type, content, ignore_unverified_devices=True)).event_id
 
     def say(self, chat: str, text: str, reply_to: str = "") -> str:
         relation = {"m.relates_to": {"m.in_reply_to": {"event_id": reply_to}}} if reply_to else {}
         return self.send_event(chat, _type_text(text) | relation)
 
-    def upload(self, data: bytes, mimetype: str) -> str:
-        response, _ = self.call(self.client.upload(BytesIO(data), mimetype, filesize=len(data)))
-        return response.content_uri
+    def upload(self, chat: str, data: bytes, mimetype: str) -> _Json:
+        """Upload a file, encrypted if the chat is, and return the fields by which a message refers to it."""
+        self.sync()
+        is_encrypted = self.client.rooms[chat].encrypted
+        response, keys = self.call(
+            self.client.upload(BytesIO(data), mimetype, encrypt=is_encrypted, filesize=len(data))
+        )
+        location = {"url": response.content_uri}
+        return ({"file": keys | location} if keys else location) | {"info": {"mimetype": mimetype}}
 
     def send_file(self, chat: str, name: str, data: bytes, *, is_voice: bool = False) -> str:
         mimetype = mimetypes.guess_type(name)[0] or "application/octet-stream"
-        content: _Json = {"body": name, "url": self.upload(data, mimetype), "info": {"mimetype": mimetype}}
+        content = {"body": name} | self.upload(chat, data, mimetype)
         if is_voice:
             return self.send_event(chat, content | {"msgtype": "m.audio", "org.matrix.msc3245.voice": {}})
         return self.send_event(chat, content | {"msgtype": "m.image" if mimetype.startswith("image/") else "m.file"})
@@ -111,7 +131,7 @@ class MatrixUser:
     def read(self, chat: str) -> list[SeenMessage]:
         contents: dict[str, _Json] = {}
         buttons: dict[str, list[str]] = {}
-        for event in self._network.list_bot_events(self.client, chat):
+        for event in self._list_readable_events(chat):
             match event["content"]:
                 case {"m.relates_to": {"rel_type": "m.annotation", "event_id": id, "key": label}}:
                     buttons.setdefault(id, []).append(label)
@@ -129,12 +149,34 @@ class MatrixUser:
         return []
 
     def dump(self, chat: str) -> str:
-        events = self._network.list_bot_events(self.client, chat)
+        events = self._list_readable_events(chat)
         files = filter(None, (self._download(event["content"]) for event in events))
         return json.dumps([*events, *(data.decode(errors="replace") for _, data in files)], ensure_ascii=False)
 
+    def _list_readable_events(self, chat: str) -> list[_Json]:
+        events = self._network.list_bot_events(self.client, chat)
+        for event in events:
+            if "ciphertext" in event["content"]:
+                event["content"] = self._decrypt(event)
+        return events
+
+    def _decrypt(self, event: _Json) -> _Json:
+        """Return an event's content, which stays encrypted if the bot has not shared its key with this user."""
+        id = event["event_id"]
+        if id not in self._decrypted:
+            self.sync()
+            with suppress(nio.EncryptionError):
+                self._decrypted[id] = self.client.decrypt_event(nio.Event.parse_event(event)).source["content"]
+        return self._decrypted.get(id, event["content"])
+
     def _download(self, content: _Json) -> tuple[str, bytes] | None:
-        return (content["filename"], self.call(self.client.download(content["url"])).body) if "url" in content else None
+        file = content.get("file", content)
+        if "url" not in file:
+            return None
+        data = self.call(self.client.download(file["url"])).body
+        if "key" in file:
+            data = decrypt_attachment(data, file["key"]["k"], file["hashes"]["sha256"], file["iv"])
+        return content["filename"], data
 
     def _wait_for_bot(self, chat: str) -> None:
         def find_bot() -> nio.RoomMember | None:
@@ -147,7 +189,8 @@ class MatrixUser:
 class MatrixNetwork:
     """A `ChatNetwork`. Its clients have a thread of their own, so that an async test may call them too."""
 
-    def __init__(self, url: str, stack: ExitStack) -> None:
+    def __init__(self, url: str, stack: ExitStack, *, is_encrypted: bool, is_limited: bool) -> None:
+        self.is_encrypted = is_encrypted
         self._url = url
         self._stack = stack
         self._loop = asyncio.new_event_loop()
@@ -157,9 +200,14 @@ class MatrixNetwork:
         stack.callback(thread.join)
         stack.callback(self._loop.call_soon_threadsafe, self._loop.stop)
 
-        self._bot = self.add_user("Parley").client
+        admin = httpx.Client(base_url=f"{url}/_synapse/admin/v1", timeout=PATIENCE_S)
+        self._admin = stack.enter_context(admin)
+        admin.headers["Authorization"] = f"Bearer {self._register_admin()}"
+
+        self._bot = self._register("Parley", nio.AsyncClientConfig(max_timeouts=2, encryption_enabled=False))
         self.bot = self._bot.user_id
         self.settings = {"service": "matrix", "url": url, "token": self._bot.access_token}
+        self.limit_bot(is_limited)
 
     def call(self, request: Any) -> Any:
         response = asyncio.run_coroutine_threadsafe(request, self._loop).result(PATIENCE_S)
@@ -167,44 +215,51 @@ class MatrixNetwork:
         return response
 
     def add_user(self, name: str) -> MatrixUser:
-        client = nio.AsyncClient(self._url, config=nio.AsyncClientConfig(max_timeouts=2, encryption_enabled=False))
-        self._stack.callback(lambda: self.call(client.close()))
-        self.call(client.register(f"user-{uuid4().hex[:8]}", uuid4().hex))
-        self.call(client.set_displayname(name))
-        return MatrixUser(self, client)
+        user = MatrixUser(self, self._register(name, nio.AsyncClientConfig(max_timeouts=2, store=SqliteMemoryStore)))
+        self._lift_limits(user.id)
+        user.sync()
+        return user
 
     def count_sent(self, chat: str) -> int:
         # A redacted edit looks like a redacted message, but its sender still sees the transaction's ID.
-        messages = [event for event in self.list_bot_events(self._bot, chat) if event["type"] == "m.room.message"]
+        types = ("m.room.message", "m.room.encrypted")
+        messages = [event for event in self.list_bot_events(self._bot, chat) if event["type"] in types]
         return sum(not message["unsigned"]["transaction_id"].startswith("edit-") for message in messages)
+
+    def count_events(self) -> int:
+        """Return how many events of any kind the bot has sent to the chats that it is in."""
+        chats = self.call(self._bot.joined_rooms()).rooms
+        return sum(len(self.list_bot_events(self._bot, chat)) for chat in chats)
 
     def list_bot_events(self, reader: nio.AsyncClient, chat: str) -> list[_Json]:
         """Return the bot's events as the server gives them to a reader, oldest first."""
-        events: list[_Json] = []
-        start = None
-        while True:
-            page = self.call(reader.room_messages(chat, start, limit=1000, message_filter={"senders": [self.bot]}))
-            events += self.call(page.transport_response.json())["chunk"]
-            if not (start := page.end):
-                return events[::-1]
+        url = f"{self._url}/_matrix/client/v3/rooms/{chat}/messages"
+        query = {"dir": "b", "limit": 1000, "filter": json.dumps({"senders": [self.bot]})}
+        headers = {"Authorization": f"Bearer {reader.access_token}"}
+        return self._admin.get(url, params=query, headers=headers).raise_for_status().json()["chunk"][::-1]
 
-    @contextmanager
-    def limit_bot(self) -> Generator[None]:
-        """Let the bot send one event a second."""
-        url = f"{self._url}/_synapse/admin/v1/users/{self.bot}/override_ratelimit"
-        with httpx.Client(headers={"Authorization": f"Bearer {self._register_admin()}"}, timeout=PATIENCE_S) as admin:
-            admin.post(url, json={"messages_per_second": 1, "burst_count": 1}).raise_for_status()
-            try:
-                yield
-            finally:
-                admin.delete(url).raise_for_status()
+    def limit_bot(self, is_limited: bool) -> None:
+        """Give the bot Synapse's default rate limits, or lift them as an operator would."""
+        if is_limited:
+            self._admin.delete(f"users/{self.bot}/override_ratelimit").raise_for_status()
+        else:
+            self._lift_limits(self.bot)
+
+    def _lift_limits(self, user: str) -> None:
+        self._admin.post(f"users/{user}/override_ratelimit", json={"messages_per_second": 0}).raise_for_status()
+
+    def _register(self, name: str, config: nio.AsyncClientConfig) -> nio.AsyncClient:
+        client = nio.AsyncClient(self._url, config=config)
+        self._stack.callback(lambda: self.call(client.close()))
+        self.call(client.register(f"user-{uuid4().hex[:8]}", uuid4().hex))
+        self.call(client.set_displayname(name))
+        return client
 
     def _register_admin(self) -> str:
-        url = f"{self._url}/_synapse/admin/v1/register"
-        nonce = httpx.get(url, timeout=PATIENCE_S).json()["nonce"]
+        nonce = self._admin.get("register").json()["nonce"]
         account = {"nonce": nonce, "username": f"admin-{uuid4().hex[:8]}", "password": uuid4().hex}
         mac = hmac.new(_SHARED_SECRET.encode(), "\0".join([*account.values(), "admin"]).encode(), "sha1").hexdigest()
-        return httpx.post(url, json=account | {"admin": True, "mac": mac}, timeout=PATIENCE_S).json()["access_token"]
+        return self._admin.post("register", json=account | {"admin": True, "mac": mac}).json()["access_token"]
 
 
 def _type_text(text: str) -> _Json:
@@ -221,6 +276,7 @@ def _install_synapse() -> Path:
 
 
 def _build_config(port: int) -> _Json:
+    """Return Synapse's settings. Its rate limits are the default ones, except for registering."""
     listener = {"port": port, "bind_addresses": ["127.0.0.1"], "type": "http", "resources": [{"names": ["client"]}]}
     return {
         "server_name": "localhost",
@@ -235,15 +291,18 @@ def _build_config(port: int) -> _Json:
         "bcrypt_rounds": 4,
         "caches": {"sync_response_cache_duration": 0},  # Or an old cursor gets its old answer for two minutes.
         "presence": {"enabled": False},
-        "rc_joins": {"local": _GENEROUS},
-        "rc_invites": dict.fromkeys(("per_room", "per_user", "per_issuer"), _GENEROUS),
-        **dict.fromkeys(("rc_message", "rc_registration", "rc_room_creation", "rc_joins_per_room"), _GENEROUS),
+        "rc_registration": {"per_second": 10_000, "burst_count": 10_000},
     }
 
 
 @contextmanager
-def run_matrix(folder: Path) -> Generator[MatrixNetwork]:
-    """Start Synapse with an account for the bot. Its log is `synapse.log` in the folder."""
+def run_matrix(folder: Path, *, is_encrypted: bool = False, is_limited: bool = False) -> Generator[MatrixNetwork]:
+    """Start Synapse with an account for the bot. Its log is `synapse.log` in the folder.
+
+    Args:
+        is_encrypted: People encrypt the rooms that they create.
+        is_limited: The bot has Synapse's default rate limits. People have none, since a test types faster than they do.
+    """
     command = [_install_synapse(), "-I", "-m", "synapse.app.homeserver", "-c", "synapse.yaml"]
     port = find_free_port()
     url = f"http://127.0.0.1:{port}"
@@ -261,4 +320,4 @@ def run_matrix(folder: Path) -> Generator[MatrixNetwork]:
                 return connection.connect_ex(("127.0.0.1", port)) == 0 or None
 
         wait_until(probe, "Synapse", _PAUSE_S, PATIENCE_S)
-        yield MatrixNetwork(url, stack)
+        yield MatrixNetwork(url, stack, is_encrypted=is_encrypted, is_limited=is_limited)
