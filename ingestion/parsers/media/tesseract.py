@@ -8,7 +8,6 @@ from collections import Counter
 from collections.abc import Sequence
 from itertools import groupby
 from operator import itemgetter
-from statistics import fmean
 
 from ingestion.parsers.sandbox_child import SandboxRejectionError
 
@@ -50,7 +49,7 @@ def recognize_text(command: Sequence[str], width: int, pixels: bytes, skipped: C
     paragraphs: dict[tuple[str, str], list[str]] = {}
     for (block, paragraph, _), group in groupby(words, itemgetter("block_num", "par_num", "line_num")):
         line = list(group)
-        if fmean(float(word["conf"]) for word in line) < _MIN_CONFIDENCE:
+        if sum(float(word["conf"]) for word in line) / len(line) < _MIN_CONFIDENCE:
             skipped["Illegible lines"] += 1
         else:
             paragraphs.setdefault((block, paragraph), []).append(" ".join(word["text"] for word in line))

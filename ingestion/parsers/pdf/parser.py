@@ -29,7 +29,9 @@ class PdfParser:
                 "malformed", f"{name!r} is named .pdf but is not a PDF.", "Export it again as PDF."
             )
         if b"/Encrypt" in data:
-            run_sandboxed(name, "pdf.document:check_password", data, {"name": name}, ResourceLimits.for_size(len(data)))
+            run_sandboxed(
+                name, "pdf.structure:check_password", data, {"name": name}, ResourceLimits.for_size(len(data))
+            )
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Extract each page's text and form values. Scanned pages are read if Tesseract is installed."""

@@ -1,7 +1,4 @@
-"""Recognise the text of scanned PDF pages. Runs in the sandbox.
-
-PDFium draws them. pypdf only extracts pictures, and cannot decode the JBIG2 or join the layers that scanners write.
-"""
+"""Recognise the text of scanned PDF pages. Runs in the sandbox."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -14,11 +11,13 @@ _MAX_STAMP_LENGTH = 120  # Scanner apps and signing services add a line or two o
 _MAX_SCALE = 300 / 72
 
 
-def recognize_scans(data: bytes, texts: Sequence[str], command: list[str] | None) -> tuple[list[str], Counter[str]]:
+def recognize_scans(
+    document: PdfDocument, texts: Sequence[str], command: list[str] | None
+) -> tuple[list[str], Counter[str]]:
     """Recognise the text of the pages that show something, but have next to no text layer.
 
     Args:
-        data: File content.
+        document: The opened file.
         texts: Each page's text layer.
         command: Tesseract's command line, or None if it is not installed.
 
@@ -28,10 +27,6 @@ def recognize_scans(data: bytes, texts: Sequence[str], command: list[str] | None
     pages = list(texts)
     skipped: Counter[str] = Counter()
     sparse = [number for number, text in enumerate(texts) if len(text) <= _MAX_STAMP_LENGTH]
-    if not sparse:
-        return pages, skipped
-
-    document = PdfDocument(data)
     scans = [number for number in sparse if _is_scan(document[number], texts[number])]
     if command is None:
         return pages, Counter({"Scanned pages, which need Tesseract (`apt install tesseract-ocr`),": len(scans)})
