@@ -6,7 +6,7 @@ rewritten in one pass, with few attributes and without scripts or comments.
 
 import codecs
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Any
 
 import lxml.etree as etree
@@ -15,6 +15,7 @@ from lxml.html import HTMLParser, document_fromstring
 from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.documents.text import UTF16_BOMS, decode_text
 from ingestion.parsers.json_fields import as_records, get_nested, try_parse_json
+from ingestion.parsers.list_labels import format_label
 
 TRACKING = re.compile(r"utm_\w+|(?:g|fb|dc|ms|y|tt|tw)clid|mc_[ce]id|igshid|_hs\w+|mkt_tok|ref_src|s_kwcid", re.I)
 _MAX_TAGS = 150_000
@@ -23,7 +24,7 @@ _MAX_JSON_LENGTH = 200_000  # characters of one JSON-LD script
 _MAX_ATTRIBUTES = 2_000  # of one tag
 _ALLOWED_ATTRIBUTE = re.compile(
     r"id|class|href|rel|content|property|name|type|datetime|lang|role|item(?:prop|type)|style|hidden|(?:col|row)span|"
-    r"aria-(?:hidden|label)|data-(?:section|testid|component|role|type)"
+    r"start|value|reversed|aria-(?:hidden|label)|data-(?:section|testid|component|role|type)"
 )
 _MAX_VALUE_LENGTHS = {"href": 2_000, "content": 4_000}  # characters of a value; 500 of any other
 _RAW_TEXT_TAGS = frozenset(["script", "style", "title", "textarea", "iframe", "noembed", "noframes", "xmp"])
@@ -40,6 +41,9 @@ _CHARSET = re.compile(rb"<meta\b[^<>]{0,300}?charset\s{0,5}=\s{0,5}[\"']?([\w-]{
 _KNOWN_CHARSETS = re.compile(
     r"(?:windows|cp|iso)-?[\d-]+|latin-?\d|koi8-[ru]|shift[_-]jis|euc-(?:jp|kr)|gb\w+|big5", re.IGNORECASE
 )
+_STRUCK = "//body//*[self::s or self::del or self::strike or contains(@style, 'line-through')]"
+_LIST_TYPES = {"a": "lower_alpha", "A": "upper_alpha", "i": "lower_roman", "I": "upper_roman"}
+_LIST_STYLE = re.compile(r"list-style[^;]*(lower|upper)-(alpha|latin|roman)")
 _SIGNATURE = re.compile(
     rb"\s*(?:<\?xml[^<>]{0,200}\?>\s*|<!--.{0,500}?-->\s*){0,3}<(?:!doctype\s+html|html|head|body)\b", re.I
 )
@@ -190,6 +194,45 @@ def drop_media(tree: Any) -> Any:
     for element in [element for element in tree.iter(*_MEDIA_TAGS) if element.getparent() is not None]:
         element.drop_tree()
     return tree
+
+
+def mark_struck_text(tree: Any) -> None:
+    """Put each piece of struck-out text within "~~", in place."""
+    struck = set(tree.xpath(_STRUCK))
+    for outermost in [element for element in struck if struck.isdisjoint(element.iterancestors())]:
+        for element in outermost.iter():
+            element.text = _strike(element.text)
+            if element is not outermost:
+                element.tail = _strike(element.tail)
+    etree.strip_tags(tree, "s", "del", "strike")
+
+
+def _strike(text: str | None) -> str | None:
+    words = (text or "").strip()
+    return text.replace(words, f"~~{words}~~") if text and words else text
+
+
+def label_list_items(lists: Iterable[Any]) -> None:
+    """Begin each item of these `ol` elements with the label that a browser shows, and make them unordered."""
+    for listing in lists:
+        items = listing.findall("li")
+        style = _LIST_TYPES.get(listing.get("type"), "decimal")
+        if found := _LIST_STYLE.search(listing.get("style", "")):
+            style = f"{found[1]}_{found[2].replace('latin', 'alpha')}"
+        step = 1 if listing.get("reversed") is None else -1
+        number = _read_number(listing, "start", 1 if step > 0 else len(items))
+        for item in items:
+            number = _read_number(item, "value", number)
+            is_wrapped = len(item) and item[0].tag in ("p", "div") and not (item.text or "").strip()
+            first = item[0] if is_wrapped else item
+            first.text = f"{format_label(number, style)} {first.text or ''}"
+            number += step
+        listing.tag = "ul"
+
+
+def _read_number(element: Any, attribute: str, default: int) -> int:
+    value = element.get(attribute, "")
+    return int(value) if value.isdecimal() else default
 
 
 def iter_json_ld(tree: Any) -> Iterator[dict[str, Any]]:

@@ -22,13 +22,22 @@ from ingestion.parsers.base import (
     clean_text,
 )
 from ingestion.parsers.dates.written_dates import Moment, parse_leading_date
-from ingestion.parsers.documents.markup import TRACKING, drop_media, find_canonical_url, get_meta, is_html, parse_html
+from ingestion.parsers.documents.markup import (
+    TRACKING,
+    drop_media,
+    find_canonical_url,
+    get_meta,
+    is_html,
+    label_list_items,
+    mark_struck_text,
+    parse_html,
+)
 from parley.text.words import PIECE
 
 _MAX_ELEMENTS = 20_000  # trafilatura takes about 0.3 ms for one, and longer the more there are
 _MAX_FALLBACK_ELEMENTS = 3_000  # trafilatura's fallback extractors are cheap up to this size.
 _INLINE = ("b", "strong", "i", "em", "u", "mark", "small")
-_ESCAPED = re.compile(r"\\([*_`~\[\]<|])|(?m:^([ >\d]{0,12})\\(?=[#>+.)-]))")
+_ESCAPED = re.compile(r"\\([*_`~\[\]<|])|(?m:^([ >\d-]{0,12})\\(?=[#>+.)-]))")
 _LETTER = re.compile(r"[^\W\d_]")
 _BOILERPLATE = "//nav | //footer | //dialog | //*[@role='navigation' or @role='contentinfo' or @role='dialog']"
 _SITE_AUTHOR = "//meta[@name='author']"  # It is the same on a guest's post, and trafilatura prefers it to a byline.
@@ -39,6 +48,7 @@ _COMMENTS = (  # trafilatura finds them only in some kinds of element.
 _MAIN = "//article | //main | //*[@role='main' or contains(@id, 'content') or contains(@class, 'content')]"
 _VISIBLE_TEXT = "//body//text()[not(parent::script or parent::style)]"
 _HIDDEN = "//body//*[@hidden or contains(translate(@style, ' ', ''), 'display:none')]"
+_LABELLED_LISTS = "//ol[@type or @start or @reversed or @style or li/@value]"  # trafilatura counts all lists from 1.
 _IMPRINT = "(//title | //footer | //address)[not(ancestor::blockquote)]//text()"
 _INVALID_CHARS = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 
@@ -68,6 +78,8 @@ class WebPageParser:
         imprint = clean_line(" ".join(tree.xpath(_IMPRINT)), 2_000)
         words = Counter(PIECE.findall(" ".join(tree.xpath(_VISIBLE_TEXT))))
         site_author = get_meta(tree, "author")
+        mark_struck_text(tree)
+        label_list_items(tree.xpath(_LABELLED_LISTS))
 
         note = None
         if not url:

@@ -11,6 +11,7 @@ from typing import Any
 
 import anydoc
 
+from ingestion.parsers.list_labels import format_label
 from ingestion.parsers.office.corrections import STRUCK, correct_package, correct_rtf
 from ingestion.parsers.sandbox_child import SandboxRejectionError
 
@@ -31,7 +32,8 @@ def convert_office_file(data: bytes, options: dict[str, Any]) -> dict[str, Any]:
     kind = anydoc.format_from_bytes(data) or anydoc.format_from_path(name)
     skipped: Counter[str] = Counter()
     try:
-        document = anydoc.to_document(_correct(data, kind, skipped), kind)
+        corrected, text_boxes = _correct(data, kind, skipped)
+        document = anydoc.to_document(corrected, kind)
     except anydoc.EncryptedError as cause:
         advice = "Remove the password and upload it again."
         raise SandboxRejectionError("encrypted", f"{name!r} is encrypted.", advice) from cause
@@ -44,17 +46,23 @@ def convert_office_file(data: bytes, options: dict[str, Any]) -> dict[str, Any]:
 
     renderer = _TextRenderer(skipped)
     if kind in ("xlsx", "ods"):
-        return {"sheets": renderer.render_sheets(document.blocks), "skipped": skipped}
+        sheets = renderer.render_sheets(document.blocks)
+        if text_boxes:
+            sheets.append(("Text boxes", [[text] for text in ("", *text_boxes)]))
+        return {"sheets": sheets, "skipped": skipped}
 
     body = renderer.render(document.blocks)
     notes = [renderer.render(note.blocks) for note in document.notes if note.id in renderer.cited_notes]
     return {"text": "\n\n".join([body, *notes]), "skipped": skipped}
 
 
-def _correct(data: bytes, kind: anydoc.Format | None, skipped: Counter[str]) -> bytes:
-    """Edit what anydoc would misread in a file, or raise `anydoc.UnsupportedError` if its format cannot be edited."""
+def _correct(data: bytes, kind: anydoc.Format | None, skipped: Counter[str]) -> tuple[bytes, list[str]]:
+    """Edit what anydoc would misread in a file, and return it with the text boxes of its sheets.
+
+    Raises `anydoc.UnsupportedError` if its format cannot be edited.
+    """
     if data.startswith(b"{\\rtf"):
-        return correct_rtf(data)
+        return correct_rtf(data), []
     if kind in _ZIPPED_FORMATS:
         anydoc.to_document(data, kind)  # Rejects encrypted files and zip bombs.
         if data.startswith(b"PK") and b"xl/workbook.bin" not in data:  # anydoc calls .xls and .xlsb "xlsx" too.
@@ -126,13 +134,16 @@ class _TextRenderer:
         return f"{'#' * block.level} {text}" if text and block.level else text
 
     def _render_list(self, listing: anydoc.List) -> str:
-        """Render each item after a dash, its number or its check box."""
+        """Render each item after a dash, its label or its check box."""
         lines: list[str] = []
         for number, item in enumerate(listing.items, listing.start):
-            marker = "-" if listing.marker == "bullet" else f"{number}."
-            label = (item.marker_label or "").translate(_PLAIN_CHARACTERS)
+            label = (item.marker_label or "").translate(_PLAIN_CHARACTERS).strip()
+            if label in ("☐", "☑", "☒"):
+                label = f"- {label}"
+            elif listing.marker == "bullet":
+                label = "-"
             if text := self.render(item.blocks, "\n").replace("\n", "\n  "):
-                lines.append(f"- {label} {text}" if label in ("☐", "☑", "☒") else f"{marker} {text}")
+                lines.append(f"{label or format_label(number, listing.marker)} {text}")
         return "\n".join(lines)
 
     def _render_cells(self, table: anydoc.Table) -> list[list[str]]:

@@ -4,14 +4,19 @@ anydoc keeps hidden text, and drops the state of a form's boxes. It does follow 
 text that a style can hide is struck out here, and left out with the rest.
 """
 
+import posixpath
 import re
 from collections import Counter
+from contextlib import suppress
+from datetime import date
 from io import BytesIO
 from typing import Any
 from zipfile import ZipFile
 
 import anydoc
 import lxml.etree as etree
+
+from ingestion.parsers.office.cell_dates import BUILT_IN_FORMATS, clarify_date, format_date, is_date_format
 
 type Element = Any  # lxml has no type stubs.
 
@@ -24,6 +29,8 @@ _NAMESPACES = {
     "x": f"{_OOXML}/spreadsheetml/2006/main",
     "p": f"{_OOXML}/presentationml/2006/main",
     "a": f"{_OOXML}/drawingml/2006/main",
+    "xdr": f"{_OOXML}/drawingml/2006/spreadsheetDrawing",
+    "r": f"{_OOXML}/officeDocument/2006/relationships",
     "vml": "urn:schemas-microsoft-com:office:excel",
     "office": f"{_ODF}:office:1.0",
     "style": f"{_ODF}:style:1.0",
@@ -48,9 +55,9 @@ _LEFT_OUT = {
     " | //table:table[@table:style-name = //style:style[*/@table:display='false']/@style:name]",
     "Hidden rows": f"//x:row[{_HIDDEN}][x:c/*] | //table:table-row[@table:visibility='collapse']",
     "Hidden slides": "//p:sld[@show='0' or @show='false']/p:cSld",
-    "Hidden shapes": f"//p:sld//*[*/p:cNvPr[{_HIDDEN}]]",
+    "Hidden shapes": f"//p:sld//*[*/p:cNvPr[{_HIDDEN}]] | //xdr:*[*/xdr:cNvPr[{_HIDDEN}]]",
     STRUCK: f"//x:r[x:rPr/x:strike[{_ON}]] | //text:section[@text:display='none' or @text:is-hidden='true']"
-    " | //text:p[text:hidden-paragraph/@text:is-hidden='true']",
+    " | //text:p[text:hidden-paragraph/@text:is-hidden='true'] | //xdr:sp//a:r[a:rPr/@strike != 'noStrike']",
     # anydoc reads none of these. It would show the boxes that LibreOffice has ticked in an Excel file as empty.
     "Embedded documents and form controls": "//w:altChunk | //w:control | //office:text//draw:control"
     " | self::*[*/@checked='Checked'][not(//vml:Checked)]//vml:ClientData[@ObjectType='Checkbox']",
@@ -82,12 +89,16 @@ def _raise_rtf_digits(match: re.Match[bytes]) -> bytes:
     return match[1] + b"".join(rb"{\uc0\u%d }" % ord(digit) for digit in digits)
 
 
-def correct_package(data: bytes, skipped: Counter[str]) -> bytes:
-    """Reduce an Office Open XML or OpenDocument file to what it shows, and count in `skipped` what is left out."""
+def correct_package(data: bytes, skipped: Counter[str]) -> tuple[bytes, list[str]]:
+    """Reduce an Office Open XML or OpenDocument file to what it shows, and count in `skipped` what is left out.
+
+    Returns:
+        The edited file, and the text of each box on its sheets, which anydoc does not read.
+    """
     source = ZipFile(BytesIO(data))
     parts: dict[str, Element] = {}
     for name in source.namelist():
-        if name.endswith((".xml", ".vml")) and (xml := source.read(name)):
+        if name.endswith((".xml", ".vml", ".rels")) and (xml := source.read(name)):
             xml = _STRICT_NAMESPACE.sub(rf"{_OOXML}/\1/2006/".encode(), xml)
             parts[name] = etree.XML(xml, etree.XMLParser(recover=name.endswith(".vml")))  # Excel's VML has <br>.
     package = etree.Element("package")  # One root, so that a path can look into several parts.
@@ -98,6 +109,7 @@ def correct_package(data: bytes, skipped: Counter[str]) -> bytes:
     _restore_characters(package)
     _restore_paragraphs(package)
     _correct_sheets(package, skipped)
+    _write_dates(package)
     for reason, path in _LEFT_OUT.items():
         for element in _select(package, path):
             skipped[reason] += 1
@@ -108,7 +120,7 @@ def correct_package(data: bytes, skipped: Counter[str]) -> bytes:
     with ZipFile(output, "w") as edited:
         for name in source.namelist():
             edited.writestr(name, etree.tostring(parts[name]) if name in parts else source.read(name))
-    return output.getvalue()
+    return output.getvalue(), _read_text_boxes(package, parts)
 
 
 def _select(element: Element, path: str, **variables: Any) -> Any:
@@ -208,7 +220,7 @@ def _restore_paragraphs(package: Element) -> None:
 
 
 def _correct_sheets(package: Element, skipped: Counter[str]) -> None:
-    """Show the rows that a filter hides, empty the cells that are struck out, and write dates unambiguously."""
+    """Show the rows that a filter hides, and empty the cells that are struck out."""
     # Excel does not record why a row is hidden. The filter of a table is in a part of its own.
     filtered = "x:worksheet[x:autoFilter/x:filterColumn/* or x:tableParts/* and ../x:table//x:filterColumn/*]"
     for row in _select(package, f"{filtered}//x:row[@hidden]"):
@@ -233,5 +245,50 @@ def _correct_sheets(package: Element, skipped: Counter[str]) -> None:
         content.text = None
         del content[:]
 
+
+def _write_dates(package: Element) -> None:
+    """Give each cell with a date or a time the text that it shows."""
     for shown in _select(package, "//table:table-cell[@office:date-value]/text:p[text()]"):
-        shown.text = _select(shown, "string(../@office:date-value)").removesuffix("T00:00:00").replace("T", " ")
+        with suppress(ValueError):  # A year before 1 or after 9999.
+            day = date.fromisoformat(_select(shown, "substring(../@office:date-value, 1, 10)"))
+            shown.text = clarify_date(shown.text or "", day)
+
+    own_formats = {code.get("numFmtId"): code.get("formatCode", "") for code in _select(package, "//x:numFmts/*")}
+    formats = BUILT_IN_FORMATS | own_formats
+    codes = [formats.get(style.get("numFmtId"), "") for style in _select(package, "//x:cellXfs/x:xf")]
+    date_codes = {str(number): code for number, code in enumerate(codes) if is_date_format(code)}
+    since_1904 = _select(package, "boolean(//x:workbookPr[@date1904='1' or @date1904='true'])")
+    for value in _select(package, "//x:c[not(@t) or @t='n']/x:v[. >= 0]"):
+        cell = value.getparent()
+        if code := date_codes.get(cell.get("s", "0")):
+            with suppress(OverflowError):
+                value.text = format_date(float(value.text), code, since_1904=since_1904)
+                cell.set("t", "str")
+
+
+def _read_text_boxes(package: Element, parts: dict[str, Element]) -> list[str]:
+    """Return the text of each box and shape on a workbook's sheets. The hidden ones must have been cleared."""
+    boxes = _select(package, "//office:spreadsheet//draw:*[text:p]")
+    for sheet in _follow_links(parts, "xl/workbook.xml", "//x:sheet/@r:id"):
+        for drawing in _follow_links(parts, sheet, "//x:drawing/@r:id"):
+            # A form's control is such a shape too, and its label must not be read without its state.
+            boxes += _select(parts[drawing], "xdr:*//xdr:txBody")
+
+    texts: list[str] = []
+    for box in boxes:
+        for space in _select(box, ".//a:br | .//text:line-break | .//text:s | .//text:tab"):
+            space.text = " "
+        texts.append(" ".join(_select(paragraph, "string()") for paragraph in _select(box, "a:p | .//text:p")))
+    return [text for text in texts if text.strip()]
+
+
+def _follow_links(parts: dict[str, Element], name: str, path: str) -> list[str]:
+    """Return the names of the parts to which the part `name` refers by the IDs at `path`."""
+    folder, file = posixpath.split(name)
+    links = parts.get(f"{folder}/_rels/{file}.rels")
+    if links is None:
+        return []
+    ids = _select(parts[name], f".{path}")
+    targets = [posixpath.join("/", folder, link.get("Target", "")) for link in links if link.get("Id") in ids]
+    names = [posixpath.normpath(target).lstrip("/") for target in targets]
+    return [name for name in names if name in parts]

@@ -31,10 +31,10 @@ Name: Ana Sousa, Mon: away, Tue: away, Wed: away, Allergy: peanuts
 Name: Ben Hall, Mon: late, Wed: free, Allergy: none
 Name: Cleo Park, Mon: late, Tue: free, Wed: from 1², Allergy: none
 # Costs
-Item: Boat, Start day: 2027-03-04, Start time: 09:30:00, Price: 37.50 EUR, State: ☒ paid"""
+Item: Boat, Start day: 2027-03-04, Start time: 9:30, Price: 37.50 EUR, State: ☒ paid"""
 # anydoc cannot tell which boxes LibreOffice has ticked in an Excel file, and reads the hidden columns of its own.
 EXCEL = SHEET.replace("# Costs", "# Costs - State").replace(", State: ☒ paid", "")
-CALC = SHEET.replace(", Allergy", ", Old: golf, Allergy").replace("09:30:00", "9:30")
+CALC = SHEET.replace(", Allergy", ", Old: golf, Allergy")
 HIDDEN = {"Hidden rows", "Hidden sheets"}
 SLIDES = "I am allergic to peanuts.\nTaxi 50¹"
 EDITS = {"Tracked deletions", "Comments"}
