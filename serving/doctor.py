@@ -65,9 +65,9 @@ async def run_checks(settings: Settings, *, quiet: bool = False) -> list[DoctorF
 
 
 async def _check_bot(settings: Settings) -> DoctorFinding:
-    """Check the chat bot's token, without taking any message from a running bot."""
+    """Check the chat bot's token and keys, without taking any message or key from a running bot."""
     try:
-        async with open_messenger(settings.bot) as messenger:
+        async with open_messenger(settings.bot, settings.folder) as messenger:
             detail = f"{messenger.address} on {settings.bot.service}"
     except (ChatRefusal, ChatOutage) as error:
         return DoctorFinding("failed", "chat bot", str(error))

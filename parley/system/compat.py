@@ -4,6 +4,7 @@ This is the only product module that may rely on a vendor's internals. Each work
 test in `tests/unit/test_compat.py` that fails once it is unnecessary. Vendors are imported inside the functions.
 """
 
+from contextlib import suppress
 from io import BufferedIOBase
 from typing import IO, Any, override
 
@@ -69,3 +70,42 @@ class WatchedWriter(BufferedIOBase):
     def __exit__(self, exc_type: object, exc_val: object, exc_tb: object) -> None:
         if self._error:
             raise self._error
+
+
+def count_nio_keys(client: Any, sync: Any) -> None:
+    """Tell a `nio.AsyncClient` if a sync says that its one-time keys are used up.
+
+    nio ignores a count of 0, so it would publish no more, and no new device could send it a key.
+    """
+    if sync.device_key_count.signed_curve25519 == 0:
+        client.olm.uploaded_key_count = 0
+
+
+def drop_nio_room_key(client: Any, room: str) -> None:
+    """Make a `nio.AsyncClient` share a new key before it next writes in a room.
+
+    nio 0.26.0 can leave a room marked as busy, and its next message then waits for ever.
+    """
+    client.sharing_session.pop(room, None)
+    client.invalidate_outbound_session(room)
+
+
+def contain_nio_errors(client: Any, encryption_error: type[Exception]) -> None:
+    """Make a `nio.AsyncClient` leave an event encrypted if it fails on it, in whatever way.
+
+    In nio 0.26.0, one such event fails each sync, for all rooms.
+    """
+    read_key, read_message = client.olm.handle_to_device_event, client.olm.decrypt_megolm_event
+
+    def handle_to_device_event(event: Any) -> Any:
+        with suppress(Exception):
+            return read_key(event)
+
+    def decrypt_megolm_event(*args: Any) -> Any:
+        with suppress(Exception):
+            if hasattr(event := read_message(*args), "event_id"):
+                return event
+        raise encryption_error
+
+    client.olm.handle_to_device_event = handle_to_device_event
+    client.olm.decrypt_megolm_event = decrypt_megolm_event

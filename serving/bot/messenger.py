@@ -1,7 +1,7 @@
 """What the bot needs of a chat service.
 
-To add a service, write a module in `messengers/` with an async context manager `connect(settings: BotSettings)` that
-checks the token, and yields a `Messenger`. All IDs are the service's own, as text.
+To add a service, write a module in `messengers/` with an async context manager `connect(settings, folder)` that checks
+the token, and yields a `Messenger`. SQLite files `*.db` in that folder are backed up. All IDs are the service's own.
 """
 
 import asyncio
@@ -10,10 +10,14 @@ from contextlib import asynccontextmanager
 from dataclasses import dataclass
 from datetime import datetime
 from importlib import import_module
+from pathlib import Path
 from typing import Literal, NamedTuple, Protocol
 
 from parley.identity import derive_id
+from parley.settings import Settings
 from parley.settings.groups import BotSettings
+
+KEY_FOLDER = "bot-keys"
 
 
 class ChatRefusal(Exception):
@@ -102,6 +106,7 @@ class Messenger(Protocol):
         max_length: The most UTF-16 code units in a message's text, and `max_caption` in that of a file.
         reports_deletions: Whether the bot learns that somebody has deleted a message.
         shows_taps: Whether everybody in a chat sees who taps a button.
+        is_behind: Whether the service may have held more than the last `receive` returned.
     """
 
     address: str
@@ -110,6 +115,7 @@ class Messenger(Protocol):
     max_caption: int
     reports_deletions: bool
     shows_taps: bool
+    is_behind: bool
 
     async def receive(self, cursor: str) -> tuple[list[Incoming], str]:
         """Wait a while for what people did after `cursor`, which is at first "". Return it in order, and a new cursor.
@@ -123,7 +129,7 @@ class Messenger(Protocol):
         ...
 
     async def edit(self, chat: str, id: str, message: Outgoing) -> None:
-        """Replace the text and the buttons of a message of the bot's. Safe to repeat."""
+        """Replace the text and the buttons of a message of the bot's. Old buttons may stay. Safe to repeat."""
         ...
 
     async def delete(self, chat: str, id: str) -> None:
@@ -157,11 +163,11 @@ def identify_button(label: str) -> str:
 
 
 @asynccontextmanager
-async def open_messenger(settings: BotSettings) -> AsyncGenerator[Messenger]:
+async def open_messenger(settings: BotSettings, state: Path | None = None) -> AsyncGenerator[Messenger]:
     """Connect to the configured service. Raises `ChatRefusal` for a wrong name or token, or `ChatOutage`."""
     try:
         module = await asyncio.to_thread(import_module, f"serving.bot.messengers.{settings.service}")  # takes seconds
     except ModuleNotFoundError as cause:
         raise ChatRefusal(f"{cause}. Set PARLEY_BOT__SERVICE to telegram or matrix, and run `make extras`.") from cause
-    async with module.connect(settings) as messenger:
+    async with module.connect(settings, (state or Settings().folder) / KEY_FOLDER) as messenger:
         yield messenger

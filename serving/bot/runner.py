@@ -5,6 +5,7 @@ import logging
 
 from memory.bot.store import BotStore
 from memory.postgres import AdvisoryLock
+from parley.clock import bind_sent_time
 from parley.errors import RequestError, SyncError
 from serving.bot import conversation, groups, inbox, own_data, room_cards
 from serving.bot.context import ChatBot
@@ -24,7 +25,10 @@ async def run_bot(services: Services) -> None:
     postgres = services.adapters.postgres
     while True:
         try:
-            async with postgres.hold_lock(_LOCK) as lock, open_messenger(services.settings.bot) as messenger:
+            async with (
+                postgres.hold_lock(_LOCK) as lock,
+                open_messenger(services.settings.bot, services.settings.folder) as messenger,
+            ):
                 log.info("the chat bot is connected", extra={"address": messenger.address})
                 await _work(ChatBot(messenger, services, BotStore(postgres)), lock)
         except Exception as error:
@@ -65,12 +69,16 @@ async def _receive(bot: ChatBot) -> None:
     address = bot.messenger.address
     while True:
         try:
-            updates, cursor = await bot.messenger.receive(await bot.store.load_cursor(address))
+            cursor, read_until = await bot.store.load_cursor(address)
+            asked_at = bot.services.adapters.clock.now()  # Before the wait, in which a laptop may fall asleep.
+            updates, cursor = await bot.messenger.receive(cursor)
             for update in updates:
+                read_until = update.sent_at or read_until  # A tap without a time counts as early as it can have been.
                 if not await bot.store.is_handled(update.id):
-                    await handle(bot, update)
+                    with bind_sent_time(read_until):
+                        await handle(bot, update)
                     await bot.store.mark_handled(update.id)
-            await bot.store.save_cursor(address, cursor)
+            await bot.store.save_cursor(address, cursor, read_until if bot.messenger.is_behind else asked_at)
         except ChatOutage as error:  # Reconnecting would cancel the messages that are being sent.
             log.warning("the chat service is unavailable", extra={"error": str(error)})
             await asyncio.sleep(_RETRY_S)

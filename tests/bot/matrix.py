@@ -31,6 +31,7 @@ type _Json = dict[str, Any]
 
 _ROOT = Path(__file__).parents[2]
 _SHARED_SECRET = uuid4().hex
+_PASSWORD = uuid4().hex
 _PAUSE_S = 0.1
 
 
@@ -89,6 +90,13 @@ class MatrixUser:
     def send_event(self, chat: str, content: _Json, type: str = "m.room.message") -> str:
         self.sync()
         return self.call(self.client.room_send(chat, type, content, ignore_unverified_devices=True)).event_id
+
+    def send_raw_event(self, chat: str, content: _Json, type: str) -> str:
+        """Send an event as it is, also to an encrypted room."""
+        method, path, body = nio.Api.room_send(self.client.access_token, chat, type, content, uuid4())
+        headers = {"Authorization": f"Bearer {self.client.access_token}"}
+        response = self.call(self.client.send(method, path.partition("?")[0], body, headers))
+        return self.call(response.json())["event_id"]
 
     def say(self, chat: str, text: str, reply_to: str = "") -> str:
         relation = {"m.relates_to": {"m.in_reply_to": {"event_id": reply_to}}} if reply_to else {}
@@ -163,10 +171,14 @@ class MatrixUser:
     def _decrypt(self, event: _Json) -> _Json:
         """Return an event's content, which stays encrypted if the bot has not shared its key with this user."""
         id = event["event_id"]
+
+        async def decrypt() -> _Json:  # The keys are in the clients' thread.
+            return self.client.decrypt_event(nio.Event.parse_event(event)).source["content"]
+
         if id not in self._decrypted:
             self.sync()
             with suppress(nio.EncryptionError):
-                self._decrypted[id] = self.client.decrypt_event(nio.Event.parse_event(event)).source["content"]
+                self._decrypted[id] = self.call(decrypt())
         return self._decrypted.get(id, event["content"])
 
     def _download(self, content: _Json) -> tuple[str, bytes] | None:
@@ -216,7 +228,7 @@ class MatrixNetwork:
 
     def add_user(self, name: str) -> MatrixUser:
         user = MatrixUser(self, self._register(name, nio.AsyncClientConfig(max_timeouts=2, store=SqliteMemoryStore)))
-        self._lift_limits(user.id)
+        self._override_limits(user.id)
         user.sync()
         return user
 
@@ -238,20 +250,32 @@ class MatrixNetwork:
         headers = {"Authorization": f"Bearer {reader.access_token}"}
         return self._admin.get(url, params=query, headers=headers).raise_for_status().json()["chunk"][::-1]
 
-    def limit_bot(self, is_limited: bool) -> None:
-        """Give the bot Synapse's default rate limits, or lift them as an operator would."""
-        if is_limited:
+    def dump_server(self, chat: str) -> str:
+        """Return all that the server holds of a chat: everybody's events, as JSON."""
+        events = self._admin.get(f"rooms/{chat}/messages", params={"limit": 1000}).raise_for_status().json()["chunk"]
+        return json.dumps(events, ensure_ascii=False)
+
+    def sign_bot_in(self) -> dict[str, str]:
+        """Return the bot's settings with the token of a new device."""
+        login = {"type": "m.login.password", "identifier": {"type": "m.id.user", "user": self.bot}}
+        response = httpx.post(f"{self._url}/_matrix/client/v3/login", json=login | {"password": _PASSWORD})
+        return self.settings | {"token": response.raise_for_status().json()["access_token"]}
+
+    def limit_bot(self, is_limited: bool, per_second: int = 0) -> None:
+        """Give the bot Synapse's default rate limits, or its own `per_second`, or lift them as an operator would."""
+        if is_limited and not per_second:
             self._admin.delete(f"users/{self.bot}/override_ratelimit").raise_for_status()
         else:
-            self._lift_limits(self.bot)
+            self._override_limits(self.bot, per_second)
 
-    def _lift_limits(self, user: str) -> None:
-        self._admin.post(f"users/{user}/override_ratelimit", json={"messages_per_second": 0}).raise_for_status()
+    def _override_limits(self, user: str, per_second: int = 0) -> None:
+        limits = {"messages_per_second": per_second, "burst_count": per_second}  # 0 lifts them.
+        self._admin.post(f"users/{user}/override_ratelimit", json=limits).raise_for_status()
 
     def _register(self, name: str, config: nio.AsyncClientConfig) -> nio.AsyncClient:
         client = nio.AsyncClient(self._url, config=config)
         self._stack.callback(lambda: self.call(client.close()))
-        self.call(client.register(f"user-{uuid4().hex[:8]}", uuid4().hex))
+        self.call(client.register(f"user-{uuid4().hex[:8]}", _PASSWORD))
         self.call(client.set_displayname(name))
         return client
 
@@ -296,7 +320,7 @@ def _build_config(port: int) -> _Json:
 
 
 @contextmanager
-def run_matrix(folder: Path, *, is_encrypted: bool = False, is_limited: bool = False) -> Generator[MatrixNetwork]:
+def run_matrix(folder: Path, *, is_encrypted: bool = True, is_limited: bool = False) -> Generator[MatrixNetwork]:
     """Start Synapse with an account for the bot. Its log is `synapse.log` in the folder.
 
     Args:

@@ -2,8 +2,12 @@
 
 import asyncio
 import json
-from collections.abc import AsyncIterator, Iterator
+import shutil
+from collections.abc import AsyncGenerator, AsyncIterator, Iterator
+from contextlib import asynccontextmanager, nullcontext
 from dataclasses import replace
+from datetime import UTC, datetime
+from pathlib import Path
 
 import pytest
 
@@ -14,6 +18,7 @@ from parley.settings import Settings
 from parley.settings.groups import BotSettings
 from parley.system.processes import find_free_port
 from serving.bot.messenger import (
+    KEY_FOLDER,
     ChatFile,
     ChatOutage,
     ChatRefusal,
@@ -27,19 +32,30 @@ from serving.bot.screen import Card, Screen
 from serving.doctor import _check_bot
 from tests.bot.matrix import MatrixNetwork, MatrixUser, run_matrix
 
-ENCRYPTION = {"algorithm": "m.megolm.v1.aes-sha2"}
 HELLO = Outgoing("Hello", "Hello")
+in_both_kinds = pytest.mark.parametrize("group", [{}, {"initial_state": []}], ids=["encrypted", "plain"], indirect=True)
 
 
 class MatrixInbox:
     """Receives on a new connection each time, as after a restart."""
 
-    def __init__(self, network: MatrixNetwork) -> None:
-        self.settings = BotSettings.model_validate(network.settings)
+    def __init__(self, settings: dict[str, str], state: Path) -> None:
+        self.settings = BotSettings.model_validate(settings)
+        self.state = state
         self.cursor = ""
+        self._bot: Messenger | None = None
+
+    @asynccontextmanager
+    async def stay_connected(self) -> AsyncGenerator[Messenger]:
+        """Receive on the connection that a test sends on, since a device's keys have one user at a time."""
+        async with open_messenger(self.settings, self.state) as self._bot:
+            try:
+                yield self._bot
+            finally:
+                self._bot = None
 
     async def receive(self, chat: str) -> list[Incoming]:
-        async with open_messenger(self.settings) as bot:
+        async with nullcontext(self._bot) if self._bot else open_messenger(self.settings, self.state) as bot:
             incoming, self.cursor = await bot.receive(self.cursor)
         return [action for action in incoming if action.chat == chat]
 
@@ -55,13 +71,13 @@ def network(tmp_path_factory: pytest.TempPathFactory) -> Iterator[MatrixNetwork]
 
 
 @pytest.fixture(scope="module")
-def inbox(network: MatrixNetwork) -> MatrixInbox:
-    return MatrixInbox(network)
+def inbox(network: MatrixNetwork, tmp_path_factory: pytest.TempPathFactory) -> MatrixInbox:
+    return MatrixInbox(network.settings, tmp_path_factory.mktemp("state"))
 
 
 @pytest.fixture
 async def bot(inbox: MatrixInbox) -> AsyncIterator[Messenger]:
-    async with open_messenger(inbox.settings) as bot:
+    async with inbox.stay_connected() as bot:
         yield bot
 
 
@@ -76,8 +92,8 @@ def ben(network: MatrixNetwork) -> MatrixUser:
 
 
 @pytest.fixture
-async def group(inbox: MatrixInbox, ann: MatrixUser, ben: MatrixUser) -> str:
-    chat = ann.create_room(name="Lunch")
+async def group(request: pytest.FixtureRequest, inbox: MatrixInbox, ann: MatrixUser, ben: MatrixUser) -> str:
+    chat = ann.create_room(name="Lunch", **getattr(request, "param", {}))
     ann.add_member(chat, ben)
     ann.say(chat, "/decide before the bot is here")
     assert await inbox.enter(chat) == []
@@ -88,14 +104,15 @@ def set_state(user: MatrixUser, chat: str, type: str, **content: object) -> None
     user.call(user.client.room_put_state(chat, f"m.room.{type}", content))
 
 
-async def test_a_wrong_token_is_refused_and_a_closed_port_is_an_outage(network):
+async def test_a_wrong_token_is_refused_and_a_closed_port_is_an_outage(network, tmp_path):
     closed = f"http://127.0.0.1:{find_free_port()}"
     for change, error in (({"token": "wrong"}, ChatRefusal), ({"url": closed}, ChatOutage)):
         with pytest.raises(error):
-            async with open_messenger(BotSettings.model_validate(network.settings | change)):
+            async with open_messenger(BotSettings.model_validate(network.settings | change), tmp_path):
                 pass
 
 
+@in_both_kinds
 async def test_a_gap_is_filled_in_order_back_to_the_cursor_or_the_entry(inbox, ann, group):
     first = ann.say(group, "first")
     await inbox.receive(group)
@@ -116,19 +133,25 @@ async def test_commands_replies_and_threads_are_read_and_the_rest_is_ignored(inb
         ann.send_event(group, {"msgtype": "m.text", "body": "!!", "m.relates_to": thread})
     ann.send_event(group, {"msgtype": "m.notice", "body": "!help"})
     ann.send_event(group, {"msgtype": "m.file", "body": "odd", "url": 1})
+    ann.send_event(group, {"body": "a cat", "url": "mxc://localhost/cat", "info": {}}, "m.sticker")
     ann.send_event(group, {"m.relates_to": {"rel_type": "m.annotation", "event_id": root, "key": "+1"}}, "m.reaction")
 
     incoming = await inbox.receive(group)
-    assert [(action.text, action.reply_to) for action in incoming] == [
-        ("/decide lunch", ""),
-        ("/object", root),
-        ("> my own quote\n\nyes", root),
-        ("!!", root),
-        ("!!", reply),
+    assert [(action.text, action.reply_to, action.thread) for action in incoming] == [
+        ("/decide lunch", "", ""),
+        ("/object", root, ""),
+        ("> my own quote\n\nyes", root, ""),
+        ("!!", root, root),
+        ("!!", reply, root),
+        ("", "", ""),
+        ("", "", ""),
     ]
+    stamp = ann.call(ann.client.room_get_event(group, root)).event.server_timestamp
+    assert incoming[0].sent_at == datetime.fromtimestamp(stamp / 1000, UTC)
     assert {(action.user, action.name, action.is_direct) for action in incoming} == {(ann.id, "Ann", False)}
 
 
+@in_both_kinds
 async def test_edits_deletions_and_bans_name_whom_they_concern(inbox, bot, ann, ben, group):
     id = ben.say(group, "milk")
     ben.edit(group, id, "eggs")
@@ -149,6 +172,7 @@ async def test_edits_deletions_and_bans_name_whom_they_concern(inbox, bot, ann, 
         await bot.send(group, HELLO, "banned")
 
 
+@in_both_kinds
 @pytest.mark.parametrize("is_moderated", [False, True])
 async def test_nothing_is_doubled_and_a_deletion_leaves_no_version(network, inbox, bot, ann, group, is_moderated):
     pizza = Outgoing("Pizza\n$$", "<b>Pizza</b>\n$$", ("Agree", "More Pizza"))
@@ -160,7 +184,7 @@ async def test_nothing_is_doubled_and_a_deletion_leaves_no_version(network, inbo
         ann.tap(old, "More Pizza")
         seen = [(action.kind, action.message, action.text) for action in await inbox.receive(group)]
         assert seen == [("tap", id, identify_button("More Pizza"))]
-    assert ann.read(group) == [replace(old, text="Tacos", buttons=("Agree", "More Tacos"))]
+    assert ann.read(group) == [replace(old, text="Tacos", buttons=("Agree", "More Pizza", "More Tacos"))]
     assert sum("m.new_content" in event["content"] for event in json.loads(ann.dump(group))) == 1
     assert "<b>Pizza</b><br>$$" in ann.dump(group)
 
@@ -175,11 +199,12 @@ async def test_nothing_is_doubled_and_a_deletion_leaves_no_version(network, inbo
     assert network.count_sent(group) == 1
 
 
+@in_both_kinds
 async def test_files_travel_both_ways(inbox, bot, ann, group):
     ann.send_file(group, "notes.json", b"{}")
-    ann.send_event(group, {"msgtype": "m.audio", "body": "Voice message", "url": ann.upload(b"ogg", "audio/ogg")})
-    url = ann.upload(b"heic", "image/heic")
-    ann.send_event(group, {"msgtype": "m.image", "body": "The menu", "filename": "menu.heic", "url": url})
+    ann.send_event(group, {"msgtype": "m.audio", "body": "Voice message"} | ann.upload(group, b"ogg", "audio/ogg"))
+    picture = ann.upload(group, b"heic", "image/heic")
+    ann.send_event(group, {"msgtype": "m.image", "body": "The menu", "filename": "menu.heic"} | picture)
     incoming, _ = await bot.receive(inbox.cursor)
     assert [(action.text, *await action.download()) for action in incoming] == [
         ("", "notes.json", b"{}"),
@@ -194,13 +219,50 @@ async def test_files_travel_both_ways(inbox, bot, ann, group):
     assert [(message.text, message.file) for message in ann.read(group)] == [(longest, file)]
 
 
-async def test_a_rate_limit_is_waited_out(network, bot, ann, group, caplog):
-    ids = []
-    with network.limit_bot():
-        while "Got 429" not in caplog.text and len(ids) < 40:  # A slow machine needs more tries to exceed it.
-            ids += await asyncio.gather(*(bot.send(group, HELLO, str(len(ids) + number)) for number in range(2)))
-    assert "Got 429" in caplog.text
-    assert sorted(message.id for message in ann.read(group)) == sorted(ids)
+async def test_struck_words_and_links_are_kept(inbox, ann, group):
+    quoted = (
+        f'<mx-reply><blockquote><a href="https://matrix.to/#/{ann.id}">Ann</a> <del>no</del></blockquote></mx-reply>'
+    )
+    cases = {
+        "I can do <del>Friday</del> <b>Saturday</b>": "I can do ~~Friday~~ Saturday",
+        '!decide <a href="https://inn.example/?a&amp;b">Here</a>?': "/decide Here (https://inn.example/?a&b)?",
+        '<a href="https://inn.example">https://inn.example</a><br>now': "https://inn.example\nnow",
+        f'{quoted}<a href="https://matrix.to/#/{ann.id}">Ann</a>: <s>yes</s>': "Ann: ~~yes~~",
+        "<blockquote><p>No nuts</p></blockquote><ol><li><s>a</s></li><li>b</li></ol>": "> No nuts\n1. ~~a~~\n2. b",
+        f"{quoted}<ol><li>yes</li></ol>": "as typed",
+    }
+    contents = [{"msgtype": "m.text", "body": "as typed", "formatted_body": html} for html in cases]
+    ids = [ann.send_event(group, content | {"format": "org.matrix.custom.html"}) for content in contents]
+    relation = {"rel_type": "m.replace", "event_id": ids[-1]}
+    ann.send_event(group, {"msgtype": "m.text", "body": "*", "m.new_content": contents[0], "m.relates_to": relation})
+    assert [action.text for action in await inbox.receive(group)] == [*cases.values(), "I can do ~~Friday~~ Saturday"]
+
+
+async def test_the_bot_writes_in_a_thread_and_only_new_words_cost_an_edit(network, inbox, bot, ann, group):
+    root = ann.say(group, "Outings")
+    message = replace(HELLO, thread=root, buttons=("Agree",))
+    id = await bot.send(group, message, "thread")
+    before = network.count_events()
+    await bot.edit(group, id, replace(message, buttons=()))
+    assert network.count_events() == before
+
+    ann.tap(ann.read(group)[0], "Agree")
+    assert [(action.kind, action.thread) for action in await inbox.receive(group)] == [("message", ""), ("tap", root)]
+
+
+async def test_a_rate_limit_is_waited_out_and_a_message_overtakes_deletions(network, bot, ann, group):
+    olds = [await bot.send(group, HELLO, f"old {number}") for number in range(3)]
+    network.limit_bot(True, per_second=1)
+    try:
+        deletions = asyncio.gather(*(bot.delete(group, id) for id in olds))
+        while len(ann.read(group)) == len(olds):
+            await asyncio.sleep(0.05)
+        await bot.send(group, Outgoing("Decided", "Decided"), "decision")
+        await deletions
+    finally:
+        network.limit_bot(False)
+    assert [message.text for message in ann.read(group)] == ["Decided"]
+    assert json.loads(ann.dump(group))[-1]["type"] == "m.room.redaction"
 
 
 async def test_a_group_that_others_can_enter_or_read_is_refused(bot, ann, group):
@@ -212,27 +274,80 @@ async def test_a_group_that_others_can_enter_or_read_is_refused(bot, ann, group)
             await bot.check_group(group)
 
 
-async def test_a_group_encrypted_later_is_told_once_and_still_reports_leaving(inbox, bot, ann, ben, group):
-    set_state(ann, group, "encryption", **ENCRYPTION)
-    ann.send_event(group, ENCRYPTION | {"ciphertext": "x"}, "m.room.encrypted")
+@pytest.mark.parametrize("group", [{"initial_state": []}], indirect=True)
+async def test_a_room_is_encrypted_from_when_it_says_so_and_for_whoever_is_in_it(network, inbox, bot, ann, ben, group):
+    await bot.send(group, HELLO, "plain")
+    set_state(ann, group, "encryption", algorithm="m.megolm.v1.aes-sha2")
+    await bot.send(group, Outgoing("walnuts", "walnuts"), "walnuts")
+    cleo = network.add_user("Cleo")
+    ann.add_member(group, cleo)
+    await bot.send(group, Outgoing("almonds", "almonds"), "almonds")
     ben.leave(group)
+    await bot.send(group, Outgoing("cashews", "cashews"), "cashews")
+
+    assert [message.text for message in ann.read(group)] == ["Hello", "walnuts", "almonds", "cashews"]
+    assert [message.text for message in cleo.read(group)] == ["Hello", "almonds", "cashews"]
+    assert [word for word in ("Hello", "walnuts", "almonds") if word in network.dump_server(group)] == ["Hello"]
+    ann.add_member(group, ben)
+    assert [message.text for message in ben.read(group)] == ["Hello", "walnuts", "almonds"]
+
+
+async def test_a_message_without_its_key_is_unreadable_and_its_author_is_told_once(inbox, ann, group):
+    sealed = {"algorithm": "m.megolm.v1.aes-sha2", "ciphertext": "x", "sender_key": "k", "session_id": "s"}
+    ids = [ann.send_raw_event(group, sealed | {"device_id": "D"}, "m.room.encrypted") for _ in range(2)]
+    incoming = await inbox.receive(group)
+    assert [(action.message, action.text, action.download) for action in incoming] == [(id, "", None) for id in ids]
+    [notice] = ann.read(group)
+    assert "cannot decrypt a message from Ann" in notice.text
+
+
+async def test_a_crash_before_the_cursor_is_stored_loses_no_key(inbox, ann, group):
+    ann.say(group, "peanuts")
+    cursor = inbox.cursor
+    [first] = await inbox.receive(group)
+    ann.say(group, "walnuts")
+    await inbox.receive(group)  # The server now forgets the key.
+    inbox.cursor = cursor
+    incoming = await inbox.receive(group)
+    assert (incoming[0], [action.text for action in incoming]) == (first, ["peanuts", "walnuts"])
+
+
+async def test_old_keys_stop_nothing_and_a_new_device_reads_again(network, ann, ben, tmp_path):
+    inbox = MatrixInbox(network.sign_bot_in(), tmp_path / "state")
+    chat = ann.create_room()
+    ann.add_member(chat, ben)
+    await inbox.enter(chat)
+    shutil.copytree(inbox.state, tmp_path / "backup")
+
+    # Once all one-time keys are taken, the bot must publish others, which the backup lacks.
+    [device] = [file.stem.rpartition("_")[2] for file in (inbox.state / KEY_FOLDER).iterdir()]
+    while ann.call(ann.client.keys_claim({network.bot: [device]})).one_time_keys:
+        pass
     for _ in range(2):
-        incoming, _ = await bot.receive(inbox.cursor)
-        assert [(action.kind, action.user) for action in incoming] == [("left", ben.id)]
-    [refusal] = ann.read(group)
-    assert "encrypted" in refusal.text
-    with pytest.raises(ChatRefusal, match="encrypted"):
-        await bot.check_group(group)
+        set_state(ann, chat, "topic", topic=inbox.cursor)
+        await inbox.receive(chat)
+    ann.say(chat, "peanuts")
+    assert [action.text for action in await inbox.receive(chat)] == ["peanuts"]
+
+    inbox.state = tmp_path / "backup"
+    ben.say(chat, "walnuts")
+    assert [action.text for action in await inbox.receive(chat)] == [""]
+
+    inbox.settings = BotSettings.model_validate(network.sign_bot_in())
+    await inbox.receive(chat)
+    ben.say(chat, "almonds")
+    assert [action.text for action in await inbox.receive(chat)] == ["almonds"]
 
 
-async def test_an_encrypted_direct_chat_leads_to_one_plain_one(inbox, bot, ann):
-    encrypted = ann.create_room(is_direct=True, initial_state=[{"type": "m.room.encryption", "content": ENCRYPTION}])
-    assert await inbox.enter(encrypted) == []
-    [refusal] = ann.read(encrypted)
-    assert "encrypted" in refusal.text
-
+async def test_the_bot_opens_one_direct_chat_at_a_time_which_is_encrypted(network, inbox, bot, ann, group):
+    ann.say(group, "Hi")
+    [tap] = await inbox.receive(group)
+    await bot.invite(tap)
     [start] = await inbox.receive(ann.follow_invitation())
     assert (start.text, start.user, start.is_direct) == ("/start", ann.id, True)
+    await bot.send(start.chat, HELLO, "hello")
+    assert [message.text for message in ann.read(start.chat)] == ["Hello"]
+    assert "Hello" not in network.dump_server(start.chat)
     await bot.invite(start)
     assert ann.list_invitations() == []
 
@@ -283,7 +398,13 @@ async def test_a_crash_while_sending_leaves_no_stray_message(
     assert [seen.text for seen in ann.read(group)] == texts
 
 
-async def test_the_doctor_checks_the_token(network: MatrixNetwork) -> None:
+async def test_the_doctor_checks_the_token_and_the_keys_and_changes_none(network, inbox, group, tmp_path) -> None:
+    [keys] = (inbox.state / KEY_FOLDER).iterdir()
+    before = keys.read_bytes()
     right = network.settings | {"admins": "@ann:localhost"}
     cases = (right, network.settings, right | {"token": "wrong"}, right | {"service": "pigeon"})
-    assert [(await _check_bot(Settings(bot=bot))).status for bot in cases] == ["ok", "weak", "failed", "failed"]
+    findings = [await _check_bot(Settings(bot=bot, state=inbox.state)) for bot in cases]
+    assert [finding.status for finding in findings] == ["ok", "weak", "failed", "failed"]
+    assert keys.read_bytes() == before
+    assert keys.parent.stat().st_mode & 0o077 == 0
+    assert "sign the bot in again" in str(await _check_bot(Settings(bot=right, state=tmp_path)))

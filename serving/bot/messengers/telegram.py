@@ -1,6 +1,7 @@
 """Telegram's Bot API through aiogram, by long polling. A message's ID is unique only within its chat."""
 
 import asyncio
+import json
 import logging
 import re
 from collections.abc import AsyncGenerator, Awaitable, Callable
@@ -8,6 +9,8 @@ from contextlib import asynccontextmanager
 from datetime import UTC, datetime
 from functools import partial
 from io import BytesIO
+from pathlib import Path
+from textwrap import indent
 from typing import Any
 
 from aiogram import Bot, exceptions, methods, types
@@ -22,7 +25,8 @@ from serving.bot.messenger import ChatFile, ChatOutage, ChatRefusal, Incoming, M
 
 log = logging.getLogger(__name__)
 
-_POLL_S = 25
+_POLL_S = 10  # A room closes up to twice as long after its deadline.
+_MAX_UPDATES = 100
 _DOWNLOAD_S = 300
 _MAX_POPUP = 200
 _UPDATE_KINDS = ["message", "edited_message", "callback_query", "chat_member"]
@@ -41,9 +45,17 @@ _SENT_KINDS = (
     *("video", "video_note", "live_photo", "animation", "sticker", "story", "location", "dice", "game", "unknown"),
 )
 
+# Where a message and its parts keep their words, in reading order.
+_TEXT_FIELDS = (
+    *("title", "address", "question", "description", "summary", "text", "alternative_text", "expression", "caption"),
+    *("credit", "button", "rich_message", "checklist", "poll", "venue"),
+)
+_LIST_FIELDS = ("blocks", "items", "tasks", "options")
+_QUOTES = ("blockquote", "expandable_blockquote")
+
 
 @asynccontextmanager
-async def connect(settings: BotSettings) -> AsyncGenerator[Messenger]:
+async def connect(settings: BotSettings, folder: Path) -> AsyncGenerator[Messenger]:
     """Check the token, and yield a connection to Telegram, or to the Bot API server at `settings.url`."""
     token = settings.token.get_secret_value() if settings.token else ""
     if not re.fullmatch(r"[0-9]+:[\w-]+", token):
@@ -70,6 +82,7 @@ class TelegramMessenger:
     max_caption = 1024
     reports_deletions = False
     shows_taps = False
+    is_behind = True
 
     def __init__(self, bot: Bot, address: str) -> None:
         self._bot = bot
@@ -77,12 +90,16 @@ class TelegramMessenger:
 
     async def receive(self, cursor: str) -> tuple[list[Incoming], str]:
         """Wait for updates. Telegram forgets those before `cursor`, and any that are older than 24 hours."""
-        poll = _GetRawUpdates(offset=int(cursor or 0), timeout=_POLL_S, allowed_updates=_UPDATE_KINDS)
+        wait_s = 0 if self.is_behind else _POLL_S
+        updates = await self._call(
+            _GetRawUpdates(offset=int(cursor or 0), timeout=wait_s, allowed_updates=_UPDATE_KINDS)
+        )
+        self.is_behind = len(updates) == _MAX_UPDATES
         received = []
-        for update in await self._call(poll):
+        for update in updates:
             cursor = str(update["update_id"] + 1)  # It may fall: after an idle week, IDs restart at random.
             try:
-                if incoming := self._read_update(types.Update.model_validate(update)):
+                if incoming := self._read_update(update):
                     received.append(incoming)
             except ValidationError:
                 log.warning("Skipped Telegram update %s, which aiogram cannot read", update["update_id"])
@@ -176,7 +193,8 @@ class TelegramMessenger:
             raise
         return True
 
-    def _read_update(self, update: types.Update) -> Incoming | None:
+    def _read_update(self, raw: dict[str, Any]) -> Incoming | None:
+        update = types.Update.model_validate(json.loads(json.dumps(raw), object_hook=_hide_rich_text))
         if (tap := update.callback_query) and tap.message:
             place = _locate(tap.message)  # Telegram does not tell when a button was tapped.
             return _build_incoming(tap.id, tap.message.chat, tap.from_user, kind="tap", text=tap.data or "", **place)
@@ -185,10 +203,10 @@ class TelegramMessenger:
             return _build_incoming(id, change.chat, change.new_chat_member.user, kind="left")
         if message := update.message or update.edited_message:
             id = f"{update.update_id}:{message.date.timestamp():.0f}"  # An update's ID alone may be used again.
-            return self._read_message(id, message, "message" if update.message else "edit")
+            return self._read_message(id, message, raw[update.event_type], "message" if update.message else "edit")
         return None
 
-    def _read_message(self, id: str, message: types.Message, kind: str) -> Incoming | None:
+    def _read_message(self, id: str, message: types.Message, raw: dict[str, Any], kind: str) -> Incoming | None:
         if message.migrate_to_chat_id or message.migrate_from_chat_id:
             # Both chats announce a move. With one ID, whichever comes second is a repetition.
             old = str(message.migrate_from_chat_id or message.chat.id)
@@ -199,7 +217,9 @@ class TelegramMessenger:
         if message.sender_chat or message.ephemeral_message_id or message.content_type not in _SENT_KINDS:
             return None  # Nobody's own words, or not for the whole group.
 
-        text = _read_text(message)
+        text = _read_part(raw)
+        if text and message.quote and not text.startswith("/"):  # the part of a message that it answers
+            text = f"{indent(_read_part(raw['quote']), '> ')}\n{text}"
         if command := re.match(r"(/\w+)(@\w+)", text):
             if command[2].lower() != self.address.lower():
                 return None
@@ -217,13 +237,11 @@ class TelegramMessenger:
             forwarded_from=_name_author(message),
             text="/start" if text == f"/start {_START_PARAMETER}" else text,
             reply_to=str(answered.message_id) if answered and not answered.forum_topic_created else "",
-            download=partial(self._download, message, *file) if file else None,
+            download=partial(self._download, *file) if file else None,
             **_locate(message),
         )
 
-    async def _download(self, message: types.Message, file_id: str, name: str) -> ChatFile:
-        if message.forward_origin and (message.voice or message.audio):
-            raise ChatRefusal("I cannot take a forwarded recording for your own words. Record one yourself.")
+    async def _download(self, file_id: str, name: str) -> ChatFile:
         file = await self._call(methods.GetFile(file_id=file_id), "file is too big")
         if file is None or not file.file_path:
             raise ChatRefusal("Telegram gives a bot no file over 20 MB. Send a smaller one, or upload it on the page.")
@@ -289,17 +307,47 @@ def _name_author(message: types.Message) -> str:
     return ""
 
 
-def _read_text(message: types.Message) -> str:
-    """Return a message's text or caption, with "> " before each line that is forwarded, quoted or an inline bot's."""
-    entities = message.entities or message.caption_entities or []
-    quotes = [entity for entity in entities if entity.type in ("blockquote", "expandable_blockquote")]
-    lines = []
-    end = 0
-    for line in (message.text or message.caption or "").splitlines(keepends=True):
-        start, end = end, end + _count_units(line)
-        is_quoted = any(quote.offset < end and start < quote.offset + quote.length for quote in quotes)
-        lines.append(f"> {line}" if is_quoted or message.forward_origin or message.via_bot else line)
-    return "".join(lines)
+def _hide_rich_text(fields: dict[str, Any]) -> dict[str, Any]:
+    """Empty a rich message for aiogram. It rejects new kinds of block, and 3.31.0 can take minutes for one."""
+    return fields | {"rich_message": {"blocks": []}} if "rich_message" in fields else fields
+
+
+def _read_part(part: str | list[Any] | dict[str, Any]) -> str:
+    """Return the words of a message in the Bot API's JSON, or of a part of it, with the marks that carry meaning."""
+    if not isinstance(part, dict):
+        return part if isinstance(part, str) else "".join(map(_read_part, part))
+    lines = [
+        _apply_entities(_read_part(part[name]), part.get(f"{name}_entities") or part.get("entities", []))
+        for name in _TEXT_FIELDS
+        if name in part
+    ]
+    lines += [_read_part(child) for name in _LIST_FIELDS for child in part.get(name, ())]
+    lines += [" | ".join(map(_read_part, row)) for row in part.get("cells", ())]
+    return _mark_words("\n".join(filter(None, lines)), part)
+
+
+def _apply_entities(text: str, entities: list[dict[str, Any]]) -> str:
+    """Mark the formatted ranges of a text, inner ones first. Ranges count UTF-16 code units, so each has one piece."""
+    pieces = [piece for char in text for piece in (char, "")[: _count_units(char)]]
+    for entity in sorted(entities, key=lambda entity: (entity["length"], entity["type"] in _QUOTES)):
+        span = slice(entity["offset"], entity["offset"] + entity["length"])
+        pieces[span] = [_mark_words("".join(pieces[span]), entity)] + [""] * (entity["length"] - 1)
+    return "".join(pieces)
+
+
+def _mark_words(words: str, part: dict[str, Any]) -> str:
+    """Add to the words of an entity or a part what its format means. Forwards, quotes and polls are not one's own."""
+    if part.get("type") in _QUOTES or part.keys() & {"forward_origin", "via_bot", "poll"}:
+        return indent(words, "> ")
+    match part:
+        case {"type": "strikethrough"}:
+            return f"~~{words}~~"
+        case {"url": address} if address != words:
+            return f"{words} ({address})"
+        case {"unix_time": seconds}:
+            return f"{words} ({datetime.fromtimestamp(seconds, UTC):%Y-%m-%d %H:%M} UTC)"
+    tick = "[x]" if part.get("is_checked") or part.get("completion_date") else ""
+    return " ".join(filter(None, (part.get("label"), tick, words)))
 
 
 def _find_file(message: types.Message) -> tuple[str, str] | None:
