@@ -1040,6 +1040,9 @@ CREATE TABLE bot_account (
     chat             text NOT NULL,
     linked_at        timestamptz NOT NULL DEFAULT clock_timestamp(),
     transaction_id   text NOT NULL,
+    -- Where a person's next direct messages go, as the name and arguments of one of the bot's actions, and until when.
+    awaited          text[] NOT NULL DEFAULT '{}',
+    awaited_until    timestamptz,
     PRIMARY KEY (id),
     UNIQUE (chat_user),
     UNIQUE (person),
@@ -1063,6 +1066,8 @@ CREATE TABLE bot_group (
     founder          text,
     learns           boolean NOT NULL DEFAULT false,
     transaction_id   text NOT NULL,
+    thread           text NOT NULL DEFAULT '',
+    removed          text[] NOT NULL DEFAULT '{}',
     PRIMARY KEY (chat),
     UNIQUE (project),
     FOREIGN KEY (project) REFERENCES project(id) ON DELETE CASCADE
@@ -1081,13 +1086,16 @@ CREATE TABLE bot_member (
 CREATE TABLE bot_post (
     chat             text NOT NULL,
     message          text NOT NULL,
-    person           text NOT NULL,
+    person           text,
     room             text NOT NULL,
     post             text NOT NULL,
     transaction_id   text NOT NULL,
+    question         text NOT NULL DEFAULT '',
+    thread           text NOT NULL DEFAULT '',
     PRIMARY KEY (chat, message),
     FOREIGN KEY (person) REFERENCES person(uid) ON DELETE CASCADE
 );
+CREATE INDEX bot_post_question ON bot_post (chat, room) WHERE question <> '';
 
 -- A message of the bot's, without its words: see `SentMessage`. It outlasts its `account`, until it has been deleted.
 CREATE TABLE bot_message (
@@ -1118,6 +1126,8 @@ CREATE TABLE bot_cursor (
     address          text NOT NULL,
     position         text NOT NULL,
     transaction_id   text NOT NULL,
+    -- The bot has handled all that was sent before this time. A room's deadline waits for it.
+    read_until       timestamptz,
     PRIMARY KEY (address)
 );
 

@@ -1,5 +1,9 @@
 -- name: bot_account
-SELECT id, chat_user, person, chat, linked_at FROM bot_account WHERE chat_user = %(user)s OR person = %(person)s;
+SELECT id, chat_user, person, chat, linked_at, awaited, coalesce(awaited_until, linked_at)
+FROM bot_account WHERE chat_user = %(user)s OR person = %(person)s;
+
+-- name: await_bot_words
+UPDATE bot_account SET awaited = %(action)s, awaited_until = %(until)s WHERE person = %(person)s;
 
 -- Like somebody who came by an invitation link, the new person may create no projects by default.
 -- name: add_bot_account
@@ -32,30 +36,49 @@ ON CONFLICT (person) DO UPDATE
 SET id = excluded.id, chat_user = excluded.chat_user, chat = excluded.chat, linked_at = excluded.linked_at;
 
 -- name: bot_groups
-SELECT chat, project, title, founder, learns, ARRAY(SELECT person FROM bot_member m WHERE m.project = g.project)
+SELECT chat, project, title, founder, learns, thread, ARRAY(SELECT person FROM bot_member m WHERE m.project = g.project)
 FROM bot_group g JOIN project ON id = project WHERE chat = coalesce(%(chat)s, chat) ORDER BY title, chat;
 
 -- name: add_bot_group
 WITH added AS (
     INSERT INTO project VALUES (%(project)s, %(title)s, %(transaction_id)s) ON CONFLICT DO NOTHING RETURNING id
 )
-INSERT INTO bot_group (chat, project, founder, transaction_id) SELECT %(chat)s, id, %(founder)s, %(transaction_id)s FROM added;
+INSERT INTO bot_group (chat, project, founder, thread, transaction_id)
+SELECT %(chat)s, id, %(founder)s, %(thread)s, %(transaction_id)s FROM added;
 
 -- name: change_bot_group
 UPDATE bot_group SET chat = %(chat)s, founder = %(founder)s, learns = %(learns)s WHERE project = %(project)s;
 
+-- name: is_bot_user_barred
+SELECT mark_of(%(user)s) = ANY(removed) AND NOT EXISTS (
+    SELECT FROM bot_account a WHERE chat_user = %(user)s AND (g.project, a.person) IN (
+        SELECT project, person FROM project_member UNION ALL SELECT project, person FROM invitation))
+FROM bot_group g WHERE chat = %(chat)s;
+
 -- name: add_bot_member
+WITH readmitted AS (
+    UPDATE bot_group SET removed = array_remove(removed, mark_of(chat_user)) FROM bot_account
+    WHERE project = %(project)s AND person = %(person)s
+)
 INSERT INTO bot_member VALUES (%(project)s, %(person)s, %(transaction_id)s) ON CONFLICT DO NOTHING;
 
+-- Its room may have been erased, or may never have opened.
 -- name: bot_post
-SELECT chat, message, person, room, post FROM bot_post WHERE chat = %(chat)s AND message = %(message)s;
+SELECT chat, message, coalesce(person, ''), p.room, post, question, thread FROM bot_post p
+WHERE chat = %(chat)s AND message = %(message)s AND (p.room = '' OR EXISTS (SELECT FROM room WHERE stream = 'room/' || p.room));
 
 -- name: put_bot_post
-INSERT INTO bot_post VALUES (%(chat)s, %(message)s, %(person)s, %(room)s, %(post)s, %(transaction_id)s)
-ON CONFLICT (chat, message) DO UPDATE SET post = excluded.post;
+INSERT INTO bot_post (chat, message, person, room, post, question, thread, transaction_id)
+VALUES (%(chat)s, %(message)s, nullif(%(person)s, ''), %(room)s, %(post)s, %(question)s, %(thread)s, %(transaction_id)s)
+ON CONFLICT (chat, message) DO UPDATE
+SET person = excluded.person, room = excluded.room, post = excluded.post, question = excluded.question, thread = excluded.thread;
 
--- name: drop_bot_post
-DELETE FROM bot_post WHERE chat = %(chat)s AND message = %(message)s;
+-- name: bot_open_questions
+SELECT p.room FROM bot_post p JOIN room r ON stream = 'room/' || p.room
+WHERE chat = %(chat)s AND p.question <> '' AND status = 'open';
+
+-- name: bot_thread
+SELECT thread FROM bot_post WHERE chat = %(chat)s AND room = %(room)s AND question <> '';
 
 -- name: bot_messages
 SELECT chat, topic, key, nonce, message, digest, actions, account FROM bot_message
@@ -72,8 +95,8 @@ SELECT m.chat, topic, key, nonce, message, digest, actions, account
 FROM bot_message m LEFT JOIN bot_account a ON (a.id, a.chat) = (m.account, m.chat)
 WHERE (m.account IS NOT NULL AND a.id IS NULL)
    OR (starts_with(topic, 'room/') AND NOT EXISTS (SELECT FROM room WHERE stream = topic))
-   OR (topic IN ('objection', 'forwarding') AND sent_at < now() - interval '1 day')  -- They quote a room's title.
-   OR (topic IN ('plan', 'tasks', 'status') AND (sent_at < now() - interval '1 day' OR EXISTS (SELECT FROM erasure WHERE begun_at > sent_at)))
+   OR (topic IN ('objection', 'forwarding', 'receipt') AND sent_at < now() - interval '1 day')  -- They quote a room's title.
+   OR (topic IN ('plan', 'tasks', 'limits', 'status') AND (sent_at < now() - interval '1 day' OR EXISTS (SELECT FROM erasure WHERE begun_at > sent_at)))
    OR (starts_with(topic, 'note/') AND EXISTS (SELECT FROM erasure e WHERE e.person = a.person AND begun_at > sent_at));
 
 -- name: put_bot_message
@@ -84,8 +107,12 @@ ON CONFLICT (chat, topic, key) DO UPDATE SET message = excluded.message, digest 
 -- name: adopt_bot_messages
 UPDATE bot_message m SET account = a.id FROM bot_account a WHERE chat_user = %(user)s AND m.chat = a.chat AND account IS NULL;
 
+-- Somebody may still be writing a reply to a proposal that has been replaced, so a group keeps which room it was of.
 -- name: drop_bot_message
-DELETE FROM bot_message WHERE chat = %(chat)s AND topic = %(topic)s AND key = %(key)s;
+WITH dropped AS (DELETE FROM bot_message WHERE chat = %(chat)s AND topic = %(topic)s AND key = %(key)s RETURNING *)
+INSERT INTO bot_post (chat, message, room, post, transaction_id)
+SELECT chat, message, split_part(topic, '/', 2), '', %(transaction_id)s FROM dropped JOIN bot_group USING (chat)
+WHERE starts_with(topic, 'room/') AND message <> '' ON CONFLICT DO NOTHING;
 
 -- name: is_bot_update_handled
 SELECT EXISTS (SELECT FROM bot_update WHERE mark = mark_of(%(id)s));
@@ -95,11 +122,15 @@ WITH old AS (DELETE FROM bot_update WHERE handled_at < clock_timestamp() - inter
 INSERT INTO bot_update (mark, transaction_id) VALUES (mark_of(%(id)s), %(transaction_id)s) ON CONFLICT DO NOTHING;
 
 -- name: bot_cursor
-SELECT position FROM bot_cursor WHERE address = %(address)s;
+SELECT position, read_until FROM bot_cursor WHERE address = %(address)s;
 
 -- name: put_bot_cursor
-INSERT INTO bot_cursor VALUES (%(address)s, %(position)s, %(transaction_id)s)
-ON CONFLICT (address) DO UPDATE SET position = excluded.position;
+INSERT INTO bot_cursor VALUES (%(address)s, %(position)s, %(transaction_id)s, %(read_until)s)
+ON CONFLICT (address) DO UPDATE SET position = excluded.position, read_until = excluded.read_until;
+
+-- name: is_bot_behind
+SELECT EXISTS (SELECT FROM project_member JOIN bot_account USING (person) WHERE project = %(project)s)
+   AND NOT EXISTS (SELECT FROM bot_cursor WHERE read_until >= %(until)s);
 
 -- Each view that the bot keeps up to date, as its name and arguments, with a text that changes whenever it may have.
 -- name: bot_views

@@ -10,13 +10,18 @@ from parley.records import Value
 
 
 class BotAccount(Value):
-    """The `person` of a chat service's `user`, and their direct `chat`. The `id` changes if they link it again."""
+    """The `person` of a chat service's `user`, and their direct `chat`. The `id` changes if they link it again.
+
+    What they write there before `awaited_until` goes to the action `awaited`, unless that is ().
+    """
 
     id: str
     user: str
     person: str
     chat: str
     linked_at: datetime
+    awaited: tuple[str, ...]
+    awaited_until: datetime
 
 
 class LinkedGroup(Value):
@@ -25,6 +30,7 @@ class LinkedGroup(Value):
     Attributes:
         founder: The user who linked it, until they have joined.
         learns: The messages of those who have joined are the project's posts.
+        thread: The topic in which it was linked, and in which it reads its terms.
         joined: The UIDs of the members who have joined in the chat.
     """
 
@@ -33,17 +39,26 @@ class LinkedGroup(Value):
     title: str
     founder: str | None
     learns: bool
+    thread: str
     joined: tuple[str, ...]
 
 
 class GroupPost(Value):
-    """A group's `message`, and the ID of the `post` that it became: in a `room` or, if that is "", in the project."""
+    """What a group's `message` became. If it has no `person`, it only links a chain of replies to its `room`.
+
+    Attributes:
+        room: The ID of the room that it has opened or is under, or "" for a post of the project.
+        post: The ID of the post or the comment that it became.
+        question: If it has opened the room, a hash of its text. Then the room is shown in its topic, the `thread`.
+    """
 
     chat: str
     message: str
-    person: str
+    person: str = ""
     room: str
-    post: str
+    post: str = ""
+    question: str = ""
+    thread: str = ""
 
 
 class SentMessage(Value):
@@ -84,6 +99,10 @@ class BotStore(PostgresStore):
         await self._postgres.execute("move_bot_account", user=user, chat=chat)
         await self._postgres.execute("adopt_bot_messages", user=user)
 
+    async def await_words(self, person: str, action: tuple[str, ...] = (), until: datetime | None = None) -> None:
+        """Store where a person's next direct messages go. Without an `action`, they go to their twin as usual."""
+        await self._postgres.execute("await_bot_words", person=person, action=list(action), until=until)
+
     async def put_code(self, person: str, code: str, lifetime: timedelta) -> None:
         """Store the code by which a person links their account, in place of any earlier one."""
         await self._postgres.execute("put_bot_code", person=person, code=code, lifetime=lifetime)
@@ -104,15 +123,19 @@ class BotStore(PostgresStore):
         """Return a group, if it is linked."""
         return await self._postgres.fetch_record(LinkedGroup, "bot_groups", chat=chat)
 
-    async def add_group(self, chat: str, project: Project, founder: str) -> None:
+    async def add_group(self, chat: str, project: Project, founder: str, thread: str) -> None:
         """Create a project without members, and link a group to it."""
         await self._postgres.execute(
-            "add_bot_group", chat=chat, project=project.id, title=project.title, founder=founder
+            "add_bot_group", chat=chat, project=project.id, title=project.title, founder=founder, thread=thread
         )
 
     async def change_group(self, group: LinkedGroup) -> None:
         """Store a group's chat, its founder, and whether it learns."""
         await self._postgres.execute("change_bot_group", **group.model_dump())
+
+    async def is_barred(self, chat: str, user: str) -> bool:
+        """Return whether a user was removed from a group's project, and has been neither invited nor added since."""
+        return await self._postgres.fetch_value("is_bot_user_barred", chat=chat, user=user)
 
     async def add_member(self, project: str, person: str) -> None:
         """Record that a member of a project has joined in the chat. That ends with their membership."""
@@ -126,9 +149,13 @@ class BotStore(PostgresStore):
         """Store what a group's message, or its latest edit, became."""
         await self._postgres.execute("put_bot_post", **post.model_dump())
 
-    async def drop_post(self, post: GroupPost) -> None:
-        """Forget a withdrawn post, so that no edit brings it back."""
-        await self._postgres.execute("drop_bot_post", **post.model_dump())
+    async def find_thread(self, chat: str, room: str) -> str:
+        """Return the group's topic in which a room was asked for, or ""."""
+        return await self._postgres.fetch_value("bot_thread", chat=chat, room=room) or ""
+
+    async def list_open_rooms(self, chat: str) -> list[str]:
+        """List the IDs of the open rooms that were asked for in a group."""
+        return [room for (room,) in await self._postgres.fetch_all("bot_open_questions", chat=chat)]
 
     async def list_messages(self, chat: str, topic: str) -> list[SentMessage]:
         """List the bot's messages on one topic."""
@@ -158,13 +185,17 @@ class BotStore(PostgresStore):
         """Remember an update's ID for at least a week."""
         await self._postgres.execute("add_bot_update", id=update)
 
-    async def load_cursor(self, address: str) -> str:
-        """Return how far the bot with this address has read, or "" if it is new."""
-        return await self._postgres.fetch_value("bot_cursor", address=address) or ""
+    async def load_cursor(self, address: str) -> tuple[str, datetime | None]:
+        """Return how far the bot with this address has read, as a cursor and as a time, or "" and None if it is new."""
+        return await self._postgres.fetch_one("bot_cursor", address=address) or ("", None)
 
-    async def save_cursor(self, address: str, position: str) -> None:
-        """Store how far the bot with this address has read."""
-        await self._postgres.execute("put_bot_cursor", address=address, position=position)
+    async def save_cursor(self, address: str, position: str, read_until: datetime | None) -> None:
+        """Store how far the bot with this address has read. It has handled all that was sent before `read_until`."""
+        await self._postgres.execute("put_bot_cursor", address=address, position=position, read_until=read_until)
+
+    async def is_behind(self, project: str, until: datetime) -> bool:
+        """Return whether a member of a project uses the bot, and the bot has not read up to this time."""
+        return await self._postgres.fetch_value("is_bot_behind", project=project, until=until)
 
     async def list_views(self) -> dict[tuple[str, ...], str]:
         """Return a version of each view that the bot keeps up to date, by the view's name and arguments."""

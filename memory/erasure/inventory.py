@@ -78,7 +78,7 @@ PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
 
 INDIRECTLY_ERASED_TABLES = {
     "memory": "Mem0's rows: erased through the MemoryStore port, which may be Mem0 Cloud",
-    "bot_group": "IDs: that of the user who linked it goes when they become a person",
+    "bot_group": "IDs: its founder's goes when they become a person, and a removed user's hash keeps them out",
     "bot_message": "IDs and hashes: the bot deletes each together with its message in the chat",
     "calendar_file": "an index of imported calendars: a trigger removes each with its event",
     "link_room": "IDs: deleted with the link, and a room's with that room",

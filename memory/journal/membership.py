@@ -155,6 +155,10 @@ class MembershipStore(PostgresStore):
 
         await self._postgres.run(work)
 
+    async def bar_from_chat(self, project: str, person: str) -> None:
+        """Keep a person from joining a project in its group chat, where otherwise nobody needs an invitation."""
+        await self._postgres.execute("bar_from_chat", id=project, person=person)
+
     async def leave(self, project: str, person: str, *, is_removed: bool = False) -> None:
         """End a person's access as a member, guest or invitee. A member who `is_removed` is notified.
 

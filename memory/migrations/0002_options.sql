@@ -913,3 +913,21 @@ RETURNS TABLE (ordinal bigint, id uuid, kind text, payload jsonb, wakes boolean)
     WHERE project = in_project AND status = 'closed' AND stage_at > at - interval '14 days'
       AND kind = 'result' AND ordinal > read_until
 $$;
+
+-- The bot has handled all that was sent before this time. A room's deadline waits for it.
+ALTER TABLE bot_cursor ADD COLUMN read_until timestamptz;
+
+-- Where a person's next direct messages go, as the name and arguments of one of the bot's actions, and until when.
+ALTER TABLE bot_account ADD COLUMN awaited text[] NOT NULL DEFAULT '{}', ADD COLUMN awaited_until timestamptz;
+
+-- The topic in which a group was linked, and hashes of the users who have been removed from its project.
+ALTER TABLE bot_group
+    ADD COLUMN thread text NOT NULL DEFAULT '',
+    ADD COLUMN removed text[] NOT NULL DEFAULT '{}';
+
+-- Any message under a room has a row, so that a chain of replies leads to that room: see `GroupPost`.
+ALTER TABLE bot_post
+    ALTER COLUMN person DROP NOT NULL,
+    ADD COLUMN question text NOT NULL DEFAULT '',
+    ADD COLUMN thread text NOT NULL DEFAULT '';
+CREATE INDEX bot_post_question ON bot_post (chat, room) WHERE question <> '';

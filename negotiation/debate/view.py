@@ -15,6 +15,7 @@ from negotiation.debate.count import (
 )
 from negotiation.debate.schedule import has_failed, list_words
 from negotiation.debate.state import Debate
+from negotiation.shared.ending import count_expected
 from negotiation.shared.reader import Reader
 from parley.rooms.budgets import find_broken_budget
 from parley.rooms.proposals import Proposal, announce
@@ -201,6 +202,7 @@ class DebateView:
         if self._closing and self._closing.turnout:
             answered = self._closing.turnout.answered
         if self._closing is None:
+            total = max(total, count_expected(self._history, counted.question.participants) or 0)
             return f"{answered} of {total} have answered in person." if self._debate.config.wait_for_people else ""
         if not answered:
             return f"Nobody answered in person: AI twins stood in for all {total}."

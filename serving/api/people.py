@@ -136,8 +136,11 @@ async def leave_project(services: Services, access: Access, id: Uid, uid: Uid, d
     The person's links, invitations, webhooks and planner admissions end; what they shared stays until they erase it.
     A removal also revokes the project's links, and makes those to its rooms need approval. Safe to repeat.
     """
-    if access.caller.person == uid or (access.caller.owner and not discard):
-        await _depart(id, Left(person=uid), services)
+    if access.caller.person == uid:
+        await depart(id, Left(person=uid), services)
+    elif access.caller.owner and not discard:  # Without sign-in, nothing tells leaving from being removed.
+        await services.memberships.bar_from_chat(id, uid)
+        await depart(id, Left(person=uid), services)
     else:
         await remove_from_project(id, Removed(person=uid, discards_vetoes=discard), services)
 
@@ -153,12 +156,13 @@ async def remove_from_project(project: str, removal: Removed, services: Services
     is_guest = removal.person in await services.memberships.list_guests(project)
     if is_guest or removal.person in members:
         await services.links.restrict(project)
-    await _depart(project, removal.replace(from_project=not is_guest), services)
+        await services.memberships.bar_from_chat(project, removal.person)
+    await depart(project, removal.replace(from_project=not is_guest), services)
     if removal.discards_vetoes:
         await services.sessions.end_invited(project, inviter=removal.person)
 
 
-async def _depart(project: str, departure: Left | Removed, services: Services) -> None:
+async def depart(project: str, departure: Left | Removed, services: Services) -> None:
     """Take a person out of a project's rooms, and then out of the project.
 
     The rooms come first, so that after a crash the person is still listed, and no seat is left without its twin.

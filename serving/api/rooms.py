@@ -338,6 +338,11 @@ async def _configure_without_project(services: Services, body: PreviewIn, parser
     return build_room_config(request, environment, parsed)
 
 
+def derive_room_id(body: BaseModel, access: Access, key: str | None) -> str:
+    """Return the ID of the room that a request with this idempotency `key` opens. Without a key, it is a new one."""
+    return derive_id("room", key or uuid.uuid4(), access.caller.person, body.model_dump_json()).hex[:16]
+
+
 async def create_room(
     body: BaseModel,
     configure: Callable[[str], Awaitable[RoomConfig]],
@@ -356,7 +361,7 @@ async def create_room(
         follows: The ID of the room whose people are asked again, if any.
         plan: The planner's first text, if the room reviews a plan.
     """
-    room = derive_id("room", key or uuid.uuid4(), access.caller.person, body.model_dump_json()).hex[:16]
+    room = derive_room_id(body, access, key)
     transaction = new_transaction()
 
     with bind_scope(transaction=transaction, room=room), bind_cause(replace(current_cause(), room=room)):

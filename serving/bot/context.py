@@ -25,9 +25,9 @@ class ChatBot:
     store: BotStore
     _writing: dict[str, asyncio.Lock] = field(default_factory=dict)  # by chat
 
-    def open_screen(self, chat: str, account: str | None = None) -> Screen:
+    def open_screen(self, chat: str, account: str | None = None, thread: str = "") -> Screen:
         """Return the bot's messages in a chat."""
-        return Screen(self.messenger, self.store, chat, account, self._writing.setdefault(chat, asyncio.Lock()))
+        return Screen(self.messenger, self.store, chat, account, self._writing.setdefault(chat, asyncio.Lock()), thread)
 
     def authorise(self, caller: Caller) -> Access:
         """Return a caller's rights and rate limits."""
@@ -38,8 +38,8 @@ class ChatBot:
         return text.replace("/", self.messenger.prefix)
 
     async def answer(self, update: Incoming, text: str) -> None:
-        """Say a text in the chat of an update. That may be a group, so it must come from nobody's twin or account."""
-        await self.open_screen(update.chat).note(update.id, Card([text]))
+        """Say a text where an update came from. That may be a group, so it must come from nobody's twin or account."""
+        await self.open_screen(update.chat, thread=update.thread).note(update.id, Card([text]))
 
     async def find_member(self, *, user: str = "", person: str = "") -> "BotMember | None":
         """Return the service's user, or the person, with this ID if they have a twin in the chat."""

@@ -1,6 +1,8 @@
 """A person's talk with their twin. A message is only stored, so that no other person waits for its answer."""
 
+from collections.abc import Collection
 from dataclasses import replace
+from datetime import timedelta
 from textwrap import shorten
 
 from memory.erasure.references import ERASED_ANSWER
@@ -9,30 +11,42 @@ from parley.events.chat import WITHDRAWN_ANSWER
 from parley.identity import derive_id
 from parley.profile.sources import POSTED
 from parley.rooms.requests import ListRequest, OptionRequest
-from serving.api.chat import ChatIn, TurnOut, list_turns, send_message, stream_message
+from serving.api.chat import ChatIn, TurnOut, leave_message, list_turns, send_message
 from serving.api.messages import MessageIn, ProjectMessageIn, post_message, post_room_message
+from serving.api.profiles import get_profile
 from serving.api.projects import list_projects
 from serving.api.questions import list_questions
 from serving.api.recommendations import ChoiceIn, choose, get_recommendation
 from serving.api.rooms import RoomIn, open_room
-from serving.bot import inbox
 from serving.bot.context import OUTDATED, BotMember
+from serving.bot.groups import count_awaited
 from serving.bot.messenger import Incoming
 from serving.bot.screen import BotAction, Card
 from serving.bot.text import Block, Markdown, Titled
 
+_PAUSE = timedelta(minutes=5)
 _SESSION = "chat bot"
-_NOT_A_REPLY = "That went to your twin, which may speak from it as from anything else that you tell it."
+_UNSPOKEN = (
+    "That went to your twin, which tells the group none of it. "
+    "So does what you write next, until you pause for five minutes."
+)
+_NO_ROOM = "/tell and /veto work only as a reply to the proposal or the question."
+_EDITED = "An edit is a new message, and what you first wrote stands. Tell your twin what it should forget."
+_HOW_TO_LIMIT = (
+    "What never works for you? Write it now, one sentence for each. The group hears none of it, "
+    "and the mediator only the bare limit. For example:\n"
+    "I am allergic to sesame.\nI am vegan.\nI need step-free access.\nI can't do Monday evenings.\n"
+    "I can't do 8 to 21 January.\nI can't spend more than €40."
+)
 _MAX_SOURCES = 5
 _NEW_TURNS = 20
 _ALL_TURNS = 1_000_000
 
 
-async def tell_twin(member: BotMember, update: Incoming, picked: str = "") -> str:
+async def tell_twin(member: BotMember, update: Incoming, picked: str = "", *, in_confidence: bool = False) -> str:
     """Store a message for the twin, or the number of what a button has `picked`. `write_answers` goes on."""
-    body = ChatIn(message=picked or update.text, session_id=_SESSION, message_id=_identify_message(update))
-    answer = await member.call(stream_message, member.uid, body)
-    await answer.aclose()
+    body = ChatIn(message=picked or update.words, session_id=_SESSION, message_id=_identify_message(update))
+    await member.call(leave_message, member.uid, body, update.sent_at, in_confidence=in_confidence)
     return ""
 
 
@@ -40,26 +54,72 @@ def _identify_message(update: Incoming) -> str:
     return derive_id("update", update.id).hex
 
 
-async def offer_forwarding(member: BotMember, update: Incoming) -> None:
-    """Offer to send a message as the answer to a private question. Only its person knows whom it was for."""
-    cards = {}
-    asked = [question for question in await member.call(list_questions, member.uid) if question.kind == "private"]
-    if len(asked) == 1:  # Among several, only a reply tells which is meant.
-        blocks = [_NOT_A_REPLY, f"If it answers the mediator's question about “{asked[0].title}”, tap below."]
-        cards[update.id] = Card(blocks, {"Send it as my answer": ("forward", _identify_message(update), asked[0].id)})
-    await member.screen.show("forwarding", cards)
+async def listen(member: BotMember, update: Incoming, card: Card, topic: str = "receipt") -> str:
+    """Show a card, and take what its person writes in the next minutes as replies to it. People seldom use Reply."""
+    until = (update.sent_at or member.bot.services.adapters.clock.now()) + _PAUSE
+    await member.bot.store.await_words(member.uid, card.on_reply, until)
+    buttons = {**card.buttons, "Never mind" if topic == "objection" else "That is all": ("drop_objection",)}
+    await member.screen.show(topic, {update.id: replace(card, buttons=buttons)})
+    return ""
 
 
-async def forward(member: BotMember, tap: Incoming, message_id: str, question: str) -> str:
-    """Answer a private question with a message that went to the twin."""
+def find_awaited(member: BotMember, update: Incoming) -> BotAction:
+    """Return what `listen` has made of a message, by the time at which it was sent, or ()."""
+    is_in_time = (update.sent_at or member.bot.services.adapters.clock.now()) <= member.account.awaited_until
+    return member.account.awaited if is_in_time else ()
+
+
+async def list_private_questions(member: BotMember) -> dict[str, BotAction]:
+    """Return what a person has been asked in private, each as a button's label and the action that answers it.
+
+    That is () for a question that takes no words.
+    """
+    asked = [each for each in await member.call(list_questions, member.uid) if each.takes_words or each.is_about_limit]
+    answers: dict[str, BotAction] = {}
+    for question in asked:
+        verb = {"guess": "Correct the guess", "private": "Answer the mediator"}.get(question.kind, "Answer")
+        label = "Send it as my answer" if len(asked) == 1 else f"{verb} on “{question.title}”"
+        answers[label] = ("answer", question.room or "", question.id) if question.takes_words else ()
+    for action in await member.screen.list_replies("objection"):
+        answers["Send it as my objection" if action[0] == "object" else "Send it as my answer"] = action
+    return answers
+
+
+async def confide(member: BotMember, update: Incoming, *earlier: str, cause: str = "") -> str:
+    """Give the twin a message of which it speaks nothing, and offer to send it as an answer.
+
+    Args:
+        earlier: The IDs of the messages that it follows without a pause. A button sends them all.
+        cause: Why it went nowhere else.
+    """
+    await tell_twin(member, update, in_confidence=True)
+    lines = (*earlier, _identify_message(update))
+    asked = await list_private_questions(member)
+    buttons: dict[str, BotAction] = {label: ("forward", *action, *lines) for label, action in asked.items() if action}
+    blocks = [
+        cause or (member.bot.spell(_NO_ROOM) if update.command in ("tell", "veto") else ""),
+        _EDITED if update.kind == "edit" else "",
+        _UNSPOKEN,
+        f"Or let the mediator read {f'these {len(lines)} messages' if earlier else 'it'}:" if buttons else "",
+    ]
+    return await listen(member, update, Card(blocks, buttons, ("confide", *lines)))
+
+
+async def join_lines(member: BotMember, lines: Collection[str]) -> str:
+    """Return the text of those messages to the twin that have these IDs."""
     turns = await member.call(list_turns, member.uid, _SESSION)
-    words = {turn.message_id: turn.content for turn in turns if turn.role == "person"}.get(message_id)
-    if not words:
-        return OUTDATED
+    return "\n".join(turn.content for turn in turns if turn.role == "person" and turn.message_id in lines)
 
-    result = await inbox.write_answer(member, replace(tap, text=words), question)
-    await member.screen.show("forwarding", {})
-    return result
+
+async def show_limits(member: BotMember, update: Incoming) -> str:
+    """Show a person's limits and ask for more, or take those after the command. They are as private as the form's."""
+    if update.words:
+        return await confide(member, update)
+    profile = await member.call(get_profile, member.uid)
+    known = [entry for entry in profile.entries if entry.id in profile.summary.limits and not entry.unused]
+    listed = "\n".join(f"• {entry.description}" for entry in known) or "Your twin knows none yet."
+    card = Card([Titled("Your limits", listed), _HOW_TO_LIMIT], on_reply=("confide",))
+    return await listen(member, update, card, "limits")
 
 
 async def show_answers(member: BotMember) -> None:
@@ -71,21 +131,17 @@ async def show_answers(member: BotMember) -> None:
             buttons = {} if age else await _list_buttons(member, turn)
             card = Card(_describe_answer(turn), buttons, is_past=age >= _NEW_TURNS)
             cards[f"{turn.message_id} {card.digest}"] = card
-    if _list_unanswered(turns):
-        cards["progress"] = Card(["Your twin is thinking…"])
     await member.screen.show("answers", cards)
 
 
 async def write_answers(member: BotMember) -> None:
     """Have the twin answer the messages that wait, also after a restart."""
-    for turn in _list_unanswered(await member.call(list_turns, member.uid, _SESSION)):
-        body = ChatIn(message=turn.content, session_id=_SESSION, message_id=turn.message_id)
-        await member.call(send_message, member.uid, body)
-
-
-def _list_unanswered(turns: list[TurnOut]) -> list[TurnOut]:
+    turns = await member.call(list_turns, member.uid, _SESSION)
     answered = {turn.message_id for turn in turns if turn.role == "twin"}
-    return [turn for turn in turns if turn.message_id not in answered and turn.content.strip()]
+    for turn in turns:
+        if turn.message_id not in answered and turn.content.strip():
+            body = ChatIn(message=turn.content, session_id=_SESSION, message_id=turn.message_id)
+            await member.call(send_message, member.uid, body)
 
 
 def _describe_answer(answer: TurnOut) -> list[Block]:
@@ -163,8 +219,14 @@ async def _send_offer(member: BotMember, offer: GroupQuestion, project: str, key
     else:
         options = tuple(OptionRequest(text=label) for label in offer.options)
         lists = [ListRequest(name="choice", options=options)] if options else None
+        chats = {group.project: group.chat for group in await member.bot.store.list_groups()}
         body = RoomIn(
-            project=project, question=offer.question, lists=lists, ends=list(offer.ends), wait_for_people=True
+            project=project,
+            question=offer.question,
+            lists=lists,
+            ends=list(offer.ends),
+            wait_for_people=True,
+            expected=await count_awaited(member.bot, chats[project]) if project in chats else None,
         )
         await member.call(open_room, body, key)
     return "It is passed on."

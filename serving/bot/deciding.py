@@ -1,36 +1,53 @@
 """What members do in rooms. Each handler calls an operation, and returns what its person alone is told."""
 
 from collections.abc import Awaitable, Mapping
+from dataclasses import replace
 
 from negotiation.debate.count import SAY_THIS
 from parley.errors import RequestError
 from parley.rooms.public_poll import Answer
-from serving.api.messages import MessageIn, post_room_message, request_pass, withdraw_room_message
+from serving.api.messages import (
+    MessageIn,
+    PositionIn,
+    post_room_message,
+    request_pass,
+    state_position,
+    withdraw_room_message,
+)
 from serving.api.participants import AcceptIn, accept_ballot, get_ballot
 from serving.api.questions import answer_question
-from serving.api.rooms import RoomIn, get_room_details, open_room, view_room
+from serving.api.rooms import RoomIn, derive_room_id, get_room_details, open_room, view_room
 from serving.api.submissions import votes
 from serving.api.submissions.ballots import VoteIn
 from serving.api.submissions.changes import CloseIn, cancel_room, close_room, reopen_room
+from serving.bot import conversation
 from serving.bot.context import OUTDATED, BotMember
+from serving.bot.groups import count_awaited
 from serving.bot.messenger import Incoming
+from serving.bot.posts import hash_question, remember
 from serving.bot.room_cards import MARKS
-from serving.bot.screen import BotAction, Card
+from serving.bot.screen import Card
 
+QUESTION_COMMANDS = ("decide", "poll", "secret")
 ROOM_COMMANDS = {"cancel": cancel_room, "reopen": reopen_room, "retry": request_pass}
 
+_VOTED = "Your vote counts. Your twin answers for any option that you have not marked."
 _HOW_TO_OBJECT = (
-    "What should change? Your next message is your objection. Only the mediator, an AI, reads it.\n"
-    "Begin with /tell to let the group read them, or with /veto if the proposal is not possible for you."
+    "What should change? What you write in the next five minutes is your objection. "
+    "Only the mediator, an AI, reads it.\n"
+    "Begin with /tell to let the group read a message, or with /veto if the proposal is not possible for you."
 )
 _HOW_TO_CORRECT = (
-    "What do you think, and why? Your next message replaces the guess. Only the mediator, an AI, reads it.\n"
-    "Begin with /tell to let the group read it. Then your twin can also say it for you in later rooms."
+    "What do you think, and why? What you write in the next five minutes replaces the guess. "
+    "Only the mediator, an AI, reads it.\n"
+    "Begin with /tell to let the group read a message. Then your twin can also say it for you in later rooms."
 )
+_HOW_TO_REMARK = "To object in private, tap Object under the proposal. To tell everybody, reply and begin with /tell."
+_HOW_TO_ADD = "What you write next is added for the mediator alone, until you pause for five minutes."
 
 
 async def decide(member: BotMember, update: Incoming) -> str:
-    """Open a room for all members of a group: as Parley chooses, or as a `poll` or a `secret` one."""
+    """Open a room that waits for a whole group: as Parley chooses, or as a `poll` or a `secret` one."""
     group = await member.bot.get_group(update.chat)
     if not update.words:
         return member.bot.spell(f"Add your question there: /{update.command} Where shall we eat on Friday?")
@@ -39,9 +56,13 @@ async def decide(member: BotMember, update: Incoming) -> str:
         project=group.project,
         question=update.words,
         wait_for_people=True,
+        expected=await count_awaited(member.bot, update.chat),
         mode=None if update.command == "decide" else "poll",
         secret=update.command == "secret",
     )
+    # First, or the room could be shown before its topic is known.
+    room = derive_room_id(body, member.access, update.id)
+    await remember(member, update, room, question=hash_question(update), thread=update.thread)
     await member.call(open_room, body, update.id)
     return ""
 
@@ -85,34 +106,70 @@ def _confirm(member: BotMember, tap: Incoming, receipt: str) -> str:
 async def ask_objection(member: BotMember, update: Incoming, room: str, proposal: str) -> str:
     """Ask for an objection's words in the direct chat."""
     title = (await member.call(view_room, room)).config.short_title
-    blocks = [title, member.bot.spell(_HOW_TO_OBJECT)]
-    prompt = Card(blocks, {"Never mind": ("drop_objection",)}, on_reply=("object", room, proposal))
-    await member.screen.show("objection", {update.id: prompt})
+    prompt = Card([title, member.bot.spell(_HOW_TO_OBJECT)], on_reply=("object", room, proposal))
+    await conversation.listen(member, update, prompt, "objection")
     if not update.is_direct:
         await member.bot.messenger.answer_tap(update, "Tell me why, in our direct chat.")
     return ""
+
+
+async def ask_correction(member: BotMember, update: Incoming, room: str, question: str) -> str:
+    """Ask for the words that replace a guess. They are awaited as an objection's are."""
+    prompt = Card([member.bot.spell(_HOW_TO_CORRECT)], on_reply=("answer", room, question))
+    return await conversation.listen(member, update, prompt, "objection")
 
 
 async def object_to(member: BotMember, update: Incoming, room: str, proposal: str) -> str:
     """Object to a proposal, in confidence unless the words begin with /tell."""
     is_private = update.command != "tell"
     body = votes.ObjectionIn(text=update.words, proposal=proposal, private=is_private, veto=update.command == "veto")
-    reader = "Only the mediator" if is_private else "The group"
     sending = member.call(votes.object_to_proposal, room, member.uid, body)
-    receipt = f"You have objected. {reader} reads why. The proposal may be revised."
-    return await _send_words(member, update, room, sending, receipt)
+    return await _send_words(member, update, sending, "You have objected.", room, proposal)
 
 
-async def _send_words(member: BotMember, update: Incoming, room: str, sending: Awaitable[object], result: str) -> str:
-    """Await the `sending` of words that were asked for, stop asking, and return the `result` or the error."""
+async def answer(member: BotMember, update: Incoming, room: str, question: str) -> str:
+    """Answer the mediator's question or replace a guess, in confidence unless the words begin with /tell."""
+    body = votes.AnswerIn(question=question, answer=update.words, tell_group=update.command == "tell")
+    sending = member.call(answer_question, member.uid, body)
+    return await _send_words(member, update, sending, "I have your answer.", room)
+
+
+async def _send_words(
+    member: BotMember, update: Incoming, sending: Awaitable[object], receipt: str, room: str, proposal: str = ""
+) -> str:
+    """Await the `sending` of words that were asked for, stop asking, and confirm them."""
+    await member.screen.show("objection", {})
     try:
         await sending
-    except RequestError as error:  # "What should change?" must still go, or no message would reach the twin.
-        result = f"I have passed nothing on. {error} To try again, first tap the button."
+    except RequestError as error:  # The proposal may have changed while they were typing.
+        return await _tell_mediator(member, update, f"That has not counted as an answer. {error}", room, proposal)
+    reader = "The group" if update.command == "tell" else "Only the mediator"
+    return await confirm_words(member, update, f"{receipt} {reader} reads it.", room, proposal)
 
-    await member.bot.store.mark_handled(update.id)  # First, or a retry after a crash would tell the twin.
-    await _end_objecting(member, room)
-    return result
+
+async def add_words(member: BotMember, update: Incoming, room: str, proposal: str = "") -> str:
+    """Add a line to an objection or an answer. It replaces nothing, and needs no proposal to stand."""
+    if update.command:
+        return await remark(member, update, room, proposal)
+    return await _tell_mediator(member, update, "That is added.", room, proposal)
+
+
+async def _tell_mediator(member: BotMember, update: Incoming, receipt: str, room: str, proposal: str) -> str:
+    await member.call(state_position, room, member.uid, PositionIn(text=update.words, private=True))
+    return await confirm_words(member, update, f"{receipt} Only the mediator reads it.", room, proposal)
+
+
+async def confirm_words(member: BotMember, update: Incoming, receipt: str, room: str, proposal: str = "") -> str:
+    """Confirm an objection or an answer, and wait for further lines."""
+    card = Card([receipt, _HOW_TO_ADD], on_reply=("add_words", room, proposal))
+    return await conversation.listen(member, update, card)
+
+
+async def forward(member: BotMember, tap: Incoming, action: str, room: str, subject: str, *lines: str) -> str:
+    """Send the messages to the twin with the IDs `lines` as the objection to, or the answer on, a `subject`."""
+    words = await conversation.join_lines(member, lines)
+    send = object_to if action == "object" else answer
+    return await send(member, replace(tap, text=words), room, subject) if words.strip() else OUTDATED
 
 
 async def say_guess(member: BotMember, _: Incoming, room: str, question: str) -> str:
@@ -122,24 +179,9 @@ async def say_guess(member: BotMember, _: Incoming, room: str, question: str) ->
     return "It is posted as your own words."
 
 
-async def ask_correction(member: BotMember, update: Incoming, room: str, question: str) -> str:
-    """Ask for the words that replace a guess. They are awaited as an objection's are."""
-    buttons: dict[str, BotAction] = {"Never mind": ("drop_objection",)}
-    prompt = Card([member.bot.spell(_HOW_TO_CORRECT)], buttons, on_reply=("correct_guess", room, question))
-    await member.screen.show("objection", {update.id: prompt})
-    return ""
-
-
-async def correct_guess(member: BotMember, update: Incoming, room: str, question: str) -> str:
-    """Replace a guess by the person's words, in confidence unless they begin with /tell."""
-    body = votes.AnswerIn(question=question, answer=update.words, tell_group=update.command == "tell")
-    reader = "The group" if body.tell_group else "Only the mediator"
-    sending = member.call(answer_question, member.uid, body)
-    return await _send_words(member, update, room, sending, f"Your twin learns from that. {reader} reads it.")
-
-
-async def drop_objection(member: BotMember, _: Incoming) -> str:
-    """Take down the request for an objection's words."""
+async def drop_objection(member: BotMember, _: Incoming | None = None) -> str:
+    """Stop waiting for a person's words, and take down the request for them."""
+    await member.bot.store.await_words(member.uid)
     await member.screen.show("objection", {})
     return "Your messages go to your twin again."
 
@@ -147,7 +189,7 @@ async def drop_objection(member: BotMember, _: Incoming) -> str:
 async def _end_objecting(member: BotMember, room: str) -> None:
     """Take down the request for an objection's words, unless it is about another room."""
     if any(about == room for _, about, _ in await member.screen.list_replies("objection")):
-        await member.screen.show("objection", {})
+        await drop_objection(member)
 
 
 async def remark(member: BotMember, update: Incoming, room: str, proposal: str = "") -> str:
@@ -157,8 +199,7 @@ async def remark(member: BotMember, update: Incoming, room: str, proposal: str =
     if update.command == "tell":
         await member.call(post_room_message, room, MessageIn(text=update.words), update.id)
         return "Your comment is posted."
-    advice = "To object in private, tap Object under the proposal. To tell everybody, reply and begin with /tell."
-    return member.bot.spell(f"I have passed nothing on. {advice}")
+    return await conversation.confide(member, update, cause=member.bot.spell(_HOW_TO_REMARK))
 
 
 async def accept(member: BotMember, _: Incoming, room: str, *options: str) -> str:
@@ -174,9 +215,16 @@ async def delegate(member: BotMember, tap: Incoming, room: str) -> str:
     return _confirm(member, tap, "You have left this to your twin.")
 
 
-async def mark_option(member: BotMember, _: Incoming, room: str, option: str) -> str:
+async def mark_option(member: BotMember, tap: Incoming, room: str, option: str) -> str:
     """Say yes to one option of a poll."""
-    return await _vote(member, room, {option: "yes"})
+    receipt = _confirm(member, tap, "Your vote counts. Tap any other option that suits you, and then Done.")
+    return await _vote(member, room, {option: "yes"}, receipt)
+
+
+async def finish_vote(member: BotMember, tap: Incoming, room: str) -> str:
+    """Leave the options that a person has not marked to their twin, so that the poll no longer waits for them."""
+    await member.call(accept_ballot, room, member.uid, delegate=True)
+    return _confirm(member, tap, _VOTED)
 
 
 async def mark_ballot(member: BotMember, update: Incoming, room: str, *rows: str) -> str:
@@ -187,16 +235,17 @@ async def mark_ballot(member: BotMember, update: Incoming, room: str, *rows: str
     try:
         marks = {numbered[number]: answers[word] for number, word in zip(words[::2], words[1::2], strict=True)}
     except (KeyError, ValueError):
-        return f"Nothing is marked. After each number from 1 to {len(rows)}, write yes, maybe or no: “1 yes, 2 no”."
-    return await _vote(member, room, marks)
+        advice = f"Reply to the ballot, with yes, maybe or no after each number from 1 to {len(rows)}: “1 yes, 2 no”."
+        return await conversation.confide(member, update, cause=f"Nothing is marked. {advice}")
+    return await _vote(member, room, marks, _VOTED)
 
 
-async def _vote(member: BotMember, room: str, marks: Mapping[str, Answer]) -> str:
-    """Vote with these marks, by option ID, and with the person's earlier ones."""
+async def _vote(member: BotMember, room: str, marks: Mapping[str, Answer], receipt: str) -> str:
+    """Vote with these marks, by option ID, and with the person's earlier ones. Return the `receipt` if that counts."""
     ballot = await member.call(get_ballot, room, member.uid)
     if marks.keys() - ballot.option_ids:
         return OUTDATED
 
     answers: dict[str, Answer] = {row.option.id: row.answer for row in ballot.rows if row.answer}
     await member.call(votes.cast_vote, room, member.uid, VoteIn(answers={**answers, **marks}))
-    return "Your vote counts. Your twin answers for any option that you have not marked."
+    return receipt

@@ -7,19 +7,22 @@ from zoneinfo import available_timezones
 from babel.dates import LOCALTZ
 
 from memory.bot.store import LinkedGroup
-from parley.identity import derive_uid_stem, fit_title
+from parley.identity import derive_id, derive_uid_stem, fit_title
 from parley.people import Project
-from serving.api.people import get_person, leave_project
+from parley.rooms.config import MAX_PARTICIPANTS
+from parley.rooms.submissions import GroupSizeChanged, Left
+from serving.api.people import depart, get_person
 from serving.api.privacy import DisclosureIn, change_disclosure
 from serving.api.sessions import make_person
 from serving.api.submissions.seats import end_guest_consent, seat_members
 from serving.auth.rules import owns_project
-from serving.auth.tokens import OWNER
 from serving.bot.context import BotMember, ChatBot
 from serving.bot.messenger import ChatRefusal, Incoming
-from serving.bot.screen import Card
+from serving.bot.screen import BotAction, Card
 from serving.bot.text import Titled
 
+LEARN = "Let twins learn from our talk"
+_JOIN: dict[str, BotAction] = {"Join": ("invite",)}
 _WELCOME = (
     "Tap Join to get a twin: an AI that learns what you want in a direct chat, and negotiates for you. "
     "Then ask here, like this: /decide Where shall we eat on Friday?"
@@ -29,9 +32,9 @@ _WELCOME_OFFLINE = (
     "Then ask here, with the options: /decide Pizza or sushi?"
 )
 _NOT_LEARNING = (
-    "I keep only the questions and replies that members send me. If the owner, who linked this group, says /learn on,"
-    " twins also learn from "
-    "all that members who have joined write here. Nobody else's messages are ever stored."
+    "I keep only members' questions, and their replies under them. Shall twins also learn from all that members who "
+    "have joined write here? Then nobody has to tell their twin again. Whoever linked this group can join, and then "
+    "tap the button or say /learn on. Nobody else's messages are ever stored."
 )
 _LEARNING = (
     "Twins now learn from all that members who have joined write here, until the owner says /learn off. "
@@ -60,7 +63,7 @@ async def link(bot: ChatBot, update: Incoming) -> None:
         await bot.answer(update, str(refusal))
         return
     project = Project(id=f"{derive_uid_stem(title)}-{token_hex(4)}", title=title)
-    await bot.store.add_group(update.chat, project, update.user)
+    await bot.store.add_group(update.chat, project, update.user, update.thread)
 
 
 async def show_group(bot: ChatBot, chat: str) -> None:
@@ -70,10 +73,11 @@ async def show_group(bot: ChatBot, chat: str) -> None:
     terms = [
         _WELCOME if bot.services.adapters.llm.name else _WELCOME_OFFLINE,
         _LEARNING if group.learns else _NOT_LEARNING,
-        f"To correct a message, edit it. To take it back, {withdrawal}.",
+        f"To correct a message, edit it: a question is then asked anew. To take it back, {withdrawal}.",
     ]
-    card = Card([Titled("This group decides with Parley"), *map(bot.spell, terms)], {"Join": ("invite",)})
-    await bot.open_screen(chat).show("terms", {str(group.learns): card})
+    buttons = _JOIN if group.learns else {**_JOIN, LEARN: ("learn", "on")}
+    card = Card([Titled("This group decides with Parley"), *map(bot.spell, terms)], buttons)
+    await bot.open_screen(chat, thread=group.thread).show("terms", {str(group.learns): card})
 
     await bot.messenger.check_group(chat)  # It raises if the bot has been removed, and so sees no members.
     for person in group.joined:
@@ -82,14 +86,22 @@ async def show_group(bot: ChatBot, chat: str) -> None:
             await leave(member, group)
 
 
-async def set_learning(member: BotMember, update: Incoming) -> str:
-    """Let the owner choose whether members' messages become the project's posts."""
+async def set_learning(member: BotMember, update: Incoming, tapped: str = "") -> str:
+    """Let the owner choose, by a word or by the one that they have `tapped`, whether the talk becomes posts."""
     group = await member.bot.get_group(update.chat)
+    choice = tapped or update.words.lower()
     await member.access.require(owns_project("id"), id=group.project)
-    if update.words.lower() not in ("on", "off"):
+    if choice not in ("on", "off"):
         return member.bot.spell("Say /learn on, or /learn off.")
-    await member.bot.store.change_group(group.replace(learns=update.words.lower() == "on"))
+    await member.bot.store.change_group(group.replace(learns=choice == "on"))
     return ""
+
+
+async def ask_to_join(bot: ChatBot, update: Incoming) -> None:
+    """Tell somebody that their message or tap has not counted. The bot may write to them only in the group."""
+    text = f"{update.name}, that has not counted, because you have not joined. Tap Join, and then try again."
+    cause = derive_id("not joined", update.user, update.message).hex  # Further taps on one message get no more.
+    await bot.open_screen(update.chat, thread=update.thread).note(cause, Card([text], _JOIN))
 
 
 async def offer_groups(bot: ChatBot, update: Incoming) -> None:
@@ -125,6 +137,8 @@ async def join(bot: ChatBot, update: Incoming, chat: str, mode: str) -> str:
     group = await bot.get_group(chat)
     if not await _is_in_group(bot, group, update.user):
         return "You are not in that group, or it is no longer private."
+    if await bot.store.is_barred(chat, update.user):
+        return "You have been removed from that group's project. Only its owner can let you in again, on the page."
     member = await bot.find_member(user=update.user) or await _register(bot, update, group)
     person = await member.call(get_person, member.uid)
 
@@ -138,7 +152,10 @@ async def join(bot: ChatBot, update: Incoming, chat: str, mode: str) -> str:
         await bot.services.memberships.transfer(group.project, member.uid)
         await bot.store.change_group(group.replace(founder=None))
 
-    advice = bot.spell("Tell your twin what matters to you, or send it files and voice notes. /help has the rest.")
+    advice = bot.spell(
+        "First send /limits, for allergies and whatever else never works for you. "
+        "Then tell your twin what matters to you, or send it files and voice notes. /help has the rest."
+    )
     zone = f"Your time zone is {person.timezone}. To change it: {bot.spell('/timezone')} Europe/Lisbon"
     await member.screen.note(update.id, Card([Titled(f"You have joined “{group.title}”", advice), zone]))
     return ""
@@ -172,4 +189,16 @@ async def link_account(bot: ChatBot, update: Incoming) -> str:
 
 async def leave(member: BotMember, group: LinkedGroup) -> None:
     """Take somebody who is no longer in a group out of its project, even if they are signed out or suspended."""
-    await leave_project(member.bot.services, member.bot.authorise(OWNER), group.project, member.uid)
+    await depart(group.project, Left(person=member.uid), member.bot.services)
+
+
+async def count_awaited(bot: ChatBot, chat: str) -> int | None:
+    """Return how many people a room waits for: all in its group, joined or not. None if one is alone there."""
+    size = min(await bot.messenger.count_members(chat), MAX_PARTICIPANTS)
+    return size if size > 1 else None
+
+
+async def update_awaited(bot: ChatBot, chat: str) -> None:
+    """Tell a group's open rooms its size. They know nothing of the leaving of somebody who had not joined."""
+    for room in await bot.store.list_open_rooms(chat):
+        await bot.services.rooms.submit(room, GroupSizeChanged(expected=await count_awaited(bot, chat)))

@@ -37,6 +37,10 @@ _ELSEWHERE = (
     "It is in your direct chat with me, and on the page."
 )
 _TAPS_ARE_SEEN = "Everybody sees your reaction. To answer unseen, send me /status in our direct chat."
+_WAITS_FOR_ALL = (
+    "I wait for everybody in this group, also those who have yet to join, "
+    "until the deadline or until whoever asked replies to this with /close."
+)
 _DELEGATE = "Leave it to my twin"
 _TWIN_VIEWS = {
     "against": "Your twin is against this.",
@@ -62,7 +66,7 @@ async def show_room(bot: ChatBot, chat: str, room: str) -> None:
         # A revision is a new message, so that a tap or a /close is about the text that its person read.
         proposal = {derive_id("proposal", card.on_reply).hex: card}
         cards = await _build_cards(bot, state, withdrawal, proposal, ("comment", room))
-    await bot.open_screen(chat).show(room_address(room), cards)
+    await bot.open_screen(chat, thread=await bot.store.find_thread(chat, room)).show(room_address(room), cards)
 
 
 def _is_put_to_all(view: RoomView) -> bool:
@@ -208,7 +212,8 @@ async def _build_group_card(bot: ChatBot, view: RoomView, state: RoomState) -> C
         options = _list_lines("Options", [_name_option(row) for row in ballot.rows])
         blocks = [*([options] if options and state.status == "open" else _describe_poll(state)), _strike_out(ends)]
         buttons = {} if view.config.is_secret else _list_option_buttons(state.room_id, ballot)
-        advice = f"{view.config.poll_notice} Your full ballot is in your direct chat with me."
+        how = "Tap each option that suits you, and then Done. " if buttons else ""
+        advice = f"{how}{view.config.poll_notice} Your full ballot is in your direct chat with me."
     elif proposal := state.debate.proposal:
         blocks = _describe_proposal(state.debate, await name_ended(proposal, state.project, view.id, bot.services))
         on_reply = ("comment", state.room_id, proposal.id)
@@ -216,7 +221,8 @@ async def _build_group_card(bot: ChatBot, view: RoomView, state: RoomState) -> C
         advice = bot.spell(_TAPS_ARE_SEEN) if bot.messenger.shows_taps else ""
     else:
         return Card([])
-    return Card([state.title, *blocks, advice if state.status == "open" else ""], buttons, on_reply)
+    notes = [advice, bot.spell(_WAITS_FOR_ALL) if view.config.expected else ""]
+    return Card([state.title, *blocks, *(notes if state.status == "open" else ())], buttons, on_reply)
 
 
 def _describe_proposal(debate: PublicDebate, proposal: ShownProposal) -> list[Block]:
@@ -264,12 +270,15 @@ def _name_option(row: BallotRow) -> str:
 
 
 def _list_option_buttons(room: str, ballot: OwnBallot) -> dict[str, BotAction]:
-    """Return a button that says yes to each option that can still win, or none if they are too many."""
+    """Return a button that says yes to each option that can still win, or none if they are too many.
+
+    A poll waits for a voter's Done, so that the last of them can tap several options too.
+    """
     buttons: dict[str, BotAction] = {}
     for row in ballot.rows:
         if not row.ruled_out:
             buttons[f"Yes: {row.option.label}"] = ("mark_option", room, row.option.id)
-    return buttons if len(buttons) <= _MAX_OPTION_BUTTONS else {}
+    return {**buttons, "Done": ("finish_vote", room)} if 0 < len(buttons) <= _MAX_OPTION_BUTTONS else {}
 
 
 async def _build_decision(bot: ChatBot, state: RoomState, on_reply: BotAction, own_facts: Block) -> Card:

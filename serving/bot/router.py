@@ -3,16 +3,18 @@
 import logging
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
+from dataclasses import replace
 
 from pydantic import ValidationError
 
-from memory.bot.store import LinkedGroup
+from memory.bot.store import GroupPost, LinkedGroup
 from parley.errors import LlmError, RequestError
+from parley.identity import fit_title
 from serving.api.schema import convert_validation_error
 from serving.bot import conversation, deciding, groups, inbox, own_data, plan, posts, room_cards
 from serving.bot.context import OUTDATED, BotMember, ChatBot
-from serving.bot.messenger import ChatOutage, ChatRefusal, Incoming
-from serving.bot.screen import ON_REPLY, BotAction, Card
+from serving.bot.messenger import ChatOutage, ChatRefusal, Incoming, identify_button
+from serving.bot.screen import ON_REPLY, Card
 
 log = logging.getLogger(__name__)
 
@@ -25,15 +27,19 @@ _ACTIONS: dict[str, _Handler] = {
     "object": deciding.object_to,
     "say_guess": deciding.say_guess,
     "ask_correction": deciding.ask_correction,
-    "correct_guess": deciding.correct_guess,
+    "answer": deciding.answer,
+    "add_words": deciding.add_words,
     "drop_objection": deciding.drop_objection,
     "remark": deciding.remark,
     "accept": deciding.accept,
     "delegate": deciding.delegate,
     "mark_option": deciding.mark_option,
+    "finish_vote": deciding.finish_vote,
     "mark_ballot": deciding.mark_ballot,
+    "learn": groups.set_learning,
     "tell_twin": conversation.tell_twin,
-    "forward": conversation.forward,
+    "confide": conversation.confide,
+    "forward": deciding.forward,
     "pass_on": conversation.pass_on,
     "take_up": conversation.take_up,
     "dismiss": conversation.dismiss,
@@ -49,9 +55,7 @@ _ACTIONS: dict[str, _Handler] = {
     "erase_file": own_data.erase_file,
 }
 _GROUP_COMMANDS: dict[str, _Handler] = {
-    "decide": deciding.decide,
-    "poll": deciding.decide,
-    "secret": deciding.decide,
+    **dict.fromkeys(deciding.QUESTION_COMMANDS, deciding.decide),
     "learn": groups.set_learning,
     "plan": plan.show_group_plan,
 }
@@ -59,6 +63,7 @@ _DIRECT_COMMANDS: dict[str, _Handler] = {
     "plan": plan.show_own_plans,
     "status": room_cards.show_status,
     "tasks": plan.show_tasks,
+    "limits": conversation.show_limits,
     "files": own_data.list_files,
     "timezone": own_data.set_timezone,
     "export": own_data.export,
@@ -70,13 +75,17 @@ _ROOM_COMMANDS: dict[str, _Handler] = {
     **dict.fromkeys(deciding.ROOM_COMMANDS, deciding.manage),
 }
 _ROOM_REPLIES = ("comment", "remark", "mark_ballot")  # Their first argument is a room.
+_COMMANDS = {*_GROUP_COMMANDS, *_DIRECT_COMMANDS, *_ROOM_COMMANDS, "tell", "veto", "link", "start", "join"}
+_UNREADABLE = "I cannot read that kind of message. Send me text, a voice note, a picture or a file."
+_FILE_IS_NO_ANSWER = "That went to your twin alone, as all files do. Please type whatever the mediator should read."
+_HOW_TO_ASK = "I cannot act on that. To put a question to the group, begin with /decide. /help has the rest."
 _HELP = """In the group:
 /decide QUESTION lets the twins negotiate a proposal. Without an AI model, it is a poll.
 /poll QUESTION and /secret QUESTION put options to a vote.
 /plan shows what is open, the tasks and what holds.
 /learn on or off: whether twins learn from the group's talk.
 
-As a reply to one of my messages on a question:
+As a reply to a question, or to any message under it:
 Your words in the group are a comment. In your direct chat, begin one with /tell.
 /withdraw takes back what you and your twin said. As a reply to your own message, it takes back that one.
 /close, /cancel, /reopen and /retry are for whoever asked. In a debate, /close is a reply to the proposal.
@@ -86,6 +95,7 @@ Talk to your twin, ask it for advice, or send it files and voice notes.
 /start joins a group, and /account CODE links a Parley account.
 /status shows how your open questions stand, and lets you answer unseen.
 /plan shows your projects' plans, and /tasks lets you mark your tasks as done.
+/limits shows what never works for you, and lets you add to it.
 /files shows what your twin may speak from.
 /timezone, /export and /erase concern your account."""
 
@@ -116,7 +126,7 @@ async def handle(bot: ChatBot, update: Incoming) -> None:
 
 def _explain_refusal(update: Incoming) -> str:
     """Say who may do what was refused. The operations' own words are about rooms, projects and tokens."""
-    if update.command == "learn":
+    if update.command == "learn" or update.text == identify_button(groups.LEARN):
         return "Only the group's owner can do that."
     if update.command == "reopen":
         return "Whoever asked can reopen it. If the result is not possible for you, tell your twin why, and try again."
@@ -131,8 +141,9 @@ async def _tell(bot: ChatBot, update: Incoming, result: str) -> None:
     if is_shown or not result:
         return
     if member := await bot.find_member(user=update.user):
-        is_elsewhere = update.command and not update.is_direct
-        cause = bot.spell(f"About your /{update.command} in the group:") if is_elsewhere else ""
+        is_elsewhere = update.kind in ("message", "edit") and not update.is_direct
+        subject = bot.spell(f"/{update.command}") if update.command else "message"
+        cause = f"About your {subject} in the group:" if is_elsewhere else ""
         await member.screen.note(f"result {update.id}", Card([cause, result]))
     elif update.is_direct:
         await bot.answer(update, result)
@@ -161,16 +172,16 @@ async def _route(bot: ChatBot, update: Incoming) -> str:
         await bot.answer(update, bot.spell(_HELP))
     elif update.command == "link" and group is None:
         await groups.link(bot, update)
-    elif group and member and member.uid in group.joined:
-        return await _route_group(member, update, group)
+    elif group:
+        return await _route_group(bot, update, member, group, post)
     elif update.command in _GROUP_COMMANDS:
-        advice = "Join first: send me /start in a direct chat." if group else "Link this group first: /link"
-        await bot.answer(update, bot.spell(advice))
+        await bot.answer(update, bot.spell("Link this group first: /link"))
     return ""
 
 
 async def _route_tap(bot: ChatBot, update: Incoming, member: BotMember | None) -> str:
-    action = await _find_action(bot, update.chat, update.message, update.text)
+    sent = await bot.open_screen(update.chat).find(update.message)
+    action = sent.actions.get(update.text) if sent else None
     if not action:
         return OUTDATED
     name, *arguments = action
@@ -181,15 +192,16 @@ async def _route_tap(bot: ChatBot, update: Incoming, member: BotMember | None) -
     if member and has_joined:
         return "You have joined already." if name == "invite" else await _ACTIONS[name](member, update, *arguments)
     await bot.messenger.invite(update)
+    if name != "invite" and not update.is_direct:
+        await groups.ask_to_join(bot, update)
     if member:  # Their direct chat exists, so the invitation may not start it again.
         await groups.offer_groups(bot, update)
     return ""
 
 
 async def _route_direct(bot: ChatBot, update: Incoming, member: BotMember | None) -> str:
-    if update.kind != "message":
-        advice = "Your twin keeps what you first wrote. Tell it what is right, or what to forget."
-        return advice if member and update.kind == "edit" else ""
+    if update.kind != "message" and not (update.kind == "edit" and update.text):
+        return ""
     if update.command == "account":
         return await groups.link_account(bot, update)
     if update.command == "help":
@@ -203,62 +215,78 @@ async def _route_direct(bot: ChatBot, update: Incoming, member: BotMember | None
 
 
 async def _route_words(member: BotMember, update: Incoming) -> str:
-    """Pass a direct message on to what it replies to, to the mediator after Object, or else to the twin."""
-    bot = member.bot
+    """Pass a direct message on to what it replies to or follows, or else to the twin: in doubt, in confidence."""
     answered = await member.screen.find(update.reply_to)
-    if update.reply_to and answered is None:  # It may be meant for the mediator alone.
-        return "I have passed nothing on, because that message takes no reply now. Please read my latest ones."
-    action = answered.actions[ON_REPLY] if answered else await _find_awaited_objection(member)
-    if update.download and action:
-        return "I have passed nothing on. Please type your answer first."
-    if update.download:
+    action = answered.actions[ON_REPLY] if answered else ()
+    if not action or (action[0] == "remark" and not update.command):
+        action = conversation.find_awaited(member, update) or action
+    if update.download and update.kind == "message":
         await own_data.add_file(member, update, await update.download())
     if not update.text:
-        return ""
+        return (_FILE_IS_NO_ANSWER if action else "") if update.download else _UNREADABLE
+    if update.forwarded_from:  # Like all its lines, this one is a quotation.
+        update = replace(update, text=f"> Forwarded from {fit_title(update.forwarded_from, 80)}:\n{update.text}")
 
     match action:
         case ["remark", room, proposal] if update.command == "close":
             return await deciding.close(member, update, room, proposal)
         case [name, room, *_] if name in _ROOM_REPLIES and update.command in _ROOM_COMMANDS:
             return await _ROOM_COMMANDS[update.command](member, update, room)
-        case [name, *arguments] if update.command in ("", "tell", "veto"):
-            return await _ACTIONS[name](member, update, *arguments)
-        case _ if update.command in ("tell", "veto"):
-            return "I have passed nothing on. Send that as a reply to the proposal or the question."
-        case _ if update.command:
-            return bot.spell(f"That command does nothing here.\n\n{_HELP}")
-        case _:
-            await conversation.tell_twin(member, update)
-            await conversation.offer_forwarding(member, update)
-            return ""
+        case _ if update.command not in ("", "tell", "veto"):
+            return member.bot.spell(f"That command does nothing here.\n\n{_HELP}")
+        case [name, *arguments]:
+            return await _send_or_confide(member, update, name, *arguments)
+
+    # An edit, or a reply to their own message or to one that has gone, may go on with something private.
+    is_unclear = update.command or update.kind == "edit" or (update.reply_to and not answered)
+    if is_unclear or await conversation.list_private_questions(member):
+        return await conversation.confide(member, update)
+    return await conversation.tell_twin(member, update)
 
 
-async def _find_awaited_objection(member: BotMember) -> BotAction:
-    """Return what a person's next message does after they have tapped Object or Correct it, or ()."""
-    awaited = await member.screen.list_replies("objection")
-    return awaited[0] if awaited else ()
+async def _send_or_confide(member: BotMember, update: Incoming, name: str, *arguments: str) -> str:
+    """Carry out the action that takes a direct message. If that is refused, the twin keeps the words."""
+    try:
+        return await _ACTIONS[name](member, update, *arguments)
+    except (RequestError, ValidationError) as error:
+        refusal = error if isinstance(error, RequestError) else convert_validation_error(error)
+        return await conversation.confide(member, update, cause=str(refusal))
 
 
-async def _route_group(member: BotMember, update: Incoming, group: LinkedGroup) -> str:
-    """Handle the message of a member who has joined. Unknown commands may be another bot's, and are ignored."""
-    bot = member.bot
-    if update.command in _GROUP_COMMANDS:
-        return await _GROUP_COMMANDS[update.command](member, update)
+async def _route_group(
+    bot: ChatBot, update: Incoming, member: BotMember | None, group: LinkedGroup, answered: GroupPost | None
+) -> str:
+    """Handle a message in a linked group. Whatever is for the bot counts or gets an answer, and other talk gets none.
 
-    match await _find_action(bot, update.chat, update.reply_to, ON_REPLY):
-        case [_, room, proposal] if update.command == "close":
-            return await deciding.close(member, update, room, proposal)
-        case [_, room, *_] if update.command in _ROOM_COMMANDS:
-            return await _ROOM_COMMANDS[update.command](member, update, room)
-        case _ if update.command in _ROOM_COMMANDS:
-            return "That has done nothing. Send it as a reply to the message that it is about."
-        case _ if update.command in (*_DIRECT_COMMANDS, "veto"):
+    An unknown command may be another bot's.
+    """
+    sent = await bot.open_screen(update.chat).find(update.reply_to)
+    _, room, *proposal = (sent and sent.actions[ON_REPLY]) or ("comment", answered.room if answered else "")
+    if room:  # Replies to it are under that room too, whatever becomes of it.
+        await bot.store.put_post(GroupPost(chat=update.chat, message=update.message, room=room))
+
+    is_for_bot = room or sent or update.command in _COMMANDS or bot.messenger.address.lower() in update.text.lower()
+    if member is None or member.uid not in group.joined:
+        if is_for_bot:
+            await groups.ask_to_join(bot, update)
+        return ""
+
+    match update.command:
+        case command if command in _GROUP_COMMANDS:
+            return await _GROUP_COMMANDS[command](member, update)
+        case "close" if room:
+            return await deciding.close(member, update, room, *proposal)
+        case command if room and command in _ROOM_COMMANDS:
+            return await _ROOM_COMMANDS[command](member, update, room)
+        case "" | "tell" if room:
+            return await posts.add_comment(member, update, room, answered)
+        case command if command in (*_DIRECT_COMMANDS, "veto"):
             return "That has done nothing. Send it here instead."
-        case [_, room, *_] if update.words and update.command in ("", "tell"):
-            await posts.add_comment(member, update, room)
-        case _ if group.learns and update.text and not update.command:
-            await posts.add_post(member, update, group)
-    return ""
+        case command if command in (*_ROOM_COMMANDS, "tell"):
+            return "That has done nothing. Send it as a reply to the message that it is about."
+        case "" if group.learns and update.text:
+            await posts.add_post(member, update, group, answered)
+    return bot.spell(_HOW_TO_ASK) if is_for_bot else ""
 
 
 async def _route_change(bot: ChatBot, update: Incoming, member: BotMember | None, group: LinkedGroup) -> str:
@@ -269,14 +297,30 @@ async def _route_change(bot: ChatBot, update: Incoming, member: BotMember | None
     elif update.kind == "left" and member and member.uid in group.joined:
         await groups.leave(member, group)
         return f"You have left “{group.title}”. " + bot.spell("Your twin stays here until you /erase it.")
-    elif update.kind == "edit" and post and member and member.uid == post.person:
-        await posts.correct_post(member, update, group, post)
+    elif update.kind == "left":
+        await groups.update_awaited(bot, update.chat)
+    elif update.kind == "edit":
+        return await _route_edit(bot, update, member, group, post)
     elif update.kind == "deletion" and post and (author := await bot.find_member(person=post.person)):
         await posts.withdraw_post(author, group, post)  # A moderator may have deleted it.
     return ""
 
 
-async def _find_action(bot: ChatBot, chat: str, message: str, button: str) -> BotAction:
-    """Return what a button of one of the bot's messages does, or () if that has gone."""
-    sent = await bot.open_screen(chat).find(message)
-    return sent.actions.get(button, ()) if sent else ()
+async def _route_edit(
+    bot: ChatBot, update: Incoming, member: BotMember | None, group: LinkedGroup, earlier: GroupPost | None
+) -> str:
+    """Correct a post or a comment. Any other edit takes back what the message was, and asks what it asks now."""
+    result = ""
+    if member and earlier and earlier.person == member.uid:
+        if earlier.question == posts.hash_question(update):
+            return ""
+        if earlier.post and update.command in ("", "tell"):
+            await posts.correct_post(member, update, group, earlier)
+            return ""
+        result = await posts.withdraw_post(member, group, earlier)
+
+    if update.command in deciding.QUESTION_COMMANDS:
+        return await _route_group(bot, update, member, group, None)
+    if update.command in _COMMANDS:  # An edit that changes no word would repeat it, perhaps days later.
+        return f"{result} An edit carries out no command, so please send it as a new message.".strip()
+    return result

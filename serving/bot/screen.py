@@ -44,13 +44,17 @@ class Card:
 
 @dataclass(frozen=True)
 class Screen:
-    """The bot's messages in one `chat`. If that is direct, they are deleted when the `account` with this ID ends."""
+    """The bot's messages in one `chat`. If that is direct, they are deleted when the `account` with this ID ends.
+
+    New ones go to the group's topic with the ID `thread`.
+    """
 
     messenger: Messenger
     store: BotStore
     chat: str
     account: str | None = None
     writing: asyncio.Lock = field(default_factory=asyncio.Lock)
+    thread: str = ""
 
     async def show(self, topic: str, cards: Mapping[str, Card]) -> None:
         """Show these cards on a topic, by key, and no others. Raises `ChatRefusal` or `ChatOutage`."""
@@ -59,7 +63,7 @@ class Screen:
         for key, card in cards.items():
             if not card.is_past or f"{key}/0" in shown:
                 for number, part in enumerate(self._split(card)):
-                    wanted[f"{key}/{number}"] = card, part
+                    wanted[f"{key}/{number}"] = card, replace(part, thread=self.thread)
 
         for key in shown.keys() - wanted.keys():
             await self.delete(shown[key])

@@ -225,7 +225,7 @@ def test_who_may_link_a_group_or_an_account_and_whose_rooms_the_group_reads(club
 
     wait_for(lambda: "Proposal: Karaoke" not in ben.dump(of_ben), "the room leaves his direct chat")
     ben.say(of_ben, "/status")
-    ben.tap(see(ben, of_ben, "Proposal: Karaoke\n0 of 2 have answered", "Object"), "Object")
+    ben.tap(see(ben, of_ben, "Proposal: Karaoke\n0 of 3 have answered", "Object"), "Object")
     assert "Darts" in see(ben, of_ben, "What should change?").text
     tap(ben, of_ben, "Never mind")
     be_told(ben, of_ben, "go to your twin again")
@@ -246,7 +246,7 @@ def test_who_may_link_a_group_or_an_account_and_whose_rooms_the_group_reads(club
 
     ben.leave(group)
     ben.say(of_ben, "I owe her money.", reply_to=ben.say(of_ben, "/help"))
-    see(ben, of_ben, "takes no reply")
+    see(ben, of_ben, "tells the group none of it")
 
 
 def test_the_plan_is_read_its_tasks_are_finished_and_twins_watch_it(club: Club) -> None:
@@ -276,6 +276,7 @@ def test_the_plan_is_read_its_tasks_are_finished_and_twins_watch_it(club: Club) 
     ana.say(group, "/decide Who does what?")
     for user in (ana, ben):
         tap(user, group, "Agree")
+    ana.say(group, "/close", see(ana, group, "", "Agree").id)  # Cleo has not joined.
 
     ben.tap(see(ben, of_ben, "Due soon: Hosting", "Done"), "Done")
     wait_for(lambda: "Due soon" not in ben.dump(of_ben), "the reminder is deleted")

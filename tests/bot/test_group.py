@@ -1,0 +1,274 @@
+"""In a group, whatever is meant for the bot counts or gets an answer, and a room waits for everybody."""
+
+import pytest
+
+from parley.client.models import RoomState
+from tests.bot.club import Club, be_told, join, see, tap
+from tests.bot.network import ChatUser, SeenMessage
+from tests.bot.telegram import BOT, TelegramNetwork, TelegramPerson
+from tests.e2e.server import wait_for
+from tests.fakes.scripted import Move, Scenario
+
+NOT_JOINED = "Cleo, that has not counted, because you have not joined."
+
+
+def ask(club: Club, asker: ChatUser, group: str, reply_to: str = "") -> tuple[str, SeenMessage]:
+    """Open a debate. Return the ID of the question's message, and the proposal."""
+    club.llm.play(Scenario(moves=[Move("Karaoke")]))
+    question = asker.say(group, "/decide Bowling or karaoke on Friday?", reply_to)
+    return question, see(asker, group, "Proposal: Karaoke", "Agree")
+
+
+def catch_up(user: ChatUser) -> None:
+    """Wait until the bot has handled all that anybody has sent. It does so in order."""
+    before = user.dump(user.id).count("In the group:")
+    user.say(user.id, "/help")
+    wait_for(lambda: user.dump(user.id).count("In the group:") > before, "the bot has caught up")
+
+
+def load_room(club: Club) -> RoomState:
+    """Return the group's only room, once it has counted all that it was sent."""
+    [room] = club.api.list_rooms(project=club.find_project())
+    club.api.wait_for_result(room.room_id)
+    return club.api.get_room_details(room.room_id)
+
+
+def list_questions(club: Club) -> list[tuple[str, str]]:
+    return sorted((room.question, room.status) for room in club.api.list_rooms(project=club.find_project()))
+
+
+def test_a_reply_anywhere_under_a_room_is_a_comment(club: Club) -> None:
+    group, (ana, ben, cleo) = club.link_group()
+    join(ana, group)
+    join(ben, group)
+    question, proposal = ask(club, ben, group)
+
+    step_free = ana.say(group, "Is the bar step-free?", proposal.id)
+    ben.say(group, "No, it has twenty stairs.", step_free)
+    ana.say(group, "Not before eight.", question)
+    ben.say(group, "There is a night bus.", cleo.say(group, "How do we get home?", step_free))
+    regretted = ben.say(group, "I can drive.", question)
+    ben.say(group, "/withdraw", regretted)
+    ana.say(group, "Then we walk.", regretted)
+    ben.say(group, "Lovely.", ana.say(group, "Nice weather today."))
+    catch_up(ana)
+
+    comments = [said for said in load_room(club).conversation if said.kind == "comment" and said.text]
+    assert [said.text for said in comments] == [
+        "Is the bar step-free?",
+        "No, it has twenty stairs.",
+        "Not before eight.",
+        "There is a night bus.",
+        "Then we walk.",
+    ]
+    assert comments[1].replies_to == comments[0].id
+    assert not club.llm.has_seen("get home")
+
+
+def test_a_reply_to_a_message_that_the_bot_has_just_replaced_is_a_comment(club: Club) -> None:
+    group, (ana, ben, _) = club.link_group()
+    join(ana, group)
+    _, proposal = ask(club, ana, group)
+    ana.say(group, "/withdraw", ana.say(group, "I can drive.", proposal.id))
+    wait_for(lambda: proposal.id not in [seen.id for seen in ben.read(group)], "the proposal is deleted")
+
+    ana.say(group, "Is there a bus?", proposal.id)
+
+    see(ben, group, "Ana\nIs there a bus?")
+
+
+def test_what_cannot_count_gets_an_answer_and_other_talk_gets_none(club: Club) -> None:
+    group, (ana, ben, cleo) = club.link_group()
+    assert isinstance(ben, TelegramPerson)
+    assert isinstance(club.network, TelegramNetwork)
+    of_ben = join(ben, group)
+    question, proposal = ask(club, ben, group)
+    catch_up(ben)
+    before = (club.network.count_sent(group), club.network.count_sent(of_ben))
+
+    ben.say(group, "Lovely.", cleo.say(group, "Nice weather today."))
+    ben.edit(group, ben.say(group, "/roll 2d6"), "/roll 3d6")
+    cleo.say(group, "/roll 2d6")
+    catch_up(ben)
+    assert (club.network.count_sent(group), club.network.count_sent(of_ben) - 1) == before
+
+    cleo.say(group, "Not there, it has twenty stairs.", proposal.id)
+    see(cleo, group, NOT_JOINED, "Join")
+    ana.tap(proposal, "Agree")
+    see(ana, group, "Ana, that has not counted", "Join")
+    assert ana.follow_invitation()
+
+    voice = {**club.network.add_file(b"sound"), "duration": 1}
+    ben.post(group, voice=voice, reply_to_message=club.network.chats[group].posts[proposal.id].wire)
+    see(ben, of_ben, "About your message in the group:\n\nThat has not counted. In the group I read only text")
+    ben.say(group, f"@{BOT['username']} where shall we eat?")
+    see(ben, of_ben, "begin with /decide")
+    ben.edit(group, ben.say(group, "/clsoe", proposal.id), "/close")
+    see(ben, of_ben, "About your /clsoe in the group")
+    see(ben, of_ben, "An edit carries out no command")
+
+    ben.tap(proposal, "Agree")
+    ben.say(group, "/close", proposal.id)
+    see(ben, group, "Decided: Karaoke")
+    ben.say(group, "Or rather bowling.", question)
+    ben.say(group, "Yes, bowling.", question)
+    catch_up(ben)
+    assert ben.dump(of_ben).count("Comments no longer change it") == 1
+
+
+def test_an_edited_question_is_asked_anew_unless_it_is_decided(club: Club) -> None:
+    group, (ana, _, _) = club.link_group()
+    of_ana = join(ana, group)
+    question, _ = ask(club, ana, group)
+    friday, saturday = "Bowling or karaoke on Friday?", "Bowling or karaoke on Saturday?"
+
+    ana.edit(group, question, f"/decide {friday}")  # as after a reaction
+    catch_up(ana)
+    assert list_questions(club) == [(friday, "open")]
+
+    ana.edit(group, question, f"/decide {saturday}")
+    proposal = see(ana, group, "Saturday?\n\nProposal: Karaoke", "Agree")
+    assert list_questions(club) == [(friday, "cancelled"), (saturday, "open")]
+
+    ana.tap(proposal, "Agree")
+    ana.say(group, "/close", proposal.id)
+    see(ana, group, "Decided: Karaoke")
+    ana.edit(group, question, "/decide Bowling or karaoke on Sunday?")
+    see(ana, of_ana, "That question is closed, so nothing has changed.")
+    assert list_questions(club) == [(friday, "cancelled"), (saturday, "closed")]
+
+
+def test_a_message_can_be_edited_into_a_question_and_out_of_one(club: Club) -> None:
+    group, (ana, ben, _) = club.link_group()
+    of_ana = join(ana, group)
+    join(ben, group)
+
+    message = ana.say(group, "Pizza or sushi?")
+    ana.edit(group, message, "/poll Pizza or sushi?")
+    see(ana, group, "Options")
+    ben.say(group, "/withdraw", message)
+    be_told(ben, ben.id, "Only its author")
+    ana.edit(group, message, "Never mind, I have cooked.")
+
+    see(ana, of_ana, "Your question is cancelled.")
+    assert list_questions(club) == [("Pizza or sushi?", "cancelled")]
+
+
+def test_a_room_waits_for_those_who_have_yet_to_join_until_they_answer_or_leave(club: Club) -> None:
+    group, (ana, ben, cleo) = club.link_group()
+    of_ben = join(ben, group)
+    _, proposal = ask(club, ben, group)
+    assert "I wait for everybody in this group" in proposal.text
+
+    ben.tap(proposal, "Agree")
+    catch_up(ben)
+    assert load_room(club).status == "open"
+    ben.say(of_ben, "/status")
+    see(ben, of_ben, "1 of 3 have answered")
+
+    join(cleo, group)
+    tap(cleo, group, "Agree")
+    catch_up(ben)
+    assert load_room(club).status == "open"
+
+    ana.leave(group)
+    assert "2 of 2 answered in person" in see(ben, group, "Decided: Karaoke").text
+
+
+def test_whoever_is_alone_in_a_group_decides_alone(club: Club) -> None:
+    group, (ana, ben, cleo) = club.link_group()
+    join(ben, group)
+    ana.leave(group)
+    cleo.leave(group)
+
+    ben.tap(ask(club, ben, group)[1], "Agree")
+
+    see(ben, group, "Decided: Karaoke")
+
+
+@pytest.mark.parametrize("is_last", [True, False])
+def test_a_poll_waits_for_each_voters_done(club: Club, *, is_last: bool) -> None:
+    group, (ana, ben, cleo) = club.link_group()
+    ana.leave(group)
+    join(ben, group)
+    join(cleo, group)
+    ben.say(group, "/poll Pizza, sushi or curry?")
+    poll = see(ben, group, "Tap each option that suits you, and then Done.", "Yes: sushi")
+
+    of_ben = [(ben, "Yes: sushi"), (ben, "Done")]
+    of_cleo = [(cleo, "Yes: curry"), (cleo, "Yes: sushi"), (cleo, "Done")]
+    for voter, label in of_ben + of_cleo if is_last else of_cleo + of_ben:
+        assert load_room(club).status == "open"
+        voter.tap(poll, label)
+        catch_up(voter)
+
+    see(ben, group, "Decided: sushi")
+    see(ben, group, "sushi: Ben yes, Cleo yes")
+
+
+def test_the_bot_answers_in_the_topic_where_it_was_asked(club: Club) -> None:
+    group, (ana, ben, cleo) = club.link_group()
+    assert isinstance(ben, TelegramPerson)
+    assert isinstance(club.network, TelegramNetwork)
+    join(ben, group)
+    topic = ben.create_topic(group, "Outings")
+    [terms] = ben.read(group)
+
+    _, proposal = ask(club, ben, group, topic)
+    cleo.say(group, "Not there.", proposal.id)
+    ben.tap(proposal, "Agree")
+    ben.say(group, "/close", proposal.id)
+    see(ben, group, "Decided: Karaoke")
+    ben.say(group, "/plan", topic)
+    ana.say(group, "/help", topic)
+    see(ben, group, "In the group:")
+
+    answers = [seen for seen in ben.read(group) if seen != terms]
+    assert [club.network.find_topic(seen) for seen in answers] == [topic] * 6
+
+
+@pytest.mark.parametrize("discard", [False, True])
+def test_a_removed_member_cannot_rejoin_by_a_tap(club: Club, *, discard: bool) -> None:
+    group, (ana, ben, _) = club.link_group()
+    join(ana, group)
+    of_ben = join(ben, group)
+    project = club.api.get_project(club.find_project())
+    offer = see(ben, of_ben, "Everybody in the group reads", "Join")
+
+    club.api.leave_project(project.id, project.members[1], discard=discard)
+    ben.tap(offer, "Join")
+    be_told(ben, of_ben, "You have been removed")
+    assert club.api.get_project(project.id).members == project.members[:1]
+
+    club.api.put_project(project.id, title=project.title, members=project.members)
+    ben.tap(offer, "Join")
+    wait_for(lambda: ben.dump(of_ben).count("You have joined") == 2, "he has joined again")
+
+
+def test_whoever_has_left_the_group_can_come_back(club: Club) -> None:
+    group, (ana, ben, _) = club.link_group()
+    assert isinstance(club.network, TelegramNetwork)
+    join(ana, group)
+    of_ben = join(ben, group)
+    ben.leave(group)
+    see(ben, of_ben, "You have left")
+
+    club.network.chats[group].statuses[ben.id] = "member"
+    tap(ben, of_ben, "Join")
+
+    wait_for(lambda: len(club.api.get_project(club.find_project()).members) == 2, "he has joined again")
+
+
+def test_linking_offers_learning_which_only_the_owner_can_accept(club: Club) -> None:
+    group, (ana, ben, _) = club.link_group()
+    join(ana, group)
+    of_ben = join(ben, group)
+
+    tap(ben, group, "Let twins learn from our talk")
+    be_told(ben, of_ben, "Only the group's owner")
+    ben.say(group, "I love opera.")
+    tap(ana, group, "Let twins learn from our talk")
+    assert see(ben, group, "Twins now learn").buttons == ("Join",)
+    ben.say(group, "I love jazz.")
+
+    assert wait_for(club.list_posts, "a post") == ["I love jazz."]
