@@ -263,7 +263,7 @@ class DocumentAuthorship:
         owners = {name for name in marks if True in marks[name]}
         unmarked = {name for name in marks if None in marks[name]}
         matches: dict[str, NameMatch] = {name: "excluded" if marks[name] == {False} else "unknown" for name in marks}
-        if self._is_foreign_export(owners, marks.keys() - owners):
+        if self._upload.own is False or self._is_foreign_export(owners, marks.keys() - owners):
             return matches
 
         person = self._upload.person
@@ -322,7 +322,7 @@ class DocumentAuthorship:
         return namesakes & authors if is_one_person else set()
 
     def _find_writer(self) -> FileAuthors:
-        """Return the one author of a continuous text: the uploader, unless its metadata names another.
+        """Return the one author of a continuous text: the uploader, unless it is forwarded or names another.
 
         Records, calendars and lists of fields have none.
         """
@@ -332,7 +332,9 @@ class DocumentAuthorship:
         if self._upload.candidates:
             return FileAuthors(authors=self._upload.candidates)
 
-        if self._is_saved_by_somebody_else():
+        if self._upload.own is False:
+            author = FileAuthor(name=SELF, messages=1, match="unknown", is_label=True)
+        elif self._is_saved_by_somebody_else():
             author = FileAuthor(name=f"Saved by {document.saved_by}", messages=1, match="unknown", is_label=True)
         else:
             author = FileAuthor(name=SELF, messages=1, match="certain", is_label=True)

@@ -27,7 +27,7 @@ class UploadContext(Value):
         project: The project it is shared with, if any.
         connection: The `kind/name` of the connection that fetched it, if any.
         is_watched: It comes from a watched folder.
-        own: It comes from the person's connected site or account.
+        own: True if it comes from the person's connected site or account, and False if they have forwarded it.
         is_description: It is no file, but words that the person typed about themselves.
         claimed: The name under which they have said that they wrote it, if any.
         answers: Which speakers of their files the person has said they are, oldest first.

@@ -60,6 +60,12 @@ async def parse_original(stores: IngestionStores, job: FileJob) -> ParsedFile:
     earlier = await stores.documents.find_speakers(job.person, job.sha256) or FileAuthors()
     person = await stores.registry.get_person(job.person)
     document = await _load_document(stores, job, person)
+    if job.own is False and (document.is_records or document.calendar or document.stated):  # Nobody is asked of these.
+        raise RejectedInputError(
+            "unsupported_type",
+            f"{job.name!r} is forwarded, so your twin takes none of its dates or data for yours.",
+            "If they are yours, save the file and send it yourself.",
+        )
     if job.is_description and not document.dated:
         document = document.replace(dated=job.uploaded_at)
     if not job.connection:

@@ -78,7 +78,7 @@ class NewFile:
         data: Its bytes; empty once it is stored.
         code: An error code, if the file is rejected without being read.
         reason: The message for `code`.
-        own: True if it comes from the person's own site or account.
+        own: True if it comes from the person's own site or account, and False if they have forwarded it.
         stored: Its SHA-256 and size, set by `DocumentStore.store_file`.
         text_size: The bytes of extracted text that are stored beside it.
     """

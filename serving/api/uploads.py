@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import AsyncGenerator, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from datetime import date, datetime
 from typing import Annotated, BinaryIO, Literal
 
@@ -132,6 +133,8 @@ async def upload(
     release_to: Sequence[str] = (),
     reading: ReadingChoice = READ_ALL,
     key: str | None = None,
+    *,
+    is_forwarded: bool = False,
 ) -> UploadOut | UploadStatus:
     """Store files and queue them for ingestion. Each supported member of a zip becomes a file.
 
@@ -154,6 +157,8 @@ async def upload(
 
     documents = services.adapters.documents
     stored = [await store_part(documents, part) async for part in received.parts()]
+    if is_forwarded:
+        stored = [replace(file, own=False) for file in stored]
     choice = services.adapters.choose_reading(reading)
     transaction = derive_id("upload", person, key).hex if key else new_transaction()  # A retry is the same upload.
     new = NewUpload(person, project, stored, transaction, received.skipped, reading=choice)

@@ -26,7 +26,17 @@ _LISTED_SOURCES = 10
 async def add_file(member: BotMember, update: Incoming, file: ChatFile) -> None:
     """Import a file or a voice note, and release it nowhere. `show_upload` reports on it."""
     files = [(file.name, BytesIO(file.data))]
-    upload = await member.call(uploads.upload, member.uid, files, None, False, reading=ASK_IF_LARGE, key=update.id)
+    upload = await member.call(
+        uploads.upload,
+        member.uid,
+        files,
+        None,
+        False,
+        (),
+        ASK_IF_LARGE,
+        update.id,
+        is_forwarded=bool(update.forwarded_from),
+    )
     await member.screen.show(f"upload/{upload.upload_id}", {"progress": Card([_READING])})
 
 
