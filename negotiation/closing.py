@@ -2,6 +2,7 @@
 
 import logging
 from collections.abc import Awaitable, Callable, Collection
+from datetime import datetime
 
 from negotiation.debate.schedule import find_next_pass
 from negotiation.debate.state import Debate
@@ -26,6 +27,10 @@ log = logging.getLogger(__name__)
 
 MAX_FAILURES = 3
 _OUTAGE_POLL_S = 30.0
+_DELIVERY_POLL_S = 3.0
+
+type AwaitsDelivery = Callable[[datetime], Awaitable[bool]]
+"""Takes a deadline that has come, and returns whether something that was sent before it may still be on its way."""
 
 
 async def commit_result(
@@ -94,7 +99,9 @@ async def record_failure(journal: RoomJournal, error: Exception, members: Collec
     return True
 
 
-async def watch_deadline(journal: RoomJournal, is_llm_available: Callable[[], Awaitable[bool]] | None) -> None:
+async def watch_deadline(
+    journal: RoomJournal, is_llm_available: Callable[[], Awaitable[bool]] | None, awaits_delivery: AwaitsDelivery | None
+) -> None:
     """Record that the deadline, a pass or the retry of a count is due, or else set the alarm for what comes next."""
     history = journal.history
     deadline = None if has_noted_deadline(history) else find_deadline(history)
@@ -103,7 +110,10 @@ async def watch_deadline(journal: RoomJournal, is_llm_available: Callable[[], Aw
     next_at = retry_at or pass_at  # After a failure, the pass waits for a round that succeeds.
 
     if deadline and (next_at is None or deadline <= max(next_at, journal.clock.now())):
-        if await journal.set_alarm(deadline):
+        is_due = await journal.set_alarm(deadline)
+        if is_due and awaits_delivery and await awaits_delivery(deadline):
+            await journal.set_alarm(deadline, _DELIVERY_POLL_S)
+        elif is_due:
             await journal.write(Submitted(submission=DeadlinePassed(closes_at=deadline)))
     elif next_at is None:
         await journal.clear_alarm()

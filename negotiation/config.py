@@ -14,6 +14,7 @@ from negotiation.shared.parsing.checks import prepare_lists
 from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest
 from parley.attributes import RoomRules, Topic
 from parley.context import ProjectContext
+from parley.clock import backdate
 from parley.errors import RequestError
 from parley.identity import derive_id, is_uid
 from parley.options import OptionList
@@ -197,7 +198,7 @@ def make_parse_request(request: RoomRequest, environment: RoomEnvironment) -> Pa
     parse_request = ParseRequest(
         question=request.question.strip(),
         participants=_name_participants(request, environment),
-        asked_at=environment.asked_at,
+        asked_at=backdate(environment.asked_at),
         timezone=environment.timezone,
         lists=request.lists,
         description="" if request.admits_guests else environment.description,

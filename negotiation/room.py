@@ -9,7 +9,14 @@ import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 
-from negotiation.closing import cancel_room, commit_result, record_failure, unseat_erased, watch_deadline
+from negotiation.closing import (
+    AwaitsDelivery,
+    cancel_room,
+    commit_result,
+    record_failure,
+    unseat_erased,
+    watch_deadline,
+)
 from negotiation.debate.mediator import Mediator
 from negotiation.debate.rounds import DebateRound
 from negotiation.poll.rounds import PollRound
@@ -50,6 +57,7 @@ class Room:
         load_twins: Takes person IDs, and supplies the `participants` anew for each round.
         activate_twin: Loads a twin before it is first asked, so that its start does not count as a late answer.
         is_llm_available: Set if the twins use an LLM. Tells whether a count that met an outage is worth repeating.
+        awaits_delivery: Keeps the room open beyond its deadline, until what was sent in time has arrived.
     """
 
     def __init__(
@@ -66,6 +74,7 @@ class Room:
         load_twins: Callable[[Iterable[str]], Awaitable[Mapping[str, Participant]]] | None = None,
         activate_twin: ActivateTwin | None = None,
         is_llm_available: Callable[[], Awaitable[bool]] | None = None,
+        awaits_delivery: AwaitsDelivery | None = None,
     ) -> None:
         self._config = config
         self._participants = participants
@@ -79,6 +88,7 @@ class Room:
         self._load_twins = load_twins
         self._activate_twin = activate_twin
         self._is_llm_available = is_llm_available
+        self._awaits_delivery = awaits_delivery
 
     async def run(self) -> Result:
         """Resume the room from its journal, count what is new, and return its latest result. It may still be open.
@@ -113,14 +123,14 @@ class Room:
 
     async def _settle(self) -> None:
         """Hold rounds until all input is counted and summarised, and set the alarm for what is due next."""
-        await watch_deadline(self._journal, self._is_llm_available)
+        await watch_deadline(self._journal, self._is_llm_available, self._awaits_delivery)
         while not self._history.is_settled or self._history.has_stale_summary:
             if self._history.is_settled:  # The write may read new submissions.
                 await self._journal.write(RoomSummarised(summary=summarise_room(self._history)))
             else:
                 with suppress(RoundSuperseded):
                     await self._hold_round()
-                await watch_deadline(self._journal, self._is_llm_available)
+                await watch_deadline(self._journal, self._is_llm_available, self._awaits_delivery)
 
     async def _hold_round(self) -> None:
         """Begin a round or resume the interrupted one, and take it to its result or to the room's cancellation.

@@ -1,10 +1,17 @@
 """Implementations of `Clock`: the system time, or the fixed time set by `PARLEY_NOW`."""
 
+from contextlib import AbstractContextManager
+from contextvars import ContextVar
 from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING
 
+from parley.system.concurrency import bind_variable
+
 if TYPE_CHECKING:  # The ports import every event, which a command that only reads settings does not need.
     from parley.ports import Clock
+
+_SENT_AT = ContextVar[datetime | None]("sent_at", default=None)
+_USUAL_DELAY = timedelta(minutes=1)  # Clocks differ, and a chat service tells the time only to the second.
 
 
 class SystemClock:
@@ -27,6 +34,23 @@ class FixedClock:
     def now(self) -> datetime:
         """Return the fixed time in UTC."""
         return self._at
+
+
+def bind_sent_time(at: datetime | None) -> AbstractContextManager[None]:
+    """Say when a person sent what the block carries out. A chat service holds that while the server is off."""
+    return bind_variable(_SENT_AT, at)
+
+
+def get_sent_time(clock: "Clock") -> datetime:
+    """Return when the request at hand was sent: now, unless `bind_sent_time` gave an earlier time."""
+    now = clock.now()
+    return min(_SENT_AT.get() or now, now)
+
+
+def backdate(at: datetime) -> datetime:
+    """Return `at`, or when the request at hand was sent if it was held up, so that "tomorrow" keeps its meaning."""
+    sent_at = _SENT_AT.get()
+    return sent_at if sent_at and sent_at < at - _USUAL_DELAY else at
 
 
 def next_timestamp(clock: "Clock", last: datetime | None) -> datetime:

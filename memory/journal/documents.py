@@ -33,6 +33,7 @@ from memory.journal.uploads import (
     plan_runs,
 )
 from memory.postgres import SQL, Connection, Postgres, parse_row
+from parley.clock import backdate
 from parley.errors import RequestError
 from parley.identity import PersonId, derive_id
 from parley.ports import Clock
@@ -78,7 +79,7 @@ class DocumentStore:
             "id": id,
             "person": upload.person,
             "project": upload.project,
-            "at": await self.next_timestamp(upload.person, self._clock.now()),
+            "at": backdate(await self.next_timestamp(upload.person, self._clock.now())),
             "transaction_id": upload.transaction_id,
             "connection": upload.connection,
             "is_watched": upload.is_watched,

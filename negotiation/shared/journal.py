@@ -11,7 +11,7 @@ from typing import Any
 from negotiation.shared.comments import build_copy_events
 from negotiation.shared.lifecycle import admit_submission, admit_with_reopening
 from negotiation.shared.state import RoomHistory, Round, apply_event
-from parley.clock import next_timestamp
+from parley.clock import backdate, get_sent_time, next_timestamp
 from parley.errors import Fenced, ServerError, SyncError
 from parley.events.room import RoomEvent, RoomOpened, RoundStarted, Submitted
 from parley.events.twin import TimeBooked
@@ -199,7 +199,7 @@ def build_submission_events(
         RequestError: The room does not accept the submission in its present state (409).
     """
     admit = admit_with_reopening if reopen else admit_submission
-    admitted = admit(history, submission, clock.now())
+    admitted = admit(history, submission, get_sent_time(clock))
 
     reopens = any(isinstance(step, Reopened) for step in admitted)
     events = _release_bookings(history, submission, reopens=reopens)
@@ -210,7 +210,7 @@ def build_submission_events(
     for step in admitted:
         key = name if step is submission else f"{name}:{step.kind}"
         submitted = build_submission_event(step, key, history, clock)
-        events += [*build_copy_events(history, step, submitted.occurred_at), submitted]
+        events += [*build_copy_events(history, step, backdate(submitted.occurred_at)), submitted]
     return events
 
 

@@ -17,6 +17,7 @@ from negotiation.shared.messages import (
 )
 from negotiation.shared.reader import Reader
 from negotiation.view import RoomView
+from parley.clock import backdate
 from parley.errors import RequestError
 from parley.events.project import MessagePosted, MessageWithdrawn, QuestionRaised
 from parley.identity import PersonId, RoomId, new_transaction, project_address
@@ -212,7 +213,7 @@ async def _write_message(
         return build_message_events(project, message, services.adapters.clock.now())
 
     await require_member(services, body.person, project)
-    at = await services.next_event_time(body.person)
+    at = backdate(await services.next_event_time(body.person))
     return build_message_events(project, message, at, [str(earlier.id) for earlier in context])
 
 

@@ -7,7 +7,7 @@ import time
 from collections.abc import AsyncGenerator, Iterable
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import partial
 from zlib import crc32
 
@@ -17,6 +17,7 @@ from actors.hosting.tracing import span
 from actors.learning import ChoiceLearner
 from actors.twin import Twin
 from memory.accounts.links import SeatStore
+from memory.bot.store import BotStore
 from negotiation.room import Room
 from negotiation.room_actor import RoomHost
 from negotiation.shared.journal import RoomJournal, find_opening
@@ -46,6 +47,7 @@ _POLL_S = 1.0
 _MAX_BATCH_DELAY_S = 0.5
 _STEP_TIMEOUT_S = 0.5
 _ABANDONED_S = 15.0  # three missed heartbeats
+_MAX_BOT_WAIT = timedelta(weeks=1)  # for a bot that never comes back, although it has a token
 _MAX_TWIN_LOAD_S = 300.0
 
 
@@ -222,6 +224,7 @@ class HostedRoomFactory:
                 load_twins=partial(_load_twins, adapters, twins, config),
                 activate_twin=partial(_activate_twin, twins, config),
                 is_llm_available=partial(_is_llm_available, adapters, config) if adapters.model else None,
+                awaits_delivery=partial(_awaits_bot, adapters, config) if adapters.settings.bot.token else None,
             )
 
 
@@ -232,6 +235,15 @@ def _build_learner(adapters: Adapters) -> ChoiceLearner:
         return await adapters.documents.next_timestamp(person, adapters.clock.now())
 
     return ChoiceLearner(adapters.journal, adapters.clock, next_time)
+
+
+async def _awaits_bot(adapters: Adapters, config: RoomConfig, deadline: datetime) -> bool:
+    """Return whether the chat bot has yet to read what a room's people may have sent before its deadline."""
+    now = adapters.clock.now()
+    if now - deadline > _MAX_BOT_WAIT:
+        return False
+    until = min(deadline, now)  # An alarm rings even if the clock is fixed.
+    return await BotStore(adapters.postgres).is_behind(config.question.project, until)
 
 
 async def _is_llm_available(adapters: Adapters, config: RoomConfig) -> bool:

@@ -11,7 +11,7 @@ from serving.runtime.embedded_servers import postgres_source
 from serving.workers.periodic import WATCH_TASK
 from tests.bot.network import ChatNetwork, ChatUser, SeenMessage
 from tests.e2e.conftest import NO_COMPACTION, NO_ENTITIES, RUNTIME
-from tests.e2e.server import ApiClient, running_server, wait_for
+from tests.e2e.server import JUNE, ApiClient, running_server, wait_for
 from tests.fakes.scripted import ScriptedEndpoint
 
 
@@ -29,9 +29,9 @@ class Club:
         self._settings["PARLEY_BOT__ADMINS"] = ",".join(admin.id for admin in self.admins)
         self.start()
 
-    def start(self) -> None:
-        settings = self._settings | self.llm.environment | RUNTIME | NO_ENTITIES | NO_COMPACTION
-        self.server = self._stack.enter_context(running_server(self._state, **settings))
+    def start(self, now: str = JUNE, **changes: str) -> None:
+        settings = self._settings | self.llm.environment | RUNTIME | NO_ENTITIES | NO_COMPACTION | changes
+        self.server = self._stack.enter_context(running_server(self._state, now, **settings))
         self.api = self._stack.enter_context(ApiClient.at(self.server.url).api)
 
     def link_group(self) -> tuple[str, list[ChatUser]]:

@@ -106,6 +106,7 @@ class TelegramNetwork:
         self.requests: list[tuple[str, Fields]] = []
         self.faults: list[str] = []
         self.has_privacy_mode = False
+        self.is_down = False
         self.now = datetime.fromisoformat(JUNE)
         self.next_update = 500_000
         self._history: list[Fields] = []
@@ -185,6 +186,8 @@ class TelegramNetwork:
         try:
             if request.match_info["token"] != TOKEN:
                 raise BotApiError("Unauthorized", 401)
+            if self.is_down:
+                raise BotApiError("Bad Gateway", 502)
             if method == "getUpdates":
                 result = await self._poll(fields)
             else:

@@ -30,11 +30,29 @@ pytestmark = pytest.mark.slow  # importing aiogram takes seconds
 FORWARDED = {"type": "hidden_user", "date": 1, "sender_user_name": "Cy"}
 OTHER_BOT = {"id": 7, "is_bot": True, "first_name": "Other"}
 VIDEO = {"file_id": "v", "file_unique_id": "v", "width": 1, "height": 1, "duration": 4}
+BAR = "https://bar.example/"
+POLL = {
+    **dict.fromkeys(("is_closed", "is_anonymous", "allows_multiple_answers", "allows_revoting", "members_only"), False),
+    **{"id": "1", "type": "regular", "question": "Diet?", "total_voter_count": 0},
+    "options": [{"persistent_id": "a", "text": "I am vegan", "voter_count": 0}],
+}
 CALENDAR = ChatFile("dinner.ics", b"BEGIN:VCALENDAR")
 
 
 def write(text: str, **fields: Any) -> Outgoing:
     return Outgoing(text, text, **fields)
+
+
+def mark(type: str, offset: int, length: int, **more: Any) -> dict[str, Any]:
+    return {"type": type, "offset": offset, "length": length, **more}
+
+
+def wrap(type: str, text: Any, **more: Any) -> dict[str, Any]:
+    return {"type": type, "text": text, **more}
+
+
+def rich(*blocks: dict[str, Any]) -> dict[str, Any]:
+    return {"rich_message": {"blocks": blocks}}
 
 
 @dataclass
@@ -114,6 +132,60 @@ async def test_only_own_words_and_commands_count(
 ) -> None:
     scene.ana.post(scene.group, **fields)
     assert [incoming.text for incoming in await scene.receive()] == texts
+
+
+@pytest.mark.parametrize(
+    ("fields", "text"),
+    [
+        ({"text": "🍕 Fri Sat", "entities": [mark("bold", 0, 2), mark("strikethrough", 3, 3)]}, "🍕 ~~Fri~~ Sat"),
+        (
+            {"text": "Go here", "entities": [mark("strikethrough", 0, 7), mark("text_link", 3, 4, url=BAR)]},
+            f"~~Go here ({BAR})~~",
+        ),
+        ({"text": "No", "entities": [mark("blockquote", 0, 2), mark("strikethrough", 0, 2)]}, "> ~~No~~"),
+        ({"text": "Then", "entities": [mark("date_time", 0, 4, unix_time=90000)]}, "Then (1970-01-02 01:00 UTC)"),
+        ({"text": "Not then", "quote": {"text": "Friday", "position": 7}}, "> Friday\nNot then"),
+        ({"text": "/tell Not then", "quote": {"text": "A private question", "position": 0}}, "/tell Not then"),
+        (
+            rich(
+                wrap("heading", "Trip", size=1),
+                wrap("paragraph", ["On ", wrap("strikethrough", "Fri"), " Sat ", wrap("url", "here", url=BAR)]),
+                {"type": "blockquote", "blocks": [wrap("paragraph", "I am vegan"), wrap("paragraph", "Cy")]},
+                {"type": "list", "items": [{"label": "B.", "blocks": [wrap("paragraph", "Tent")], "is_checked": True}]},
+                {
+                    "type": "table",
+                    "cells": [[{}, {"text": "Mon"}, {"text": "Tue"}], [{"text": "Ana"}, {}, {"text": "x"}]],
+                },
+                wrap("of_a_later_version", "Bye"),
+            ),
+            f"Trip\nOn ~~Fri~~ Sat here ({BAR})\n> I am vegan\n> Cy\nB. [x] Tent\n | Mon | Tue\nAna |  | x\nBye",
+        ),
+        ({**rich(wrap("paragraph", "I am vegan")), "forward_origin": FORWARDED}, "> I am vegan"),
+        (
+            {
+                "checklist": {
+                    "title": "Bring",
+                    "tasks": [wrap("", "Tent", id=1, completion_date=9), wrap("", "Map", id=2)],
+                }
+            },
+            "Bring\n[x] Tent\nMap",
+        ),
+        ({"venue": {"location": {"latitude": 1, "longitude": 2}, "title": "Bar", "address": "Quay 1"}}, "Bar\nQuay 1"),
+        ({"poll": POLL}, "> Diet?\n> I am vegan"),
+    ],
+)
+async def test_a_message_keeps_its_meaning(scene: TelegramScene, fields: dict[str, Any], text: str) -> None:
+    scene.ana.post(scene.group, **fields)
+    assert [incoming.text for incoming in await scene.receive()] == [text]
+
+
+async def test_the_bot_is_behind_until_a_batch_is_not_full(scene: TelegramScene) -> None:
+    for _ in range(100):
+        scene.ana.say(scene.group, "Hi")
+    await scene.receive()
+    assert scene.bot.is_behind
+    await scene.receive()
+    assert not scene.bot.is_behind
 
 
 async def test_replies_and_edits_name_their_message_topic_and_time(scene: TelegramScene) -> None:
@@ -199,13 +271,9 @@ async def test_files_get_names_that_parsers_accept(scene: TelegramScene) -> None
     assert len(photo.data) == 800
 
 
-async def test_large_forwarded_and_lost_files_are_refused(scene: TelegramScene) -> None:
+async def test_large_and_lost_files_are_refused(scene: TelegramScene) -> None:
     scene.ana.send_file(scene.group, "mail.zip", bytes(MAX_DOWNLOAD + 1))
     with pytest.raises(ChatRefusal, match="20 MB"):
-        await scene.download()
-
-    scene.ana.post(scene.group, voice={**scene.network.add_file(b"OggS"), "duration": 1}, forward_origin=FORWARDED)
-    with pytest.raises(ChatRefusal, match="forwarded"):
         await scene.download()
 
     scene.ana.send_file(scene.group, *CALENDAR)

@@ -1,0 +1,135 @@
+"""A message keeps its meaning, origin and time, also if the server was off when it was sent."""
+
+from contextlib import ExitStack
+from datetime import datetime, timedelta
+from pathlib import Path
+from typing import Any
+
+import psycopg
+
+from parley.settings import Settings
+from serving.runtime.embedded_servers import postgres_source
+from tests.bot.club import Club, be_told, join, see
+from tests.bot.telegram import TelegramNetwork, TelegramPerson, run_telegram
+from tests.e2e.server import ApiClient, wait_for
+from tests.fakes.scripted import Move, Scenario
+
+CLEO = {"type": "user", "date": 1, "sender_user": {"id": 5, "is_bot": False, "first_name": "Cleo"}}
+CALENDAR = (
+    "BEGIN:VCALENDAR\nVERSION:2.0\nBEGIN:VEVENT\nUID:1\nSUMMARY:Dentist\n"
+    "DTSTART:20260612T100000Z\nDTEND:20260612T110000Z\nEND:VEVENT\nEND:VCALENDAR\n"
+)
+DAYS_AGO = {"date": int(datetime.fromisoformat("2026-05-20T12:00+00:00").timestamp())}
+
+
+def join_ana(club: Club) -> tuple[TelegramPerson, str]:
+    """Return the founder of a new group once she has joined, and that group."""
+    group, (ana, *_) = club.link_group()
+    assert isinstance(ana, TelegramPerson)
+    join(ana, group)
+    return ana, group
+
+
+def send_file(club: Club, user: TelegramPerson, name: str, text: str, **fields: Any) -> None:
+    assert isinstance(club.network, TelegramNetwork)
+    user.post(user.id, document={**club.network.add_file(text.encode()), "file_name": name}, **fields)
+
+
+def read_profile(club: Club) -> str:
+    client = ApiClient(club.api)
+    client.wait_for_jobs()
+    [person] = club.api.get_project(club.find_project()).members
+    return str(client.list_preferences(person))
+
+
+def find_prompt(club: Club, words: str) -> str:
+    return wait_for(lambda: [call.prompt for call in club.llm.calls if words in call.prompt], "the LLM reads it")[0]
+
+
+def test_a_forwarded_file_is_not_ones_own_until_one_says_so(club: Club) -> None:
+    club.llm.play(Scenario())
+    ana, _ = join_ana(club)
+    send_file(club, ana, "trip.txt", "For the trip\n\nI am allergic to sesame.\n", forward_origin=CLEO)
+    question = see(ana, ana.id, "Are the words in trip.txt yours?", "Me")
+    send_file(club, ana, "week.ics", CALENDAR, forward_origin=CLEO)
+    see(ana, ana.id, "week.ics: It is forwarded")
+    assert "sesame" not in read_profile(club)
+
+    ana.tap(question, "Me")
+    wait_for(lambda: "sesame" in read_profile(club), "her twin learns from it")
+
+
+def test_a_file_keeps_its_time_and_its_caption(club: Club) -> None:
+    club.llm.play(Scenario())
+    ana, _ = join_ana(club)
+    send_file(club, ana, "note.txt", "I cannot row tomorrow.", caption="I love sushi.", **DAYS_AGO)
+    assert 'uploaded="2026-05' in find_prompt(club, "I cannot row tomorrow.")
+    wait_for(lambda: "sushi" in read_profile(club), "her twin reads the caption")
+
+
+def test_a_question_a_comment_and_a_post_keep_their_time_and_struck_words(club: Club) -> None:
+    club.llm.play(Scenario(moves=[Move("Karaoke")]))
+    ana, group = join_ana(club)
+    ana.say(group, "/learn on")
+    ana.post(group, text="I cannot sail tomorrow.", **DAYS_AGO)
+    assert "2026-05-20" in find_prompt(club, "I cannot sail tomorrow.")
+    ana.post(group, text="/decide Shall we sing tomorrow?", **DAYS_AGO)
+    assert "2026-05-20" in find_prompt(club, "Shall we sing tomorrow?")
+
+    assert isinstance(club.network, TelegramNetwork)
+    proposal = club.network.chats[group].posts[see(ana, group, "Proposal: Karaoke").id].wire
+    struck = [{"type": "strikethrough", "offset": 9, "length": 6}]
+    ana.post(group, text="I can do Friday Saturday.", entities=struck, reply_to_message=proposal, **DAYS_AGO)
+    assert "2026-05-20" in find_prompt(club, "I can do ~~Friday~~ Saturday.")
+
+
+def restart(club: Club, now: datetime, **settings: str) -> None:
+    """Start the killed server at a later time, and wait until each room has looked at its deadline."""
+    club.start(now.isoformat(), **settings)
+    with psycopg.connect(postgres_source(Settings(state=club.server.state))(), autocommit=True) as connection:
+        connection.execute("UPDATE lease SET alarm_at = 'epoch' WHERE alarm_at IS NOT NULL")  # Postgres times alarms.
+        pending = "SELECT FROM lease WHERE address LIKE 'room/%' AND (alarm_at = 'epoch' OR NOT released)"
+        wait_for(lambda: not connection.execute(pending).fetchall(), "the alarms have rung")
+
+
+def test_a_deadline_waits_for_what_was_sent_in_time_unless_the_bot_is_switched_off(tmp_path: Path) -> None:
+    with ExitStack() as stack:
+        network = stack.enter_context(run_telegram())
+        club = Club(network, tmp_path, stack)
+        club.llm.play(Scenario(moves=[Move("Karaoke")]))
+        group, (ana, ben, cleo) = club.link_group()
+        of_ana, of_ben, of_cleo = (join(user, group) for user in (ana, ben, cleo))
+        ana.say(group, "/decide What shall we do?")
+        proposal = see(ana, group, "Proposal: Karaoke", "Object")
+        [room] = [each.room_id for each in club.api.list_rooms(project=club.find_project())]
+        deadline = club.api.get_room_details(room).progress.closes_at
+        assert deadline
+        page = ApiClient(club.api)
+        page.create_project("page", page.create_person("dora"), page.create_person("eli"))
+        without_bot = page.open_room("page", "Tea or coffee?", ["dora", "eli"], wait_for_people=True)["room_id"]
+        page.wait_for_result(without_bot)
+        club.kill()
+
+        network.now = deadline - timedelta(hours=10)
+        ana.tap(proposal, "Agree")
+        cleo.tap(proposal, "Object")
+        cleo.say(of_cleo, "/veto I cannot sing.")
+        ben.tap(proposal, "Object")
+        network.now = deadline + timedelta(minutes=30)
+        ben.say(of_ben, "/veto Too loud.")
+        network.is_down = True
+        restart(club, deadline + timedelta(hours=1))
+        assert [club.api.get_room_details(id).status for id in (room, without_bot)] == ["open", "closed"]
+
+        network.is_down = False
+        be_told(ana, of_ana, "You have agreed")
+        be_told(cleo, of_cleo, "You have objected")
+        be_told(ben, of_ben, "Voting has ended")
+        wait_for(lambda: club.api.get_room_details(room).progress.closed_by == "deadline", "the room closes")
+        assert not ApiClient(club.api).room(room)["result"]["winner"]
+
+        ana.say(group, "/poll Pizza or sushi?")
+        see(ana, group, "", "Yes: sushi")
+        club.kill()
+        restart(club, deadline + timedelta(days=4), PARLEY_BOT__TOKEN="")
+        assert {each.status for each in club.api.list_rooms(project=club.find_project())} == {"closed"}
