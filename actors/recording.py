@@ -129,12 +129,16 @@ class Recorder:
 
         turns = await self._find_earlier_turns(first.event.session_id, first.version)
         context = ChatContext(author, turns, self._fold.state.forgotten_sentences)
-        if states_nothing and not context.follows_question(sources[0]):
+        is_quotation = not first.event.own_words.strip()  # such as a forwarded message
+        if is_quotation or (states_nothing and not context.follows_question(sources[0])):
             return Extraction()
 
         searches += [turn.content for turn in turns[-2:]]  # "That has changed" names no subject.
         known = await self._selector.select(known, searches)
-        return await context.extract(self._extractor, sources[0], known, stands_alone=str(first.id) == self._standalone)
+        stands_alone = str(first.id) == self._standalone
+        return await context.extract(
+            self._extractor, sources[0], known, stands_alone=stands_alone, in_confidence=first.event.in_confidence
+        )
 
     async def set_aside(self, event_ids: Sequence[str], fence: Fence) -> None:
         """Put those of these events that are pending on the person's list of unread text. Raises Fenced."""
@@ -323,6 +327,8 @@ def _build_statement(source: StoredEvent, statement: Statement) -> PreferenceSta
         case WordsPosted() as words:
             posted = _limit_to_readers(statement, words).replace(source_file=words.source_file)
             return PreferenceStated(statement=posted, project=words.project, post=str(source.id))
+        case MessageSent(in_confidence=True):
+            return PreferenceStated(statement=statement.keep_back())
         case _:  # A message can be forgotten in part, so its statements do not cite it.
             return PreferenceStated(statement=statement)
 

@@ -1,12 +1,12 @@
 """Read a chat message with the conversation before it, so that "I am allergic to that" means something.
 
 The twin's answers may repeat a secret, a diary or a room. They help to understand a reply, but what others hear of it
-is worded without the answers that cite anything.
+is worded without the answers that cite anything, and without what was sent in confidence.
 """
 
 from collections.abc import Sequence
 
-from parley.events.chat import ChatTurn, MessageAnswered
+from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.profile.entries import ProfileEntry
 from parley.profile.extraction import Author, Extraction, PreferenceExtractor, SourceText
 from parley.profile.withheld import remove_withheld
@@ -23,19 +23,29 @@ class ChatContext:
         self._author = author
         self._turns = turns
         self._withheld = withheld
+        self._confided = {turn.message_id for turn in turns if isinstance(turn, MessageSent) and turn.in_confidence}
 
     async def extract(
-        self, extractor: PreferenceExtractor, message: SourceText, known: Sequence[ProfileEntry], *, stands_alone: bool
+        self,
+        extractor: PreferenceExtractor,
+        message: SourceText,
+        known: Sequence[ProfileEntry],
+        *,
+        stands_alone: bool,
+        in_confidence: bool = False,
     ) -> Extraction:
         """Extract a message's statements, in one reading. Raises LlmError.
 
-        A message that `stands_alone` is read without the answers that cite anything. Any other is read with them, and
+        A message that `stands_alone` is read without the turns that may hold a secret. Any other is read with them, and
         its statements are then kept back. So a doubt loses no limit, and gives nothing away.
+        What was sent in confidence is context only for a message that is `in_confidence` too, or answers the twin.
         """
-        shown = [turn for turn in self._turns if not (stands_alone and _cites_evidence(turn))]
+        goes_on = in_confidence or self.follows_question(message)
+        turns = [turn for turn in self._turns if goes_on or turn.message_id not in self._confided]
+        shown = [turn for turn in turns if not (stands_alone and self._may_hold_secret(turn))]
         source = self._add_turns(message, shown)
         extraction = await extractor.extract([source], self._author, known)
-        if not any(map(_cites_evidence, shown)):
+        if not any(map(self._may_hold_secret, shown)):
             return extraction
 
         # Only an LLM's wording can repeat an answer. Code words an entry from its value.
@@ -50,6 +60,10 @@ class ChatContext:
     def follows_question(self, message: SourceText) -> bool:
         """Return whether the twin has just asked something, so that even a bare "yes" can state a limit."""
         return has_question_mark(remove_quotations(self._add_turns(message, self._turns).question))
+
+    def _may_hold_secret(self, turn: ChatTurn) -> bool:
+        """Return whether a turn was sent in confidence, answers such a message, or cites anything."""
+        return turn.message_id in self._confided or _cites_evidence(turn)
 
     def _add_turns(self, message: SourceText, shown: Sequence[ChatTurn]) -> SourceText:
         """Give a message these turns as its context, and as its question the answer directly before it, if shown."""

@@ -24,6 +24,7 @@ class ChatTurnInput(Value):
         program: The name of the planner program that sent it, if any.
         is_edit: It replaces an earlier version of itself.
         is_follow_up: Its sender also wrote the message before it in its session, on the same day.
+        in_confidence: What the twin learns from it is kept back.
         tool: Set if a button sent it.
     """
 
@@ -39,6 +40,7 @@ class ChatTurnInput(Value):
     project: str | None = None
     is_edit: bool = False
     is_follow_up: bool = False
+    in_confidence: bool = False
     tool: ButtonCall | None = None
 
 
@@ -62,6 +64,7 @@ def build_message_event(turn: ChatTurnInput) -> NewEvent[MessageSent]:
         private=has_credentials(turn.content),
         is_edit=turn.is_edit,
         is_follow_up=turn.is_follow_up,
+        in_confidence=turn.in_confidence,
         tool=turn.tool,
     )
     return build_event(turn.person, make_chat_key(turn.session_id, turn.message_id, turn.role), turn.said_at, event)

@@ -32,6 +32,7 @@ class MessageSent(_Turn):
         private: It has a credential, or that was never checked.
         is_edit: It replaces an earlier version of itself.
         is_follow_up: Its sender also wrote the message before it in its session, on the same day.
+        in_confidence: What the twin learns from it is kept back, whatever the extractor thinks.
         tool: Set if a button sent it. `content` is then the button's label.
     """
 
@@ -45,6 +46,7 @@ class MessageSent(_Turn):
     private: bool = True
     is_edit: bool = False
     is_follow_up: bool = False
+    in_confidence: bool = False
     tool: ButtonCall | None = None
 
     @property

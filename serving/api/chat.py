@@ -5,7 +5,7 @@ import uuid
 from collections.abc import AsyncGenerator, AsyncIterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import aclosing
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Literal, NamedTuple, Self
 
 from pydantic import ConfigDict, Field, model_validator
@@ -60,6 +60,7 @@ _CAN_CHAT = can_ask_twin("uid") & if_present(in_project, "body.project")
 
 _DRAFT_THREAD = ThreadPoolExecutor(1, "chat-drafts")  # Streams keep flowing. More threads would compete for the GIL.
 _EARLIER_TURNS = 20  # A page can begin with an answer, and only its question says who asked.
+_USUAL_DELAY = timedelta(minutes=1)  # Clocks differ, and a chat service tells the time only to the second.
 
 
 class ToolIn(Schema):
@@ -165,6 +166,15 @@ async def stream_message(services: Services, access: Access, uid: Uid, body: Cha
     return stream_answer(thread, await store_message(thread, body, services), services, access)
 
 
+@operation(is_self("uid"))
+async def leave_message(
+    services: Services, access: Access, uid: Uid, body: ChatIn, sent_at: datetime | None, *, in_confidence: bool
+) -> None:
+    """Store a message that a chat service has carried to your twin. `send_message` with its ID gets the answer."""
+    thread = ChatThread(uid, uid, body.session_id)
+    await store_message(thread, body, services, sent_at=sent_at, in_confidence=in_confidence)
+
+
 @route("POST /twin/{uid}/chat/stop", status=204, errors=[404])
 @operation(is_self("uid"))
 async def stop_answers(services: Services, access: Access, uid: Uid, session_id: SessionId = "default") -> None:
@@ -208,11 +218,21 @@ async def resolve_thread(uid: str, message: ChatIn, access: Access, *, as_guest:
     return ChatThread(uid, asker, f"guest-{session}", caller.program)
 
 
-async def store_message(thread: ChatThread, body: ChatIn, services: Services, replaces: Sequence[str] = ()) -> str:
+async def store_message(
+    thread: ChatThread,
+    body: ChatIn,
+    services: Services,
+    replaces: Sequence[str] = (),
+    *,
+    sent_at: datetime | None = None,
+    in_confidence: bool = False,
+) -> str:
     """Validate the sender and the project, append the message to the journal, and return its ID.
 
     Args:
         replaces: The journal IDs of the events that an edited message retracts.
+        sent_at: When it was written. It counts if the message was held up, so that "tomorrow" keeps its meaning.
+        in_confidence: Nobody hears what the twin learns from it, except that a mediator gets a hard limit, bare.
 
     Raises:
         RequestError: A person or the project is unknown (404), the twin's person is not a member of the project or
@@ -233,6 +253,9 @@ async def store_message(thread: ChatThread, body: ChatIn, services: Services, re
 
     message_id = body.message_id or uuid.uuid4().hex
     last_turn, last_said_at, is_follow_up = await adapters.journal.get_last_turn(uid, thread.session_id, asker)
+    said_at = next_timestamp(adapters.clock, last_said_at)
+    if sent_at and sent_at < adapters.clock.now() - _USUAL_DELAY:
+        said_at = sent_at + timedelta(microseconds=last_turn)  # The messages of one second keep their order.
     turn = ChatTurnInput(
         person=Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone),
         role=role,
@@ -242,10 +265,11 @@ async def store_message(thread: ChatThread, body: ChatIn, services: Services, re
         message_id=message_id,
         turn=last_turn + 1,
         content=body.message,
-        said_at=next_timestamp(adapters.clock, last_said_at),
+        said_at=said_at,
         project=body.project,
         is_edit=bool(replaces),
         is_follow_up=is_follow_up,
+        in_confidence=in_confidence,
         tool=_convert_tool(body),
     )
     message = await asyncio.get_running_loop().run_in_executor(_DRAFT_THREAD, build_message_event, turn)

@@ -33,7 +33,7 @@ _UNSPOKEN = (
 _NO_ROOM = "/tell and /veto work only as a reply to the proposal or the question."
 _EDITED = "An edit is a new message, and what you first wrote stands. Tell your twin what it should forget."
 _HOW_TO_LIMIT = (
-    "What never works for you? Write it now, one sentence for each. The group hears none of it, "
+    "What never works for you? Write it now, one plain sentence for each. The group hears none of it, "
     "and the mediator only the bare limit. For example:\n"
     "I am allergic to sesame.\nI am vegan.\nI need step-free access.\nI can't do Monday evenings.\n"
     "I can't do 8 to 21 January.\nI can't spend more than €40."
@@ -58,7 +58,7 @@ async def listen(member: BotMember, update: Incoming, card: Card, topic: str = "
     """Show a card, and take what its person writes in the next minutes as replies to it. People seldom use Reply."""
     until = (update.sent_at or member.bot.services.adapters.clock.now()) + _PAUSE
     await member.bot.store.await_words(member.uid, card.on_reply, until)
-    buttons = {**card.buttons, "Never mind" if topic == "objection" else "That is all": ("drop_objection",)}
+    buttons = {**card.buttons, "Never mind" if topic == "objection" else "I have finished": ("drop_objection",)}
     await member.screen.show(topic, {update.id: replace(card, buttons=buttons)})
     return ""
 

@@ -8,22 +8,25 @@ from parley.errors import RequestError
 from parley.rooms.outcomes import Question
 from serving.api.invitations import join_project
 from serving.api.notifications import NotificationOut, load_inbox
-from serving.api.people import get_person
 from serving.api.questions import answer_question, list_questions
 from serving.api.recommendations import get_recommendation
 from serving.api.submissions.votes import AnswerIn
+from serving.bot import deciding
 from serving.bot.context import OUTDATED, BotMember
 from serving.bot.messenger import Incoming, identify_button
 from serving.bot.screen import BotAction, Card
 from serving.bot.text import Block, Titled
 from serving.runtime.record import find_base_url
 
-_SHOWN_OTHERWISE = ("invited", "proposed", "question", "seat", "conflict", "message")  # notifications about a room
+_SHOWN_OTHERWISE = ("invited", "proposed", "question", "seat", "conflict", "message", "decided", "changed")
+"""The notifications about a room that its cards or a question repeat."""
+
 _GUESS_IS_PRIVATE = "Only you and the mediator, an AI, see it. “Say this” posts it to the group as your own words."
 _HOW_TO_ANSWER = (
     "To answer in your own words, use Reply on this message. Only the mediator, an AI, reads them, "
     "unless you begin with /tell. Nobody else learns that you were asked."
 )
+_MEANWHILE = "Until you answer, your twin tells the group nothing that you write here."
 
 
 async def show_inbox(member: BotMember) -> None:
@@ -41,18 +44,13 @@ async def show_inbox(member: BotMember) -> None:
 async def _show_notices(member: BotMember) -> None:
     """Show the latest notifications, unless they have been read on the page."""
     inbox = await member.call(load_inbox, member.uid, limit=50)
-    zone = f"Any times are in {(await member.call(get_person, member.uid)).timezone}."
     cards = {}
     for notice in reversed(inbox.notifications):
         is_invitation = notice.kind == "invited" and notice.room_id is None
-        # A plain decision has its own card. Its kind also covers cancellations and caveats, which are news.
-        is_shown_otherwise = notice.kind in _SHOWN_OTHERWISE or notice.heading == "Decided"
-        if is_invitation or not is_shown_otherwise:
+        # A cancellation only edits a room's cards, of which no phone tells its owner.
+        if is_invitation or notice.kind not in _SHOWN_OTHERWISE or notice.heading == "Cancelled":
             card = Card(
-                [
-                    Titled(f"{notice.heading}: {notice.title}", notice.text),
-                    zone if notice.kind in ("decided", "changed") else "",
-                ],
+                [Titled(f"{notice.heading}: {notice.title}", notice.text)],
                 _list_buttons(notice),
                 is_past=notice.read or notice.created_at < member.account.linked_at,
             )
@@ -88,9 +86,10 @@ async def _describe_noticed(member: BotMember, notice: NotificationOut, recommen
 
 def _build_guess(question: Question) -> Card:
     about = (question.room or "", question.id)
-    blocks = [Titled("Your twin's guess", question.title), f"“{question.sentence}”", question.text, _GUESS_IS_PRIVATE]
+    advice = f"{_GUESS_IS_PRIVATE} {_MEANWHILE}"
+    blocks = [Titled("Your twin's guess", question.title), f"“{question.sentence}”", question.text, advice]
     buttons: dict[str, BotAction] = {SAY_THIS: ("say_guess", *about), "Correct it": ("ask_correction", *about)}
-    return Card(blocks, buttons, ("correct_guess", *about))
+    return Card(blocks, buttons, ("answer", *about))
 
 
 def _build_question(member: BotMember, question: Question) -> Card:
@@ -98,30 +97,34 @@ def _build_question(member: BotMember, question: Question) -> Card:
     if question.sentence:
         blocks.append(f"The others would read: “{question.sentence}”")
     if question.kind == "private":
-        blocks.append(member.bot.spell(_HOW_TO_ANSWER))
+        blocks.append(member.bot.spell(f"{_HOW_TO_ANSWER} {_MEANWHILE}"))
+    elif question.is_about_limit:
+        blocks.append(_MEANWHILE)
     elif not question.answers:
         blocks.append("Reply to this message with your answer.")
 
     buttons: dict[str, BotAction] = {}
     for answer in question.answers:
         buttons[answer[:1].upper() + answer[1:]] = ("pick_answer", question.id, identify_button(answer))
-    return Card(blocks, buttons, ("write_answer", question.id))
+    on_reply = ("answer", question.room or "", question.id) if question.takes_words else ("write_answer", question.id)
+    return Card(blocks, buttons, on_reply)
 
 
-async def pick_answer(member: BotMember, _: Incoming, question: str, picked: str) -> str:
-    """Give the one of a question's answers that has the hash `picked`."""
-    waiting = {asked.id: asked.answers for asked in await member.call(list_questions, member.uid)}
-    for answer in waiting.get(question, ()):
-        if identify_button(answer) == picked:
-            await member.call(answer_question, member.uid, AnswerIn(question=question, answer=answer))
-            return f"You have answered: {answer}"
+async def pick_answer(member: BotMember, tap: Incoming, question: str, picked: str) -> str:
+    """Give the one of a question's answers that has the hash `picked`. People often add why."""
+    for asked in await member.call(list_questions, member.uid):
+        for answer in asked.answers:
+            if (asked.id, identify_button(answer)) == (question, picked):
+                await member.call(answer_question, member.uid, AnswerIn(question=question, answer=answer))
+                receipt = f"You have answered: {answer}"
+                room = asked.room if asked.takes_words else None
+                return await deciding.confirm_words(member, tap, receipt, room) if room else receipt
     return OUTDATED
 
 
 async def write_answer(member: BotMember, update: Incoming, question: str) -> str:
-    """Answer a question in words."""
-    body = AnswerIn(question=question, answer=update.words, tell_group=update.command == "tell")
-    await member.call(answer_question, member.uid, body)
+    """Type the answer to a question that takes no free words."""
+    await member.call(answer_question, member.uid, AnswerIn(question=question, answer=update.words))
     return "Thank you. I have your answer."
 
 

@@ -1,0 +1,234 @@
+"""Where a direct message goes. When in doubt it is spoken to nobody, and none is discarded."""
+
+from datetime import timedelta
+from typing import Any, cast
+
+import pytest
+
+from tests.bot.club import Club, be_told, join, see, tap
+from tests.bot.network import SeenMessage
+from tests.bot.telegram import TelegramNetwork, TelegramPerson
+from tests.e2e.server import ApiClient, wait_for
+from tests.fakes.scripted import Move, Scenario, entry
+
+UNSPOKEN = "tells the group none of it"
+VAN = "I could lend my van."
+ASKING = Scenario(
+    sentences={VAN: entry("offer", "lend a van")},
+    moves=[Move("Friday at the lake", ask_people={"Ben": "Could we take your van?"})],
+)
+
+
+class Chat:
+    """A group in which Ana and Ben have joined, and Ben's direct chat."""
+
+    def __init__(self, club: Club) -> None:
+        club.llm.reset()
+        self.llm, self.api = club.llm, club.api
+        self.network = cast(TelegramNetwork, club.network)
+        self.group, (self.ana, ben, _) = club.link_group()
+        self.ben = cast(TelegramPerson, ben)
+        join(self.ana, self.group)
+        self.direct = join(ben, self.group)
+        self.project = club.find_project()
+        self.said = ""  # in the room, after the latest pass
+        members = self.api.get_project(self.project).members
+        [self.uid] = [uid for uid in members if uid.startswith("ben")]
+
+    def write(self, text: str, minutes: int = 0, **fields: Any) -> str:
+        """Let Ben write without Reply, so many minutes after the server's time."""
+        sent_at = self.network.now + timedelta(minutes=minutes)
+        return self.ben.post(self.direct, text=text, date=int(sent_at.timestamp()), **fields)
+
+    def see(self, words: str, button: str = "") -> SeenMessage:
+        return see(self.ben, self.direct, words, button)
+
+    def propose(self, story: Scenario) -> SeenMessage:
+        self.llm.play(story)
+        self.ana.say(self.group, "/decide What shall we do?")
+        return see(self.ben, self.group, "Proposal: ", "Object")
+
+    def start_objection(self, *later: Move) -> None:
+        self.ben.tap(self.propose(Scenario(moves=[Move("Karaoke"), *later])), "Object")
+        self.see("What should change?")
+
+    def settle(self) -> None:
+        """Wait until the bot has taken all that Ben has sent, and his twin has read it."""
+        asked = len(self._list_helps())
+        self.ben.say(self.direct, "/help")
+        wait_for(lambda: len(self._list_helps()) > asked, "the bot has caught up")
+        wait_for(lambda: len(self._list_turns("twin")) == len(self.list_told()), "the twin has answered")
+        ApiClient(self.api).wait_for_jobs()
+
+    def _list_helps(self) -> list[SeenMessage]:
+        return [seen for seen in self.ben.read(self.direct) if "In your direct chat with me" in seen.text]
+
+    def _list_turns(self, role: str) -> list[str]:
+        return [turn.content for turn in self.api.list_turns(self.uid, "chat bot") if turn.role == role]
+
+    def list_told(self) -> list[str]:
+        return self._list_turns("person")
+
+    def list_sayable(self) -> str:
+        self.settle()
+        return str([source.text for source in self.api.get_profile(self.uid).group])
+
+    def hold_pass(self) -> str:
+        """Have the twins debate again, and return what the mediator has read."""
+        self.settle()
+        room = self.api.list_rooms(project=self.project)[0].room_id
+        calls = len(self.llm.list_prompts("MediatorText"))
+        self.api.request_pass(room)
+        wait_for(lambda: len(self.llm.list_prompts("MediatorText")) > calls, "the next pass")
+        self.api.wait_for_room(room)
+        self.said = str([message.text for message in self.api.get_room_details(room).conversation])
+        return self.llm.list_prompts("MediatorText")[-1]
+
+
+@pytest.fixture
+def chat(club: Club) -> Chat:
+    return Chat(club)
+
+
+def test_an_objection_takes_every_line_until_a_pause_also_across_a_revision(chat: Chat) -> None:
+    chat.start_objection(Move("Bowling", when="Please not that"))
+    chat.write("/veto Please not that.", 4)
+    chat.see("You have objected. Only the mediator reads it.", "I have finished")
+    chat.hold_pass()
+    see(chat.ben, chat.group, "Bowling")
+    chat.write("I hate karaoke with this lot.", 8)
+    chat.see("That is added. Only the mediator reads it.")
+    chat.write("I love figs.", 14)
+
+    read = chat.hold_pass()
+    assert "Please not that." in read
+    assert "I hate karaoke with this lot." in read
+    assert "this lot" not in chat.said + chat.ana.dump(chat.group)
+    assert chat.list_told() == ["I love figs."]
+    assert "figs" in chat.list_sayable()
+
+
+def test_an_objection_that_comes_late_is_kept_until_a_button_sends_it(chat: Chat) -> None:
+    chat.start_objection()
+    chat.write("I hate karaoke with this lot.", 30)
+    assert "this lot" not in chat.hold_pass() + chat.said
+
+    chat.ben.tap(chat.see(UNSPOKEN), "Send it as my objection")
+    chat.ben.tap(chat.see("You have objected.", "I have finished"), "I have finished")
+    chat.write("I love figs.")
+    assert "this lot" in chat.hold_pass()
+    assert "figs" in chat.list_sayable()
+
+
+def test_words_on_a_proposal_that_has_changed_reach_the_mediator_and_after_the_end_the_twin(chat: Chat) -> None:
+    chat.start_objection(Move("Bowling", when="Too far"))
+    chat.ana.say(chat.group, "Too far.", see(chat.ana, chat.group, "Proposal: Karaoke").id)
+    chat.hold_pass()
+    revised = see(chat.ana, chat.group, "Bowling", "Agree to proposal 2")
+    chat.write("It is too loud.")
+    chat.see("The proposal has changed. Only the mediator reads it.")
+    assert "It is too loud." in chat.hold_pass()
+
+    chat.ana.say(chat.group, "/cancel", revised.id)
+    chat.write("I hate karaoke.")
+    assert "not open" in chat.see(UNSPOKEN).text
+    assert chat.list_told() == ["I hate karaoke."]
+    assert "karaoke" not in chat.list_sayable()
+
+
+def test_lines_beside_a_private_question_are_unspoken_until_one_button_sends_them(chat: Chat) -> None:
+    chat.propose(ASKING)
+    chat.see("Could we take your van?")
+    chat.write(VAN)
+    chat.write("But only on Friday.")
+    assert "my van" not in chat.hold_pass() + chat.said + chat.list_sayable()
+
+    chat.ben.tap(chat.see("these 2 messages"), "Send it as my answer")
+    chat.see("I have your answer. Only the mediator reads it.")
+    chat.write("I hate driving this lot.")
+    read = chat.hold_pass()
+    assert [line for line in (VAN, "But only on Friday.", "I hate driving this lot.") if line not in read] == []
+    assert "my van" not in chat.said
+    assert "this lot" not in chat.said + chat.list_sayable()
+
+
+@pytest.mark.parametrize("is_tapped", [False, True])
+def test_a_line_after_an_answer_is_added_to_it(chat: Chat, is_tapped: bool) -> None:
+    chat.propose(ASKING)
+    question = chat.see("Could we take your van?")
+    if is_tapped:
+        chat.ben.tap(question, question.buttons[-1])
+    else:
+        chat.ben.say(chat.direct, "Better not.", question.id)
+    chat.write("I hate driving this lot.")
+
+    read = chat.hold_pass()
+    assert "I hate driving this lot." in read
+    assert is_tapped or "Better not." in read
+    assert chat.list_told() == []
+
+
+def test_what_no_room_takes_stays_with_the_twin_unspoken(chat: Chat) -> None:
+    chat.ana.say(chat.group, "/poll Pizza or sushi?")
+    chat.ben.say(chat.direct, "I love figs.", chat.see("Your ballot").id)
+    tap_done(chat, "Nothing is marked")
+    chat.write("/tell I love plums.")
+    tap_done(chat, "only as a reply")
+    first = chat.write("I love tea.")
+    chat.ben.edit(chat.direct, first, "I love pears.")
+    tap_done(chat, "what you first wrote stands")
+    chat.ben.say(chat.direct, "I love dates.", first)
+
+    sayable = chat.list_sayable()
+    assert chat.list_told() == [f"I love {food}." for food in ("figs", "plums", "tea", "pears", "dates")]
+    assert [food for food in ("figs", "plums", "tea", "pears", "dates") if food in sayable] == ["tea"]
+
+
+def test_a_confidence_explains_only_a_later_answer_to_the_twin_which_is_kept_back_too(chat: Chat) -> None:
+    chat.llm.play(Scenario(replies={"tinnitus": "Which music, then? [statement]"}))
+    chat.write("/tell I have tinnitus.")
+    chat.settle()
+    chat.write("I love jazz.", 10)
+    chat.settle()
+    chat.write("I love figs.", 11)
+
+    sayable = chat.list_sayable()
+    assert "figs" in sayable
+    assert "jazz" not in sayable
+    assert "Ben: I have tinnitus." in chat.llm.list_prompts("ExtractionResponse", "I love jazz.</text>")[0]
+    assert "Ben: I have tinnitus." not in chat.llm.list_prompts("ExtractionResponse", "I love figs.</text>")[0]
+
+
+def tap_done(chat: Chat, words: str) -> None:
+    chat.ben.tap(chat.see(words, "I have finished"), "I have finished")
+
+
+def test_a_message_keeps_its_day_and_its_author_or_gets_an_answer(chat: Chat) -> None:
+    chat.write("I cannot do tomorrow.", -24 * 60)
+    origin = {"type": "hidden_user", "sender_user_name": "Cleo Park", "date": 1}
+    chat.write("I love oysters.", forward_origin=origin)
+    chat.ben.post(chat.direct, video_note={**chat.network.add_file(b"video"), "length": 240, "duration": 4})
+    chat.see("I cannot read that")
+    chat.settle()
+
+    yesterday = chat.network.now - timedelta(days=1)
+    prompt = chat.llm.list_prompts("ExtractionResponse", "tomorrow")[0]
+    assert f"{yesterday:%a %F}" in prompt[prompt.index("<text") :]
+    assert chat.list_told()[1] == "> Forwarded from Cleo Park:\n> I love oysters."
+    assert "oysters" not in str([known.description for known in chat.api.get_profile(chat.uid).entries])
+    assert "thinking" not in str(chat.network.requests)
+
+
+def test_limits_are_entered_and_shown_and_only_the_mediator_gets_them(chat: Chat) -> None:
+    chat.see("/limits")
+    chat.write("/limits")
+    chat.see("knows none yet")
+    chat.write("I am allergic to sesame.")
+    chat.write("/limits I am vegan.")
+    assert chat.list_sayable() == "[]"
+    assert len(chat.api.get_profile(chat.uid).mediator) == 2
+
+    chat.write("/limits")
+    assert "vegan" in chat.see("• Allergic to sesame").text.split("What never works")[0].lower()
+    tap(chat.ben, chat.direct, "I have finished")
+    be_told(chat.ben, chat.direct, "go to your twin again")
