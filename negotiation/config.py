@@ -13,8 +13,8 @@ from negotiation.shared.names import distinguish_names, quote_unsafe_name
 from negotiation.shared.parsing.checks import prepare_lists
 from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest
 from parley.attributes import RoomRules, Topic
-from parley.context import ProjectContext
 from parley.clock import backdate
+from parley.context import ProjectContext
 from parley.errors import RequestError
 from parley.identity import derive_id, is_uid
 from parley.options import OptionList

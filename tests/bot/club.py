@@ -1,17 +1,18 @@
 """A server with the bot on a chat service, and what its users often do."""
 
+import subprocess
+import sys
 from contextlib import ExitStack
 from pathlib import Path
 
 import psycopg
 
+from memory.embedded_postgres import start_or_join
 from memory.jobs import QUEUE
-from parley.settings import Settings
-from serving.runtime.embedded_servers import postgres_source
 from serving.workers.periodic import WATCH_TASK
 from tests.bot.network import ChatNetwork, ChatUser, SeenMessage
 from tests.e2e.conftest import NO_COMPACTION, NO_ENTITIES, RUNTIME
-from tests.e2e.server import JUNE, ApiClient, running_server, wait_for
+from tests.e2e.server import JUNE, ApiClient, running_server, server_environment, wait_for
 from tests.fakes.scripted import ScriptedEndpoint
 
 
@@ -34,6 +35,19 @@ class Club:
         self.server = self._stack.enter_context(running_server(self._state, now, **settings))
         self.api = self._stack.enter_context(ApiClient.at(self.server.url).api)
 
+    def move_by_backup(self) -> None:
+        """Back up the running server, kill it, and restore that in a new folder, from which it starts next."""
+
+        def run(command: str) -> None:
+            environment = server_environment(self._state, JUNE, {})
+            subprocess.run([sys.executable, "-m", "serving", command, backup], env=environment, check=True)
+
+        backup = self._state.with_suffix(".tar.gz")
+        run("backup")
+        self.kill()
+        self._state = self._state.with_suffix(".restored")
+        run("restore")
+
     def link_group(self) -> tuple[str, list[ChatUser]]:
         ana = self.admins.pop()
         others = [self.network.add_user(name) for name in ("Ben", "Cleo")]
@@ -51,13 +65,13 @@ class Club:
 
     def watch_plans(self) -> None:
         """Start the job in which twins watch their plans, without waiting for its hour."""
-        with psycopg.connect(postgres_source(Settings(state=self._state))()) as connection:
+        with psycopg.connect(start_or_join(self._state / "postgres")) as connection:
             insert = "INSERT INTO procrastinate_jobs (queue_name, task_name) VALUES (%s, %s)"
             connection.execute(insert, [QUEUE, WATCH_TASK])
 
     def kill(self) -> None:
         """Kill the server, but not between sending a message and storing its ID, which Telegram would double."""
-        with psycopg.connect(postgres_source(Settings(state=self._state))()) as connection:
+        with psycopg.connect(start_or_join(self._state / "postgres")) as connection:
 
             def lock_if_idle() -> bool:
                 connection.rollback()

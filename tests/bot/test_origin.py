@@ -7,8 +7,7 @@ from typing import Any
 
 import psycopg
 
-from parley.settings import Settings
-from serving.runtime.embedded_servers import postgres_source
+from memory.embedded_postgres import start_or_join
 from tests.bot.club import Club, be_told, join, see
 from tests.bot.telegram import TelegramNetwork, TelegramPerson, run_telegram
 from tests.e2e.server import ApiClient, wait_for
@@ -86,7 +85,7 @@ def test_a_question_a_comment_and_a_post_keep_their_time_and_struck_words(club: 
 def restart(club: Club, now: datetime, **settings: str) -> None:
     """Start the killed server at a later time, and wait until each room has looked at its deadline."""
     club.start(now.isoformat(), **settings)
-    with psycopg.connect(postgres_source(Settings(state=club.server.state))(), autocommit=True) as connection:
+    with psycopg.connect(start_or_join(club.server.state / "postgres"), autocommit=True) as connection:
         connection.execute("UPDATE lease SET alarm_at = 'epoch' WHERE alarm_at IS NOT NULL")  # Postgres times alarms.
         pending = "SELECT FROM lease WHERE address LIKE 'room/%' AND (alarm_at = 'epoch' OR NOT released)"
         wait_for(lambda: not connection.execute(pending).fetchall(), "the alarms have rung")

@@ -33,7 +33,10 @@ VIDEO = {"file_id": "v", "file_unique_id": "v", "width": 1, "height": 1, "durati
 BAR = "https://bar.example/"
 POLL = {
     **dict.fromkeys(("is_closed", "is_anonymous", "allows_multiple_answers", "allows_revoting", "members_only"), False),
-    **{"id": "1", "type": "regular", "question": "Diet?", "total_voter_count": 0},
+    "id": "1",
+    "type": "regular",
+    "question": "Diet?",
+    "total_voter_count": 0,
     "options": [{"persistent_id": "a", "text": "I am vegan", "voter_count": 0}],
 }
 CALENDAR = ChatFile("dinner.ics", b"BEGIN:VCALENDAR")

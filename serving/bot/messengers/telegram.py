@@ -291,8 +291,8 @@ def _build_incoming(id: str, chat: types.Chat, user: types.User | None, **fields
 
 def _locate(message: types.MaybeInaccessibleMessageUnion) -> dict[str, str]:
     """Return a message's ID and topic. Outside a forum, `message_thread_id` is only the start of a chain of replies."""
-    is_in_topic = isinstance(message, types.Message) and message.is_topic_message
-    return {"message": str(message.message_id), "thread": str(message.message_thread_id) if is_in_topic else ""}
+    topic = message.message_thread_id if isinstance(message, types.Message) and message.is_topic_message else ""
+    return {"message": str(message.message_id), "thread": str(topic)}
 
 
 def _name_author(message: types.Message) -> str:

@@ -154,6 +154,13 @@ def test_captions_without_names(speech: str, own: set[str] | None) -> None:
     assert decide(parse("talk.vtt", f"WEBVTT\n\n00:01.000 --> 00:05.000\n{speech}\n")) == own
 
 
+def test_uploader_is_asked_about_a_forwarded_text_chat_or_recording() -> None:
+    recording = parse("talk.vtt", "WEBVTT\n\n00:01.000 --> 00:05.000\nI love tea.\n")
+    for document in (parse("notes.txt", "I love tea."), chat("Me", "Ben"), recording):
+        assert not DocumentAuthorship(document, UPLOAD).speakers.needs_answer
+        assert DocumentAuthorship(document, UPLOAD.replace(own=False)).speakers.needs_answer
+
+
 @pytest.mark.parametrize(("name", "is_own"), [("Ana,Sousa", True), ("Ben,Hall", False)])
 def test_linkedin_export_describes_only_its_owner(name: str, is_own: bool) -> None:
     export = parse("Profile.csv", f"First Name,Last Name,Headline\n{name},Baker\n")
