@@ -20,7 +20,8 @@ from parley.text.locale import WEEKDAYS, join_locales, join_patterns, load_local
 
 MONTH = rf"(?P<{{0}}>{MONTH_NAME})\.?"
 TIME = (
-    r"(?:[T ,]+(?:at )?(?P<hour>\d{1,2}):(?P<minute>\d{2})(?::\d{2}(?:\.\d+)?)?\s*(?P<zone>Z|[+-]\d{2}:?\d{2})?(?!\d))?"
+    r"(?:[T ,]+(?:at )?(?P<hour>\d{1,2}):(?P<minute>\d{2})(?::\d{2}(?:\.\d+)?)?"
+    r"(?: (?P<noon>[AP])M\b)?\s*(?P<zone>Z|[+-]\d{2}:?\d{2})?(?!\d))?"
 )
 _DATE = re.compile(
     rf"(?<![\w.])(?:{build_date_pattern(strict=True)}|{MONTH.format('whole')},? (?P<of>\d{{4}})"
@@ -224,7 +225,10 @@ def _add_time(match: re.Match[str], day: date) -> Moment:
     if not match["hour"] or int(match["hour"]) > 23 or int(match["minute"]) > 59:
         return day
 
-    moment = datetime.combine(day, time(int(match["hour"]), int(match["minute"])))
+    hour = int(match["hour"])
+    if match["noon"]:
+        hour = hour % 12 + (12 if match["noon"].upper() == "P" else 0)
+    moment = datetime.combine(day, time(hour, int(match["minute"])))
     zone = match["zone"]
     if zone is None or (zone.upper() != "Z" and int(zone[1:3]) > 14):  # the largest UTC offset
         return moment

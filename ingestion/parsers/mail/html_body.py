@@ -49,7 +49,7 @@ def html_to_text(name: str, markup: str) -> str:
 
 
 def _separate_cells(tree: Any) -> None:
-    """Keep cells apart, in place. A table with three columns and a header is no layout, and gets a line for each row."""
+    """Keep cells apart, in place. A table with three columns and a header is no layout: each row is one line."""
     for cell in tree.iter("td", "th"):
         cell.tail = " "
     for table in tree.xpath(_DATA_TABLES):

@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Sequence
 from ctypes import c_double, c_float, c_int
 from itertools import pairwise
+from math import degrees
 from typing import NamedTuple
 
 from pypdfium2 import PdfMatrix, PdfObject, PdfPage, PdfTextPage, raw
@@ -84,11 +85,18 @@ class FilledField(NamedTuple):
     box: Box
 
 
-def find_upright(layer: PdfTextPage) -> PdfMatrix:
-    """Return the rotation that makes most of a page's text run from left to right."""
-    step = layer.count_chars() // 50 + 1
-    angles = Counter(round(raw.FPDFText_GetCharAngle(layer, index), 3) for index in range(0, layer.count_chars(), step))
-    return PdfMatrix().rotate(max(angles, key=angles.__getitem__, default=0), ccw=True, rad=True)
+def open_text(page: PdfPage) -> tuple[PdfTextPage, PdfMatrix]:
+    """Return a page's text layer, and the rotation that makes most of its text run from left to right."""
+    layer = page.get_textpage()
+    sample = range(0, layer.count_chars(), layer.count_chars() // 50 + 1)
+    turns = Counter(round(degrees(raw.FPDFText_GetCharAngle(layer, index)) / 90) for index in sample)
+    rotation = -90 * max(turns, key=turns.__getitem__, default=0) % 360
+
+    if (shown := page.get_rotation()) != rotation:  # PDFium mixes up the lines of a text that is shown sideways.
+        page.set_rotation(rotation)
+        layer = page.get_textpage()
+        page.set_rotation(shown)
+    return layer, PdfMatrix().rotate(rotation)
 
 
 def measure_gap(layer: PdfTextPage, first: int, second: int) -> float | None:

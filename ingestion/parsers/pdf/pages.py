@@ -12,9 +12,9 @@ from ingestion.parsers.pdf.geometry import (
     Box,
     FilledField,
     Place,
-    find_upright,
     list_rules,
     measure_gap,
+    open_text,
     place_characters,
 )
 from ingestion.parsers.pdf.tables import Table, find_tables, is_ruled, write_table
@@ -28,11 +28,10 @@ _SAME_LINE = 5  # In points.
 
 def read_page(page: PdfPage, number: int, data: bytes) -> str:
     """Return the text of the page with this index in the file `data`."""
-    layer = page.get_textpage()
+    layer, upright = open_text(page)
     characters = _list_characters(layer)
 
     drawn_rules = list_rules(page)
-    upright = find_upright(layer)
     rules = [Box(*upright.on_rect(*drawn)) for drawn in drawn_rules]
     pairs = zip(rules, drawn_rules, strict=True)
     on_text = [rule for rule, drawn in pairs if rule.is_wide and layer.get_text_bounded(*drawn.widen(0.1))]

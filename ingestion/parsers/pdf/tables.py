@@ -78,12 +78,15 @@ def _to_edge(rule: Box) -> dict[str, Any]:
 
 def _is_section(box: Box) -> bool:
     """Return whether a box is so large that it frames a part of the page, as in a CV. Its row is read as prose."""
-    return box.right - box.left > 200 and box.top - box.bottom > 100
+    return box.right - box.left > 150 and box.top - box.bottom > 100
 
 
 def _has_columns(cells: Table) -> bool:
-    """Return whether cells begin side by side more than once. A page with a line beside its sidebar is no table."""
-    return len(cells) - len({cell.top for cell in cells}) > 1
+    """Return whether most rows have cells side by side. A sidebar's rules seldom meet those of the text beside it."""
+    rows = len({cell.top for cell in cells})
+    if rows == 1:  # The last of a table, on a new page.
+        return len(cells) > 2 and cells[0].top - cells[0].bottom <= _MAX_ROW_HEIGHT
+    return len(cells) > 1.5 * rows
 
 
 def _split_columns(cells: Table, places: Collection[Place]) -> Table:
@@ -103,9 +106,12 @@ def _split_rows(cells: Table, places: Collection[Place]) -> Table:
     in_column = [place for place in places if left <= place.x <= min(cell.right for cell in cells)]
     lines = {cell: _find_line_tops(cell, in_column) for cell in cells if cell.left == left}
     body, tops = max(lines.items(), key=lambda pair: len(pair[1]))
-    if 2 * len(tops) <= sum(map(len, lines.values())):
+    row = [cell for cell in cells if cell.top == body.top]
+    is_below_header = any(cell.top > body.top for cell in cells)
+    is_merged = any(cell.bottom != body.bottom for cell in row)
+    if is_merged or not is_below_header or 2 * len(tops) <= sum(map(len, lines.values())):
         return cells
-    return [part for cell in cells for part in cell.split_at_y(tops[:-1] if cell.top == body.top else [])]
+    return [cell for cell in cells if cell not in row] + [part for cell in row for part in cell.split_at_y(tops[:-1])]
 
 
 def _find_line_tops(box: Box, places: Iterable[Place]) -> list[float]:

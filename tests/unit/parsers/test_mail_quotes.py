@@ -178,3 +178,16 @@ def test_inline_header_and_unknown_sender_are_detected(head: str) -> None:
     own = find_own(f"I love hiking.{head}{QUOTED}")
     assert own.startswith("I love hiking.")
     assert "boats" not in own
+
+
+@pytest.mark.parametrize(
+    ("markup", "text"),
+    [
+        ("I can do <strike>Friday <b>night</b></strike> Sunday", "I can do ~~Friday~~ ~~night~~ Sunday"),
+        ("<ol type=A><li><p>Boat</p><li>Train</ol>", "A. Boat\n\nB. Train"),
+        ("<table><tr><td><td>Mon<td>Tue<tr><td><p>Ana<td><td>yes</table>", "| Mon | Tue\nAna | | yes"),
+        ("<table><tr><td>From:<td>Ana<tr><td>To:<td>Ben</table>", "From: Ana\n\nTo: Ben"),
+    ],
+)
+def test_html_keeps_struck_words_labels_and_columns(markup: str, text: str) -> None:
+    assert html_to_text("a mail", markup) == text

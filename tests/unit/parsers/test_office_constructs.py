@@ -89,12 +89,22 @@ def test_word(body: str, text: str) -> None:
     assert convert_body("form.docx", body)["text"] == text
 
 
-def test_bullet_that_is_a_check_box_is_kept() -> None:
-    level = "<w:lvl w:ilvl='0'><w:numFmt w:val='bullet'/><w:lvlText w:val='☐'/></w:lvl>"
+@pytest.mark.parametrize(
+    ("kind", "pattern", "label"),
+    [
+        ("bullet", "☐", "- ☐"),
+        ("upperLetter", "Option %1", "Option D"),
+        ("upperLetter", "%1.", "D."),
+        ("lowerRoman", "%1.", "iv."),
+        ("decimal", "2.%1", "2.4"),
+    ],
+)
+def test_list_keeps_its_labels(kind: str, pattern: str, label: str) -> None:
+    level = f"<w:lvl w:ilvl='0'><w:start w:val='4'/><w:numFmt w:val='{kind}'/><w:lvlText w:val='{pattern}'/></w:lvl>"
     lists = f"<w:abstractNum w:abstractNumId='0'>{level}</w:abstractNum>"
     lists += "<w:num w:numId='1'><w:abstractNumId w:val='0'/></w:num>"
     body = paragraph(run("vegan"), properties="<w:numPr><w:numId w:val='1'/></w:numPr>")
-    assert convert_body("form.docx", body, word_part("numbering", lists))["text"] == "- ☐ vegan"
+    assert convert_body("form.docx", body, word_part("numbering", lists))["text"] == f"{label} vegan"
 
 
 @pytest.mark.parametrize(("change", "text"), [("ins", "tea"), ("del", "")])
@@ -153,3 +163,36 @@ def test_unread_construct_is_counted(name: str, body: str, construct: str) -> No
 
 def test_raised_digit_does_not_join_a_number_when_folded() -> None:
     assert split_words("50¹ euros, 20 m²") == ["50", "euros", "20", "m2"]
+
+
+@pytest.mark.parametrize(
+    ("code", "value", "shown"),
+    [
+        ("dddd", 2, "Monday"),
+        ("mmm yyyy", 46388, "Jan 2027"),
+        ("d mmmm", 33000, "7 May"),
+        ("m/d/yy h:mm", 46450.75, "2027-03-04 18:00"),
+        ("&quot;until &quot;h:mm AM/PM", 0.75, "until 6:00 PM"),
+        ("[$-409]ddd hh:mm;@", 46450.395833333, "Thu 09:30"),
+        ("[h]:mm", 1.5, "36:00"),
+        ("mm:ss", 0.002, "02:53"),
+        ("0%", 0.25, "25%"),
+        ("00000", 1234, "01234"),
+        ("[Red]0.00 &quot;days&quot;", 1.5, "1.50 days"),
+    ],
+)
+def test_excel_cell_reads_as_it_is_shown(code: str, value: float, shown: str) -> None:
+    edits = {'formatCode="d/m/yy"': f'formatCode="{code}"', "<v>46450</v>": f"<v>{value}</v>"}
+    _, (_, row) = convert("sheet.xlsx", edits)["sheets"][1]
+    assert row[1] == shown
+
+
+def test_workbook_that_counts_from_1904() -> None:
+    _, (_, row) = convert("sheet.xlsx", {"<workbookPr[^>]*>": '<workbookPr date1904="1"/>'})["sheets"][1]
+    assert row[1] == "2031-03-05"
+
+
+@pytest.mark.parametrize(("shown", "text"), [("4 March", "4 March"), ("Thu 4.3.27", "Thu 2027-03-04")])
+def test_opendocument_date_is_rewritten_only_if_it_is_all_digits(shown: str, text: str) -> None:
+    _, (_, row) = convert("sheet.ods", {r'(date-value="2027-03-04"[^>]*><text:p>)[^<]*': rf"\g<1>{shown}"})["sheets"][1]
+    assert row[1] == text

@@ -31,7 +31,9 @@ Name: Ana Sousa, Mon: away, Tue: away, Wed: away, Allergy: peanuts
 Name: Ben Hall, Mon: late, Wed: free, Allergy: none
 Name: Cleo Park, Mon: late, Tue: free, Wed: from 1², Allergy: none
 # Costs
-Item: Boat, Start day: 2027-03-04, Start time: 9:30, Price: 37.50 EUR, State: ☒ paid"""
+Item: Boat, Start day: 2027-03-04, Start time: 9:30, Price: 37.50 EUR, State: ☒ paid
+# Text boxes
+Bring towels."""
 # anydoc cannot tell which boxes LibreOffice has ticked in an Excel file, and reads the hidden columns of its own.
 EXCEL = SHEET.replace("# Costs", "# Costs - State").replace(", State: ☒ paid", "")
 CALC = SHEET.replace(", Allergy", ", Old: golf, Allergy")

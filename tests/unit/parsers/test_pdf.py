@@ -188,3 +188,8 @@ def test_words_written_from_right_to_left_keep_their_spaces() -> None:
     hebrew = b"/BaseFont /Helvetica /Encoding << /Differences [97 /afii57664 /afii57665 /afii57666 /afii57667] >>"
     data = pdf(["dc) Tj ( ) Tj (ba"]).replace(b"/BaseFont /Helvetica", hebrew)
     assert extract_text(rebuild_xref(data)) == "אב גד"
+
+
+def test_soft_hyphen_that_is_drawn_is_a_hyphen() -> None:
+    font = b"/BaseFont /Helvetica /Encoding << /Differences [45 /uni00AD] >>"
+    assert extract_text(rebuild_xref(pdf(["20-30"]).replace(b"/BaseFont /Helvetica", font))) == "20-30"

@@ -81,3 +81,7 @@ def test_empty_hidden_and_password_fields_are_skipped() -> None:
     assert (
         extract_text(data.replace(b"/F 4 /Subtype /Widget /FT /Tx /F 2", b"/F 2 /Subtype /Widget /FT /Tx")) == "Name:"
     )
+
+
+def test_words_that_a_reader_struck_out_are_marked() -> None:
+    assert extract_text(form("golf tennis", f"/Subtype /StrikeOut {at(71, wide=21)}")) == "~~golf~~ tennis"

@@ -100,3 +100,9 @@ def test_long_column_name_stays_whole() -> None:
     column = "Foods that the kitchen at the summer camp by the lake must on no account serve"
     document = parse_file("a.csv", f"Tent,{column}\n4,peanuts\n5,fish\n".encode(), make_parse_options())
     assert f"{column}: peanuts" in document.text
+
+
+def test_submission_time_may_be_in_the_afternoon() -> None:
+    table = b"Timestamp,Name,Any allergies?\n2025-03-04 6:30 PM,Ana Sousa,sesame\n"
+    (item,) = parse_file("form.csv", table, make_parse_options()).items
+    assert str(item.at).startswith("2025-03-04 18:30")

@@ -155,3 +155,20 @@ def test_mutated_page_is_parsed_or_rejected(data: st.DataObject, text: str) -> N
         assert document.text
     except RejectedInputError as rejection:
         assert str(rejection)
+
+
+@pytest.mark.parametrize(
+    ("markup", "text"),
+    [
+        ("<ol type=A><li>Boat<li>Train</ol>", "- A. Boat\n- B. Train"),
+        ("<ol start=4><li>Boat<li value=9>Train</ol>", "- 4. Boat\n- 9. Train"),
+        ("<ol reversed style='list-style-type: lower-roman'><li>Boat<li>Train</ol>", "- ii. Boat\n- i. Train"),
+        (
+            "<p>By <s>boat</s> <span style='text-decoration: line-through'>bus</span> train</p>",
+            "~~boat~~ ~~bus~~ train",
+        ),
+    ],
+)
+def test_labels_and_struck_words_are_kept(markup: str, text: str) -> None:
+    html = f"<html><body><h1>Trip</h1><p>We still have to choose how we get there.</p>{markup}</body></html>"
+    assert parse_file("trip.html", html.encode(), make_parse_options()).text.rstrip().endswith(text)
