@@ -469,6 +469,14 @@ def small_files(
     return Benchmark(run, life, print_result, {"baseline": baseline})
 
 
+@register
+def pdfs(data: Data, baseline: Baseline = None) -> Benchmark:
+    """Measure the CPU time of reading each PDF in a folder, and the words kept. It needs Poppler's pdftotext."""
+    from evals.pdfs import run
+
+    return Benchmark(run, data, options={"baseline": baseline})
+
+
 @app.command()
 def chaos(
     minutes: Annotated[float, Option(min=0, help="Duration. 0 kills each kind of process once.")] = 10,
