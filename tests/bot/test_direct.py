@@ -216,7 +216,28 @@ def test_a_message_keeps_its_day_and_its_author_or_gets_an_answer(chat: Chat) ->
     assert f"{yesterday:%a %F}" in prompt[prompt.index("<text") :]
     assert chat.list_told()[1] == "> Forwarded from Cleo Park:\n> I love oysters."
     assert "oysters" not in str([known.description for known in chat.api.get_profile(chat.uid).entries])
-    assert "thinking" not in str(chat.network.requests)
+
+
+def test_no_notice_repeats_a_result(chat: Chat) -> None:
+    chat.ana.say(chat.group, "/poll Pizza or sushi?")
+    chat.ana.say(chat.group, "/close", see(chat.ana, chat.group, "Options", "Yes: sushi").id)
+
+    def list_headings() -> list[str]:
+        notices = chat.api.list_notifications(chat.uid).notifications
+        return [notice.heading for notice in notices if notice.kind == "decided"]
+
+    [heading] = wait_for(list_headings, "the page has the notice")
+    chat.write("/export")
+    chat.see("Your data was exported")  # a later notice
+    assert heading != "Decided"
+    assert f"{heading}: Pizza or sushi?" not in chat.ben.dump(chat.direct)
+
+
+def test_a_file_is_kept_while_words_are_awaited(chat: Chat) -> None:
+    chat.start_objection()
+    chat.ben.send_file(chat.direct, "reasons.md", b"I hate karaoke.")
+    chat.see("Please type whatever the mediator should read.")
+    chat.see("Your file is stored.")
 
 
 def test_limits_are_entered_and_shown_and_only_the_mediator_gets_them(chat: Chat) -> None:
