@@ -19,7 +19,9 @@ def build_plan_facts(project: str, plan: ProjectPlan) -> dict[str, Fact]:
             text = f"{decision.title} {line.text}"
             start = line.decided_at or decision.decided_at
             end = max(start, line.left_at) if line.ended_by and line.left_at else None
-            id = derive_id("line fact", line.id, text, str(start.timestamp()), str(end and end.timestamp())).hex
+            # In whole seconds, because a room's first summary dates its closing a moment before the journal does.
+            seconds = [f"{moment.timestamp():.0f}" for moment in (start, end) if moment]
+            id = derive_id("line fact", line.id, text, *seconds).hex
             facts[id] = Fact(
                 group=project_group(project),
                 source=source,
