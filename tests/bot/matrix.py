@@ -201,9 +201,10 @@ class MatrixUser:
 class MatrixNetwork:
     """A `ChatNetwork`. Its clients have a thread of their own, so that an async test may call them too."""
 
-    def __init__(self, url: str, stack: ExitStack, *, is_encrypted: bool, is_limited: bool) -> None:
+    def __init__(self, url: str, folder: Path, stack: ExitStack, *, is_encrypted: bool, is_limited: bool) -> None:
         self.is_encrypted = is_encrypted
         self._url = url
+        self._folder = folder
         self._stack = stack
         self._loop = asyncio.new_event_loop()
         thread = threading.Thread(target=self._loop.run_forever, daemon=True)
@@ -251,9 +252,10 @@ class MatrixNetwork:
         return self._admin.get(url, params=query, headers=headers).raise_for_status().json()["chunk"][::-1]
 
     def dump_server(self, chat: str) -> str:
-        """Return all that the server holds of a chat: everybody's events, as JSON."""
+        """Return all that the server holds of a chat: everybody's events as JSON, and every uploaded file."""
         events = self._admin.get(f"rooms/{chat}/messages", params={"limit": 1000}).raise_for_status().json()["chunk"]
-        return json.dumps(events, ensure_ascii=False)
+        files = [file.read_text(errors="replace") for file in self._folder.glob("media_store/**/*") if file.is_file()]
+        return json.dumps([*events, *files], ensure_ascii=False)
 
     def sign_bot_in(self) -> dict[str, str]:
         """Return the bot's settings with the token of a new device."""
@@ -344,4 +346,4 @@ def run_matrix(folder: Path, *, is_encrypted: bool = True, is_limited: bool = Fa
                 return connection.connect_ex(("127.0.0.1", port)) == 0 or None
 
         wait_until(probe, "Synapse", _PAUSE_S, PATIENCE_S)
-        yield MatrixNetwork(url, stack, is_encrypted=is_encrypted, is_limited=is_limited)
+        yield MatrixNetwork(url, folder, stack, is_encrypted=is_encrypted, is_limited=is_limited)

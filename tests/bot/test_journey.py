@@ -1,18 +1,21 @@
 """Three people use the bot on each service, with a real server and the scripted LLM."""
 
 import io
+import os
 import zipfile
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import ExitStack
 
 import pytest
 
 from tests.bot.club import Club, be_told, join, see, tap
-from tests.bot.matrix import run_matrix
+from tests.bot.matrix import MatrixNetwork, run_matrix
 from tests.bot.telegram import run_telegram
 from tests.e2e.server import wait_for
 from tests.fakes.scripted import Move, Scenario, entry
 
+# Under Synapse's rate limits the first story takes ten minutes, so CI keeps them only for its decision.
+IS_CI = bool(os.environ.get("CI"))
 DIARY = "I love karaoke. I love figs. I love plums. I love pears. I love tea. I love golf. My tinnitus has come back."
 SECRETS = ("tinnitus", "your van", "repossessed", "stage fright", "for you alone")
 PRICES = "| Lane | Price |\n|---|---|\n| Small | $$ (<€12) |"
@@ -34,7 +37,16 @@ def club(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactor
         yield Club(stack.enter_context(running), tmp_path_factory.mktemp("bot"), stack)
 
 
-def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None:
+@pytest.fixture
+def limit_bot(club: Club) -> Iterator[Callable[[bool], None]]:
+    """Turns Synapse's default rate limits on or off for one test."""
+    limit = club.network.limit_bot if isinstance(club.network, MatrixNetwork) else lambda _: None
+    yield limit
+    limit(False)
+
+
+def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club, limit_bot: Callable[[bool], None]) -> None:
+    limit_bot(not IS_CI)
     club.llm.play(STORY)
     group, (ana, ben, cleo) = club.link_group()
     direct = {ana.id: join(ana, group)}
@@ -50,6 +62,7 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None
     assert offer not in ana.read(direct[ana.id])
     assert any(seen.text.count("I love") == 6 for seen in ana.read(direct[ana.id]))
 
+    limit_bot(True)
     sent_before = club.network.count_sent(group)
     ana.say(group, "/decide Bowling or karaoke?")
     see(ben, group, "Ana's twin\nI love karaoke.")
@@ -92,6 +105,7 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None
     see(ben, direct[ben.id], "The room closed before the mediator")
 
     assert b"DTSTART:20260612T170000Z" in see(ben, group, "Decided: Bowling").file[1]
+    limit_bot(not IS_CI)
     assert "We go bowling" not in cleo.dump(direct[cleo.id])
     assert club.network.count_sent(group) - sent_before == 4
     assert len(club.api.list_rooms(project=club.find_project())) == 1
@@ -100,6 +114,12 @@ def test_a_group_decides_across_a_crash_and_learns_no_secret(club: Club) -> None
     history = ben.dump(group)
     assert "I love karaoke" in history
     assert [secret for secret in SECRETS if secret in history.lower()] == []
+
+    if isinstance(club.network, MatrixNetwork):
+        stored = "".join(map(club.network.dump_server, [group, *direct.values()])).lower()
+        words = (*SECRETS, "karaoke", "bowling", "small talk", "diary.md", "decision.ics", "dtstart")
+        assert [word for word in words if word in stored] == []
+        assert "agree to proposal 2" in stored  # Reactions are not encrypted.
 
     ana.tap(review, "Erase this file")
     tap(ana, direct[ana.id], "Erase it for good")
@@ -306,3 +326,17 @@ def test_the_plan_is_read_its_tasks_are_finished_and_twins_watch_it(club: Club) 
     club.api.open_room(project=club.find_project(), question="Friday or Sunday?", mode="poll", ends=[monday])
     for chat in (group, of_ben):
         assert "This ends\n• We meet on Mondays." in see(ben, chat, "Friday or Sunday?\n\n").text
+
+
+def test_a_restored_bot_reads_what_was_written_meanwhile(club: Club) -> None:
+    if not club.is_matrix:
+        pytest.skip("Only Matrix has keys.")
+    group, (ana, _, _) = club.link_group()
+    direct = join(ana, group)
+    ana.say(direct, "/timezone oslo")  # Her app shares its key only once.
+    see(ana, direct, "Your time zone is Europe/Oslo")
+
+    club.move_by_backup()
+    ana.say(direct, "/timezone lisbon")
+    club.start()
+    see(ana, direct, "Your time zone is Europe/Lisbon")

@@ -312,31 +312,47 @@ async def test_a_crash_before_the_cursor_is_stored_loses_no_key(inbox, ann, grou
     assert (incoming[0], [action.text for action in incoming]) == (first, ["peanuts", "walnuts"])
 
 
-async def test_old_keys_stop_nothing_and_a_new_device_reads_again(network, ann, ben, tmp_path):
-    inbox = MatrixInbox(network.sign_bot_in(), tmp_path / "state")
+async def test_used_up_keys_are_replaced_and_a_new_device_starts_afresh(network, ann, tmp_path):
+    inbox = MatrixInbox(network.sign_bot_in(), tmp_path)
     chat = ann.create_room()
-    ann.add_member(chat, ben)
     await inbox.enter(chat)
-    shutil.copytree(inbox.state, tmp_path / "backup")
-
-    # Once all one-time keys are taken, the bot must publish others, which the backup lacks.
     [device] = [file.stem.rpartition("_")[2] for file in (inbox.state / KEY_FOLDER).iterdir()]
     while ann.call(ann.client.keys_claim({network.bot: [device]})).one_time_keys:
         pass
-    for _ in range(2):
-        set_state(ann, chat, "topic", topic=inbox.cursor)
-        await inbox.receive(chat)
+    set_state(ann, chat, "topic", topic="Lunch")
+    await inbox.receive(chat)
     ann.say(chat, "peanuts")
     assert [action.text for action in await inbox.receive(chat)] == ["peanuts"]
 
-    inbox.state = tmp_path / "backup"
-    ben.say(chat, "walnuts")
-    assert [action.text for action in await inbox.receive(chat)] == [""]
-
     inbox.settings = BotSettings.model_validate(network.sign_bot_in())
+    set_state(ann, chat, "topic", topic="Dinner")
     await inbox.receive(chat)
-    ben.say(chat, "almonds")
+    ann.say(chat, "almonds")
     assert [action.text for action in await inbox.receive(chat)] == ["almonds"]
+
+
+async def test_the_keys_of_an_old_backup_are_enough_to_go_on(network, ann, tmp_path):
+    inbox = MatrixInbox(network.sign_bot_in(), tmp_path / "state")
+    chat = ann.create_room()
+    await inbox.enter(chat)
+
+    async def talk(word: str) -> list[str]:
+        """Let both send a word, under new keys, and return what each reads last."""
+        async with inbox.stay_connected() as bot:
+            await bot.send(chat, Outgoing(word, word), word)
+        read = ann.read(chat)[-1].text
+        ann.client.invalidate_outbound_session(chat)  # as /discardsession does
+        ann.say(chat, word)
+        return [read, (await inbox.receive(chat))[-1].text]
+
+    await talk("peanuts")
+    shutil.copytree(inbox.state, tmp_path / "backup")
+    await talk("walnuts")
+    inbox.state = tmp_path / "backup"
+    ann.say(chat, "under a key that the backup lacks")
+    assert [action.text for action in await inbox.receive(chat)] == [""]
+    assert "/discardsession" in ann.read(chat)[-1].text
+    assert await talk("almonds") == ["almonds", "almonds"]
 
 
 async def test_the_bot_opens_one_direct_chat_at_a_time_which_is_encrypted(network, inbox, bot, ann, group):

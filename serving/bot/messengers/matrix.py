@@ -40,6 +40,11 @@ _NOTHING = {"not_types": ["*"]}
 _SYNC_FILTER = {"presence": _NOTHING, "account_data": _NOTHING, "room": {"ephemeral": _NOTHING}}
 _MESSAGE_TYPES = ("m.room.message", "m.room.encrypted", "m.sticker", "m.poll.start", "org.matrix.msc3381.poll.start")
 _REPLY_FALLBACK = re.compile(r"\A> (\* )?<@.*\n(>.*\n)*\n?")
+_TEXT_FORMS = {
+    "mx-reply": "",
+    **dict.fromkeys(("del", "s", "strike"), "~~{}~~"),
+    **dict.fromkeys(("br", "p", "div", "li", "tr", "h1", "h2", "h3"), "{}\n"),
+}
 _NOT_PRIVATE = "I write in a direct chat only while you and I, and nobody else, can read it. Please start a new one."
 _PUBLIC = "This room is open to others. Make it invite-only, with a history that only members can read."
 _NO_KEY = (
@@ -98,7 +103,7 @@ class MatrixMessenger:
     def __init__(self, client: nio.AsyncClient) -> None:
         self.address = client.user_id
         self._client: Any = client  # nio's decorators make its coroutines look like async generators.
-        self._key_holders: dict[str, set[str]] = {}  # by chat
+        self._last_written: dict[str, _MatrixRoom] = {}
         self._sending, self._redacting = asyncio.Lock(), asyncio.Lock()
 
     async def receive(self, cursor: str) -> tuple[list[Incoming], str]:
@@ -202,11 +207,13 @@ class MatrixMessenger:
         await _call(self._client.room_put_state(chat, "m.room.member", invitation, tap.user))
 
     async def _exchange_keys(self) -> None:
-        """Publish the device's keys, and mend its broken sessions with other devices, as nio's own loop would."""
+        """Publish the device's keys, learn of other devices, and mend sessions with them, as nio's own loop would."""
         client = self._client
         with suppress(ChatRefusal):  # After a restore, the server may have newer keys under the same names.
             if client.should_upload_keys:
                 await _call(client.keys_upload())
+        if client.should_query_keys:
+            await _call(client.keys_query())
         if client.should_claim_keys:
             await _call(client.keys_claim(client.get_users_for_key_claiming()))
         for message in list(client.outgoing_to_device_messages):
@@ -294,12 +301,8 @@ class MatrixMessenger:
 
     def _read_content(self, source: _Json) -> _Json:
         """Return the `text` and `download` of a message with this JSON, or neither if it cannot be read."""
-        match source["content"]:
-            case {"file": _}:
-                event = nio.Event.parse_decrypted_event(source)
-            case _:
-                event = nio.Event.parse_event(source)
-
+        has_encrypted_file = isinstance(source["content"], dict) and "file" in source["content"]
+        event = nio.Event.parse_decrypted_event(source) if has_encrypted_file else nio.Event.parse_event(source)
         if isinstance(event, nio.RoomMessageText | nio.RoomMessageEmote):
             return {"text": _read_text(source["content"])}
         if isinstance(event, nio.RoomMessageMedia | nio.RoomEncryptedMedia):
@@ -341,22 +344,24 @@ class MatrixMessenger:
 
     async def _send_event(self, room: _MatrixRoom, content: _Json, nonce: str, type: str = "m.room.message") -> str:
         """Send an event, and return its ID. In an encrypted room, all devices of its people get the key."""
-        client = self._client
         async with self._sending:
-            client.rooms[room.id] = readers = nio.MatrixRoom(room.id, self.address, room.is_encrypted)
+            self._client.rooms[room.id] = readers = nio.MatrixRoom(room.id, self.address, room.is_encrypted)
             readers.members_synced = True
             for user in room.people:
                 readers.add_member(user, None, None)
-            # The key changes with the people, and after a failure, which may have kept it from some of them.
-            if self._key_holders.pop(room.id, None) != room.people:
-                compat.drop_nio_room_key(client, room.id)
-                client.users_for_key_query.update(room.people)
-            if room.is_encrypted and client.should_query_keys:
-                await _call(client.keys_query())
-
-            sent = await _call(client.room_send(room.id, type, content, nonce, ignore_unverified_devices=True))
-            self._key_holders[room.id] = room.people
+            # The key changes with the room, and after a failure, which may have kept it from somebody.
+            if room.is_encrypted and self._last_written.pop(room.id, None) != room:
+                await self._renew_key(room)
+            sent = await _call(self._client.room_send(room.id, type, content, nonce, ignore_unverified_devices=True))
+            self._last_written[room.id] = room
             return sent.event_id
+
+    async def _renew_key(self, room: _MatrixRoom) -> None:
+        """Have a new key go to each device in a room, over a new session: those of a restored backup are outdated."""
+        compat.drop_nio_room_key(self._client, room.id)
+        self._client.users_for_key_query.update(room.people)
+        await _call(self._client.keys_query())
+        await _call(self._client.keys_claim(self._client.room_devices(room.id)))
 
     async def _list_additions(self, chat: str, id: str) -> list[_Event]:
         """Return the bot's edits of a message and its reactions to it, newest first.
@@ -400,13 +405,10 @@ class MatrixMessenger:
             await _request(self._client, "PUT", path, directs | {user: [*directs.get(user, []), chat]})
 
 
-def _find_newcomer(event: object) -> str:
+def _find_newcomer(event: Any) -> str:
     """Return who enters a room with this event, or "". A change of name is a `join` too."""
-    match event:
-        case nio.RoomMemberEvent(membership="join", decrypted=False) if event.prev_membership != "join":
-            return event.state_key
-        case _:
-            return ""
+    is_membership = isinstance(event, nio.RoomMemberEvent) and not event.decrypted
+    return event.state_key if is_membership and event.membership == "join" != event.prev_membership else ""
 
 
 def _locate(message: _Event) -> dict[str, str]:
@@ -437,18 +439,14 @@ def _render(element: Any) -> str:
     text = (element.text or "") + "".join(_render(child) + (child.tail or "") for child in element)
     address = element.get("href") or ""
     match element.tag:
-        case "del" | "s" | "strike":
-            return f"~~{text}~~"
         case "a" if address not in text and not address.startswith("https://matrix.to/"):  # That is a mention.
             return f"{text} ({address})"
         case "blockquote":
             return "".join(f"\n> {line}\n" for line in text.splitlines() if line)
         case "li" if element.getparent().tag == "ol":
             return f"{element.getparent().index(element) + 1}. {text.strip()}\n"
-        case "br" | "p" | "div" | "li" | "tr" | "h1" | "h2" | "h3":
-            return f"{text}\n"
-        case _:
-            return "" if element.tag == "mx-reply" else text
+        case tag:
+            return _TEXT_FORMS.get(tag, "{}").format(text)
 
 
 def _format_text(message: Outgoing) -> _Json:
