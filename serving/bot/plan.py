@@ -25,7 +25,9 @@ async def show_group_plan(member: BotMember, update: Incoming) -> str:
 
     rooms = {part.room_id for part in (*plan.open, *plan.decisions)}
     hidden = {room for room in rooms if not await is_shown(bot, update.chat, room)}
-    await bot.open_screen(update.chat, thread=update.thread).show("plan", {update.id: _build_plan(member, plan, hidden)})
+    await bot.open_screen(update.chat, thread=update.thread).show(
+        "plan", {update.id: _build_plan(member, plan, hidden)}
+    )
     return ""
 
 
