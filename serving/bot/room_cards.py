@@ -249,7 +249,7 @@ def _strike_out(ended: Sequence[EndedLine]) -> Block:
 
 
 def _list_answer_buttons(room: str, proposal: ShownProposal) -> dict[str, BotAction]:
-    """Return the answers to a proposal. Their labels name the version, so that a tap on an earlier one is told apart."""
+    """Return the answers to a proposal. They name its version, so that a tap on an earlier one is told apart."""
     version = "" if proposal.version == 1 else f" to proposal {proposal.version}"
     return {
         f"Agree{version}": ("agree", room, proposal.id),

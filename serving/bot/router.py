@@ -233,7 +233,8 @@ async def _route_words(member: BotMember, update: Incoming) -> str:
         case [name, room, *_] if name in _ROOM_REPLIES and update.command in _ROOM_COMMANDS:
             return await _ROOM_COMMANDS[update.command](member, update, room)
         case _ if update.command not in ("", "tell", "veto"):
-            return member.bot.spell(f"That command does nothing here.\n\n{_HELP}")
+            advice = member.bot.spell("That command does nothing here. /help lists those that do.")
+            return await conversation.confide(member, update, cause=advice) if update.words else advice
         case [name, *arguments]:
             return await _send_or_confide(member, update, name, *arguments)
 

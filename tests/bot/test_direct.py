@@ -174,14 +174,17 @@ def test_what_no_room_takes_stays_with_the_twin_unspoken(chat: Chat) -> None:
     tap_done(chat, "Nothing is marked")
     chat.write("/tell I love plums.")
     tap_done(chat, "only as a reply")
+    chat.write("/vetto I love limes.")
+    tap_done(chat, "That command does nothing here")
     first = chat.write("I love tea.")
     chat.ben.edit(chat.direct, first, "I love pears.")
     tap_done(chat, "what you first wrote stands")
     chat.ben.say(chat.direct, "I love dates.", first)
 
     sayable = chat.list_sayable()
-    assert chat.list_told() == [f"I love {food}." for food in ("figs", "plums", "tea", "pears", "dates")]
-    assert [food for food in ("figs", "plums", "tea", "pears", "dates") if food in sayable] == ["tea"]
+    foods = ("figs", "plums", "limes", "tea", "pears", "dates")
+    assert chat.list_told() == [f"I love {food}." for food in foods]
+    assert [food for food in foods if food in sayable] == ["tea"]
 
 
 def test_a_confidence_explains_only_a_later_answer_to_the_twin_which_is_kept_back_too(chat: Chat) -> None:

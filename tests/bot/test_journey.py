@@ -329,11 +329,9 @@ def test_the_plan_is_read_its_tasks_are_finished_and_twins_watch_it(club: Club) 
 
 
 def test_a_restored_bot_reads_what_was_written_meanwhile(club: Club) -> None:
-    if not club.is_matrix:
-        pytest.skip("Only Matrix has keys.")
     group, (ana, _, _) = club.link_group()
     direct = join(ana, group)
-    ana.say(direct, "/timezone oslo")  # Her app shares its key only once.
+    ana.say(direct, "/timezone oslo")  # On Matrix, her app shares its key only once.
     see(ana, direct, "Your time zone is Europe/Oslo")
 
     club.move_by_backup()
