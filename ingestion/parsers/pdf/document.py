@@ -70,6 +70,7 @@ def _tidy(text: str) -> str:
     text = text.encode("utf-16", "surrogatepass").decode("utf-16", "replace")  # An emoji can come in two halves.
     text = _LIGATURE.sub(lambda found: unicodedata.normalize("NFKC", found[0]), text)
     text = text.replace("\N{SOFT HYPHEN}", "-")  # On a page it is drawn: some fonts have no other hyphen.
+    text = text.replace("\uf0b7", "•")  # The usual bullet of Word, in the Symbol font.
     lines = (" ".join(line.split()) for line in text.splitlines())
     text = "\n".join(lines).strip()
 

@@ -5,7 +5,7 @@ every coloured background for a cell. Where a table lacks a line, the gaps in it
 """
 
 from bisect import bisect
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from itertools import pairwise, product
 from typing import Any
@@ -54,7 +54,8 @@ def _find_grids(rules: Sequence[Box]) -> list[Table]:
     if across * (len(edges) - across) > _MAX_CROSSINGS:
         return []
     boxes = [Box(*box) for box in intersections_to_cells(edges_to_intersections(edges, TOLERANCE, TOLERANCE))]
-    sections = {(box.bottom, box.top) for box in boxes if _is_section(box)}
+    rows = Counter((box.bottom, box.top) for box in boxes)
+    sections = {(box.bottom, box.top) for box in boxes if _is_section(box) and rows[box.bottom, box.top] <= 2}
     cells: Any = [box for box in boxes if (box.bottom, box.top) not in sections]
     tables = [[Box(*cell) for cell in table] for table in cells_to_tables(cells)]
     return [table for table in tables if _has_columns(table)]
@@ -77,7 +78,7 @@ def _to_edge(rule: Box) -> dict[str, Any]:
 
 
 def _is_section(box: Box) -> bool:
-    """Return whether a box is so large that it frames a part of the page, as in a CV. Its row is read as prose."""
+    """Return whether a box is so large that it may frame a part of the page, as in a CV with a sidebar."""
     return box.right - box.left > 150 and box.top - box.bottom > 100
 
 
@@ -109,7 +110,8 @@ def _split_rows(cells: Table, places: Collection[Place]) -> Table:
     row = [cell for cell in cells if cell.top == body.top]
     is_below_header = any(cell.top > body.top for cell in cells)
     is_merged = any(cell.bottom != body.bottom for cell in row)
-    if is_merged or not is_below_header or 2 * len(tops) <= sum(map(len, lines.values())):
+    is_wrapped = all(len(_find_line_tops(cell, places)) <= 1 for cell in row if cell != body)
+    if is_merged or is_wrapped or not is_below_header or 2 * len(tops) <= sum(map(len, lines.values())):
         return cells
     return [cell for cell in cells if cell not in row] + [part for cell in row for part in cell.split_at_y(tops[:-1])]
 

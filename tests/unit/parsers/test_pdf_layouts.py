@@ -80,6 +80,17 @@ def test_header_without_vertical_lines_keeps_its_columns() -> None:
     assert extract_text(draw_pdf(draw)) == "Name | Mon | Tue\nAna | | x\nBen | x |"
 
 
+@pytest.mark.parametrize("lines", [3, 9])
+def test_cell_of_many_lines_stays_in_its_row_and_column(lines: int) -> None:
+    things = [f"item {number}" for number in range(lines)]
+
+    def draw(canvas: FPDF) -> None:
+        with canvas.table([("Task", "Who", "When"), ("\n".join(things), "Ana", "Friday")], first_row_as_headings=False):
+            pass
+
+    assert extract_text(draw_pdf(draw)) == f"Task | Who | When\n{' '.join(things)} | Ana | Friday"
+
+
 def test_header_that_is_written_upwards_is_one_row() -> None:
     def draw(canvas: FPDF) -> None:
         for left, text in ((20, "Name"), (50, "Monday")):
