@@ -28,9 +28,9 @@ _PAUSE = timedelta(minutes=5)
 _SESSION = "chat bot"
 _UNSPOKEN = (
     "That went to your twin, which tells the group none of it. "
-    "So does what you write next, until you pause for five minutes."
+    "So does what you write next, until you have finished or pause for five minutes."
 )
-_NO_ROOM = "/tell and /veto work only as a reply to the proposal or the question."
+_NO_ROOM = "I cannot tell which question you mean. Tap Object under its proposal, or reply to it in the group."
 _EDITED = "An edit is a new message, and what you first wrote stands. Tell your twin what it should forget."
 _HOW_TO_LIMIT = (
     "What never works for you? Write it now, one plain sentence for each. The group hears none of it, "
@@ -63,10 +63,13 @@ async def listen(member: BotMember, update: Incoming, card: Card, topic: str = "
     return ""
 
 
-def find_awaited(member: BotMember, update: Incoming) -> BotAction:
-    """Return what `listen` has made of a message, by the time at which it was sent, or ()."""
-    is_in_time = (update.sent_at or member.bot.services.adapters.clock.now()) <= member.account.awaited_until
-    return member.account.awaited if is_in_time else ()
+async def keep_listening(member: BotMember, update: Incoming) -> BotAction:
+    """Return the action for which `listen` awaited a message when it was sent, or (). The pause then starts anew."""
+    sent_at = update.sent_at or member.bot.services.adapters.clock.now()
+    if sent_at > member.account.awaited_until:
+        return ()
+    await member.bot.store.await_words(member.uid, member.account.awaited, sent_at + _PAUSE)
+    return member.account.awaited
 
 
 async def list_private_questions(member: BotMember) -> dict[str, BotAction]:
@@ -97,8 +100,7 @@ async def confide(member: BotMember, update: Incoming, *earlier: str, cause: str
     asked = await list_private_questions(member)
     buttons: dict[str, BotAction] = {label: ("forward", *action, *lines) for label, action in asked.items() if action}
     blocks = [
-        cause or (member.bot.spell(_NO_ROOM) if update.command in ("tell", "veto") else ""),
-        _EDITED if update.kind == "edit" else "",
+        _EDITED if update.kind == "edit" else cause or (_NO_ROOM if update.command in ("tell", "veto") else ""),
         _UNSPOKEN,
         f"Or let the mediator read {f'these {len(lines)} messages' if earlier else 'it'}:" if buttons else "",
     ]

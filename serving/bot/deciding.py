@@ -1,10 +1,12 @@
 """What members do in rooms. Each handler calls an operation, and returns what its person alone is told."""
 
+import re
 from collections.abc import Awaitable, Mapping
 from dataclasses import replace
 
 from negotiation.debate.count import SAY_THIS
 from parley.errors import RequestError
+from parley.identity import room_address
 from parley.rooms.public_poll import Answer
 from serving.api.messages import (
     MessageIn,
@@ -16,7 +18,7 @@ from serving.api.messages import (
 )
 from serving.api.participants import AcceptIn, accept_ballot, get_ballot
 from serving.api.questions import answer_question
-from serving.api.rooms import RoomIn, derive_room_id, get_room_details, open_room, view_room
+from serving.api.rooms import RoomIn, derive_room_id, get_room_details, list_rooms, open_room, view_room
 from serving.api.submissions import votes
 from serving.api.submissions.ballots import VoteIn
 from serving.api.submissions.changes import CloseIn, cancel_room, close_room, reopen_room
@@ -26,12 +28,13 @@ from serving.bot.groups import count_awaited
 from serving.bot.messenger import Incoming
 from serving.bot.posts import hash_question, remember
 from serving.bot.room_cards import MARKS
-from serving.bot.screen import Card
+from serving.bot.screen import BotAction, Card
 
 QUESTION_COMMANDS = ("decide", "poll", "secret")
 ROOM_COMMANDS = {"cancel": cancel_room, "reopen": reopen_room, "retry": request_pass}
+TYPED_MARKS = re.compile(r"(\d+\W+(yes|maybe|no)\W*)+", re.IGNORECASE)
 
-_VOTED = "Your vote counts. Your twin answers for any option that you have not marked."
+_MARKED = "Your marks count. The poll waits until you have marked every option, or tap “Leave it to my twin”."
 _HOW_TO_OBJECT = (
     "What should change? What you write in the next five minutes is your objection. "
     "Only the mediator, an AI, reads it.\n"
@@ -43,7 +46,7 @@ _HOW_TO_CORRECT = (
     "Begin with /tell to let the group read a message. Then your twin can also say it for you in later rooms."
 )
 _HOW_TO_REMARK = "To object in private, tap Object under the proposal. To tell everybody, reply and begin with /tell."
-_HOW_TO_ADD = "What you write next is added for the mediator alone, until you pause for five minutes."
+_HOW_TO_ADD = "What you write next is added for the mediator alone, until you have finished or pause for five minutes."
 
 
 async def decide(member: BotMember, update: Incoming) -> str:
@@ -119,10 +122,14 @@ async def ask_correction(member: BotMember, update: Incoming, room: str, questio
     return await conversation.listen(member, update, prompt, "objection")
 
 
-async def object_to(member: BotMember, update: Incoming, room: str, proposal: str) -> str:
-    """Object to a proposal, in confidence unless the words begin with /tell."""
-    is_private = update.command != "tell"
-    body = votes.ObjectionIn(text=update.words, proposal=proposal, private=is_private, veto=update.command == "veto")
+async def object_to(member: BotMember, update: Incoming, room: str, proposal: str = "") -> str:
+    """Object to a proposal, by default the latest, in confidence unless the words begin with /tell."""
+    body = votes.ObjectionIn(
+        text=update.words or ("This is not possible for me." if update.command == "veto" else ""),
+        proposal=proposal or None,
+        private=update.command != "tell",
+        veto=update.command == "veto",
+    )
     sending = member.call(votes.object_to_proposal, room, member.uid, body)
     return await _send_words(member, update, sending, "You have objected.", room, proposal)
 
@@ -143,7 +150,7 @@ async def _send_words(
         await sending
     except RequestError as error:  # The proposal may have changed while they were typing.
         return await _tell_mediator(member, update, f"That has not counted as an answer. {error}", room, proposal)
-    reader = "The group" if update.command == "tell" else "Only the mediator"
+    reader = "The group" if update.command == "tell" or not update.is_direct else "Only the mediator"
     return await confirm_words(member, update, f"{receipt} {reader} reads it.", room, proposal)
 
 
@@ -192,9 +199,18 @@ async def _end_objecting(member: BotMember, room: str) -> None:
         await drop_objection(member)
 
 
+async def find_only_room(member: BotMember) -> BotAction:
+    """Return what a reply would do in a person's only open room. If they have none or several, their twin keeps it."""
+    match [room.room_id for room in await member.call(list_rooms, person=member.uid) if room.status == "open"]:
+        case [room]:
+            replies = await member.screen.list_replies(room_address(room))
+            return next((action for action in replies if action[0] == "mark_ballot"), ("remark", room))
+    return ("confide",)
+
+
 async def remark(member: BotMember, update: Incoming, room: str, proposal: str = "") -> str:
     """Take a reply to a room's message in the direct chat. Without a command, it is unclear whom it is for."""
-    if update.command == "veto" and proposal:
+    if update.command == "veto":
         return await object_to(member, update, room, proposal)
     if update.command == "tell":
         await member.call(post_room_message, room, MessageIn(text=update.words), update.id)
@@ -209,22 +225,16 @@ async def accept(member: BotMember, _: Incoming, room: str, *options: str) -> st
 
 
 async def delegate(member: BotMember, tap: Incoming, room: str) -> str:
-    """Leave a room's decision to the twin."""
+    """Leave a debate, or a poll's unmarked options, to the twin, so that the room no longer waits for its person."""
     await member.call(accept_ballot, room, member.uid, delegate=True)
     await _end_objecting(member, room)
-    return _confirm(member, tap, "You have left this to your twin.")
+    return _confirm(member, tap, "Whatever you have not answered is left to your twin.")
 
 
 async def mark_option(member: BotMember, tap: Incoming, room: str, option: str) -> str:
     """Say yes to one option of a poll."""
     receipt = _confirm(member, tap, "Your vote counts. Tap any other option that suits you, and then Done.")
     return await _vote(member, room, {option: "yes"}, receipt)
-
-
-async def finish_vote(member: BotMember, tap: Incoming, room: str) -> str:
-    """Leave the options that a person has not marked to their twin, so that the poll no longer waits for them."""
-    await member.call(accept_ballot, room, member.uid, delegate=True)
-    return _confirm(member, tap, _VOTED)
 
 
 async def mark_ballot(member: BotMember, update: Incoming, room: str, *rows: str) -> str:
@@ -237,7 +247,7 @@ async def mark_ballot(member: BotMember, update: Incoming, room: str, *rows: str
     except (KeyError, ValueError):
         advice = f"Reply to the ballot, with yes, maybe or no after each number from 1 to {len(rows)}: “1 yes, 2 no”."
         return await conversation.confide(member, update, cause=f"Nothing is marked. {advice}")
-    return await _vote(member, room, marks, _VOTED)
+    return await _vote(member, room, marks, _MARKED)
 
 
 async def _vote(member: BotMember, room: str, marks: Mapping[str, Answer], receipt: str) -> str:

@@ -49,13 +49,15 @@ _TERMS_OFFLINE = (
     "For now no AI model is connected, so there are only polls, and no mediator. Your twin reads only calendars and "
     "plain statements, such as “I am allergic to peanuts”. Check that it confirms each one."
 )
+_ANONYMOUS = "That has not counted, because I cannot tell who sent it. Please send it under your own name."
 _HAS_ACCOUNT = "If you have a Parley account, first get a code on its page, and send it here: /account CODE"
 
 
 async def link(bot: ChatBot, update: Incoming) -> None:
     """Make a private group a new project, if the operator allows this user to."""
     if update.user not in bot.services.settings.bot.admins.replace(",", " ").split():
-        await bot.answer(update, f"You may not link groups. My operator can add {update.user} to PARLEY_BOT__ADMINS.")
+        advice = f"You may not link groups. My operator can add {update.user} to PARLEY_BOT__ADMINS."
+        await bot.answer(update, advice if update.user else _ANONYMOUS)
         return
     try:
         title = fit_title(await bot.messenger.check_group(update.chat), 200)
@@ -101,7 +103,8 @@ async def ask_to_join(bot: ChatBot, update: Incoming) -> None:
     """Tell somebody that their message or tap has not counted. The bot may write to them only in the group."""
     text = f"{update.name}, that has not counted, because you have not joined. Tap Join, and then try again."
     cause = derive_id("not joined", update.user, update.message).hex  # Further taps on one message get no more.
-    await bot.open_screen(update.chat, thread=update.thread).note(cause, Card([text], _JOIN))
+    card = Card([text], _JOIN) if update.user else Card([_ANONYMOUS])
+    await bot.open_screen(update.chat, thread=update.thread).note(cause, card)
 
 
 async def offer_groups(bot: ChatBot, update: Incoming) -> None:
@@ -147,6 +150,7 @@ async def join(bot: ChatBot, update: Incoming, chat: str, mode: str) -> str:
     await bot.services.memberships.join(group.project, member.uid, needs_invitation=False)
     await bot.store.add_member(group.project, member.uid)
     await member.call(change_disclosure, member.uid, group.project, DisclosureIn.model_validate({"mode": mode}))
+    await update_awaited(bot, chat)
     await seat_members(group.project, bot.services)
     if update.user == group.founder:
         await bot.services.memberships.transfer(group.project, member.uid)
@@ -156,7 +160,7 @@ async def join(bot: ChatBot, update: Incoming, chat: str, mode: str) -> str:
         "First send /limits, for allergies and whatever else never works for you. "
         "Then tell your twin what matters to you, or send it files and voice notes. /help has the rest."
     )
-    zone = f"Your time zone is {person.timezone}. To change it: {bot.spell('/timezone')} Europe/Lisbon"
+    zone = f"Your time zone is {person.timezone.removeprefix('Etc/')}. " + bot.spell("To change it: /timezone Lisbon")
     await member.screen.note(update.id, Card([Titled(f"You have joined “{group.title}”", advice), zone]))
     return ""
 
@@ -199,6 +203,6 @@ async def count_awaited(bot: ChatBot, chat: str) -> int | None:
 
 
 async def update_awaited(bot: ChatBot, chat: str) -> None:
-    """Tell a group's open rooms its size. They know nothing of the leaving of somebody who had not joined."""
+    """Tell a group's open rooms its size. They know nothing of those who come or go without having joined."""
     for room in await bot.store.list_open_rooms(chat):
         await bot.services.rooms.submit(room, GroupSizeChanged(expected=await count_awaited(bot, chat)))

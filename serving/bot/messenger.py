@@ -5,6 +5,7 @@ the token, and yields a `Messenger`. SQLite files `*.db` in that folder are back
 """
 
 import asyncio
+import re
 from collections.abc import AsyncGenerator, Awaitable, Callable
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
@@ -43,6 +44,7 @@ class Incoming:
         id: Unique, and the same if the service repeats it.
         kind: With `left`, the `user` is whoever is no longer in the group. With `moved`, `text` is the group's new ID.
         is_direct: The chat is a direct one, with nobody in it but the user and the bot.
+        user: Is "" for a message that is sent in the name of a group or a channel.
         thread: The ID of the group's topic or thread, or "" for its main timeline.
         sent_at: When they did it, by the service's clock, if the service tells that.
         message: The ID of the new message, or of the original that was edited, deleted or tapped.
@@ -50,7 +52,7 @@ class Incoming:
             user's words. Struck words are within "~~", and a link's address follows its words in brackets. A message
             with neither text nor `download` could not be read. For a `tap`, it is `identify_button` of the label.
         forwarded_from: The name of its author, if it is forwarded.
-        reply_to: The ID of the message that it answers, or "".
+        reply_to: The ID of the message that it answers, or "". If that is in another chat, it is no message's ID.
         download: Fetches its file, picture or voice note, if it has one.
     """
 
@@ -71,7 +73,7 @@ class Incoming:
     @property
     def command(self) -> str:
         """The name of the command with which its text begins, in lower case, or ""."""
-        return self.text.split()[0][1:].lower() if self.text.startswith("/") else ""
+        return re.split(r"[\s@:,]", self.text)[0][1:].lower() if self.text.startswith("/") else ""
 
     @property
     def words(self) -> str:

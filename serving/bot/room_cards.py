@@ -25,6 +25,7 @@ from serving.bot.context import BotMember, ChatBot
 from serving.bot.messenger import ChatFile, ChatRefusal, Incoming
 from serving.bot.screen import BotAction, Card
 from serving.bot.text import Block, Markdown, Titled, list_excerpts
+from serving.notifications.content import describe_wait
 
 MARKS: dict[Answer, str] = {"yes": "yes", "if_need_be": "maybe", "no": "no"}
 """A ballot's answers, as they are typed."""
@@ -39,7 +40,7 @@ _ELSEWHERE = (
 _TAPS_ARE_SEEN = "Everybody sees your reaction. To answer unseen, send me /status in our direct chat."
 _WAITS_FOR_ALL = (
     "I wait for everybody in this group, also those who have yet to join, "
-    "until the deadline or until whoever asked replies to this with /close."
+    "unless whoever asked replies to this with /close."
 )
 _DELEGATE = "Leave it to my twin"
 _TWIN_VIEWS = {
@@ -221,7 +222,12 @@ async def _build_group_card(bot: ChatBot, view: RoomView, state: RoomState) -> C
         advice = bot.spell(_TAPS_ARE_SEEN) if bot.messenger.shows_taps else ""
     else:
         return Card([])
-    notes = [advice, bot.spell(_WAITS_FOR_ALL) if view.config.expected else ""]
+    deadline = state.progress.closes_at
+    notes = [
+        advice,
+        describe_wait(deadline, view.config.question.timezone) if deadline else "",
+        bot.spell(_WAITS_FOR_ALL) if view.config.expected else "",
+    ]
     return Card([state.title, *blocks, *(notes if state.status == "open" else ())], buttons, on_reply)
 
 
@@ -278,7 +284,7 @@ def _list_option_buttons(room: str, ballot: OwnBallot) -> dict[str, BotAction]:
     for row in ballot.rows:
         if not row.ruled_out:
             buttons[f"Yes: {row.option.label}"] = ("mark_option", room, row.option.id)
-    return {**buttons, "Done": ("finish_vote", room)} if 0 < len(buttons) <= _MAX_OPTION_BUTTONS else {}
+    return {**buttons, "Done": ("delegate", room)} if 0 < len(buttons) <= _MAX_OPTION_BUTTONS else {}
 
 
 async def _build_decision(bot: ChatBot, state: RoomState, on_reply: BotAction, own_facts: Block) -> Card:
@@ -373,5 +379,5 @@ def _describe_ballot(ballot: OwnBallot) -> list[Block]:
         lines.append(line)
     return [
         Titled("Your ballot", "\n".join(lines)),
-        f"To mark it, use Reply on this message and write yes, maybe or no, like “1 yes, 2 no”. {ballot.notice}",
+        f"To mark it, reply with yes, maybe or no, like “1 yes, 2 no”. {ballot.notice}",
     ]

@@ -34,7 +34,6 @@ _ACTIONS: dict[str, _Handler] = {
     "accept": deciding.accept,
     "delegate": deciding.delegate,
     "mark_option": deciding.mark_option,
-    "finish_vote": deciding.finish_vote,
     "mark_ballot": deciding.mark_ballot,
     "learn": groups.set_learning,
     "tell_twin": conversation.tell_twin,
@@ -78,7 +77,9 @@ _ROOM_REPLIES = ("comment", "remark", "mark_ballot")  # Their first argument is 
 _COMMANDS = {*_GROUP_COMMANDS, *_DIRECT_COMMANDS, *_ROOM_COMMANDS, "tell", "veto", "link", "start", "join"}
 _UNREADABLE = "I cannot read that kind of message. Send me text, a voice note, a picture or a file."
 _FILE_IS_NO_ANSWER = "That went to your twin alone, as all files do. Please type whatever the mediator should read."
-_HOW_TO_ASK = "I cannot act on that. To put a question to the group, begin with /decide. /help has the rest."
+_HOW_TO_ASK = (
+    "I cannot act on that. To answer a question, tap its buttons. To ask one, begin with /decide. /help has the rest."
+)
 _HELP = """In the group:
 /decide QUESTION lets the twins negotiate a proposal. Without an AI model, it is a poll.
 /poll QUESTION and /secret QUESTION put options to a vote.
@@ -87,6 +88,7 @@ _HELP = """In the group:
 
 As a reply to a question, or to any message under it:
 Your words in the group are a comment. In your direct chat, begin one with /tell.
+/veto says that the proposal is not possible for you.
 /withdraw takes back what you and your twin said. As a reply to your own message, it takes back that one.
 /close, /cancel, /reopen and /retry are for whoever asked. In a debate, /close is a reply to the proposal.
 
@@ -211,23 +213,32 @@ async def _route_direct(bot: ChatBot, update: Incoming, member: BotMember | None
         return "" if update.command else "I have not kept that, since you have no twin yet."
     if update.command in _DIRECT_COMMANDS:
         return await _DIRECT_COMMANDS[update.command](member, update)
-    return await _route_words(member, update)
+
+    result = await _route_words(
+        member, update
+    )  # First, so that a file that is refused does not take its caption along.
+    if update.download and update.kind == "message":
+        await own_data.add_file(member, update, await update.download())
+    return result
 
 
 async def _route_words(member: BotMember, update: Incoming) -> str:
     """Pass a direct message on to what it replies to or follows, or else to the twin: in doubt, in confidence."""
     answered = await member.screen.find(update.reply_to)
     action = answered.actions[ON_REPLY] if answered else ()
+    awaited = await conversation.keep_listening(member, update)
     if not action or (action[0] == "remark" and not update.command):
-        action = conversation.find_awaited(member, update) or action
-    if update.download and update.kind == "message":
-        await own_data.add_file(member, update, await update.download())
+        action = awaited or action
+    if not action and (update.command == "veto" or deciding.TYPED_MARKS.fullmatch(update.text)):
+        action = await deciding.find_only_room(member)
     if not update.text:
         return (_FILE_IS_NO_ANSWER if action else "") if update.download else _UNREADABLE
     if update.forwarded_from:  # Like all its lines, this one is a quotation.
         update = replace(update, text=f"> Forwarded from {fit_title(update.forwarded_from, 80)}:\n{update.text}")
 
     match action:
+        case _ if update.kind == "edit":  # It may go on with something private, or change no word at all.
+            return await conversation.confide(member, update)
         case ["remark", room, proposal] if update.command == "close":
             return await deciding.close(member, update, room, proposal)
         case [name, room, *_] if name in _ROOM_REPLIES and update.command in _ROOM_COMMANDS:
@@ -238,8 +249,8 @@ async def _route_words(member: BotMember, update: Incoming) -> str:
         case [name, *arguments]:
             return await _send_or_confide(member, update, name, *arguments)
 
-    # An edit, or a reply to their own message or to one that has gone, may go on with something private.
-    is_unclear = update.command or update.kind == "edit" or (update.reply_to and not answered)
+    # So may a reply to their own message, to one in another chat, or to one that has gone.
+    is_unclear = update.command or (update.reply_to and not answered)
     if is_unclear or await conversation.list_private_questions(member):
         return await conversation.confide(member, update)
     return await conversation.tell_twin(member, update)
@@ -277,13 +288,15 @@ async def _route_group(
             return await _GROUP_COMMANDS[command](member, update)
         case "close" if room:
             return await deciding.close(member, update, room, *proposal)
+        case "veto" if room:
+            return await deciding.object_to(member, update, room, *proposal)
         case command if room and command in _ROOM_COMMANDS:
             return await _ROOM_COMMANDS[command](member, update, room)
         case "" | "tell" if room:
             return await posts.add_comment(member, update, room, answered)
-        case command if command in (*_DIRECT_COMMANDS, "veto"):
+        case command if command in _DIRECT_COMMANDS:
             return "That has done nothing. Send it here instead."
-        case command if command in (*_ROOM_COMMANDS, "tell"):
+        case command if command in (*_ROOM_COMMANDS, "tell", "veto"):
             return "That has done nothing. Send it as a reply to the message that it is about."
         case "" if group.learns and update.text:
             await posts.add_post(member, update, group, answered)

@@ -7,7 +7,7 @@ import pytest
 
 from tests.bot.club import Club, be_told, join, see, tap
 from tests.bot.network import SeenMessage
-from tests.bot.telegram import TelegramNetwork, TelegramPerson
+from tests.bot.telegram import BOT, MAX_DOWNLOAD, TelegramNetwork, TelegramPerson
 from tests.e2e.server import ApiClient, wait_for
 from tests.fakes.scripted import Move, Scenario, entry
 
@@ -108,6 +108,45 @@ def test_an_objection_takes_every_line_until_a_pause_also_across_a_revision(chat
     assert "figs" in chat.list_sayable()
 
 
+def test_every_message_starts_the_pause_anew_and_no_refused_file_takes_its_caption_along(chat: Chat) -> None:
+    chat.start_objection()
+    archive = {**chat.network.add_file(bytes(MAX_DOWNLOAD + 1)), "file_name": "reasons.zip"}
+    chat.ben.post(chat.direct, document=archive, caption="My ex works there.")
+    chat.see("no file over 20 MB")
+    comment = chat.write("/tell Bowling would be fine.", 4)
+    chat.write("I hate karaoke with this lot.", 8)
+    chat.ben.edit(chat.direct, comment, "/tell Bowling would be good.")
+
+    read = chat.hold_pass()
+    assert "My ex works there." in read
+    assert "I hate karaoke with this lot." in read
+    assert chat.said.count("Bowling would be") == 1
+    assert "this lot" not in chat.said + chat.list_sayable()
+
+
+def test_a_reply_from_another_chat_is_unspoken(chat: Chat) -> None:
+    origin = {"type": "user", "date": 1, "sender_user": BOT}
+    chat.write("I hate karaoke.", external_reply={"origin": origin})
+
+    chat.see(UNSPOKEN)
+    assert "karaoke" not in chat.list_sayable()
+
+
+def test_marks_and_a_veto_need_no_reply_while_one_room_is_open(chat: Chat) -> None:
+    chat.ana.say(chat.group, "/secret Tea or coffee?")
+    chat.see("Your ballot")
+    chat.write("1 yes, 2 No")
+    chat.see("2. coffee: no")
+
+    chat.propose(Scenario(moves=[Move("Karaoke")]))
+    chat.write("/veto Too loud.")
+    tap_done(chat, "which question you mean")
+    chat.ana.say(chat.group, "/cancel", see(chat.ana, chat.group, "Votes are secret").id)
+    chat.write("/veto")
+    chat.see("You have objected.")
+    assert chat.list_told() == ["Too loud."]
+
+
 def test_an_objection_that_comes_late_is_kept_until_a_button_sends_it(chat: Chat) -> None:
     chat.start_objection()
     chat.write("I hate karaoke with this lot.", 30)
@@ -173,7 +212,7 @@ def test_what_no_room_takes_stays_with_the_twin_unspoken(chat: Chat) -> None:
     chat.ben.say(chat.direct, "I love figs.", chat.see("Your ballot").id)
     tap_done(chat, "Nothing is marked")
     chat.write("/tell I love plums.")
-    tap_done(chat, "only as a reply")
+    tap_done(chat, "which question you mean")
     chat.write("/vetto I love limes.")
     tap_done(chat, "That command does nothing here")
     first = chat.write("I love tea.")

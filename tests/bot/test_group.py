@@ -87,8 +87,8 @@ def test_what_cannot_count_gets_an_answer_and_other_talk_gets_none(club: Club) -
     before = (club.network.count_sent(group), club.network.count_sent(of_ben))
 
     ben.say(group, "Lovely.", cleo.say(group, "Nice weather today."))
-    ben.edit(group, ben.say(group, "/roll 2d6"), "/roll 3d6")
-    cleo.say(group, "/roll 2d6")
+    ben.edit(group, ben.post(group, text="/roll 2d6"), "/roll 3d6")
+    cleo.say(group, "/roll@dice_bot 2d6")
     catch_up(ben)
     assert (club.network.count_sent(group), club.network.count_sent(of_ben) - 1) == before
 
@@ -103,6 +103,10 @@ def test_what_cannot_count_gets_an_answer_and_other_talk_gets_none(club: Club) -
     see(ben, of_ben, "About your message in the group:\n\nThat has not counted. In the group I read only text")
     ben.say(group, f"@{BOT['username']} where shall we eat?")
     see(ben, of_ben, "begin with /decide")
+    ben.say(group, "/vote Pizza or sushi?")
+    see(ben, of_ben, "About your /vote in the group")
+    ben.post(group, text="/poll: Pizza or sushi?", sender_chat=club.network.chats[group].wire)
+    see(ben, group, "under your own name")
     ben.edit(group, ben.say(group, "/clsoe", proposal.id), "/close")
     see(ben, of_ben, "About your /clsoe in the group")
     see(ben, of_ben, "An edit carries out no command")
@@ -137,6 +141,10 @@ def test_an_edited_question_is_asked_anew_unless_it_is_decided(club: Club) -> No
     see(ana, of_ana, "That question is closed, so nothing has changed.")
     assert list_questions(club) == [(friday, "cancelled"), (saturday, "closed")]
 
+    ana.say(group, "/cancel", proposal.id)
+    see(ana, of_ana, f"Cancelled: {saturday}")
+    assert f"Cancelled: {friday}" not in ana.dump(of_ana)
+
 
 def test_a_message_can_be_edited_into_a_question_and_out_of_one(club: Club) -> None:
     group, (ana, ben, _) = club.link_group()
@@ -159,6 +167,7 @@ def test_a_room_waits_for_those_who_have_yet_to_join_until_they_answer_or_leave(
     of_ben = join(ben, group)
     _, proposal = ask(club, ben, group)
     assert "I wait for everybody in this group" in proposal.text
+    assert "until Thursday 4 June" in proposal.text
 
     ben.tap(proposal, "Agree")
     catch_up(ben)
@@ -173,6 +182,20 @@ def test_a_room_waits_for_those_who_have_yet_to_join_until_they_answer_or_leave(
 
     ana.leave(group)
     assert "2 of 2 answered in person" in see(ben, group, "Decided: Karaoke").text
+
+
+def test_a_newcomer_takes_nobodys_place(club: Club) -> None:
+    group, (_, ben, _) = club.link_group()
+    assert isinstance(club.network, TelegramNetwork)
+    of_ben = join(ben, group)
+    ask(club, ben, group)
+
+    dan = club.network.add_user("Dan")
+    club.network.chats[group].statuses[dan.id] = "member"
+    join(dan, group)
+
+    ben.say(of_ben, "/status")
+    see(ben, of_ben, "0 of 4 have answered")
 
 
 def test_whoever_is_alone_in_a_group_decides_alone(club: Club) -> None:

@@ -110,10 +110,8 @@ def test_a_deadline_waits_for_what_was_sent_in_time_unless_the_bot_is_switched_o
         club.kill()
 
         network.now = deadline - timedelta(hours=10)
-        ana.tap(proposal, "Agree")
-        cleo.tap(proposal, "Object")
+        ana.say(group, "/veto Too far.", proposal.id)  # Telegram would not keep a tap on Object for so long.
         cleo.say(of_cleo, "/veto I cannot sing.")
-        ben.tap(proposal, "Object")
         network.now = deadline + timedelta(minutes=30)
         ben.say(of_ben, "/veto Too loud.")
         network.is_down = True
@@ -121,7 +119,7 @@ def test_a_deadline_waits_for_what_was_sent_in_time_unless_the_bot_is_switched_o
         assert [club.api.get_room_details(id).status for id in (room, without_bot)] == ["open", "closed"]
 
         network.is_down = False
-        be_told(ana, of_ana, "You have agreed")
+        be_told(ana, of_ana, "You have objected. The group reads it.")
         be_told(cleo, of_cleo, "You have objected")
         be_told(ben, of_ben, "Voting has ended")
         wait_for(lambda: club.api.get_room_details(room).progress.closed_by == "deadline", "the room closes")

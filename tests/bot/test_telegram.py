@@ -103,11 +103,11 @@ def scene(connection: tuple[TelegramNetwork, Messenger]) -> TelegramScene:
 @pytest.mark.parametrize(
     ("fields", "texts"),
     [
-        ({"text": "/decide@Parley_Bot Where?\nToday"}, ["/decide Where?\nToday"]),
+        ({"text": "/decide@Parley_Bot Where?\nToday"}, ["/decide@Parley_Bot Where?\nToday"]),
         ({"text": "/decide Ask cy@home"}, ["/decide Ask cy@home"]),
         ({"text": "/decide@parley_bot2 Where?"}, []),
         ({"text": "Hi", "from": OTHER_BOT}, []),
-        ({"text": "Hi", "sender_chat": {"id": -5, "type": "channel"}}, []),
+        ({"text": "Hi", "sender_chat": {"id": -5, "type": "channel"}, "is_automatic_forward": True}, []),
         ({"text": "Hi", "ephemeral_message_id": 3}, []),
         ({"text": "/erase\nI am vegan", "forward_origin": FORWARDED}, ["> /erase\n> I am vegan"]),
         ({"video_note": {**VIDEO, "length": 240}}, [""]),

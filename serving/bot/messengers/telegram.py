@@ -31,6 +31,7 @@ _DOWNLOAD_S = 300
 _MAX_POPUP = 200
 _UPDATE_KINDS = ["message", "edited_message", "callback_query", "chat_member"]
 _START_PARAMETER = "join"
+_NOBODY = types.User(id=0, is_bot=False, first_name="")
 _BLANK = "(deleted)"
 _WRONG_TOKEN = "Telegram does not know this bot. Set PARLEY_BOT__TOKEN to the token from @BotFather."
 
@@ -214,29 +215,28 @@ class TelegramMessenger:
             return Incoming(id=f"moved:{old}", kind="moved", chat=old, is_direct=False, user="", text=new)
         if message.left_chat_member:
             return _build_incoming(id, message.chat, message.left_chat_member, kind="left")
-        if message.sender_chat or message.ephemeral_message_id or message.content_type not in _SENT_KINDS:
+        if message.is_automatic_forward or message.ephemeral_message_id or message.content_type not in _SENT_KINDS:
             return None  # Nobody's own words, or not for the whole group.
 
         text = _read_part(raw)
         if text and message.quote and not text.startswith("/"):  # the part of a message that it answers
             text = f"{indent(_read_part(raw['quote']), '> ')}\n{text}"
-        if command := re.match(r"(/\w+)(@\w+)", text):
-            if command[2].lower() != self.address.lower():
-                return None
-            text = command[1] + text[command.end() :]
+        if (command := re.match(r"/\w+(@\w+)", text)) and command[1].lower() != self.address.lower():
+            return None
         file = _find_file(message)
 
         # In a forum, a message that answers nothing is a reply to the creation of its topic.
         answered = message.reply_to_message
+        reply_to = str(answered.message_id) if answered and not answered.forum_topic_created else ""
         return _build_incoming(
             id,
             message.chat,
-            message.from_user,
+            _NOBODY if message.sender_chat else message.from_user,
             kind=kind,
             sent_at=datetime.fromtimestamp(message.edit_date, UTC) if message.edit_date else message.date,
             forwarded_from=_name_author(message),
             text="/start" if text == f"/start {_START_PARAMETER}" else text,
-            reply_to=str(answered.message_id) if answered and not answered.forum_topic_created else "",
+            reply_to="elsewhere" if message.external_reply else reply_to,
             download=partial(self._download, *file) if file else None,
             **_locate(message),
         )
@@ -285,7 +285,12 @@ def _build_incoming(id: str, chat: types.Chat, user: types.User | None, **fields
     if user is None or user.is_bot or chat.type == "channel":
         return None
     return Incoming(
-        id=id, chat=str(chat.id), is_direct=chat.type == "private", user=str(user.id), name=user.full_name, **fields
+        id=id,
+        chat=str(chat.id),
+        is_direct=chat.type == "private",
+        user=str(user.id or ""),
+        name=user.full_name,
+        **fields,
     )
 
 
