@@ -4,21 +4,32 @@ Run `python -m tests.bot.benchmark [CHECKOUT]`. Another checkout, with its `.ven
 rooms are not encrypted, since 0.5.0 refuses those.
 """
 
+import json
 import sys
 import time
 from pathlib import Path
+from subprocess import PIPE, Popen
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
 from evals.temporary_server import temporary_server, wait_until
 from tests.bot.matrix import MatrixNetwork, run_matrix
 from tests.bot.network import ChatUser, SeenMessage
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
 
 _MEMBERS = ("Ana", "Ben", "Cleo", "Dan", "Eva")
 _PAUSE_S = 0.5
 _QUIET_S = 12  # By default, Synapse takes one event in five seconds after the first ten.
 _REFILL_S = 50
+
+# Each checkout runs its own scripted LLM, since the schemas of the answers change.
+_RUN_LLM = """
+import json, sys
+from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
+with ScriptedEndpoint() as llm:
+    llm.play(Scenario(moves=[Move("Karaoke")]))
+    print(json.dumps(llm.environment), flush=True)
+    sys.stdin.read()
+"""
 
 
 class DecisionCost(NamedTuple):
@@ -83,19 +94,21 @@ def measure(checkout: Path | None) -> DecisionCost:
     with (
         TemporaryDirectory() as folder,
         run_matrix(Path(folder), is_encrypted=checkout is None, is_limited=True) as network,
-        ScriptedEndpoint() as llm,
+        Popen([sys.executable, "-c", _RUN_LLM], cwd=checkout, stdin=PIPE, stdout=PIPE) as llm,
     ):
-        llm.play(Scenario(moves=[Move("Karaoke")]))
+        assert llm.stdout
+        endpoint = json.loads(llm.stdout.readline())
         members: list[ChatUser] = [network.add_user(name) for name in _MEMBERS]
         settings = {f"BOT__{name.upper()}": value for name, value in network.settings.items()}
         settings["BOT__ADMINS"] = members[0].id
-        with temporary_server(settings, endpoint=llm.environment, checkout=checkout):
+        with temporary_server(settings, endpoint=endpoint, checkout=checkout):
             return _decide(network, members, _set_up_group(members))
 
 
 def main() -> None:
     """Print the figures, and their ratios to those of another checkout."""
     cost = measure(None)
+    print(cost, file=sys.stderr)
     baseline = measure(Path(sys.argv[1]).resolve()) if sys.argv[1:] else None
     for name, value in cost._asdict().items():
         before = getattr(baseline, name, None)
