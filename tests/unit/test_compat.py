@@ -30,6 +30,25 @@ def test_pyrage_still_ignores_a_failed_last_write() -> None:
     assert full.write.called
 
 
+def test_nio_still_ignores_that_no_one_time_key_is_left() -> None:
+    from nio.client import base_client
+
+    assert "if response.device_key_count.signed_curve25519:" in inspect.getsource(base_client)
+
+
+def test_nio_still_marks_a_room_as_busy_outside_of_the_block_that_frees_it() -> None:
+    from nio import AsyncClient
+
+    marked = inspect.getsource(AsyncClient.share_group_session).partition("= AsyncioEvent()")[2]
+    assert "await" in marked.partition("try:")[0]
+
+
+def test_nio_still_lets_errors_of_its_decryption_through() -> None:
+    from nio.crypto import Olm
+
+    assert "except (vodozemac.OlmDecryptionException, vodozemac.DecodeException)" in inspect.getsource(Olm.decrypt)
+
+
 def test_mem0_still_downloads_a_spacy_model(monkeypatch: pytest.MonkeyPatch) -> None:
     from mem0.utils import lemmatization, spacy_models
 
