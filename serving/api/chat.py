@@ -28,7 +28,7 @@ from parley.chat import (
     Receipt,
     RecordedEntry,
 )
-from parley.clock import next_timestamp
+from parley.clock import backdate, next_timestamp
 from parley.cost import Cost
 from parley.errors import RequestError, ServerError
 from parley.events.chat import ChatTurn, MessageSent
@@ -60,7 +60,6 @@ _CAN_CHAT = can_ask_twin("uid") & if_present(in_project, "body.project")
 
 _DRAFT_THREAD = ThreadPoolExecutor(1, "chat-drafts")  # Streams keep flowing. More threads would compete for the GIL.
 _EARLIER_TURNS = 20  # A page can begin with an answer, and only its question says who asked.
-_USUAL_DELAY = timedelta(minutes=1)  # Clocks differ, and a chat service tells the time only to the second.
 
 
 class ToolIn(Schema):
@@ -167,12 +166,10 @@ async def stream_message(services: Services, access: Access, uid: Uid, body: Cha
 
 
 @operation(is_self("uid"))
-async def leave_message(
-    services: Services, access: Access, uid: Uid, body: ChatIn, sent_at: datetime | None, *, in_confidence: bool
-) -> None:
+async def leave_message(services: Services, access: Access, uid: Uid, body: ChatIn, *, in_confidence: bool) -> None:
     """Store a message that a chat service has carried to your twin. `send_message` with its ID gets the answer."""
     thread = ChatThread(uid, uid, body.session_id)
-    await store_message(thread, body, services, sent_at=sent_at, in_confidence=in_confidence)
+    await store_message(thread, body, services, in_confidence=in_confidence)
 
 
 @route("POST /twin/{uid}/chat/stop", status=204, errors=[404])
@@ -219,19 +216,12 @@ async def resolve_thread(uid: str, message: ChatIn, access: Access, *, as_guest:
 
 
 async def store_message(
-    thread: ChatThread,
-    body: ChatIn,
-    services: Services,
-    replaces: Sequence[str] = (),
-    *,
-    sent_at: datetime | None = None,
-    in_confidence: bool = False,
+    thread: ChatThread, body: ChatIn, services: Services, replaces: Sequence[str] = (), *, in_confidence: bool = False
 ) -> str:
     """Validate the sender and the project, append the message to the journal, and return its ID.
 
     Args:
         replaces: The journal IDs of the events that an edited message retracts.
-        sent_at: When it was written. It counts if the message was held up, so that "tomorrow" keeps its meaning.
         in_confidence: Nobody hears what the twin learns from it, except that a mediator gets a hard limit, bare.
 
     Raises:
@@ -254,7 +244,7 @@ async def store_message(
     message_id = body.message_id or uuid.uuid4().hex
     last_turn, last_said_at, is_follow_up = await adapters.journal.get_last_turn(uid, thread.session_id, asker)
     said_at = next_timestamp(adapters.clock, last_said_at)
-    if sent_at and sent_at < adapters.clock.now() - _USUAL_DELAY:
+    if (sent_at := backdate(said_at)) < said_at:
         said_at = sent_at + timedelta(microseconds=last_turn)  # The messages of one second keep their order.
     turn = ChatTurnInput(
         person=Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone),

@@ -46,7 +46,7 @@ _ALL_TURNS = 1_000_000
 async def tell_twin(member: BotMember, update: Incoming, picked: str = "", *, in_confidence: bool = False) -> str:
     """Store a message for the twin, or the number of what a button has `picked`. `write_answers` goes on."""
     body = ChatIn(message=picked or update.words, session_id=_SESSION, message_id=_identify_message(update))
-    await member.call(leave_message, member.uid, body, update.sent_at, in_confidence=in_confidence)
+    await member.call(leave_message, member.uid, body, in_confidence=in_confidence)
     return ""
 
 
