@@ -9,6 +9,7 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 
+import nio
 import pytest
 
 from memory.bot.store import BotStore, SentMessage
@@ -299,6 +300,13 @@ async def test_a_message_without_its_key_is_unreadable_and_its_author_is_told_on
     assert [(action.message, action.text, action.download) for action in incoming] == [(id, "", None) for id in ids]
     [notice] = ann.read(group)
     assert "cannot decrypt a message from Ann" in notice.text
+
+
+async def test_only_the_servers_own_events_tell_who_has_left(inbox, ann, ben, group, monkeypatch):
+    monkeypatch.setattr(nio.RoomMemberEvent, "decrypted", True)
+    ann.call(ann.client.room_kick(group, ben.id))
+    ann.say(group, "last")
+    assert [action.kind for action in await inbox.receive(group)] == ["message"]
 
 
 async def test_a_crash_before_the_cursor_is_stored_loses_no_key(inbox, ann, group):

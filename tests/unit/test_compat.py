@@ -49,6 +49,16 @@ def test_nio_still_lets_errors_of_its_decryption_through() -> None:
     assert "except (vodozemac.OlmDecryptionException, vodozemac.DecodeException)" in inspect.getsource(Olm.decrypt)
 
 
+def test_any_failure_of_nios_decryption_leaves_an_event_encrypted() -> None:
+    client = Mock()
+    client.olm.handle_to_device_event.side_effect = client.olm.decrypt_megolm_event.side_effect = RuntimeError
+    compat.contain_nio_errors(client, LookupError)
+
+    assert client.olm.handle_to_device_event("event") is None
+    with pytest.raises(LookupError):
+        client.olm.decrypt_megolm_event("event")
+
+
 def test_mem0_still_downloads_a_spacy_model(monkeypatch: pytest.MonkeyPatch) -> None:
     from mem0.utils import lemmatization, spacy_models
 
