@@ -41,7 +41,7 @@ def test_a_list_to_pick_from_is_left_out_only_if_buttons_show_it() -> None:
 
 async def test_without_an_llm_a_group_is_promised_only_polls() -> None:
     screen = AsyncMock()
-    bot = AsyncMock(spell=str, open_screen=lambda _: screen)
+    bot = AsyncMock(spell=str, open_screen=Mock(return_value=screen))
     bot.services.adapters.llm.name = None
     await groups.show_group(bot, "club")
     assert "every question is a poll" in str(screen.show.call_args)
