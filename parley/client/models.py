@@ -1400,7 +1400,7 @@ class PlanDecision(Model):
     title: str
     """That of its room."""
     headline: str
-    """It in one sentence. Empty for a poll, and once any of its lines has been ended."""
+    """It in one sentence. Empty for a poll, if the title says it, or once a line ends."""
     is_firm: bool
     """False if it is provisional, a best guess, or drawn at random."""
     decided_on: date

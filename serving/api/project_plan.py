@@ -46,7 +46,9 @@ class PlanDecision(Schema):
 
     room_id: RoomId
     title: str = Field(description="That of its room.")
-    headline: str = Field(description="It in one sentence. Empty for a poll, and once any of its lines has been ended.")
+    headline: str = Field(
+        description="It in one sentence. Empty for a poll, if the title says it, or once a line ends."
+    )
     is_firm: bool = Field(description="False if it is provisional, a best guess, or drawn at random.")
     decided_on: date
     lines: list[PlanLine]

@@ -129,7 +129,7 @@ async def test_gemini_plans_until_the_twins_accept(server: RunningServer, client
     assert "llergic" not in seen
     assert len(seen) < 8_000
     [decision] = client.api.get_plan(team.id).decisions
-    assert (decision.headline, [line.text for line in decision.lines]) == ("Picnic", ["Corn"])
+    assert (decision.title, [line.text for line in decision.lines]) == ("Picnic", ["Corn"])
 
 
 async def test_a_proposal_is_answered_without_its_own_text(
