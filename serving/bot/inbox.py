@@ -21,7 +21,6 @@ from serving.runtime.record import find_base_url
 _SHOWN_OTHERWISE = ("invited", "proposed", "question", "seat", "conflict", "message", "decided", "changed")
 """The notifications about a room that its cards or a question repeat."""
 
-_CALLED_OFF = ("changed", "Cancelled")
 _GUESS_IS_PRIVATE = "Only you and the mediator, an AI, see it. “Say this” posts it to the group as your own words."
 _HOW_TO_ANSWER = (
     "To answer in your own words, use Reply on this message. Only the mediator, an AI, reads them, "
@@ -48,8 +47,8 @@ async def _show_notices(member: BotMember) -> None:
     cards = {}
     for notice in reversed(inbox.notifications):
         is_invitation = notice.kind == "invited" and notice.room_id is None
-        # Calling a decision off only takes its cards away, of which no phone tells its owner.
-        if is_invitation or notice.kind not in _SHOWN_OTHERWISE or (notice.kind, notice.heading) == _CALLED_OFF:
+        # A cancellation only edits a room's cards, of which no phone tells its owner.
+        if is_invitation or notice.kind not in _SHOWN_OTHERWISE or notice.heading == "Cancelled":
             card = Card(
                 [Titled(f"{notice.heading}: {notice.title}", notice.text)],
                 _list_buttons(notice),

@@ -143,7 +143,6 @@ def test_an_edited_question_is_asked_anew_unless_it_is_decided(club: Club) -> No
 
     ana.say(group, "/cancel", proposal.id)
     see(ana, of_ana, f"Cancelled: {saturday}")
-    assert f"Cancelled: {friday}" not in ana.dump(of_ana)
 
 
 def test_a_message_can_be_edited_into_a_question_and_out_of_one(club: Club) -> None:
