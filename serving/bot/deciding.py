@@ -1,12 +1,10 @@
 """What members do in rooms. Each handler calls an operation, and returns what its person alone is told."""
 
-import re
 from collections.abc import Awaitable, Mapping
 from dataclasses import replace
 
 from negotiation.debate.count import SAY_THIS
 from parley.errors import RequestError
-from parley.identity import room_address
 from parley.rooms.public_poll import Answer
 from serving.api.messages import (
     MessageIn,
@@ -32,7 +30,6 @@ from serving.bot.screen import BotAction, Card
 
 QUESTION_COMMANDS = ("decide", "poll", "secret")
 ROOM_COMMANDS = {"cancel": cancel_room, "reopen": reopen_room, "retry": request_pass}
-TYPED_MARKS = re.compile(r"(\d+\W+(yes|maybe|no)\W*)+", re.IGNORECASE)
 
 _MARKED = "Your marks count. The poll waits until you have marked every option, or tap “Leave it to my twin”."
 _HOW_TO_OBJECT = (
@@ -200,12 +197,9 @@ async def _end_objecting(member: BotMember, room: str) -> None:
 
 
 async def find_only_room(member: BotMember) -> BotAction:
-    """Return what a reply would do in a person's only open room. If they have none or several, their twin keeps it."""
-    match [room.room_id for room in await member.call(list_rooms, person=member.uid) if room.status == "open"]:
-        case [room]:
-            replies = await member.screen.list_replies(room_address(room))
-            return next((action for action in replies if action[0] == "mark_ballot"), ("remark", room))
-    return ("confide",)
+    """Return what a reply would do in a person's only open room, or () if they have none or several."""
+    rooms = [room.room_id for room in await member.call(list_rooms, person=member.uid) if room.status == "open"]
+    return ("remark", rooms[0]) if len(rooms) == 1 else ()
 
 
 async def remark(member: BotMember, update: Incoming, room: str, proposal: str = "") -> str:

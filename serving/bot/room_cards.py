@@ -379,5 +379,5 @@ def _describe_ballot(ballot: OwnBallot) -> list[Block]:
         lines.append(line)
     return [
         Titled("Your ballot", "\n".join(lines)),
-        f"To mark it, reply with yes, maybe or no, like “1 yes, 2 no”. {ballot.notice}",
+        f"To mark it, use Reply on this message and write yes, maybe or no, like “1 yes, 2 no”. {ballot.notice}",
     ]

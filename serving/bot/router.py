@@ -229,8 +229,8 @@ async def _route_words(member: BotMember, update: Incoming) -> str:
     awaited = await conversation.keep_listening(member, update)
     if not action or (action[0] == "remark" and not update.command):
         action = awaited or action
-    if not action and (update.command == "veto" or deciding.TYPED_MARKS.fullmatch(update.text)):
-        action = await deciding.find_only_room(member)
+    if update.command == "veto" and (not action or action[0] == "confide"):  # It is about no room yet.
+        action = await deciding.find_only_room(member) or action
     if not update.text:
         return (_FILE_IS_NO_ANSWER if action else "") if update.download else _UNREADABLE
     if update.forwarded_from:  # Like all its lines, this one is a quotation.
@@ -249,7 +249,7 @@ async def _route_words(member: BotMember, update: Incoming) -> str:
         case [name, *arguments]:
             return await _send_or_confide(member, update, name, *arguments)
 
-    # So may a reply to their own message, to one in another chat, or to one that has gone.
+    # A reply to their own message, to one in another chat, or to one that has gone, may be about something private.
     is_unclear = update.command or (update.reply_to and not answered)
     if is_unclear or await conversation.list_private_questions(member):
         return await conversation.confide(member, update)

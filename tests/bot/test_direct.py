@@ -132,15 +132,12 @@ def test_a_reply_from_another_chat_is_unspoken(chat: Chat) -> None:
     assert "karaoke" not in chat.list_sayable()
 
 
-def test_marks_and_a_veto_need_no_reply_while_one_room_is_open(chat: Chat) -> None:
+def test_a_veto_needs_no_reply_while_one_room_is_open(chat: Chat) -> None:
     chat.ana.say(chat.group, "/secret Tea or coffee?")
     chat.see("Your ballot")
-    chat.write("1 yes, 2 No")
-    chat.see("2. coffee: no")
-
     chat.propose(Scenario(moves=[Move("Karaoke")]))
     chat.write("/veto Too loud.")
-    tap_done(chat, "which question you mean")
+    chat.see("which question you mean")
     chat.ana.say(chat.group, "/cancel", see(chat.ana, chat.group, "Votes are secret").id)
     chat.write("/veto")
     chat.see("You have objected.")
