@@ -95,7 +95,7 @@ SELECT m.chat, topic, key, nonce, message, digest, actions, account
 FROM bot_message m LEFT JOIN bot_account a ON (a.id, a.chat) = (m.account, m.chat)
 WHERE (m.account IS NOT NULL AND a.id IS NULL)
    OR (starts_with(topic, 'room/') AND NOT EXISTS (SELECT FROM room WHERE stream = topic))
-   OR (topic IN ('objection', 'forwarding', 'receipt') AND sent_at < now() - interval '1 day')  -- They quote a room's title.
+   OR (topic IN ('objection', 'forwarding', 'receipt') AND sent_at < now() - interval '1 day')  -- They quote a room's title. Only 0.5.0 sent 'forwarding'.
    OR (topic IN ('plan', 'tasks', 'limits', 'status') AND (sent_at < now() - interval '1 day' OR EXISTS (SELECT FROM erasure WHERE begun_at > sent_at)))
    OR (starts_with(topic, 'note/') AND EXISTS (SELECT FROM erasure e WHERE e.person = a.person AND begun_at > sent_at));
 

@@ -213,7 +213,7 @@ async def _build_group_card(bot: ChatBot, view: RoomView, state: RoomState) -> C
         options = _list_lines("Options", [_name_option(row) for row in ballot.rows])
         blocks = [*([options] if options and state.status == "open" else _describe_poll(state)), _strike_out(ends)]
         buttons = {} if view.config.is_secret else _list_option_buttons(state.room_id, ballot)
-        how = "Tap each option that suits you, and then Done. " if buttons else ""
+        how = "Tap each option that suits you, and then Done. Your twin then marks the others. " if buttons else ""
         advice = f"{how}{view.config.poll_notice} Your full ballot is in your direct chat with me."
     elif proposal := state.debate.proposal:
         blocks = _describe_proposal(state.debate, await name_ended(proposal, state.project, view.id, bot.services))

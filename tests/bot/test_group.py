@@ -215,7 +215,9 @@ def test_a_poll_waits_for_each_voters_done(club: Club, *, is_last: bool) -> None
     join(ben, group)
     join(cleo, group)
     ben.say(group, "/poll Pizza, sushi or curry?")
-    poll = see(ben, group, "Tap each option that suits you, and then Done.", "Yes: sushi")
+    poll = see(
+        ben, group, "Tap each option that suits you, and then Done. Your twin then marks the others.", "Yes: sushi"
+    )
 
     of_ben = [(ben, "Yes: sushi"), (ben, "Done")]
     of_cleo = [(cleo, "Yes: curry"), (cleo, "Yes: sushi"), (cleo, "Done")]
