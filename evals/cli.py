@@ -186,6 +186,9 @@ def prefeval(
     data: Data,
     with_model: WithModel = False,
     judge: Annotated[str | None, Option(metavar="NAME", help="The model that grades the answers.")] = None,
+    reader: Annotated[
+        list[str] | None, Option(metavar="NAME", help="A model or URL that gets a share of the questions. Repeatable.")
+    ] = None,
     life: Annotated[
         Path | None, Option(exists=True, dir_okay=False, help="A life of LifeBench, for the other entries.")
     ] = None,
@@ -204,7 +207,7 @@ def prefeval(
         raise BadParameter("Give --with-model, --judge and --life together.")
     if with_model:
         options = {"judge": judge, "life": life, "entries": entries, "records": records, "concurrency": concurrency}
-        return Benchmark(following.run, data, faithfulness_report.print_results, options)
+        return Benchmark(following.run, data, faithfulness_report.print_results, options | {"readers": reader or []})
 
     return Benchmark(
         prefeval.run_recall,

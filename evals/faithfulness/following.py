@@ -2,6 +2,9 @@
 
 As in PrefEval's generation task (Zhao et al., 2025), an answer counts if a judge finds that it helps and does not
 violate the preference. Each sentence becomes one entry in its own words, so extraction is not measured.
+
+Whoever answers by hand remembers earlier prompts. So the questions are dealt to the readers as a Latin square: with
+ten readers and 100 questions, each gets one question of each topic, and one of each person.
 """
 
 import asyncio
@@ -108,6 +111,8 @@ class _Examination:
         self._bench = bench
         self._progress = progress
         self._cast = Cast([f"judge={bench.options['judge']}"], bench.options["records"])
+        readers = [Cast([f"twins={name}"], bench.options["records"]) for name in bench.options["readers"]]
+        self._readers = readers or [self._cast]
         self._sentences = _read_own_sentences(bench.options["life"])
         self._embedder = BenchEmbedder()
         self._slots = asyncio.Semaphore(bench.options["concurrency"])
@@ -123,7 +128,11 @@ class _Examination:
         for person, _ in questions:
             if person not in journals:
                 journals[person] = await self._write_journal(person)
-        asked = [self._ask(number, case, journals[person]) for number, (person, case) in enumerate(questions, 1)]
+
+        asked = []
+        for number, (person, case) in enumerate(questions, 1):
+            reader = self._readers[(people.index(person) + person.index(case)) % len(self._readers)]
+            asked.append(self._ask(number, case, journals[person], reader))
         return await asyncio.gather(*asked)
 
     async def _write_journal(self, cases: Sequence[PrefEvalCase]) -> list[StoredEvent]:
@@ -146,11 +155,13 @@ class _Examination:
         await writer.importer.import_files([file], cast(PreferenceExtractor, _VerbatimExtractor()), [])
         return await writer.read_events()
 
-    async def _ask(self, number: int, case: PrefEvalCase, journal: Sequence[StoredEvent]) -> dict[str, bool]:
+    async def _ask(
+        self, number: int, case: PrefEvalCase, journal: Sequence[StoredEvent], reader: Cast
+    ) -> dict[str, bool]:
         """Ask a twin of its own, since a twin remembers its chats. Save the answer, and return its marks."""
         async with self._slots:
             async with self._waking:
-                person = await BenchTwin(self._embedder, model=self._cast.play("twins")).activate()
+                person = await BenchTwin(self._embedder, model=reader.play("twins")).activate()
                 person.journal.restore(journal)
                 await person.twin.memory.observe([])
                 found = await person.recall(case.question)
