@@ -527,7 +527,8 @@ class ProfileFold:
         if statement.correction:
             state.corrected[entry_id] = statement.correction.change
 
-        if not statement.confidential and has_credentials(statement.quote):
+        # What an LLM has read, and so nearly every entry, was scanned when it was written.
+        if statement.origin != "llm" and not statement.confidential and has_credentials(statement.quote):
             state.statements[entry_id] = statement.make_private(confidential=True).keep_back()
         if stored.transaction_id in state.confidential_transactions:
             self._make_confidential(entry_id)
