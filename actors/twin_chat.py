@@ -27,7 +27,7 @@ from actors.chat.confirmation import (
 from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerRequest, Reply, TextSink, discard_text
 from actors.chat.portrait import count_messages
-from actors.chat.request import build_history, build_request
+from actors.chat.request import build_request
 from actors.chat.retraction import preview_events
 from actors.chat.retrieval import RetrievalRequest, Retrieved
 from actors.chat.stopwatch import Stopwatch
@@ -41,7 +41,7 @@ from actors.profile.fold import ProfileFold
 from actors.profile.golden import GoldenFact, GoldenFactResult
 from actors.profile.memories import as_stored, build_for_mem0, cite_memory
 from actors.profile.unread import build_unread_event
-from actors.profile.visibility import VisibleText
+from actors.selection import join_searches
 from actors.twin_memory import TwinMemory
 from parley.chat import Answer, ChatToken, PageLink, Receipt, ReceiptKind
 from parley.commands import Command
@@ -59,7 +59,6 @@ from parley.schedule import DateRange
 log = logging.getLogger(__name__)
 
 _MAX_FRESH = 40  # unindexed messages that are added to the evidence
-_SEARCH_CONTEXT = 2  # earlier messages that the writer of searches sees
 _RECALL_DEPTH = 5  # passages in which a self-test looks for its fact
 _STOPPED = "You stopped this answer, so I may not have done what you asked."
 _EDITED = "I've dropped the earlier version of this message and what I recorded from it."
@@ -142,7 +141,7 @@ class TwinChat:
         is_owner = message.event.sender == self._principal.uid
         was_importing = await self._dependencies.is_importing(self._principal.uid)  # It may end while the LLM writes.
         await self._announce(message.event, "Looking through what I know")
-        exchange = await self._gather_evidence(message, search, stopwatch, is_owner=is_owner)
+        exchange = await self._gather_evidence(message, search, stopwatch)
 
         reply = await self._generate_reply(exchange)
         await self._report_retrieval(stopwatch.stop())
@@ -164,20 +163,20 @@ class TwinChat:
             if reply.leaves_unread:  # An LLM never says so: a sentence on which it fails is set aside.
                 _report_unread(exchange)
             await self._add_warnings(exchange, stated, was_importing=was_importing)
-        answer = await self._dependencies.answerer.conclude(exchange.answer, _find_last_words(exchange), exchange.sink)
+        last_words = _find_foreign_words(exchange, reply)
+        answer = await self._dependencies.answerer.conclude(exchange.answer, last_words, exchange.sink)
         self._stops.pop(message.id, None)
         return answer, exchange.events
 
     async def _gather_evidence(
-        self, message: StoredEvent[MessageSent], search: RetrievalRequest, stopwatch: Stopwatch, *, is_owner: bool
+        self, message: StoredEvent[MessageSent], search: RetrievalRequest, stopwatch: Stopwatch
     ) -> _Exchange:
         """Start an exchange with all that its answer may rest on."""
         sent = message.event
         fold = self._memory.fold
 
-        written = await self._write_searches(message, search, stopwatch) if is_owner and not sent.tool else ()
         fresh = await self._load_fresh(message)
-        found = await self._retrieve(search, fresh, written)
+        found = await self._retrieve(search, fresh)
         found.turns = [turn for turn in found.turns if _precedes(turn, message)]
 
         if search.cited:
@@ -186,22 +185,6 @@ class TwinChat:
 
         toolbox = self._build_toolbox(sent, search, fresh)
         return _Exchange(message, search, found, toolbox, self._build_sink(sent), fold, stopwatch)
-
-    async def _write_searches(
-        self, message: StoredEvent[MessageSent], search: RetrievalRequest, stopwatch: Stopwatch
-    ) -> Sequence[str]:
-        """Have an LLM write searches for the owner's message, which it reads after their previous ones.
-
-        It sees no answer: that may quote other people, whose erasure would not reach the cached searches.
-        """
-        if not self._memory.selector.needs_searches:
-            return ()
-
-        turns = [turn for turn in await self._retrieval.load_turns(search) if _precedes(turn, message)]
-        history = build_history(turns, self._memory.fold, VisibleText(self._memory.fold, "chat"))
-        earlier = [turn.content for turn in history if turn.role == "user"]
-        with stopwatch.pause():
-            return await self._memory.selector.write_searches("\n\n".join([*earlier[-_SEARCH_CONTEXT:], search.text]))
 
     async def _report_retrieval(self, seconds: float) -> None:
         """Log a message's retrieval time, and add it to the server's metrics."""
@@ -349,15 +332,10 @@ class TwinChat:
         earlier = [stored for stored in select(events, MessageSent, Forgotten) if stored.version < before]
         return [as_stored(self._principal.uid, memory) for memory in build_for_mem0(self._principal.uid, earlier)]
 
-    async def _retrieve(
-        self, search: RetrievalRequest, fresh: Sequence[Memory], written: Sequence[str] = ()
-    ) -> Retrieved:
-        """Search the stores, and add those of the latest `fresh` memories that the sender may see.
-
-        `written` are an LLM's further searches for profile entries.
-        """
+    async def _retrieve(self, search: RetrievalRequest, fresh: Sequence[Memory]) -> Retrieved:
+        """Search the stores, and add those of the latest `fresh` memories that the sender may see."""
         stopwatch = Stopwatch()
-        found = await self._retrieval.gather(replace(search, written=written))
+        found = await self._retrieval.gather(search)
         log.info("the stores were searched", extra={"search_ms": round(1000 * stopwatch.stop(), 1)})
 
         found.add(cite_memory(memory) for memory in fresh[-_MAX_FRESH:] if search.allows(memory))
@@ -369,7 +347,8 @@ class TwinChat:
         async def search_again(tool: SearchMemory) -> AnswerRequest:
             """Run another search with the sender's rights, and return the results as a new request."""
             period = DateRange(*tool.period) if tool.period else None
-            new_search = replace(search, text=tool.query, period=period, person=tool.person or "")
+            written = join_searches(tool.searches)
+            new_search = replace(search, text=tool.query, period=period, person=tool.person or "", written=written)
             found = await self._retrieve(new_search, () if new_search.is_filtered else fresh)
             return build_request(new_search, found, self._memory.fold, self._dependencies.clock.now())
 
@@ -417,12 +396,12 @@ class TwinChat:
         return self._build_request(exchange)
 
 
-def _find_last_words(exchange: _Exchange) -> str:
-    """Return words in the language of the conversation. A button's label and a number from a list show none."""
+def _find_foreign_words(exchange: _Exchange, reply: Reply) -> str:
+    """Return words in the language of the conversation, or nothing if the receipts need no translation."""
     picked = find_picked(exchange.found.turns, exchange.message)
-    if picked and picked.command.action != "choose":  # That comes from a card's button.
-        return exchange.found.turns[-1].narrow(MessageAnswered).event.answer.text or exchange.message.event.content
-    return "" if picked or exchange.message.event.tool else exchange.message.event.content
+    if picked and picked.command.action != "choose":  # A number shows no language, but the list's translation does.
+        return exchange.found.turns[-1].narrow(MessageAnswered).event.answer.text
+    return exchange.message.event.content if reply.is_foreign else ""
 
 
 def _report_unread(exchange: _Exchange) -> None:

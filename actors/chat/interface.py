@@ -146,6 +146,7 @@ class Reply(Value):
         leaves_unread: Some of it was understood neither as a statement nor as a request, so it may hold a limit.
         states_nothing: The LLM says outright that there is nothing to extract from the message.
         stands_alone: It says that the message makes sense without the twin's earlier answers.
+        is_foreign: It says that the message is not in English, the language of the receipts.
         command: What the owner asks for, if `kind` is `command`.
         links: The rooms that the answer is about, and the pages where the person can go on.
     """
@@ -160,6 +161,7 @@ class Reply(Value):
     leaves_unread: bool = False
     states_nothing: bool = False
     stands_alone: bool = False
+    is_foreign: bool = False
     command: Command | None = None
     links: tuple[PageLink, ...] = ()
     pick_list: PickList | None = None
@@ -210,7 +212,7 @@ class AnswerGenerator(Protocol):
     async def conclude(self, answer: Answer, last_words: str, sink: TextSink) -> Answer:
         """Return a finished answer as its reader gets it, and send `sink` any text that this adds.
 
-        `last_words` show the language of the conversation. They are empty after a button.
+        `last_words` show the language of the conversation. They are empty if that is English, and after a button.
         """
 
 

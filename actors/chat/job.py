@@ -69,7 +69,7 @@ class LlmAnswerer:
         return quote_found(request)
 
     async def conclude(self, answer: Answer, last_words: str, sink: TextSink) -> Answer:
-        """Have the LLM say what the receipts say, if it has not replied yet. If it fails, they stand alone."""
+        """Have the LLM translate the receipts, if it has not replied yet. If it fails, they stand alone."""
         has_failed = any(receipt.kind == "failure" for receipt in answer.receipts)
         if answer.text or has_failed or not last_words or answer.kind not in ("command", "unknown"):
             return answer

@@ -56,7 +56,8 @@ _MIN_EVIDENCE_TOKENS = 100
 _MIN_COPIED_WORDS = 4  # anybody may write a shorter sentence
 _NOBODY_ASKED = "I have asked nobody. Write the whole question in one message, in words that the others may see."
 _TAG_OR_CITATION = re.compile(
-    r"(chat|command|tools|standalone|(?:no[ _-])?statement|unknown)|(\d{1,3})(?!\d)(?: ?[-\u2013] ?(\d{1,3})(?!\d))?",
+    r"(chat|command|tools|standalone|(?:no[ _-])?statement|unknown|translate)"
+    r"|(\d{1,3})(?!\d)(?: ?[-\u2013] ?(\d{1,3})(?!\d))?",
     re.IGNORECASE,
 )
 _FILLER = r"""(?:[\s,;:\uff0c、"'“”*^#†]|and|ids?|sources?|evidence)*+"""
@@ -133,7 +134,8 @@ class LlmAnswerGenerator:
             if "command" in output.tags and request.command_text:
                 if command := await self._read_command(request):
                     next_question = _MARKER.sub("", output.raw).strip() if "chat" in output.tags else ""
-                    return Reply(kind="command", command=command, text=next_question)
+                    is_foreign = "translate" in output.tags
+                    return Reply(kind="command", command=command, text=next_question, is_foreign=is_foreign)
                 request = replace(request, command_text="")
             elif "tools" in output.tags and (tools := request.tools):
                 for tool in await read_calls(self._model, messages, output.raw, is_owner=request.is_owner):
@@ -332,7 +334,8 @@ class _CheckedOutput:
         is_statement = self._request.is_owner and ("statement" in self.tags or is_unsupported)
         kind: AnswerKind = "unknown" if "unknown" in self.tags and not self._cited else "generated"
         if kind == "unknown" and not self._request.is_owner:  # Words such as "I have no cat" would be a guess.
-            return Reply(kind=kind, receipts=(Receipt(kind="result", text=self._request.not_shared),))
+            receipt = Receipt(kind="result", text=self._request.not_shared)
+            return Reply(kind=kind, receipts=(receipt,), is_foreign="translate" in self.tags)
 
         for result in self._request.results:  # The answer is erased with a room that was read, whatever it cites.
             self._cited |= {evidence.id: evidence for evidence in result.evidence if evidence.source == "result"}
@@ -443,6 +446,7 @@ def _index_foreign_sentences(request: AnswerRequest, shown: Sequence[Evidence]) 
 
 
 def _present_target(number: int, target: CommandTarget) -> str:
-    """Encode a candidate of a command as one numbered line of JSON for the prompt."""
+    """Encode a candidate of a command as one numbered line of the prompt."""
     kind = "entry" if target.entry else "sentence"
-    return encode_line({"id": number, kind: target.text[:_MAX_CANDIDATE_CHARS], "recent": target.recent})
+    line = encode_line({kind: target.text[:_MAX_CANDIDATE_CHARS], "recent": target.recent})
+    return f"[{number}] {line}"

@@ -1,4 +1,13 @@
-"""Render the messages that ask an LLM for a chat answer, with numbered evidence within a token budget."""
+"""Render the messages that ask an LLM for a chat answer, with numbered evidence within a token budget.
+
+The evidence is one line for each item, under a heading for its kind, or for its day and file:
+
+    # 2026-03-02 (Mon), in "Chat with Sam.txt"
+    [12] "Sam": "Sushi on Friday?"
+    [13] you: "I love sushi." | superseded: ["Loves sushi"]
+
+Only code writes outside quotation marks. Anybody's words are a JSON string, so they cannot end their line or field.
+"""
 
 import json
 from collections import defaultdict
@@ -15,80 +24,114 @@ from actors.chat.prompts import (
     NO_TOOLS_NOTE,
     OMITTED_LIMITS_NOTE,
     OWNER_PROMPT,
+    PARTIAL_PROFILE_NOTE,
     SENDER_NOTE,
     UNDO_NOTE,
 )
 from actors.chat.workspace import ToolResult, ToolTarget
 from actors.profile.budget import select_entries
-from actors.profile.citations import cite_appointment, cite_calendar, cite_entries, cite_value
+from actors.profile.citations import cite_appointment, cite_calendar, cite_statement, cite_value
 from actors.profile.voice import build_style_prompt
 from parley.description import format_day, format_period
 from parley.iterables import interleave, take_within
 from parley.llm.answers import compose_conversation
+from parley.llm.masking import mask_json, mask_text
 from parley.ports import ChatMessage
 from parley.profile.calendars import KnownBusy
 from parley.profile.claims import is_outdated
-from parley.profile.entries import ProfileEntry
-from parley.profile.lines import MAX_DETAILED, add_date, describe_entry
+from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.lines import add_date, describe_entry
 from parley.profile.value_summary import ValueStatement
 from parley.records import Evidence
+from parley.text.encoded import remove_encoded_data
 from parley.text.quotation import name_or_default
 
 _BYTES_PER_TOKEN = 4
-_ID_TOKENS = 4
+_ID_TOKENS = 2
 
-# The largest share of the budget that each kind of evidence may take. Passages get the rest.
+# The largest share of the budget that each kind of evidence may take.
 _RESULT_SHARE = 0.5
 _DECISION_SHARE = 0.25
 _ENTRY_SHARE = 0.65
 _TARGET_SHARE = 0.15
 _VALUE_SHARE = 0.15
 _CALENDAR_SHARE = 0.2
+_PASSAGE_SHARE = 0.64
+_RANKED_ENTRY_SHARE = 0.24  # apart from hard limits and quotes
 
-_MAX_PASSAGE_TOKENS = 8_000
+_MAX_QUOTED_ENTRIES = 20
+_MAX_UNRANKED_ENTRIES = 600  # more than fit
+
 _MAX_QUOTE_CHARS = 300
 _MAX_TEXT_CHARS = 2_000
 _MAX_SERIES_DATES = 12
 
+_PROFILE = "Your profile"
+_CALENDAR = "Your calendar"
+_PLANS = "Your projects' plans"
+_RESULTS = "From the application"
+
 _JSON = json.JSONEncoder(ensure_ascii=False)
+_UNSAFE = "<>\x85\u2028\u2029"  # JSON allows them, but they could close a tag or begin a line.
 
 
 @dataclass(frozen=True)
 class EvidenceItem:
-    """The `fields` that the model sees, and the `evidence` that a citation of them stands for.
+    """The `line` that the model sees under a `heading`, and the `evidence` that a citation of it stands for.
 
     A citation of a tool's `result` stands for the evidence of that result instead.
     """
 
     evidence: Evidence
-    fields: Mapping[str, object]
+    heading: str
+    line: str
     result: ToolResult | None = None
 
     @cached_property
     def tokens(self) -> int:
-        """The estimated size of the item in the prompt, at four bytes per token."""
-        return _ID_TOKENS + len(encode_line(self.fields).encode()) // _BYTES_PER_TOKEN
+        """The estimated size of the line in the prompt."""
+        return _estimate_tokens(self.line)
 
 
 def select_evidence(request: AnswerRequest, max_tokens: int) -> list[EvidenceItem]:
-    """Choose tool results, decisions, entries, values, coming appointments and passages, within about `max_tokens`."""
+    """Choose tool results, decisions, entries, values, coming appointments and passages, within about `max_tokens`.
+
+    Each token delays the first word. So until the model uses its tools, passages and entries get half of their share.
+    """
+    searched_tokens = max_tokens / 2 if request.tools and not request.results else max_tokens
     results = _take_within(map(_present_result, request.results), max_tokens * _RESULT_SHARE)
     if len(results) < len(request.results):
         results.append(_present_result(ToolResult("More results did not fit here.")))
     results += _take_within(map(_present_target, request.targets), max_tokens * _TARGET_SHARE)
     max_tokens -= sum(item.tokens for item in results)
 
-    items = _take_within(_present_profile(request), max_tokens * _ENTRY_SHARE)
+    entries = _present_profile(request, searched_tokens * _RANKED_ENTRY_SHARE)
+    items = _take_within(entries, max_tokens * _ENTRY_SHARE)
     items.sort(key=lambda item: (_read_time(item), item.evidence.id))
     values = map(_present_value, request.profile.value_summary)
     items += _take_within(values, max_tokens * _VALUE_SHARE)
     items += _present_calendar(request, max_tokens * _CALENDAR_SHARE)
     items += _take_within(_present_decisions(request), max_tokens * _DECISION_SHARE)
 
-    texts = [passage for passage in request.passages if passage.evidence.source != "preference"]
-    space = min(_MAX_PASSAGE_TOKENS, max_tokens - sum(item.tokens for item in items))
-    fitting = _take_within((_present_passage(text, request) for text in texts), space)
-    return items + sorted(fitting, key=_reading_order) + results
+    space = min(searched_tokens * _PASSAGE_SHARE, max_tokens - sum(item.tokens for item in items))
+    return items + _select_passages(request, space) + results
+
+
+def _select_passages(request: AnswerRequest, tokens: float) -> list[EvidenceItem]:
+    """Return the best passages that fit a budget together with their headings, in the order of reading."""
+    items: list[EvidenceItem] = []
+    headings: set[str] = set()
+    for passage in request.passages:
+        if passage.evidence.source == "preference":
+            continue
+
+        item = _present_passage(passage, request)
+        tokens -= item.tokens if item.heading in headings else item.tokens + _estimate_tokens(item.heading)
+        if tokens < 0:
+            break
+        items.append(item)
+        headings.add(item.heading)
+    return sorted(items, key=_reading_order)
 
 
 def build_messages(request: AnswerRequest, items: Sequence[EvidenceItem]) -> list[ChatMessage]:
@@ -100,23 +143,38 @@ def build_messages(request: AnswerRequest, items: Sequence[EvidenceItem]) -> lis
         name=profile.name,
         now=f"{format_day(now)}, {now:%H:%M}",
         timezone=profile.timezone,
-        style=build_style_prompt(profile, request.style),
+        style=mask_text(build_style_prompt(profile, request.style)),
         situation="\n".join(_describe_situation(request, items)),
-        evidence="\n".join(encode_line({"id": str(number), **item.fields}) for number, item in enumerate(items, 1)),
+        evidence="\n".join(_list_lines(items)),
     )
     return compose_conversation(OWNER_PROMPT if request.is_owner else GUEST_PROMPT, context, _list_turns(request))
 
 
+def _list_lines(items: Sequence[EvidenceItem]) -> Iterator[str]:
+    """Yield each item's line after its number, and each heading where it begins."""
+    heading = None
+    for number, item in enumerate(items, 1):
+        if item.heading != heading:
+            heading = item.heading
+            yield f"# {heading}"
+        yield f"[{number}] {item.line}"
+
+
 def _describe_situation(request: AnswerRequest, items: Sequence[EvidenceItem]) -> Iterator[str]:
-    """Yield the prompt's lines on this message: who writes, and notes on tools, commands and omitted limits."""
-    yield SENDER_NOTE.format(sender=request.profile.name if request.is_owner else request.asker)
+    """Yield the prompt's lines on this message: who writes, and notes on tools, commands and omitted entries."""
+    profile = request.profile
+    yield SENDER_NOTE.format(sender=profile.name if request.is_owner else request.asker)
     if not request.tools:
         yield NO_TOOLS_NOTE
     if request.is_owner and not request.command_text:
         yield NO_COMMAND_NOTE
     if request.command_text and request.can_undo:
         yield UNDO_NOTE
-    if not {entry.id for entry in request.profile.limits} <= {item.evidence.id for item in items}:
+
+    shown = {item.evidence.id for item in items}
+    if request.is_owner and any(entry.id not in shown for entry in profile.current):
+        yield PARTIAL_PROFILE_NOTE
+    if any(entry.id not in shown for entry in profile.limits):
         yield OMITTED_LIMITS_NOTE
 
 
@@ -126,7 +184,7 @@ def fit_history(history: Sequence[ChatMessage], evidence_tokens: int) -> list[Ch
     fitting: list[ChatMessage] = []
     for turn in reversed(history):
         content = turn.content[:_MAX_TEXT_CHARS]
-        tokens -= _ID_TOKENS + len(content.encode()) // _BYTES_PER_TOKEN
+        tokens -= _estimate_tokens(content)
         if tokens < 0:
             break
         fitting.append(ChatMessage(role=turn.role, content=content))
@@ -138,10 +196,37 @@ def _list_turns(request: AnswerRequest) -> list[ChatMessage]:
     return [*request.history, ChatMessage(role="user", content=request.message)]
 
 
-def encode_line(fields: Mapping[str, object]) -> str:
-    """Encode the non-empty fields as one line of JSON that cannot close the tag around it."""
-    line = _JSON.encode({name: value for name, value in fields.items() if value})
-    return line.replace("<", "\\u003c").replace(">", "\\u003e")
+def encode_line(fields: Mapping[str, object], *, is_scanned: bool = False) -> str:
+    """Write the fields that are not empty as one line, such as `you: "Hello" | private`, with credentials masked.
+
+    Args:
+        is_scanned: The texts were scanned for credentials when they were written, and had none.
+    """
+    parts = []
+    for name, value in fields.items():
+        if value is True:
+            parts.append(name)
+        elif value:
+            parts.append(f"{name}: {_quote(value, is_scanned=is_scanned)}")
+    return " | ".join(parts)
+
+
+def _quote(value: object, *, is_scanned: bool = False) -> str:
+    """Return a text or a list as masked JSON."""
+    if is_scanned and isinstance(value, str):
+        quoted = _JSON.encode(remove_encoded_data(value))
+    else:
+        quoted = mask_json(_JSON.encode(value))
+
+    for character in _UNSAFE:
+        if character in quoted:
+            quoted = quoted.replace(character, f"\\u{ord(character):04x}")
+    return quoted
+
+
+def _estimate_tokens(line: str) -> int:
+    """Estimate the size of a line with its number, at four bytes per token."""
+    return _ID_TOKENS + len(line.encode()) // _BYTES_PER_TOKEN
 
 
 def _take_within(items: Iterable[EvidenceItem], tokens: float) -> list[EvidenceItem]:
@@ -149,7 +234,7 @@ def _take_within(items: Iterable[EvidenceItem], tokens: float) -> list[EvidenceI
     return take_within(items, lambda item: item.tokens, tokens)
 
 
-def _present_profile(request: AnswerRequest) -> list[EvidenceItem]:
+def _present_profile(request: AnswerRequest, tokens: float) -> list[EvidenceItem]:
     """Return the selected entries, best first, taking turns with retrieved choices and the wordings for a guest.
 
     An outdated entry is among them only if the search for texts found it, and then follows what ended it.
@@ -162,36 +247,50 @@ def _present_profile(request: AnswerRequest) -> list[EvidenceItem]:
 
     outdated = [entry for entry in found if is_outdated(entry, profile)]
     ranking = [*(entry.id for entry in found), *request.nearest]
-    selected = select_entries([*outdated, *profile.current], ranking)
+    selected = select_entries([*outdated, *_list_candidates(profile, ranking)], ranking, tokens)
 
-    entries = [_present_entry(entry, request, is_detailed=rank < MAX_DETAILED) for rank, entry in enumerate(selected)]
+    entries = []
+    for rank, entry in enumerate(selected):
+        entries.append(_present_entry(entry, request, is_detailed=rank < _MAX_QUOTED_ENTRIES))
     worded = [passage for passage in request.passages if passage.evidence.source == "preference"]
-    return interleave([entries, [_present_passage(passage, request) for passage in worded]])
+    return interleave([entries, [_present_wording(passage, request) for passage in worded]])
+
+
+def _list_candidates(profile: Profile, ranking: Sequence[str]) -> list[ProfileEntry]:
+    """Return the current entries that could fit a prompt: limits, the ranked and their exceptions, and the newest."""
+    ranked = [profile.by_id[id] for id in ranking if id in profile.by_id]
+    exceptions = [other for entry in ranked if entry.links for other in entry.find_exceptions(profile.by_id)]
+    newest = profile.current[-_MAX_UNRANKED_ENTRIES:]
+    return [entry for entry in (*profile.limits, *newest, *ranked, *exceptions) if entry.superseded_at is None]
 
 
 def _present_result(result: ToolResult) -> EvidenceItem:
     """Convert a tool's result to an item of the prompt."""
     evidence = Evidence(id="", source="profile", quote=result.text, whose="record")
-    return EvidenceItem(evidence, {"result": result.text}, result)
+    return EvidenceItem(evidence, _RESULTS, encode_line({"result": result.text}), result)
 
 
 def _present_target(target: ToolTarget) -> EvidenceItem:
     """Convert a project or a room to an item of the prompt."""
-    return replace(_present_result(target.cited), fields=target.fields)
+    return replace(_present_result(target.cited), line=encode_line(target.fields))
 
 
 def _present_decisions(request: AnswerRequest) -> Iterator[EvidenceItem]:
     """Yield an item of the prompt for each of the request's decisions."""
     for decision in request.decisions:
         cited = decision.cite(request.message, request.zone)
-        yield EvidenceItem(cited.evidence[0], {"decision": cited.text, "room": decision.decision.room_id}, cited)
+        line = encode_line({"decision": cited.text, "room": decision.decision.room_id})
+        yield EvidenceItem(cited.evidence[0], _PLANS, line, cited)
 
 
 def _present_entry(entry: ProfileEntry, request: AnswerRequest, *, is_detailed: bool) -> EvidenceItem:
     """Convert a profile entry to an item of the prompt: its dated line, its status and, if `is_detailed`, its quote."""
+    day = entry.stated_at.astimezone(request.zone).date().isoformat() if entry.is_dated else "undated"
+    description = request.describe(entry)[:_MAX_TEXT_CHARS]
+    adds_words = entry.origin != "form" and entry.quote.rstrip(".") not in description
     fields = {
-        "entry": _write_dated(entry, request),
-        "quote": is_detailed and entry.origin != "form" and entry.quote[:_MAX_QUOTE_CHARS],
+        day: description,
+        "quote": is_detailed and adds_words and entry.quote[:_MAX_QUOTE_CHARS],
         "reason": entry.reason,
         "confirmed": entry.status == "confirmed",
         "superseded": entry.superseded_at is not None and not entry.is_ending,
@@ -199,7 +298,14 @@ def _present_entry(entry: ProfileEntry, request: AnswerRequest, *, is_detailed: 
         "audience": request.is_owner and is_detailed and entry.audience,
         "switched off in group decisions": request.is_owner and entry.unused,
     }
-    return EvidenceItem(cite_entries([entry])[0], fields)
+    # An entry with a credential is always private.
+    return EvidenceItem(cite_statement(entry.id, entry), _PROFILE, encode_line(fields, is_scanned=not entry.private))
+
+
+def _present_wording(passage: ChatPassage, request: AnswerRequest) -> EvidenceItem:
+    """Convert a choice, or what a guest may hear of an entry, to a line of the profile."""
+    fields = _describe_passage(passage, request) | {"date": _write_day(passage, request)}
+    return EvidenceItem(passage.evidence, _PROFILE, encode_line(fields))
 
 
 def _write_dated(entry: ProfileEntry, request: AnswerRequest) -> str:
@@ -209,7 +315,8 @@ def _write_dated(entry: ProfileEntry, request: AnswerRequest) -> str:
 
 def _present_value(statement: ValueStatement) -> EvidenceItem:
     """Convert a sentence of the value summary to an item of the prompt."""
-    return EvidenceItem(cite_value(statement), {"your value": statement.text, "inferred": not statement.confirmed})
+    line = encode_line({"your value": statement.text, "inferred": not statement.confirmed})
+    return EvidenceItem(cite_value(statement), _PROFILE, line)
 
 
 def _present_calendar(request: AnswerRequest, tokens: float) -> list[EvidenceItem]:
@@ -245,7 +352,7 @@ def _present_series(dates: Sequence[KnownBusy], request: AnswerRequest) -> Evide
         "not listed": later and f"{len(later)} more until {format_day(later[-1].busy.start.astimezone(request.zone))}",
         "may be free": first.busy.unsure,
     }
-    return EvidenceItem(cite_appointment(first, request.zone), fields)
+    return EvidenceItem(cite_appointment(first, request.zone), _CALENDAR, encode_line(fields))
 
 
 def _present_coverage(request: AnswerRequest, note: str) -> Iterator[EvidenceItem]:
@@ -254,38 +361,60 @@ def _present_coverage(request: AnswerRequest, note: str) -> Iterator[EvidenceIte
         if calendar.end > request.now:
             start = max(calendar.start, request.now)
             covered = f"covers {format_period(start, calendar.end, request.zone)}; {note}"
-            yield EvidenceItem(cite_calendar(calendar, request.zone), {"calendar": covered})
+            yield EvidenceItem(cite_calendar(calendar, request.zone), _CALENDAR, encode_line({"calendar": covered}))
 
 
 def _present_passage(passage: ChatPassage, request: AnswerRequest) -> EvidenceItem:
-    """Convert a retrieved text to an item of the prompt, with its author, its date and what no longer holds of it."""
+    """Convert a retrieved text to an item of the prompt, under its day, its file and its conversation."""
+    file = passage.evidence.source_file or ""
+    heading = _write_day(passage, request) or "Undated"
+    if file:
+        heading += f", in {_quote(file)}"
+    if passage.thread not in file:
+        heading += f", thread {_quote(passage.thread)}"
+
+    # An import marks whatever has a credential as private.
+    is_scanned = passage.evidence.span is not None and not passage.private
+    line = encode_line(_describe_passage(passage, request), is_scanned=is_scanned)
+    return EvidenceItem(passage.evidence, heading, line)
+
+
+def _describe_passage(passage: ChatPassage, request: AnswerRequest) -> dict[str, object]:
+    """Return a text under the name of its author, and what no longer holds of it."""
     evidence = passage.evidence
-    speaker = name_or_default(evidence.speaker or "", "unnamed")
     successors = [request.profile.find_latest(entry) for entry in passage.superseded]
-    authors = {
-        "own": "you",
-        "record": "nobody: a record",
-        "other": f"somebody else: {speaker}",
-        "unknown": f"unknown, given by {speaker if evidence.speaker else 'you'}",
-    }
-    fields = {
-        "by": authors[evidence.whose],
-        "date": passage.written_at and f"{passage.written_at.astimezone(request.zone):%a %Y-%m-%d}",
-        "in": evidence.source_file,
-        "thread": passage.thread not in (evidence.source_file or "") and passage.thread,
-        "text": evidence.quote,
+    return {
+        _name_author(evidence): evidence.quote,
+        "given by": evidence.whose == "unknown" and (_name_speaker(evidence) if evidence.speaker else "you"),
         "superseded": [describe_entry(entry, request.profile) for entry in passage.superseded],
         "now": [_write_dated(entry, request) for entry in successors if entry.is_ending or not entry.superseded_at],
         "holds only as": [request.describe(entry) for entry in passage.narrow],
         "private": passage.private or any(entry.private for entry in successors),
     }
-    return EvidenceItem(evidence, fields)
 
 
-def _reading_order(item: EvidenceItem) -> tuple[str, float, int]:
-    """Return the key that sorts passages by file, then time, then position in the file."""
+def _name_author(evidence: Evidence) -> str:
+    """Return `you`, `record`, `unknown`, or somebody else's name in quotation marks."""
+    if evidence.whose == "other":
+        return _quote(_name_speaker(evidence))
+    return "you" if evidence.whose == "own" else evidence.whose
+
+
+def _name_speaker(evidence: Evidence) -> str:
+    """Return the name of the other person who wrote or supplied a text. It cannot pass for the twin's own."""
+    name = name_or_default(evidence.speaker or "", "somebody else")
+    return "somebody else" if name.strip().casefold() == "you" else name
+
+
+def _write_day(passage: ChatPassage, request: AnswerRequest) -> str:
+    """Return the day of a passage, such as "2026-03-02 (Mon)", or nothing if that is unknown."""
+    return f"{passage.written_at.astimezone(request.zone):%Y-%m-%d (%a)}" if passage.written_at else ""
+
+
+def _reading_order(item: EvidenceItem) -> tuple[str, str, float, int]:
+    """Return the key that sorts passages by file, day and conversation, and then as they were written."""
     evidence = item.evidence
-    return evidence.source_file or "", _read_time(item), evidence.span.start if evidence.span else 0
+    return evidence.source_file or "", item.heading, _read_time(item), evidence.span.start if evidence.span else 0
 
 
 def _read_time(item: EvidenceItem) -> float:

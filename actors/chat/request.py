@@ -49,12 +49,14 @@ def build_request(search: RetrievalRequest, found: Retrieved, fold: ProfileFold,
         decisions=found.decisions,
         entry_ranks={evidence_id: rank for rank, evidence_id in enumerate(ranked)},
         nearest=found.nearest,
-        history=build_history(found.turns, fold, view.visible),
+        history=_build_history(found.turns, fold, view.visible),
         style=fold.writing.measure(),
     )
 
 
-def build_history(turns: Sequence[StoredEvent[ChatTurn]], fold: ProfileFold, visible: VisibleText) -> list[ChatMessage]:
+def _build_history(
+    turns: Sequence[StoredEvent[ChatTurn]], fold: ProfileFold, visible: VisibleText
+) -> list[ChatMessage]:
     """Return the turns without forgotten messages and without the answers that may repeat them."""
     history = []
     for turn in drop_forgotten_turns(turns, fold.state.forgotten, visible.withheld):
@@ -71,15 +73,21 @@ class _View:
         self._fold = fold
         self._is_owner = projects is None
         self.visible = VisibleText(fold, "chat", () if projects is None else list_hidden_from_guest(fold, projects))
-        self.profile = self._select_profile(fold.profile if projects is None else fold.build_shared_profile(projects))
+        if projects is None:
+            self.profile = self._select_own_profile()
+        else:
+            self.profile = self._select_profile(fold.build_shared_profile(projects))
 
     def build_passages(self, found: Retrieved) -> list[ChatPassage]:
         """Return the retrieved texts that are not part of the profile, each once, best first."""
         fold = self._fold
-        in_profile = {*fold.statements, *(busy.evidence_id for busy in fold.profile.busy)}
+        in_profile = {busy.evidence_id for busy in fold.profile.busy}
         in_profile |= {make_value_summary_id(fold.person), *fold.state.value_summary.own}
-        texts = [*found.evidence, *self._convert_facts(found), *found.surrounding]
-        texts = [text for text in texts if text.id.partition(":")[0] not in in_profile]
+        texts = []
+        for text in (*found.evidence, *self._convert_facts(found), *found.surrounding):
+            event_id = text.id.partition(":")[0]
+            if event_id not in fold.statements and event_id not in in_profile:
+                texts.append(text)
 
         outdated, narrow, private = _index_sources(self.profile)
         return [
@@ -108,13 +116,23 @@ class _View:
                     valid_from=fact.valid_at,
                 )
 
+    def _select_own_profile(self) -> Profile:
+        """Return the owner's profile without what they have forgotten or given up. It is copied once, if at all."""
+        profile = self._fold.profile
+        withheld = self.visible.withheld
+        if not (withheld or self.visible.hidden):
+            return profile
+
+        copies = _get_copies(profile)
+        if withheld not in copies:
+            copies.clear()
+            copies[withheld] = self._select_profile(profile)
+        return copies[withheld]
+
     def _select_profile(self, profile: Profile) -> Profile:
         """Copy a profile field by field, without the entries and words that the sender may not see."""
         hidden = {entry.id for entry in self.visible.hidden}
         entries = tuple(self.visible.quote_entry(entry) for entry in profile.entries if entry.id not in hidden)
-        if self._is_owner and entries == profile.entries:
-            return profile  # A copy would have to derive its indexes again.
-
         projects = {entry.scope.project for entry in entries}
         return Profile(
             person=profile.person,
@@ -142,6 +160,12 @@ class _View:
             quote = self.visible.redact(text)
             quoted = text if quote == text.quote else text.replace(quote=quote)
             yield quoted.replace(whose="other", speaker=PROJECT) if is_common else quoted
+
+
+@cache_per_profile
+def _get_copies(_: Profile) -> dict[frozenset[str], Profile]:
+    """Return where the owner's copy of a profile is kept, by the fingerprints of the sentences that it lacks."""
+    return {}
 
 
 @cache_per_profile

@@ -32,6 +32,7 @@ class SearchMemory(Tool):
     person: str | None = Field(
         default=None, max_length=100, description="Another person's name. Only what is by, with or about them."
     )
+    searches: tuple[str, ...] = Field(default=(), max_length=32, description="Beside a query, for the profile.")
 
     @property
     def period(self) -> tuple[date, date] | None:
@@ -91,9 +92,7 @@ class Recommend(Tool):
     )
     project: str | None = Field(default=None, description="The ID of a project whose budget and notes apply.")
     group_question: str = Field(default="", max_length=300, description="For a group: short, no reason or limit.")
-    searches: tuple[str, ...] = Field(
-        default=(), max_length=32, description="A few short English phrases for tastes and limits that could matter."
-    )
+    searches: tuple[str, ...] = Field(default=(), max_length=32, description="Only if there are no options.")
 
 
 class AskTeam(Tool):

@@ -121,6 +121,8 @@ class SourceIndex:
 
     def find(self, evidence: Evidence) -> list[ProfileEntry]:
         """Return the entries that were extracted from a passage or message, in their given order."""
+        if not self._entries:
+            return []
         nearby = self._list_at([*list_blocks(evidence.span), evidence.valid_from])
         return [entry for entry in nearby if is_source(evidence, entry)]
 

@@ -28,12 +28,12 @@ def compose_prompt(instructions: str, data: str | Mapping[str, object] | Sequenc
 
 
 def compose_conversation(instructions: str, context: str, turns: Sequence[ChatMessage]) -> list[ChatMessage]:
-    """Return constant instructions, the context of a person's chat, and its turns, with credentials masked.
+    """Return constant instructions, the context of a person's chat, and its turns with credentials masked.
 
-    The context gets an exchange of its own, so that it does not run into the person's first message.
+    The context must be masked already. It gets an exchange of its own, so as not to run into the first message.
     """
     received = ChatMessage(role="assistant", content=CONTEXT_RECEIVED)
-    return mask_messages([*compose_prompt(instructions, context), received, *turns])
+    return [*compose_prompt(instructions, context), received, *mask_messages(turns)]
 
 
 async def ask[S: Value](model: ChatModel, messages: Sequence[ChatMessage], schema: type[S]) -> S:

@@ -53,9 +53,12 @@ def _mask_part(part: str) -> str:
     """Mask a line of JSON, a tag, or the text between them."""
     if part.isspace():
         return part
-    if _is_json(part):
-        return _JSON_STRING.sub(lambda string: _mask_string(string["key"] or "", string["value"]), part)
-    return mask_text(part)
+    return mask_json(part) if _is_json(part) else mask_text(part)
+
+
+def mask_json(encoded: str) -> str:
+    """Mask each string in a piece of valid JSON on its own."""
+    return _JSON_STRING.sub(lambda string: _mask_string(string["key"] or "", string["value"]), encoded)
 
 
 def _is_json(text: str) -> bool:
@@ -69,7 +72,7 @@ def _is_json(text: str) -> bool:
     return True
 
 
-@lru_cache(maxsize=4_096)  # Most fields of a chat's evidence recur: numbers, authors, dates and file names.
+@lru_cache(maxsize=4_096)  # Most fields of a chat's evidence recur: authors, dates and file names.
 def _mask_string(key: str, encoded: str) -> str:
     """Mask the text of a JSON string, in which escapes hide line breaks. Its key counts as a label, like "password"."""
     text = key + json.loads(encoded)

@@ -99,7 +99,7 @@ class ModelSettings(SettingsGroup):
     evidence_tokens: int = Field(
         EVIDENCE_TOKENS,
         ge=500,
-        description="Tokens of evidence per answer; the context window should be half as large again",
+        description="Most tokens of evidence per answer; the context window should be half as large again",
     )
     tokens_per_day: int = Field(
         4_000_000, ge=0, description="Token budget per UTC day of a person, a program, or all guests of one link"

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 
 from offline.text.labels import read_label
 from offline.text.tables import INGREDIENT_SECTIONS, load_tables
+from tests.fakes.evidence import read_items
 from tests.fakes.scripted.scenario import Call, Json, Scenario
 
 _DATE = re.compile(r"^\d{4}-\d\d-\d\d: ")
@@ -156,13 +157,11 @@ def judge_occasions(call: Call, _: Scenario) -> Json:
 
 
 def _read_lines(context: str) -> dict[str, str]:
-    """Return the numbered JSON lines of a chat's context, each as its main text."""
+    """Return the numbered lines of a chat's context, each as its main text."""
     lines = {}
-    for line in context.splitlines():
-        if line.startswith('{"id"'):
-            fields = json.loads(line)
-            number = str(fields.pop("id"))
-            lines[number] = fields.get("entry") or fields.get("text") or max(map(str, fields.values()), key=len)
+    for fields in read_items(context):
+        number, _ = fields.pop("id"), fields.pop("heading")
+        lines[number] = fields.get("entry") or fields.get("text") or max(map(str, fields.values()), key=len)
     return lines
 
 

@@ -10,6 +10,7 @@ from parley.chat import Answer
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.entries import Profile
 from parley.records import Evidence
+from tests.fakes.evidence import read_items
 from tests.profiles import NOW, make_profile
 from tests.unit.actors.world import TwinWorld
 
@@ -42,10 +43,6 @@ class ScriptedModel:
     async def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
         for character in await self.complete(messages):
             yield character
-
-
-def read_items(prompt: str) -> list[dict[str, Any]]:
-    return [json.loads(line) for line in prompt.splitlines() if line.startswith('{"id"')]
 
 
 def call(name: str, /, **arguments: object) -> list[Script]:

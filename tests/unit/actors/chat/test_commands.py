@@ -8,11 +8,11 @@ import pytest
 from actors.chat.commands import CAN_BE_UNDONE
 from actors.chat.confirmation import UNCLEAR_AUTHOR
 from parley.errors import RetrievalError
+from tests.fakes.evidence import read_items
 from tests.unit.actors.chat.support import (
     ScriptedModel,
     list_profile,
     make_world,
-    read_items,
     script_command,
     send,
     state,

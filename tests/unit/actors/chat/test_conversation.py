@@ -2,12 +2,13 @@
 
 from dataclasses import replace
 from typing import Any
-from unittest.mock import AsyncMock
+from unittest.mock import AsyncMock, Mock
 
 import pytest
 
 from actors.chat import retrieval
 from actors.chat.confirmation import IMPORT_RUNNING, LIMITS_LINK, NOTHING_RECORDED
+from actors.chat.prompts import PARTIAL_PROFILE_NOTE
 from graph.ontology import Label, Relation, twin
 from offline.chat.generator import NOTHING_READ
 from parley.cost import Cost, report_cost
@@ -15,10 +16,12 @@ from parley.errors import LlmUnavailable
 from parley.identity import project_group
 from parley.profile.extraction import Extraction
 from parley.records import Entity, Fact
+from parley.text import credentials
 from parley.text.caches import clear_caches
 from parley.text.words import fold_text
+from tests.fakes.evidence import read_items
 from tests.profiles import NOW
-from tests.unit.actors.chat.support import ScriptedModel, make_world, read_items, script_command, send
+from tests.unit.actors.chat.support import ScriptedModel, call, make_world, script_command, send
 from tests.unit.actors.world import PROJECT, TwinWorld
 
 ALLERGY = "I am allergic to peanut."
@@ -168,11 +171,11 @@ async def test_a_small_memory_is_shown_whole_but_not_to_a_guest(
     await world.upload("ana", "chat.txt", CHAT, shared=False)
     await world.upload("ana", "notes.txt", "I am afraid of sheds.", shared=False)
     *chat, note = await list_passages(world)
-    assert [(message["date"], message["text"]) for message in chat] == [
-        ("Thu 2026-04-30", f"Stop number {n} it is.") for n in range(6)
+    assert [(message["heading"], message["text"]) for message in chat] == [
+        ('2026-04-30 (Thu), in "chat.txt"', f"Stop number {n} it is.") for n in range(6)
     ]
     assert note["private"]
-    assert "date" not in note
+    assert note["heading"] == 'Undated, in "notes.txt"'
     assert await list_passages(world, asker="ben") == []
 
 
@@ -180,9 +183,9 @@ async def test_shared_text_is_shown_once_with_its_author_and_without_the_upload_
     await world.upload("ben", "note.txt", "The gate sticks.")
     for uid in world.names:
         await world.upload(uid, "plan.txt", "The bus leaves from the square.")
-    assert [(passage["by"], passage["text"], passage.get("date")) for passage in await list_passages(world)] == [
-        ("somebody else: Ben Okafor", "The gate sticks.", None),
-        ("somebody else: The project", "The bus leaves from the square.", None),
+    assert [(passage["by"], passage["text"], passage["heading"]) for passage in await list_passages(world)] == [
+        ('"Ben Okafor"', "The gate sticks.", 'Undated, in "note.txt"'),
+        ('"The project"', "The bus leaves from the square.", 'Undated, in "plan.txt"'),
     ]
 
 
@@ -227,11 +230,13 @@ async def test_no_vote_reaches_the_prompt_of_a_guests_question() -> None:
             evidence_id=f"ballot-{uid}",
         )
         await world.graph.put_facts([voted])
+    model.script = ["[unknown] [translate]"]
     model.outcome = '{"reply": "Nicht geteilt."}'
     answers = await world.chat("ana", "Who voted for Exa?", asker="ben")
     assert answers == ["Nicht geteilt.\n\nAna Sousa has not shared that."]
     assert world.streamed == ["Nicht geteilt."]
     assert "after the debate" not in model.prompts[-1]
+    model.script = ["You did. [no statement]"]
     await world.ask("ana", "Who voted for Exa?", "m2", "ana")
     assert '"Ana voted for Exa after the debate' in model.prompts[-1]
 
@@ -244,28 +249,53 @@ async def test_a_questions_searches_are_one_pass_over_the_entries(monkeypatch: p
     world = make_world()
     await send(world, "I love sushi.")
     monkeypatch.setattr("actors.selection.MAX_DETAILED", 0)
-    monkeypatch.setattr(
-        world.memory_store, "search_entries", scan := AsyncMock(wraps=world.memory_store.search_entries)
-    )
-    monkeypatch.setattr(world.memory_store, "search", search := AsyncMock(return_value=[]))
+    twin = await world.twin("ana")
+    selector = twin.memory.selector
+    monkeypatch.setattr(selector, "find_nearest", scan := AsyncMock(wraps=selector.find_nearest))
+    monkeypatch.setattr(world.memory_store, "find_nearest", AsyncMock(return_value=[]))
 
     request = retrieval.RetrievalRequest("Raw fish?", "s", "", "ana", written=["likes food", "hates food"])
-    found = await (await world.twin("ana")).memory.retrieval.gather(request)
+    found = await twin.memory.retrieval.gather(request)
 
-    assert [call.args[1] for call in scan.call_args_list] == [["Raw fish?", "likes food", "hates food"]]
-    assert [call.kwargs["with_entries"] for call in search.call_args_list] == [False]
+    assert [call.args[0] for call in scan.call_args_list] == [["Raw fish?", "likes food", "hates food"]]
     assert [evidence.quote for evidence in found.evidence] == ["I love sushi."]
     assert len(found.nearest) == 1
 
 
-async def test_the_writer_of_searches_sees_earlier_messages_unless_forgotten(monkeypatch: pytest.MonkeyPatch) -> None:
-    write_searches = AsyncMock(return_value=())
-    monkeypatch.setattr("actors.selection.EntrySelector.needs_searches", True)
-    monkeypatch.setattr("actors.selection.EntrySelector.write_searches", write_searches)
-    model = ScriptedModel("[statement]", *script_command("forget", "Forget the jazz.", "jazz"), "Soup. [chat]")
+async def test_a_large_twin_answers_in_its_first_call_and_searches_further_if_it_must() -> None:
+    world = make_world(model := ScriptedModel("Hello. [chat] [no statement]"))
+    bands = "\n\n".join(f"I love band {number}." for number in range(450))
+    await world.upload("ana", "notes.txt", f"I hate cucumber.\n\n{bands}", shared=False)
+    await send(world, "Which band is next?")
+    [first] = model.prompts
+    assert PARTIAL_PROFILE_NOTE in first
+    assert "Hates cucumber" not in first
 
-    await send(make_world(model), "I love jazz.", "Forget the jazz.", "What shall I cook?", "And tomorrow?")
-    write_searches.assert_awaited_with("What shall I cook?\n\nAnd tomorrow?")
+    model.script = [*call("search_memory", query="band", searches=["I hate cucumber"]), "This one. [no statement]"]
+    await send(world, "Which band is next?")
+    assert ["Hates cucumber" in prompt for prompt in model.prompts[1:]] == [False, True]
+
+
+@pytest.mark.parametrize("name", ["notes.txt", "chat.txt", None], ids=["a note", "an imported message", "the chat"])
+async def test_only_text_with_a_credential_is_scanned_again(name: str | None, monkeypatch: pytest.MonkeyPatch) -> None:
+    world = make_world(model := ScriptedModel("I see. [statement]"))
+    secret = "I love the shed, whose door code is 48213."
+    if name is None:
+        await world.chat("ana", secret, session="earlier")
+    else:
+        sender = "[2026-04-30, 10:00:00] Ana Sousa: " if name == "chat.txt" else ""
+        await world.upload("ana", name, sender + secret, shared=False)
+    await world.upload("ana", "plain.txt", "The shed stands behind the pond.", shared=False)
+
+    clear_caches()
+    monkeypatch.setattr(credentials, "find_credentials", scan := Mock(wraps=credentials.find_credentials))
+    model.script = ["By the pond. [no statement]"]
+    await send(world, "Where is the shed?")
+
+    assert "door code is [secret]" in model.prompts[-1]
+    assert "48213" not in model.prompts[-1]
+    assert "behind the pond" in model.prompts[-1]
+    assert not any("behind the pond" in scanned.args[0] for scanned in scan.call_args_list)
 
 
 async def test_a_twin_knows_who_may_hear_an_entry() -> None:

@@ -17,8 +17,9 @@ from parley.rooms.debate import Message
 from parley.rooms.question import RoomQuestion
 from parley.rooms.summary import Closing
 from serving.room_index import ListedRoom
+from tests.fakes.evidence import read_items
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list
-from tests.unit.actors.chat.support import ScriptedModel, make_world, read_items, send
+from tests.unit.actors.chat.support import ScriptedModel, make_world, send
 from tests.unit.actors.world import NOW, PROJECT, TwinWorld
 
 EARLY, BETWEEN, LATE = (NOW - timedelta(days) for days in (120, 100, 10))

@@ -10,7 +10,8 @@ from parley.profile.facts import Relationship
 from parley.profile.tastes import Preference
 from parley.profile.work import Skill
 from scenarios.volatile_twin import Discard
-from tests.unit.actors.chat.support import Script, ScriptedModel, call, make_world, read_items
+from tests.fakes.evidence import read_items
+from tests.unit.actors.chat.support import Script, ScriptedModel, call, make_world
 from tests.unit.actors.world import TwinWorld
 
 

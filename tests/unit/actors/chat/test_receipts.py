@@ -8,6 +8,7 @@ from parley.errors import LlmUnavailable
 from tests.unit.actors.chat.support import ScriptedModel, list_profile, make_world, script_command, send
 
 FORGET = "Vergiss den Jazz."
+FORGET_IN_GERMAN = ["[command] [translate]", *script_command("forget", FORGET, "jazz")[1:]]
 
 
 @pytest.mark.parametrize(
@@ -26,7 +27,7 @@ async def test_what_was_recorded_stays_out_of_the_reply(message: str, words: str
 
 @pytest.mark.parametrize(("outcome", "reply"), [('{"reply": "Vergessen."}', "Vergessen."), ("unusable", "")])
 async def test_the_llm_tells_what_a_command_did_and_the_command_does_not_depend_on_it(outcome: str, reply: str) -> None:
-    model = ScriptedModel("[statement]", *script_command("forget", FORGET, "jazz"))
+    model = ScriptedModel("[statement]", *FORGET_IN_GERMAN)
     model.outcome = outcome
     world = make_world(model)
     answer = await send(world, "I love jazz.", FORGET)
@@ -40,7 +41,7 @@ async def test_the_llm_tells_what_a_command_did_and_the_command_does_not_depend_
 @pytest.mark.parametrize("number", ["1", "\uff11。", "\u0661"])
 async def test_code_shows_what_to_confirm_and_takes_a_number_in_any_script(number: str) -> None:
     unsure = json.dumps({"ids": [1], "certain": False})
-    model = ScriptedModel("[statement]", *script_command("forget", FORGET, "jazz")[:2], unsure)
+    model = ScriptedModel("[statement]", *FORGET_IN_GERMAN[:2], unsure)
     model.outcome = json.dumps({"reply": "Welche Nummer?"})
     world = make_world(model)
 
@@ -51,6 +52,14 @@ async def test_code_shows_what_to_confirm_and_takes_a_number_in_any_script(numbe
     await send(world, number)
     assert await list_profile(world) == set()
     assert "Welche Nummer?" in model.outcome_prompts[-1]
+
+
+async def test_a_receipt_in_the_persons_language_is_not_told_again() -> None:
+    unsure = json.dumps({"ids": [1], "certain": False})
+    model = ScriptedModel("[statement]", *script_command("forget", "Forget jazz.", "jazz")[:2], unsure)
+    answer = await send(make_world(model), "I love jazz.", "Forget jazz.", "1")
+    assert answer.full_text.startswith("I've forgotten this: Loves jazz.")
+    assert not model.outcome_prompts
 
 
 async def test_an_outage_leaves_only_receipts() -> None:

@@ -28,13 +28,10 @@ async def test_retrieval_time_ends_at_the_first_prompt_and_leaves_out_the_llm(
         monkeypatch.setattr(owner, name, run)
 
     monkeypatch.setattr("actors.chat.stopwatch.perf_counter", clock)
-    monkeypatch.setattr(EntrySelector, "needs_searches", True)
-    monkeypatch.setattr(EntrySelector, "write_searches", AsyncMock(return_value=["soup"]))
     charge(Retrieval, "load_citations", 1)
     charge(Retrieval, "gather", 2)
     charge(EntrySelector, "rank", 4)
     charge(llm, "build_messages", 8)
-    charge(EntrySelector, "write_searches", 100)
     charge(ScriptedModel, "stream", 200)
 
     count = AsyncMock()

@@ -9,7 +9,8 @@ from parley.profile.money import PriceLimit
 from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
 from parley.schedule import Recurrence
-from tests.unit.actors.chat.support import ScriptedModel, make_world, read_items, send
+from tests.fakes.evidence import read_items
+from tests.unit.actors.chat.support import ScriptedModel, make_world, send
 from tests.unit.actors.world import PROJECT, TwinWorld
 
 TUESDAYS = Availability(recurrences=(Recurrence(rrule="FREQ=WEEKLY;BYDAY=TU"),))

@@ -9,7 +9,8 @@ import pytest
 from actors.chat.workspace import OwnTask, ToolResult, Workspace
 from parley.errors import LlmUnavailable, RequestError
 from parley.records import Evidence
-from tests.unit.actors.chat.support import Script, ScriptedModel, call, make_world, read_items, script_command, send
+from tests.fakes.evidence import read_items
+from tests.unit.actors.chat.support import Script, ScriptedModel, call, make_world, script_command, send
 
 ROOM = Evidence(id="r", source="result", quote="Room: Jobs", whose="record")
 TASKS = [

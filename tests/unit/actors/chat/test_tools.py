@@ -9,7 +9,8 @@ import pytest
 from actors.chat.workspace import ParticipantReport, ToolResult, ToolTarget, Workspace
 from parley.chat import GroupQuestion, PageLink
 from parley.records import Evidence
-from tests.unit.actors.chat.support import Script, ScriptedModel, call, make_world, read_items, script_command, send
+from tests.fakes.evidence import read_items
+from tests.unit.actors.chat.support import Script, ScriptedModel, call, make_world, script_command, send
 from tests.unit.actors.world import TwinWorld
 
 
@@ -34,7 +35,7 @@ async def test_the_answer_after_a_tool_is_streamed_with_the_tools_evidence() -> 
     link = PageLink(label="Dog?", fragment="#/r")
     workspace.list_waiting.return_value = [ToolResult("Vote by Friday.", (room,), link)]
     answer = await send(world, "Anything for me?")
-    assert read_items(model.prompts[-1]) == [{"id": "1", "result": "Vote by Friday."}]
+    assert [item["result"] for item in read_items(model.prompts[-1])] == ["Vote by Friday."]
     assert (world.streamed, answer.evidence, answer.links) == (
         ["One", " vote", ".", " By", " Friday."],
         (room,),
@@ -121,7 +122,7 @@ async def test_a_listed_room_counts_as_read_but_not_as_quoted() -> None:
     room = Evidence(id="r", source="result", quote="Dog?", whose="record")
     workspace.list_targets.return_value = [ToolTarget({"room": "dog"}, ToolResult("", (room,)))]
     answer = await send(world, "Hi")
-    assert read_items(model.prompts[0]) == [{"id": "1", "room": "dog"}]
+    assert [item["room"] for item in read_items(model.prompts[0])] == ["dog"]
     assert answer.read == ("r",)
     assert not answer.quoted_rooms
 
