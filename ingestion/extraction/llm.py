@@ -37,6 +37,8 @@ from parley.text.sentences import has_question_mark
 
 MAX_BATCH_CHARS = 25_000
 """At three times the statements of a usual chat, the answer still fits the default limit of 8,000 tokens."""
+_MAX_REQUEST_CHARS = 30_000
+"""A full batch, with the context that is only known once the queue has packed it. It fits a window of 16,000 tokens."""
 PARALLEL_BATCHES = 8
 """For one person. It is a quarter of an endpoint's initial concurrency, which leaves room for chats and rooms."""
 _IMPORT_THREAD = ThreadPoolExecutor(1, "import-checks")
@@ -53,24 +55,25 @@ _WithoutNames = create_model(
 async def extract_batches(
     model: ChatModel, texts: Sequence[SourceText], author: Author, known: Sequence[Statement] = ()
 ) -> list[GroundedBatch]:
-    """Return one result per request, in text order. No request depends on another, so several run at once.
+    """Read a batch of texts, usually in one request. Return one result per request, in text order.
 
     Statements may supersede `known` entries, except those of an import, for which the LLM is shown none.
-    A request that fails is halved. If the texts `may_be_set_aside`, a further result has the sentences at fault.
+    A request that is too large or fails is halved. If the texts `may_be_set_aside`, a further result has the sentences
+    at fault.
 
     Raises:
         LlmError: A request has failed, and nothing can be set aside for it.
     """
     slots = asyncio.Semaphore(PARALLEL_BATCHES)
 
-    async def read(segments: list[Segment]) -> list[GroundedBatch]:
+    async def read(segments: Sequence[Segment]) -> list[GroundedBatch]:
         async with slots:
             for structure in {segment.parent.structure for segment in segments}:
                 if len(structure.text) > MAX_BATCH_CHARS:  # On the event loop, it would hold up everybody's rooms.
                     await asyncio.wrap_future(_IMPORT_THREAD.submit(structure.scan))
             return await _read_batch(model, author, known, segments)
 
-    results = await finish_all(map(read, _build_batches(texts)))
+    results = await finish_all(map(read, _halve_until_fitting(_list_segments(texts))))
     return [batch for result in results for batch in result]
 
 
@@ -177,27 +180,27 @@ def measure_source(source: SourceText) -> int:
     return measure_text(source.context + source.question + source.text)
 
 
-def _build_batches(texts: Sequence[SourceText]) -> Iterator[list[Segment]]:
-    """Cut the texts into segments, and pack those in order into batches that each fit one request."""
-    batch: list[Segment] = []
-    total = 0
+def _list_segments(texts: Sequence[SourceText]) -> list[Segment]:
+    """Return what is to be read of the texts: nothing blank, and a very long one in parts."""
+    segments: list[Segment] = []
     for index, source in enumerate(texts):
         start, end = source.part or (0, len(source.text))
-        whole = Segment(IndexedText(index, source), start, end)
-        for segment in _split_segment(whole, MAX_BATCH_CHARS):
-            if not segment.text.strip():
-                continue
+        segments += _split_segment(Segment(IndexedText(index, source), start, end), MAX_BATCH_CHARS)
+    return [segment for segment in segments if segment.text.strip()]
 
-            size = measure_text(source.context + source.question + segment.text)
-            if batch and total + size > MAX_BATCH_CHARS:
-                yield batch
-                batch = []
-                total = 0
-            batch.append(segment)
-            total += size
 
-    if batch:
-        yield batch
+def _halve_until_fitting(segments: Sequence[Segment]) -> Iterator[Sequence[Segment]]:
+    """Yield the segments as one request, or in halves if they are too large for one."""
+    size = 0
+    for segment in segments:
+        source = segment.parent.source
+        size += measure_text(source.context + source.question + segment.text)
+
+    if size > _MAX_REQUEST_CHARS and (middle := len(segments) // 2):
+        yield from _halve_until_fitting(segments[:middle])
+        yield from _halve_until_fitting(segments[middle:])
+    elif segments:
+        yield segments
 
 
 def _split_segment(segment: Segment, limit: int) -> Iterator[Segment]:

@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from ingestion.extraction.llm import extract_batches, trim_context
+from ingestion.extraction.llm import MAX_BATCH_CHARS, extract_batches, measure_source, trim_context
 from parley.profile.extraction import Author, SourceText
 from tests.fakes.extraction import ScriptedExtraction
 
@@ -25,6 +25,15 @@ async def test_only_a_recent_message_has_its_time_of_day() -> None:
     texts = [SourceText(text="Away for two hours.", written_at=at).mark_imported(times[-1]) for at in times]
     await extract_batches(model, texts, Author(uid="ana", name="Ana"))
     assert ["09:30" in line for line in model.prompts[0].splitlines()[1:]] == [False, True]
+
+
+@pytest.mark.parametrize(("context_chars", "sizes"), [(10, [200]), (60, [100, 100])])
+async def test_context_never_splits_a_leftover_off_a_full_batch(context_chars: int, sizes: list[int]) -> None:
+    model = ScriptedExtraction()
+    message = SourceText(text="x" * 85, written_at=datetime(2026, 5, 1, tzinfo=UTC), is_imported=True)
+    batch = [message.replace(context="y" * context_chars)] * (MAX_BATCH_CHARS // measure_source(message))
+    await extract_batches(model, batch, Author(uid="ana", name="Ana"))
+    assert [prompt.count(message.text) for prompt in model.prompts] == sizes
 
 
 @pytest.mark.parametrize(

@@ -38,7 +38,7 @@ from tests.profiles import NOW, make_entry
 
 ANA = Author(uid="ana", name="Ana Sousa", timezone="Europe/Berlin")
 ZONE = ZoneInfo(ANA.timezone)
-FILLER = "\n\n" + "The river rose again that week.\n\n" * (MAX_BATCH_CHARS // 30)
+FILLER = "\n\n" + "The river rose again that week.\n\n" * (MAX_BATCH_CHARS // 20)
 KARTING = Preference(subject="karting", score=0.6)
 GAVE_UP = PersonalFact(text="Has given up motor sport")
 
