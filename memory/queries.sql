@@ -392,6 +392,8 @@ FROM outbox o
 CROSS JOIN LATERAL (SELECT * FROM event WHERE stream = o.stream AND version = o.version LIMIT 1) e
 LEFT JOIN waiting w ON w.stream = o.stream
 WHERE (w.version IS NULL OR o.version < w.version) AND o.stream <> ALL(%(but)s::text[])
+  AND (e.kind <> 'message_sent' OR o.waiting_since <= clock_timestamp() - make_interval(secs => %(answer_wait_s)s)
+       OR EXISTS (SELECT FROM outbox later WHERE later.stream = o.stream AND later.version > o.version))
 ORDER BY o.id
 LIMIT %(limit)s;
 

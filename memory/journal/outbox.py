@@ -72,16 +72,20 @@ class Outbox:
         self._postgres = postgres
         self._acknowledge = Batcher(self._delete)
 
-    async def fetch_pending(self, limit: int = 500, exclude: Sequence[str] = ()) -> list[OutboxBatch]:
+    async def fetch_pending(
+        self, limit: int = 500, exclude: Sequence[str] = (), answer_wait_s: float = 0.0
+    ) -> list[OutboxBatch]:
         """Return due rows grouped by stream, oldest first. A failed row holds back the rest of its stream.
 
         Args:
             limit: The maximum number of rows in all batches together.
             exclude: Streams to skip.
+            answer_wait_s: How long a chat message waits for the next event of its stream, which is usually its answer.
         """
+        due = await self._postgres.fetch_all("pending", limit=limit, but=list(exclude), answer_wait_s=answer_wait_s)
         rows: list[OutboxRow] = []
         held_back: set[str] = set()
-        for id, attempts, stream, *columns in await self._postgres.fetch_all("pending", limit=limit, but=list(exclude)):
+        for id, attempts, stream, *columns in due:
             if stream in held_back:
                 continue
             try:

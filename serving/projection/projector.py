@@ -87,12 +87,13 @@ class Projector:
         self._paused: Collection[str] | None = ()
         self._plan_locks: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
 
-    async def step(self, timeout_s: float | None = None) -> bool:
+    async def step(self, timeout_s: float | None = None, answer_wait_s: float = 0.0) -> bool:
         """Project one batch per stream. Return whether anything was projected or is still running.
 
         Args:
             timeout_s: After this, slow streams continue in the background, so that a large file blocks nobody else.
                 None waits for all.
+            answer_wait_s: How long a chat message waits for its answer, so that it does not slow that down.
         """
         projected = await self._collect_finished()
 
@@ -100,11 +101,11 @@ class Projector:
         self.is_gathering = bool(gathering)
 
         busy = [*self._running, *gathering]
-        batches = await self._deps.outbox.fetch_pending(_BATCH_ROWS, exclude=busy)
+        batches = await self._deps.outbox.fetch_pending(_BATCH_ROWS, busy, answer_wait_s)
         is_full = sum(len(batch.rows) for batch in batches) == _BATCH_ROWS
         if is_full:  # One long import can fill the page, and must not hide the other streams.
             busy += [batch.stream for batch in batches]
-            batches += await self._deps.outbox.fetch_pending(_BATCH_ROWS, exclude=busy)
+            batches += await self._deps.outbox.fetch_pending(_BATCH_ROWS, busy, answer_wait_s)
 
         for batch in batches:
             if not self._is_paused(batch.stream):

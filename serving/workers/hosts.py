@@ -46,6 +46,7 @@ PROJECTOR = "projector"
 _POLL_S = 1.0
 _MAX_BATCH_DELAY_S = 0.5
 _STEP_TIMEOUT_S = 0.5
+_ANSWER_WAIT_S = 10.0
 _ABANDONED_S = 15.0  # three missed heartbeats
 _MAX_BOT_WAIT = timedelta(weeks=1)  # for a bot that never comes back, although it has a token
 _MAX_TWIN_LOAD_S = 300.0
@@ -139,7 +140,7 @@ class ProjectorHost(RoomHost):
         """Take one step of the projector, resume abandoned rooms, and wait for more work."""
         self._has_work.clear()
         started = time.monotonic()
-        for work in (projector.step(_STEP_TIMEOUT_S), self._activate_rooms(adapters)):
+        for work in (projector.step(_STEP_TIMEOUT_S, _ANSWER_WAIT_S), self._activate_rooms(adapters)):
             try:
                 await work
             except Exception as error:  # One failing step must not stop the other.

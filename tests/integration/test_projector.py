@@ -47,6 +47,28 @@ async def test_slow_stream_blocks_no_other_and_starts_only_once(
         assert (slow.calls, (await outbox.measure_lag()).rows) == (1, 0)
 
 
+async def test_a_message_is_projected_with_its_answer_or_after_a_wait(
+    tmp_path: Path, fresh_database: str, falkordb_socket: str
+) -> None:
+    async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
+        twin = await harness.activate(await harness.person("ana"))
+        await harness.project_everything()
+
+        async def count_pending_after(answer_wait_s: float) -> int:
+            await harness.projector().step(answer_wait_s=answer_wait_s)
+            return (await harness.adapters.outbox.measure_lag()).rows
+
+        await harness.say("ana", "Anybody there?", "s", "m1")
+        assert await count_pending_after(3600) == 1
+        await twin.reply("s", "m1")
+        assert await count_pending_after(3600) == 0
+
+        await harness.say("ana", "Still there?", "s", "m2")
+        version = await harness.adapters.journal.head("twin/ana")
+        await count_pending_after(0)
+        assert await harness.adapters.outbox.count_pending("twin/ana", version) == 0
+
+
 async def test_long_backlog_does_not_hide_other_streams(
     tmp_path: Path, fresh_database: str, falkordb_socket: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
