@@ -273,10 +273,9 @@ class Recorder:
             return ProfileUpdate(is_waiting=bool(self.list_unread([event_id])))
 
         report = stored.event
-        profile = self._fold.profile
+        by_id = self._fold.profile.by_id
         ids = self._list_statement_ids(name, report.statements)
-        by_id = {entry.id: entry for entry in profile.entries}
-        entries = tuple(by_id.pop(id) for id in ids if id in by_id)
+        entries = tuple(by_id[id] for id in dict.fromkeys(ids) if id in by_id)
         return ProfileUpdate(
             entries=entries,
             ended=tuple(old for old in by_id.values() if any(_was_ended_by(old, new) for new in entries)),

@@ -9,15 +9,14 @@ from collections import defaultdict
 from collections.abc import Awaitable, Callable, Collection, Sequence
 from itertools import batched
 from math import ceil
-from uuid import UUID
 
 from actors.profile.budget import BUDGET_TOKENS, select_entries, sort_by_ranking
 from actors.profile.fold import ProfileFold
 from memory.retrieval.keyword_index import KeywordIndex
+from memory.retrieval.nearest import EntryVectors
 from parley.errors import LlmError, RetrievalError
-from parley.identity import derive_id
 from parley.iterables import take_within
-from parley.ports import EntryHit, MemoryStore
+from parley.ports import MemoryHit
 from parley.profile.entries import ProfileEntry
 from parley.profile.lines import MAX_DETAILED, estimate_tokens
 from parley.rooms.question import RoomQuestion
@@ -26,7 +25,6 @@ log = logging.getLogger(__name__)
 
 _MAX_SEARCHES_OF_A_KIND = 12
 _MAX_SEARCH_CHARS = 1_000
-_MAX_CACHED_SEARCHES = 200
 
 # How many entries to fetch for each search. A few searches must fill the budget by themselves.
 _HITS = 60
@@ -60,27 +58,22 @@ class EntrySelector:
     """Searches one person's entries and choices in their Mem0 namespace.
 
     Args:
-        store: Without one, or while it is unavailable, shared words decide.
+        vectors: Without them, or while Mem0 is unavailable, shared words decide.
         expand: Has an LLM write searches for a question and its options. Raises LlmError.
-        list_unindexed: Returns the journal IDs that the store has yet to get.
+        list_unindexed: Returns the journal IDs that Mem0 has yet to get.
     """
 
     def __init__(
         self,
         fold: ProfileFold,
-        store: MemoryStore | None = None,
+        vectors: EntryVectors | None = None,
         expand: Callable[[str, Sequence[str]], Awaitable[Sequence[str]]] | None = None,
         list_unindexed: Callable[[], Collection[str]] = tuple,
     ) -> None:
         self._fold = fold
-        self._store = store
+        self._vectors = vectors
         self._expand = expand
         self._list_unindexed = list_unindexed
-        self._hits: dict[UUID, list[EntryHit]] = {}  # by the hash of a search, since a room's steps repeat theirs
-
-    def clear_cache(self) -> None:
-        """Drop the results of earlier searches. Call it when the store's entries have changed."""
-        self._hits = {}
 
     async def select(
         self, entries: Sequence[ProfileEntry], searches: Sequence[str], budget: float = BUDGET_TOKENS
@@ -113,17 +106,24 @@ class EntrySelector:
             log.warning("No searches were written; using only the question", extra={"code": error.code})
             return ()
 
-    async def rank(self, searches: Sequence[str]) -> list[str]:
+    async def rank(self, searches: Sequence[str], nearest: Sequence[Sequence[MemoryHit]] | None = None) -> list[str]:
         """Return the IDs of the entries and choices that are nearest to the searches, best first.
 
         What Mem0 has yet to get is ranked by its words, and counts like the result of one more search.
         An entry that has ended comes right after the one that holds instead, whatever that one's words.
+
+        Args:
+            nearest: What `find_nearest` has returned for these searches, if the caller has it.
         """
         profile = self._fold.profile
         searches = _clean(searches)
         unranked = self._list_unindexed()
 
-        rankings = await self._search_store(searches)
+        if len(profile.entries) + len(profile.decisions) <= MAX_DETAILED:
+            nearest = ()
+        elif nearest is None:
+            nearest = await self.find_nearest(searches)
+        rankings = [[hit.journal_id for hit in hits] for hits in nearest]
         if not rankings:
             unranked = [*profile.by_id, *profile.decisions]
         rankings.append(self._rank_by_words(unranked, searches))
@@ -135,35 +135,17 @@ class EntrySelector:
             ranking.append(id)
         return list(dict.fromkeys(ranking))
 
-    async def _search_store(self, searches: Sequence[str]) -> list[list[str]]:
-        """Return the IDs that Mem0 finds for each search, or no list if it is unavailable or the profile is small."""
-        profile = self._fold.profile
-        if len(profile.entries) + len(profile.decisions) <= MAX_DETAILED:
-            return []
-
-        try:
-            return [[hit.journal_id for hit in hits] for hits in await self.find_nearest(searches)]
-        except RetrievalError:
-            log.warning("Memory store unavailable; selecting entries by their words")
-            return []
-
-    async def find_nearest(self, searches: Sequence[str]) -> list[list[EntryHit]]:
-        """Return what Mem0 finds for each distinct search, in one pass or from the cache. Raises RetrievalError."""
-        if self._store is None:
+    async def find_nearest(self, searches: Sequence[str]) -> list[list[MemoryHit]]:
+        """Return the nearest entries for each distinct search, or no list if Mem0 is unavailable."""
+        if self._vectors is None:
             return []
 
         searches = _clean(searches)
-        limit = _HITS_OF_FEW if len(searches) <= _FEW_SEARCHES else _HITS
-        if len(self._hits) > _MAX_CACHED_SEARCHES:
-            self.clear_cache()
-
-        hits = self._hits  # taken once, so that no outdated result enters a cleared cache
-        keys = {search: derive_id("search", search, limit) for search in searches}
-        if new := [search for search in searches if keys[search] not in hits]:
-            found = await self._store.search_entries(self._fold.person, new, limit=limit)
-            for search, nearest in zip(new, found, strict=True):
-                hits[keys[search]] = nearest
-        return [hits[keys[search]] for search in searches]
+        try:
+            return await self._vectors.search(searches, _HITS_OF_FEW if len(searches) <= _FEW_SEARCHES else _HITS)
+        except RetrievalError:
+            log.warning("Memory store unavailable; selecting entries by their words")
+            return []
 
     def _rank_by_words(self, ids: Collection[str], searches: Sequence[str]) -> list[str]:
         """Return those of the IDs that are entries or choices: by BM25 for the searches, and then newest first."""

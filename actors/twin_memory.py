@@ -26,12 +26,14 @@ from actors.recording import Recorder
 from actors.selection import EntrySelector
 from graph.ontology import twin
 from memory.retrieval.namespace import Namespace
+from memory.retrieval.nearest import EntryVectors
 from parley.errors import LlmError, LlmOverBudget, RetrievalError, SyncError, is_outage
 from parley.events.chat import MessageSent
 from parley.events.twin import ChoiceMade, ExtractionFinished, PreferenceStated
 from parley.identity import derive_id, is_sample, new_transaction, person_group, twin_address
 from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.llm.cause import Cause, Priority, bind_cause, wait_for_llm
+from parley.profile.caching import cache_per_profile
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.extraction import ProfileUpdate
 from parley.profile.history import find_linked_ends
@@ -49,8 +51,16 @@ log = logging.getLogger(__name__)
 _BATCH_SIZE = 1000
 _FOLD_BATCH_SIZE = 200  # The host's other twins wait while these events are parsed and folded.
 _MAX_AWAITED_EVENTS = 5000  # a few seconds of indexing
+_EMPTY_TWIN_MB = 0.1
+_EVENT_MB = 0.015  # an entry with its vector; `python -m evals hosting` checks both
 _SNAPSHOT_INTERVAL = 200  # events
 _SNAPSHOT_SCHEMA = "profile-20"  # Change it when the fold changes, so that older snapshots are ignored.
+
+
+@cache_per_profile
+def _list_linked(profile: Profile) -> list[tuple[ProfileEntry, datetime]]:
+    """Return when each linked entry ends. A corrected entry differs here too, since its fact has lost its end."""
+    return [(profile.by_id[id], end) for id, end in find_linked_ends(profile).items()]
 
 
 class TwinMemory:
@@ -71,7 +81,8 @@ class TwinMemory:
 
         self.fold = ProfileFold(principal.uid, principal.name, principal.timezone)
         expand = dependencies.jobs.write_searches
-        self.selector = EntrySelector(self.fold, dependencies.memory_store, expand, self._list_unprojected)
+        self._vectors = EntryVectors(principal.uid, dependencies.memory_store, dependencies.embedder)
+        self.selector = EntrySelector(self.fold, self._vectors, expand, self._list_unprojected)
         self.recorder = Recorder(principal, dependencies, self.fold, self.selector)
         self._indexer = Indexer(principal.uid, dependencies)
         self._namespace = Namespace(principal.uid, dependencies.index, dependencies.memory_store, dependencies.embedder)
@@ -108,6 +119,15 @@ class TwinMemory:
 
         await self.catch_up()
         await self._save_snapshot_if_due()
+
+    def estimate_size_mb(self) -> float:
+        """Estimate the memory that the twin takes, from the events that it holds. Its history stays in the stores."""
+        events = len(self.fold.state.lasting) + len(self.unprojected)
+        return _EMPTY_TWIN_MB + _EVENT_MB * events
+
+    async def load_vectors(self) -> None:
+        """Load the entries' vectors ahead of the first search. Raises RetrievalError."""
+        await self._vectors.load()
 
     @property
     def fence(self) -> Fence:
@@ -502,8 +522,8 @@ class TwinMemory:
                 await self._dependencies.graph.retract(person_group(self.principal.uid), retracted_ids)
         except RetrievalError as error:
             raise SyncError(f"a projection of {self._stream} cannot be written: {error}", retryable=True) from error
-        if retracted_ids or any(memory.source == "preference" for memory in memories):
-            self.selector.clear_cache()
+        self._vectors.mark_changed(memory.journal_id for memory in memories if memory.source == "preference")
+        self._vectors.mark_changed(retracted_ids)
 
         reached = events[-1].version
         await self._dependencies.leases.advance(self.fence, self._projected_to, reached)
@@ -515,14 +535,13 @@ class TwinMemory:
 
         What a link does depends on later events too, so it is read from the profile and not from its own event.
         """
-        profile = self.fold.profile
-        ends = find_linked_ends(profile)
-        linked = [(profile.by_id[id], end) for id, end in ends.items()]  # A corrected entry's fact has lost its end.
+        linked = _list_linked(self.fold.profile)
         if linked == self._linked:
             return
 
         uid = self.principal.uid
         source = twin(uid, self.principal.name)
+        ends = {entry.id: end for entry, end in linked}
         self._linked = None
         try:
             await self._dependencies.graph.set_linked_ends(person_group(uid), source, ends)
@@ -545,6 +564,7 @@ class TwinMemory:
                 self.principal.uid, self.principal.name, self._dependencies, self.fence, self._projected_to
             )
             await self._indexer.embed_history(self._projected_to)
+            await self._vectors.clear()
         await self.restore_linked_ends()
         return is_consistent
 
@@ -594,13 +614,17 @@ class TwinMemory:
     async def load_namespace(self) -> Namespace:
         """Return the person's memories, once the index has the words of all folded events.
 
+        A last message that awaits its answer is no evidence for it, and is indexed together with it.
         Raises RetrievalError, or SyncError such as Fenced.
         """
         # Only an upgrade leaves the index behind Mem0. Until `observe` has filled it, the profile has to answer.
         if not await self._indexer.has_reached(self._projected_to - _MAX_AWAITED_EVENTS):
             raise RetrievalError("The search index is being built.", retryable=True)
 
-        await self._indexer.index_words(self.fold.position, self.fence)
+        version = self.fold.position
+        if any(message.version == version for message in self.fold.state.unanswered.values()):
+            version -= 1
+        await self._indexer.index_words(version, self.fence)
         return self._namespace
 
     async def voice(self) -> WritingStyle:

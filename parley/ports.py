@@ -182,11 +182,12 @@ class NewMemory(Value):
         return str(derive_id("memory", person, self.journal_id, self.extra.get("part", 0)))
 
 
-class EntryHit(NamedTuple):
-    """An entry, choice or value that a search has found, and its cosine with the query."""
+class MemoryHit(NamedTuple):
+    """A memory that a search has found, as a part of a journal event, and its cosine with the query."""
 
     journal_id: str
     cosine: float
+    part: int = 0
 
 
 class MemoryStore(Protocol):
@@ -195,17 +196,20 @@ class MemoryStore(Protocol):
     async def write(self, person: str, memories: Sequence[NewMemory]) -> list[str]:
         """Store memories and return their IDs in order. Idempotent by journal ID and part."""
 
-    async def search(self, person: str, query: str, *, limit: int = 60, with_entries: bool = True) -> list[Memory]:
-        """Return the most similar unexpired memories, best first, with the cosine as `score`.
+    async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
+        """Return the most similar unexpired memories, best first, with the cosine as `score`."""
+
+    async def find_nearest(self, person: str, query: str, *, limit: int, entries: bool) -> list[MemoryHit]:
+        """Return the nearest memories without their texts, best first. They may have expired.
 
         Args:
-            with_entries: If false, leave out what `search_entries` finds.
+            entries: Search the entries, choices and values, whose source is "preference", or else all other memories.
         """
 
-    async def search_entries(self, person: str, queries: Sequence[str], *, limit: int) -> list[list[EntryHit]]:
-        """Return for each query the `limit` nearest memories whose source is "preference", best first.
+    async def load_entry_vectors(self, person: str, journal_ids: Sequence[str] | None) -> dict[str, bytes] | None:
+        """Return the unit vectors of these entries, or of all, as native float32 by journal ID.
 
-        Those are the person's entries, choices and values, which never expire. No query may be blank.
+        A store that does not hand out its vectors returns None.
         """
 
     async def list_memories(self, person: str) -> list[Memory]:

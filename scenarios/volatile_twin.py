@@ -16,7 +16,6 @@ from actors.profile.memories import as_stored
 from actors.twin import Twin
 from ingestion.events.chat import ChatTurnInput, build_message_event
 from memory.retrieval.index import SearchIndex
-from memory.retrieval.nearest import pick_nearest
 from memory.retrieval.volatile_index import VolatileIndex
 from negotiation.rooms import Rooms
 from negotiation.shared.advice import AdviceReader
@@ -27,7 +26,7 @@ from parley.events.chat import MessageSent
 from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent, StoredEvent
 from parley.people import Project
-from parley.ports import ChatModel, Clock, Embedder, EntryHit, FactGraph, MemoryStore, NewMemory
+from parley.ports import ChatModel, Clock, Embedder, FactGraph, MemoryHit, MemoryStore, NewMemory
 from parley.profile.decisions import OwnChoice
 from parley.profile.entries import ProfileEntry
 from parley.profile.extraction import Author, Caution, Extraction, PreferenceExtractor, SourceText
@@ -55,22 +54,29 @@ class VolatileMemoryStore:
         for new in memories:
             self._memories[person].setdefault(new.derive_id(person), new)
 
-    async def search(self, person: str, query: str, *, limit: int = 60, with_entries: bool = True) -> list[Memory]:
+    async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
         """Return a person's memories that are most similar to `query`, best first, with the cosine as `score`."""
-        rows = [row for row in self._memories[person].values() if with_entries or row.source != "preference"]
+        nearest = await self._rank(list(self._memories[person].values()), query, limit)
+        return [as_stored(person, row).with_score(cosine) for row, cosine in nearest]
 
+    async def find_nearest(self, person: str, query: str, *, limit: int, entries: bool) -> list[MemoryHit]:
+        """Return the nearest entries, or else the nearest other memories, best first."""
+        rows = [row for row in self._memories[person].values() if (row.source == "preference") == entries]
+        nearest = await self._rank(rows, query, limit)
+        return [MemoryHit(row.journal_id, cosine, int(row.extra.get("part") or 0)) for row, cosine in nearest]
+
+    async def load_entry_vectors(self, person: str, journal_ids: Sequence[str] | None) -> dict[str, bytes]:
+        """Return the vectors of these entries, or of all, as native float32 by journal ID."""
+        entries = {row.journal_id: row for row in self._memories[person].values() if row.source == "preference"}
+        ids = list(entries) if journal_ids is None else [id for id in journal_ids if id in entries]
+        vectors = await self._embed([entries[id].embedded_text or entries[id].text for id in ids])
+        return {id: vector.tobytes() for id, vector in zip(ids, vectors, strict=True)}
+
+    async def _rank(self, rows: Sequence[NewMemory], query: str, limit: int) -> list[tuple[NewMemory, float]]:
+        """Return the rows that are nearest to a query with their cosines, best first."""
         vectors = await self._embed([query, *(row.embedded_text or row.text for row in rows)])
         cosines = vectors[1:] @ vectors[0]
-        best = np.argsort(-cosines, kind="stable")[:limit]
-        return [as_stored(person, rows[index]).with_score(float(cosines[index])) for index in best]
-
-    async def search_entries(self, person: str, queries: Sequence[str], *, limit: int) -> list[list[EntryHit]]:
-        """Return for each query the `limit` nearest entries, choices and values, best first."""
-        entries = [memory for memory in self._memories[person].values() if memory.source == "preference"]
-        ids = [entry.journal_id for entry in entries]
-        vectors = await self._embed([*queries, *(entry.embedded_text or entry.text for entry in entries)])
-        asked, stored = np.split(vectors, [len(queries)])
-        return [pick_nearest(ids, stored @ query, limit) for query in asked]
+        return [(rows[index], float(cosines[index])) for index in np.argsort(-cosines, kind="stable")[:limit]]
 
     async def _embed(self, texts: Sequence[str]) -> np.ndarray:
         """Return the vectors of texts, shape (texts, dimension). Each text is embedded only once."""

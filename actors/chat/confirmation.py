@@ -120,6 +120,8 @@ def _describe_kept_back(recorded: ProfileUpdate, profile: Profile) -> Iterator[s
 def list_usual(recorded: ProfileUpdate, profile: Profile) -> list[ProfileEntry]:
     """Return the current entries to which a newly recorded one is an exception for a project, occasion or period."""
     narrow = [entry for entry in recorded.entries if entry.is_narrow and not entry.superseded_at]
+    if not narrow:
+        return []
     return [old for old in profile.current if any(old.is_linked("narrowed", new.id) for new in narrow)]
 
 

@@ -27,6 +27,7 @@ from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.identity import derive_id, person_group, project_group
 from parley.iterables import interleave
 from parley.journal import StoredEvent, select_events
+from parley.ports import MemoryHit
 from parley.records import Evidence, Fact, Memory
 from parley.schedule import DateRange
 
@@ -98,7 +99,7 @@ class Retrieved:
         turns: The sender's earlier messages in this session and their answers, oldest first.
         evidence: Memories, then shared texts, each best first.
         nearest: The IDs of the profile entries nearest to the message, best first.
-        facts: Graph facts.
+        facts: The person's own votes, from the graph.
         decisions: Those of the projects' plans, best first.
         missing: The sources that were unavailable.
         surrounding: What a wide search adds, best first.
@@ -169,18 +170,16 @@ class Retrieval:
 
         # Separate results keep the order independent of timing.
         found = Retrieved()
-        own = Retrieved()
         shared = Retrieved()
-        searches = [self._search_memories(request, found), self._search_projects(request, shared)]
-        if request.projects is None:
-            searches.append(self._search_facts(person_group(self._principal.uid), request.text, own))
-        found.turns, _ = await asyncio.gather(self.load_turns(request), asyncio.gather(*searches))
+        found.turns, _, _ = await asyncio.gather(
+            self.load_turns(request), self._search_memories(request, found), self._search_projects(request, shared)
+        )
 
         found.add(shared.evidence)
         found.surrounding += shared.surrounding
         found.decisions = shared.decisions
-        found.facts = own.facts + shared.facts
-        found.missing += own.missing + shared.missing
+        found.facts = shared.facts
+        found.missing += shared.missing
         return found
 
     async def find_chats(self, name: str) -> tuple[list[Evidence], Retrieved]:
@@ -301,27 +300,29 @@ class Retrieval:
     async def _search_memories(self, request: RetrievalRequest, found: Retrieved) -> None:
         """Add the nearest memories and entries to `found`, or note that the memories are unavailable."""
         searches = [to_first_person(request.text, self._names), *request.written] if request.text.strip() else []
+        nearest, entities = await asyncio.gather(self._selector.find_nearest(searches), self._find_entities(request))
         try:
-            await self._add_memories(request, searches, found)
+            await self._add_memories(request, nearest[0] if nearest else (), entities, found)
         except RetrievalError:
             found.missing.append("memories")
-        if searches:  # The selector still has their hits.
-            found.nearest = await self._selector.rank(searches)
+        if searches:
+            found.nearest = await self._selector.rank(searches, nearest)
 
-    async def _add_memories(self, request: RetrievalRequest, searches: Sequence[str], found: Retrieved) -> None:
+    async def _add_memories(
+        self, request: RetrievalRequest, entries: Sequence[MemoryHit], entities: Sequence[str], found: Retrieved
+    ) -> None:
         """Add to `found` the best memories that the sender may see and, in a wide search, the text around them.
 
         A wide search by period or person adds its other results instead.
 
         Args:
-            searches: Those for entries, with the message first. They share one pass over the entries' vectors.
+            entries: Those that are nearest to the message.
+            entities: The names in the graph that resemble it.
         """
-        namespace, entities, hits = await asyncio.gather(
-            self.load_namespace(), self._find_entities(request), self._selector.find_nearest(searches)
-        )
+        namespace = await self.load_namespace()
         now = self._dependencies.clock.now().astimezone(ZoneInfo(self._principal.timezone))
         query = MemoryQuery(request.text, self._names, now, request.allows, entities, request.period, request.person)
-        ranked = await namespace.search(query._replace(projects=request.projects), hits[0] if hits else ())
+        ranked = await namespace.search(query._replace(projects=request.projects), entries)
 
         # Earlier questions resemble a new one more than its answer does, so only a few chat messages come first.
         said = [memory.id for memory in ranked if memory.metadata["domain"] == "chat"]
@@ -352,8 +353,9 @@ class Retrieval:
         except RetrievalError:
             return []
 
-    async def _search_facts(self, group: str, question: str, found: Retrieved) -> None:
-        """Add to `found` the facts of one graph partition that match a question, or note that it is unavailable."""
+    async def _search_votes(self, project: str, question: str, found: Retrieved) -> None:
+        """Add to `found` the person's votes in a project that match a question, or note that the graph is down."""
+        group = project_group(project)
         anchor = twin(self._principal.uid, self._principal.name)
         try:
             found.facts += await self._dependencies.graph.search(
@@ -365,7 +367,7 @@ class Retrieval:
                 limit=_MAX_FACTS,
             )
         except RetrievalError:
-            found.missing.append("facts" if group.startswith("person-") else f"facts of {group}")
+            found.missing.append(f"facts of {group}")
 
     async def _search_projects(self, request: RetrievalRequest, found: Retrieved) -> None:
         """Add to `found` the decisions, shared texts and own votes from the projects that the sender may see."""
@@ -375,7 +377,7 @@ class Retrieval:
         words = strip_names(request.text, self._names)
         for project in projects:
             if request.wide and request.projects is None:  # one's own votes; those of others are read in their room
-                await self._search_facts(project_group(project), request.text, found)
+                await self._search_votes(project, request.text, found)
             try:
                 texts, is_all = await self.shared.search(project, words, _MAX_SHARED)
                 found.add(texts)

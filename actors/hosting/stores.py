@@ -25,7 +25,8 @@ from parley.system.concurrency import Backoff
 _BACKOFF = Backoff(retries=5, initial_s=0.125)
 _READS = (
     MemoryStore.search,
-    MemoryStore.search_entries,
+    MemoryStore.find_nearest,
+    MemoryStore.load_entry_vectors,
     MemoryStore.list_memories,
     FactGraph.cypher,
     FactGraph.list_facts,
@@ -125,7 +126,8 @@ class RemoteMemoryStore(_RemoteStore[MemoryStore]):
     """A `MemoryStore` that forwards to the twin hosts."""
 
     search = Forwarded(MemoryStore.search)
-    search_entries = Forwarded(MemoryStore.search_entries)
+    find_nearest = Forwarded(MemoryStore.find_nearest)
+    load_entry_vectors = Forwarded(MemoryStore.load_entry_vectors)
     list_memories = Forwarded(MemoryStore.list_memories)
     forget = Forwarded(MemoryStore.forget)
     delete_expired = Forwarded(MemoryStore.delete_expired)

@@ -21,7 +21,7 @@ import httpx
 from memory.retrieval.mem0_store import build_metadata
 from memory.retrieval.search import is_expired
 from parley.errors import RetrievalError
-from parley.ports import Clock, EntryHit, NewMemory
+from parley.ports import Clock, MemoryHit, NewMemory
 from parley.records import Memory
 from parley.settings import Mem0Settings
 from parley.system.concurrency import CircuitBreaker
@@ -32,7 +32,7 @@ _MAX_RESULTS = 1000
 _MAX_DELETIONS = 1000
 _MAX_FILTER_VALUES = 50
 _MAX_PARALLEL_WRITES = 6
-_MAX_PARALLEL_SEARCHES = 6
+_THREADS = 12
 FAILURE_THRESHOLD = 3
 COOLDOWN_S = 15.0  # after that many failures in a row
 
@@ -51,7 +51,7 @@ class Mem0Cloud:
         self._breaker = CircuitBreaker(FAILURE_THRESHOLD, cooldown_s, time.monotonic)
         self._client: Any = None
         self._connecting = threading.Lock()
-        self._threads = ThreadPoolExecutor(_MAX_PARALLEL_WRITES + _MAX_PARALLEL_SEARCHES, "mem0")
+        self._threads = ThreadPoolExecutor(_THREADS, "mem0")
 
     async def close(self) -> None:
         """Cancel queued requests and close the HTTP client."""
@@ -78,24 +78,17 @@ class Mem0Cloud:
                     raise RetrievalError("Mem0 Cloud failed to store a memory.", retryable=True)
         return ids
 
-    async def search(self, person: str, query: str, *, limit: int = 60, with_entries: bool = True) -> list[Memory]:
+    async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
         """Return the most similar unexpired memories, best first."""
-        return await self._search(person, query, limit, lambda source: with_entries or source != "preference")
+        return await self._search(person, query, limit, lambda source: True)
 
-    async def search_entries(self, person: str, queries: Sequence[str], *, limit: int) -> list[list[EntryHit]]:
-        """Return for each query the `limit` nearest entries, choices and values, best first.
+    async def find_nearest(self, person: str, query: str, *, limit: int, entries: bool) -> list[MemoryHit]:
+        """Return the nearest entries, or else the nearest other memories, best first."""
+        found = await self._search(person, query, limit, lambda source: (source == "preference") == entries)
+        return [MemoryHit(hit.metadata["journal_id"], hit.score, hit.metadata.get("part", 0)) for hit in found]
 
-        The platform takes one query a request, and does not hand out its vectors.
-        """
-
-        async def search(query: str) -> list[EntryHit]:
-            found = await self._search(person, query, limit, lambda source: source == "preference")
-            return [EntryHit(memory.metadata["journal_id"], memory.score) for memory in found]
-
-        hits: list[list[EntryHit]] = []
-        for batch in batched(queries, _MAX_PARALLEL_SEARCHES):
-            hits += await asyncio.gather(*map(search, batch))
-        return hits
+    async def load_entry_vectors(self, person: str, journal_ids: Sequence[str] | None) -> None:
+        """Return None, because the platform does not hand out its vectors."""
 
     async def _search(self, person: str, query: str, limit: int, is_wanted: Callable[[str], bool]) -> list[Memory]:
         """Return the most similar memories, best first.

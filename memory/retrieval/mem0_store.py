@@ -24,16 +24,14 @@ from functools import partial
 from typing import Any, Self, override
 from weakref import WeakValueDictionary
 
-import numpy as np
 from psycopg.errors import UniqueViolation
 from psycopg_pool import ConnectionPool
 
 from memory.postgres import PostgresSource, ping
-from memory.retrieval.nearest import pick_nearest
 from memory.retrieval.vector_collection import PgVector, VectorCollection
 from parley.errors import RetrievalError, translate_errors
 from parley.identity import derive_id
-from parley.ports import NO_EVENT, Clock, Embedder, EntryHit, NewMemory
+from parley.ports import NO_EVENT, Clock, Embedder, MemoryHit, NewMemory
 from parley.records import Memory
 from parley.settings import configure_vendors
 from parley.system.compat import disable_mem0_history, disable_mem0_spacy
@@ -138,7 +136,7 @@ class Mem0Store:
 
         await self._run(add)
 
-    async def search(self, person: str, query: str, *, limit: int = 60, with_entries: bool = True) -> list[Memory]:
+    async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
         """Return the most similar unexpired memories, best first, with the cosine (>= 0) as `score`.
 
         Mem0 selects them by meaning and keywords. Only the cosine is passed on: our ranking weighs keywords itself.
@@ -158,30 +156,25 @@ class Mem0Store:
             )
             return response["results"]
 
-        wanted: _Row = {"user_id": person}
-        if not with_entries:
-            wanted["source"] = {"ne": "preference"}
-
         # The expiry filter slows the scan of every row, and is rarely needed: expired rows are deleted each night.
-        rows = await self._run(partial(search, wanted))
+        rows = await self._run(partial(search, {"user_id": person}))
         if any((row["metadata"] or {}).get("expires_epoch", now) <= now for row in rows):
-            rows = await self._run(partial(search, wanted | {"expires_epoch": {"gt": now}}))
+            rows = await self._run(partial(search, {"user_id": person, "expires_epoch": {"gt": now}}))
 
         found = [_parse_memory(row, row["score_details"]["semantic_score"]) for row in rows]
         return sorted(found, key=lambda memory: (-memory.score, memory.id))
 
-    async def search_entries(self, person: str, queries: Sequence[str], *, limit: int) -> list[list[EntryHit]]:
-        """Return for each query the `limit` nearest entries, choices and values, best first.
+    async def find_nearest(self, person: str, query: str, *, limit: int, entries: bool) -> list[MemoryHit]:
+        """Return the nearest entries, or else the nearest other memories, best first.
 
-        Mem0 would scan them once for each query, so this reads its table directly.
+        Mem0 would fetch four times as many rows with their payloads, so this reads its table directly.
         """
-        if not queries:
-            return []
-        vectors = await self._embedder.embed(queries)
-        rows = await self._run_in_thread(partial(self._collection.compare_entries, person, vectors))
-        ids = [row[0] for row in rows]
-        by_query = np.array([row[1:] for row in rows]).reshape(len(rows), len(queries)).T
-        return [pick_nearest(ids, cosines, limit) for cosines in by_query]
+        [vector] = await self._embedder.embed([query])
+        return await self._run_in_thread(lambda: self._collection.find_nearest(person, vector, limit, entries=entries))
+
+    async def load_entry_vectors(self, person: str, journal_ids: Sequence[str] | None) -> dict[str, bytes]:
+        """Return the vectors of these entries, or of all, as native float32 by journal ID."""
+        return await self._run_in_thread(partial(self._collection.load_entry_vectors, person, journal_ids))
 
     async def list_memories(self, person: str) -> list[Memory]:
         """Return all of a person's memories, including expired ones, in any order."""

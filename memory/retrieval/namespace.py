@@ -1,6 +1,7 @@
 """Read one person's memories. Their words and their history are in the search index, and other vectors in Mem0."""
 
 import asyncio
+import heapq
 from collections.abc import Callable, Collection, Sequence
 from math import ceil, sumprod
 
@@ -14,7 +15,7 @@ from memory.retrieval.query import to_first_person
 from memory.retrieval.search import MemoryQuery, MemorySearch
 from memory.retrieval.windows import read_embedded_text
 from parley.identity import derive_id
-from parley.ports import NO_EVENT, Embedder, EntryHit, MemoryStore
+from parley.ports import Embedder, MemoryHit, MemoryStore
 from parley.records import Memory
 
 type _Filter = Callable[[Memory], bool]
@@ -36,11 +37,11 @@ class Namespace:
     async def _open_pool(self, allowed: _Filter) -> MemoryPool:
         return MemoryPool(self._person, self._index, await self._index.get_status(self._person), allowed)
 
-    async def search(self, query: MemoryQuery, entries: Sequence[EntryHit] = ()) -> list[Memory]:
+    async def search(self, query: MemoryQuery, entries: Sequence[MemoryHit] = ()) -> list[Memory]:
         """Return the matching memories, best first, and each wording once.
 
         Args:
-            entries: Those nearest to the question, from `MemoryStore.search_entries`. Only their words find others.
+            entries: Those nearest to the question, from `EntryVectors`. Only their words find others.
         """
         search = MemorySearch(self._person, self._index, await self._open_pool(query.admits), query)
         question = to_first_person(query.text, query.names)
@@ -48,7 +49,7 @@ class Namespace:
         cosines, _ = await asyncio.gather(self._find_nearest(question, entries, limit), search.read_question())
         return await search.rank(cosines)
 
-    async def _find_nearest(self, text: str, entries: Sequence[EntryHit], limit: int) -> dict[int, float]:
+    async def _find_nearest(self, text: str, entries: Sequence[MemoryHit], limit: int) -> dict[int, float]:
         """Return the cosines of the memories with the `limit` vectors that are nearest to a text, by number."""
         if not text.strip():
             return {}
@@ -56,17 +57,18 @@ class Namespace:
         [vector] = await self._embedder.embed([text])
         found, in_mem0 = await asyncio.gather(
             self._index.find_nearest(self._person, vector, limit),
-            self._memory_store.search(self._person, text, limit=limit, with_entries=False),
+            self._memory_store.find_nearest(self._person, text, limit=limit, entries=False),
         )
-        cosines = {memory.id: memory.score for memory in in_mem0}
-        events = {memory.metadata.get("journal_id", NO_EVENT) for memory in in_mem0}
-        for entry in entries[:limit]:
-            cosines[str(derive_id("memory", self._person, entry.journal_id, 0))] = entry.cosine
-            events.add(entry.journal_id)
+        hits = [*in_mem0, *entries[:limit]]
+        best = heapq.nlargest(limit, [*(cosine for _, cosine in found), *(hit.cosine for hit in hits)])
+        hits = [hit for hit in hits if hit.cosine >= best[-1]]  # The others are not worth looking up.
 
         # The index is ahead of Mem0, so what it lacks has been retracted.
-        indexed = await self._index.find_events(self._person, events)
-        found += [([indexed[id]], cosine) for id, cosine in cosines.items() if id in indexed]
+        indexed = await self._index.find_events(self._person, {hit.journal_id for hit in hits})
+        for hit in hits:
+            id = str(derive_id("memory", self._person, hit.journal_id, hit.part))
+            if id in indexed:
+                found.append(([indexed[id]], hit.cosine))
 
         found.sort(key=lambda hit: -hit[1])
         return {number: max(0.0, cosine) for numbers, cosine in found[:limit] for number in numbers}

@@ -5,6 +5,7 @@ import time
 from collections.abc import Callable, Sequence
 from typing import override
 
+import numpy as np
 import psycopg
 from psycopg import sql
 from psycopg.adapt import Dumper
@@ -15,18 +16,28 @@ from pydantic_core import from_json, to_json
 
 from memory.postgres import PostgresSource
 from parley.errors import RetrievalError
+from parley.ports import MemoryHit
 from parley.system.processes import ServerFailed
 
 _SCHEMA_LOCK_ID = 7_021_978  # arbitrary, but the same in every process
 _CONNECTIONS = 4
 _RETRY_DELAY_S = 0.1
 
-# One column for each query. That costs half as much as fetching the vectors, and a third of a lateral join.
-_COMPARE_ENTRIES = sql.SQL("""
-SELECT payload->>'journal_id', {cosines} FROM memory
-WHERE payload->>'user_id' = %s AND payload->>'source' = 'preference'
+# Of unit vectors, the inner product is the cosine. A payload is compressed, so only those of the nearest rows are read.
+_FIND_NEAREST = sql.SQL("""
+SELECT payload->>'journal_id', -distance, coalesce(payload->>'part', '0')::int
+FROM (SELECT payload, vector <#> (SELECT %(vector)s::vector) AS distance FROM memory
+      WHERE payload->>'user_id' = %(person)s AND payload->>'source' {} 'preference'
+      ORDER BY distance LIMIT %(limit)s) nearest
+WHERE payload ? 'journal_id' ORDER BY distance, 1, 3
 """)
-_COSINE = sql.SQL("inner_product(vector, %s::vector)")  # of unit vectors
+
+_LOAD_ENTRY_VECTORS = sql.SQL("""
+SELECT payload->>'journal_id', vector_send(vector) FROM memory
+WHERE payload->>'user_id' = %(person)s AND payload->>'source' = 'preference'
+  AND (%(ids)s::text[] IS NULL OR payload->>'journal_id' = ANY(%(ids)s))
+""")
+_VECTOR_HEADER = 4  # bytes before the big-endian numbers in pgvector's binary format
 
 _RECONNECT_ERRORS = (psycopg.OperationalError, psycopg.InterfaceError, psycopg.errors.UndefinedTable, ServerFailed)
 """The server is unavailable, or another process dropped the table to rebuild it."""
@@ -111,19 +122,22 @@ class VectorCollection:
             except psycopg.Error as cause:
                 raise RetrievalError(f"Memory store query failed: {str(cause).strip()}") from cause
 
-    def compare_entries(self, person: str, queries: Sequence[list[float]]) -> list[TupleRow]:
-        """Compare one or more unit vectors with all of a person's entries, in one scan. Raises like `run`.
+    def find_nearest(self, person: str, vector: list[float], limit: int, *, entries: bool) -> list[MemoryHit]:
+        """Return the entries, or else the other memories, that are nearest to a unit vector. Raises like `run`."""
+        statement = _FIND_NEAREST.format(sql.SQL("=" if entries else "<>"))
+        return [MemoryHit(*row) for row in self._fetch(statement, person=person, vector=PgVector(vector), limit=limit)]
 
-        Returns:
-            A row for each entry, sorted: its journal ID, and then its cosine with each query.
-        """
-        statement = _COMPARE_ENTRIES.format(cosines=sql.SQL(", ").join([_COSINE] * len(queries)))
+    def load_entry_vectors(self, person: str, journal_ids: Sequence[str] | None) -> dict[str, bytes]:
+        """Return the vectors of these entries, or of all, as native float32 by journal ID. Raises like `run`."""
+        rows = self._fetch(_LOAD_ENTRY_VECTORS, person=person, ids=None if journal_ids is None else list(journal_ids))
+        return {id: np.frombuffer(sent, ">f4", offset=_VECTOR_HEADER).astype(np.float32).tobytes() for id, sent in rows}
 
+    def _fetch(self, statement: sql.SQL | sql.Composed, **parameters: object) -> list[TupleRow]:
         def fetch(pool: ConnectionPool) -> list[TupleRow]:
             with pool.connection() as connection:
-                return connection.execute(statement, [*map(PgVector, queries), person], binary=True).fetchall()
+                return connection.execute(statement, parameters, binary=True).fetchall()
 
-        return sorted(self.run(fetch))
+        return self.run(fetch)
 
     def close(self) -> None:
         """Close the pool. The next operation opens a new one."""

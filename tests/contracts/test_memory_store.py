@@ -4,17 +4,19 @@ import asyncio
 from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
+from typing import cast
 
 import numpy as np
 import pytest
 
 from memory import embedded_postgres
 from memory.retrieval.mem0_store import Mem0Store
+from memory.retrieval.nearest import EntryVectors
 from memory.retrieval.search import is_expired
 from parley.clock import FixedClock
 from parley.errors import RetrievalError
 from parley.identity import derive_id
-from parley.ports import Embedder
+from parley.ports import Embedder, MemoryStore
 from scenarios.volatile_twin import VolatileMemoryStore
 from tests.contracts.memories import NOW, ConstantEmbedder, MovingClock, make_memory, texts
 from tests.stores_fixtures import Database
@@ -243,31 +245,35 @@ async def test_different_embedder_is_rejected(
     assert not error.value.retryable
 
 
-async def check_search_of_entries(store: Mem0Store | VolatileMemoryStore) -> None:
+async def check_search_of_entries(store: MemoryStore, embedder: Embedder) -> None:
     queries = ["Who likes camping?", "Who plays the violin?"]
-    assert await store.search_entries("ana", queries, limit=2) == [[], []]
+    vectors = EntryVectors("ana", store, embedder)
+    assert await vectors.search(queries, 2) == [[], []]
 
     stated = {"camping": "I like camping.", "violin": "I play the violin.", "soup": "I hate soup."}
     await store.write("ana", [make_memory(id, text, source="preference") for id, text in stated.items()])
-    await store.write("ana", [make_memory("no entry", queries[0])])
+    await store.write("ana", [make_memory("no entry", queries[0], extra={"part": 2})])
     await store.write("ben", [make_memory("not hers", queries[1], source="preference")])
+    vectors.mark_changed(stated)
 
-    found = await store.search_entries("ana", queries, limit=2)
+    found = await vectors.search(queries, 2)
     assert [best.journal_id for best, _ in found] == ["camping", "violin"]
     for query, hits in zip(queries, found, strict=True):
         cosines = {memory.metadata["journal_id"]: memory.score for memory in await store.search("ana", query)}
         assert hits[0].cosine == pytest.approx(cosines[hits[0].journal_id], abs=1e-4)
-    assert await store.search_entries("ana", [], limit=2) == []
-    assert [memory.text for memory in await store.search("ana", "camping", with_entries=False)] == queries[:1]
+    [other] = await store.find_nearest("ana", queries[0], limit=5, entries=False)
+    assert other == ("no entry", pytest.approx(1, abs=1e-4), 2)
 
     await store.forget("ana", ["camping"])
-    [hits] = await store.search_entries("ana", queries[:1], limit=5)
-    assert {hit.journal_id for hit in hits} == {"violin", "soup"}
+    vectors.mark_changed(["camping"])
+    for search in (vectors, EntryVectors("ana", store, embedder)):
+        [hits] = await search.search(queries[:1], 5)
+        assert {hit.journal_id for hit in hits} == {"violin", "soup"}
 
 
-async def test_each_query_finds_the_persons_nearest_entries(memory_store: Mem0Store) -> None:
-    await check_search_of_entries(memory_store)
+async def test_each_query_finds_the_persons_nearest_entries(memory_store: Mem0Store, embedder: Embedder) -> None:
+    await check_search_of_entries(memory_store, embedder)
 
 
 async def test_the_volatile_store_searches_entries_alike(embedder: Embedder) -> None:
-    await check_search_of_entries(VolatileMemoryStore(embedder))
+    await check_search_of_entries(cast(MemoryStore, VolatileMemoryStore(embedder)), embedder)

@@ -108,7 +108,7 @@ def test_one_trace_leads_from_a_request_through_twin_stores_and_model(api: ApiCl
         names = {span.span_id: span.name for span in spans}
         return {span.name: names.get(span.parent_span_id) for span in spans}
 
-    wanted = dict.fromkeys(("memory_store.search", "graph.search", "chat scripted"), "twin.reply")
+    wanted = dict.fromkeys(("memory_store.find_nearest", "graph.search_entities", "chat scripted"), "twin.reply")
     wanted["twin.reply"] = "POST /twin/{uid}/chat"
     wait_for(lambda: wanted.items() <= parents().items(), "the whole trace is exported")
     assert not any(word in request.body for request in collector.requests for word in (b"sushi", b"ana-dinner"))

@@ -176,14 +176,18 @@ async def test_a_new_entry_counts_before_and_after_mem0_has_it(ana: Ana) -> None
     assert "ferries" in ana.last_prompt
 
 
-async def test_new_searches_reach_the_store_in_one_call(ana: Ana, monkeypatch: pytest.MonkeyPatch) -> None:
-    selector = (await ana.wake(FERRIES, VIOLIN)).memory.selector
-    search = AsyncMock(wraps=ana.world.memory_store.search_entries)
-    monkeypatch.setattr(ana.world.memory_store, "search_entries", search)
+async def test_each_vector_is_loaded_once(ana: Ana, monkeypatch: pytest.MonkeyPatch) -> None:
+    memory = (await ana.wake(VIOLIN)).memory
+    load = AsyncMock(wraps=ana.world.memory_store.load_entry_vectors)
+    monkeypatch.setattr(ana.world.memory_store, "load_entry_vectors", load)
 
-    await selector.rank(["ferries", " ", "boats"])
-    ranking = await selector.rank(["violin", "ferries"])
-    assert [call.args[1] for call in search.await_args_list] == [["ferries", "boats"], ["violin"]]
+    await memory.selector.rank(["ferries", " ", "boats"])
+    await memory.selector.rank(["violin"])
+    await ana.state(FERRIES)
+    await memory.observe([])
+    ranking = await memory.selector.rank(["violin", "ferries"])
+
+    assert [call.args[1] for call in load.await_args_list] == [None, [ana.ids[FERRIES.id]]]
     assert set(ranking[:2]) == {ana.ids[FERRIES.id], ana.ids[VIOLIN.id]}
 
 
@@ -192,7 +196,7 @@ async def test_words_decide_while_mem0_is_down(ana: Ana, monkeypatch: pytest.Mon
         raise RetrievalError("down")
 
     twin = await ana.wake(VIOLIN)
-    monkeypatch.setattr(ana.world.memory_store, "search_entries", fail)
+    monkeypatch.setattr(ana.world.memory_store, "load_entry_vectors", fail)
     await twin.preview_verdicts(OUTING.replace(text="Who plays the violin?"))
     assert "violin sonatas" in ana.last_prompt
 

@@ -10,8 +10,12 @@ from parley.records import Memory
 
 
 async def build_namespace(person: str, memories: Sequence[Memory], index: SearchIndex | None = None) -> Namespace:
-    """Index these memories. Mem0 returns those that have a score, which is their cosine."""
+    """Index these memories. The search by meaning finds those that have a score, which is their cosine."""
     index = index or VolatileIndex()
     await index.write(person, memories)
-    memory_store = AsyncMock(search=AsyncMock(return_value=[memory for memory in memories if memory.score]))
-    return Namespace(person, index, memory_store, AsyncMock(embed=AsyncMock(return_value=[[1.0]])))
+    numbers = await index.find_events(person, {memory.metadata["journal_id"] for memory in memories})
+    nearest = [([numbers[memory.id]], memory.score) for memory in memories if memory.score]
+
+    scripted = AsyncMock(wraps=index, find_nearest=AsyncMock(side_effect=lambda *_: list(nearest)))
+    memory_store = AsyncMock(find_nearest=AsyncMock(return_value=[]))
+    return Namespace(person, scripted, memory_store, AsyncMock(embed=AsyncMock(return_value=[[1.0]])))

@@ -12,6 +12,8 @@ from memory.retrieval.query import find_people, strip_names, to_first_person
 from memory.retrieval.ranking import deduplicate
 from memory.retrieval.search import MemoryQuery, is_expired
 from memory.retrieval.volatile_index import VolatileIndex
+from parley.identity import derive_id
+from parley.ports import MemoryHit
 from parley.records import Memory
 from tests.unit.memory.namespaces import build_namespace
 
@@ -162,11 +164,13 @@ async def test_a_code_is_found_although_the_store_misses_it() -> None:
 
 
 async def test_a_retracted_memory_is_not_found_although_mem0_still_has_it() -> None:
-    index = VolatileIndex()
-    namespace = await build_namespace("mel", [memory("gone", "Hot broth", 0.9), memory("kept", "Tea", 0.1)], index)
-    await index.write("mel", [], ["gone"])
+    kept = memory(str(derive_id("memory", "mel", "kept", 0)), "Tea", journal_id="kept")
+    namespace = await build_namespace("mel", [kept])
+    in_mem0 = [MemoryHit("gone", 0.9), MemoryHit("kept", 0.1)]
 
-    assert [hit.id for hit in await namespace.search(MemoryQuery("soup", ["Mel"], NOW, allow_all))] == ["kept"]
+    assert [hit.text for hit in await namespace.search(MemoryQuery("soup", ["Mel"], NOW, allow_all), in_mem0)] == [
+        "Tea"
+    ]
 
 
 @pytest.mark.parametrize("question", ["soup", "1 January", "Who is Bo?"])
