@@ -141,12 +141,15 @@ def ner(
     split: Split = "both",
     only: Annotated[list[str] | None, Option(metavar="SET", help="Such as UNER-EWT or WNUT-17. Repeatable.")] = None,
     with_model: WithModel = False,
+    skip: Annotated[int, Option(min=0, help="Leave out the sentences that this --limit draws.")] = 0,
+    details: Details = None,
 ) -> Benchmark:
-    """Score named entity recognition. --limit draws that many sentences from each split."""
+    """Score named entity recognition. --limit draws that many sentences from each split. --details has the errors."""
     from evals.entities import scoring
 
     sets = select_choices(only, [dataset.name for dataset in scoring.DATASETS])
     options = {"publish": publish, "split": split, "only": sets, "with_model": with_model}
+    options |= {"skip": skip, "details": details}
     return Benchmark(scoring.run, data, _omit_baselines(scoring.print_figures), options)
 
 
@@ -418,6 +421,7 @@ def peers(
     """Import and search REALTALK's chats with Parley and its peers. --limit sets the number of questions (100).
 
     The parts are parley, embedder, baseline, mem0, hindsight and hindsight-chunks.
+    The first also counts the LLM's calls and tokens for the import, a chat, advice and a first proposal.
     """
     from evals.history.peers import PARTS, print_result, run
 
@@ -428,21 +432,27 @@ def peers(
 @register
 def lifetime(
     data: Data,
-    only: Parts = None,
     stage: Annotated[list[int] | None, Option(min=100, help="Measure at so many messages. Repeatable.")] = None,
     state: Annotated[Path | None, Option(resolve_path=True, help="Keep the states here, and resume them.")] = None,
     baseline: Baseline = None,
-    baseline_up_to: Annotated[int, Option(help="The baseline skips the stages beyond this one.")] = 50_000,
 ) -> Benchmark:
     """Grow a twin to 100,000 messages made from REALTALK's, and time its searches and another person's chat.
 
-    The parts are parley and baseline. --limit sets the number of questions after each stage (60).
+    --baseline takes 0.5.0. --limit sets the number of questions after each stage (60). A slow LLM takes 0.6 s a call.
     """
-    from evals.history.lifetime import PARTS, STAGES, run
+    from evals.history.lifetime import STAGES, run
     from evals.history.peers import print_result
 
-    options = {"stages": stage or STAGES, "state": state, "baseline": baseline, "baseline_up_to": baseline_up_to}
-    return Benchmark(run, data, print_result, options | {"only": select_choices(only, PARTS)})
+    return Benchmark(run, data, print_result, {"stages": stage or STAGES, "state": state, "baseline": baseline})
+
+
+@register
+def hosting(memory_mb: Annotated[int, Option(min=500, help="The host's limit for its twins.")] = 1000) -> Benchmark:
+    """Measure a host's peak memory while its twins wake and chat. --limit sets the number of twins (1,000)."""
+    from evals.history.peers import print_result
+    from evals.hosting import run
+
+    return Benchmark(run, print_result=print_result, options={"memory_mb": memory_mb})
 
 
 @register

@@ -17,9 +17,10 @@ from tempfile import TemporaryDirectory
 from typing import TextIO
 
 from evals.bench import Bench, print_progress
-from evals.history.data import Chats, Question, list_choices, load_realtalk, score_results, summarise_times
-from evals.history.imports import OWNER_ID, upload_chats
-from evals.history.server import scripted_server
+from evals.history.costs import count_costs, summarise_calls
+from evals.history.data import Chats, Question, load_realtalk, score_results, summarise_times
+from evals.history.imports import upload_chats
+from evals.history.server import ScriptedServer, scripted_server, summarise_chats
 from evals.history.stopwatch import ServerStopwatch
 from evals.history.systems import Peer, open_embedder, open_hindsight, open_mem0
 from evals.processes import SETTLE_S
@@ -28,8 +29,9 @@ from scenarios.reporting import Figures, Progress, print_table
 
 PARTS = ("parley", "embedder", "baseline", "mem0", "hindsight", "hindsight-chunks")
 _QUESTIONS = 100
-_CHOICES = 15
+_IMPORT_CALL_S = 10
 _POLL_S = 2
+_YARDSTICKS = {"import_CPU_s": "embedder", "search_P95_ms": "mem0"}
 _WARM_UP = "What happened in March?"
 
 type _Result = tuple[Mapping[str, Figures], Mapping[str, Mapping[str, Figures]]]
@@ -42,7 +44,6 @@ def run(bench: Bench, _: Progress) -> _Result:
     chats, questions = load_realtalk(bench.data, options["messages"])
     rng.shuffle(questions)
     questions = questions[: bench.limit or _QUESTIONS]
-    choices = list_choices(rng)[: min(_CHOICES, len(questions))]
     print_progress(f"{sum(map(len, chats))} messages, {len(questions)} questions")
 
     checkouts = {"parley": None, "baseline": options["baseline"]} if options["baseline"] else {"parley": None}
@@ -55,51 +56,45 @@ def run(bench: Bench, _: Progress) -> _Result:
     report: dict[str, dict[str, float]] = {}
     for name in sorted(options["only"], key=PARTS.index):
         if name in checkouts:
-            report[name] = _measure_parley(checkouts[name], chats, questions, choices)
+            with scripted_server(checkouts[name]) as scripted:
+                report[name] = _measure_parley(scripted, chats, questions)
+                if name == "parley":  # The script of a debate fits no other version.
+                    report[name] |= count_costs(scripted)
         elif name in peers:
             budget = report["parley"]["characters"] if "parley" in report else options["characters"]
             report[name] = _measure_peer(peers[name], chats, questions, int(budget))
         print_progress(f"{name}: {report.get(name, 'not given')}")
 
-    if yardstick := report.get("embedder"):
-        for figures in report.values():
-            figures["import_CPU_to_embedder"] = figures["import_CPU_s"] / yardstick["import_CPU_s"]
+    for figure, yardstick in _YARDSTICKS.items():
+        if yardstick in report:
+            for figures in report.values():
+                figures[f"{figure}_to_{yardstick}"] = figures[figure] / report[yardstick][figure]
     return {name: {**figures} for name, figures in report.items()}, {}
 
 
-def _measure_parley(
-    checkout: Path | None, chats: Chats, questions: Sequence[Question], choices: Sequence[str]
-) -> dict[str, float]:
-    """Import the chats into a new server, and put the questions and then the choices to the twin."""
-    with scripted_server(checkout) as scripted:
-        server = scripted.server
-        time.sleep(SETTLE_S)
-        with ServerStopwatch(server.pid, server.state) as stopwatch:
-            upload = upload_chats(server, chats)
-            wait_until(lambda: scripted.has_finished(upload), "the import", _POLL_S)
-            imported = stopwatch.read()
-        print_progress(f"Imported with {imported.cpu:.0f} s of CPU")
+def _measure_parley(scripted: ScriptedServer, chats: Chats, questions: Sequence[Question]) -> dict[str, float]:
+    """Import the chats into a new server, and put the questions to the twin."""
+    server = scripted.server
+    time.sleep(SETTLE_S)
+    with (
+        ServerStopwatch(server.pid, server.state) as stopwatch,
+        scripted.llm.slow_down(_IMPORT_CALL_S),
+        scripted.llm.record() as calls,
+    ):
+        upload = upload_chats(server, chats)
+        wait_until(lambda: scripted.has_finished(upload), "the import", _POLL_S)
+        imported = stopwatch.read()
+    print_progress(f"Imported with {imported.cpu:.0f} s of CPU")
 
-        scripted.chat_when_idle(_WARM_UP)
-        answers = [scripted.chat_when_idle(question.text) for question in questions]
-
-        scripted.wait_until_idle()
-        with ServerStopwatch(server.pid, server.state) as stopwatch:  # Polling between these would count as their CPU.
-            choices_ms = [scripted.chat(OWNER_ID, choice).request_ms for choice in choices]
-            scripted.wait_until_idle()
-            chosen = stopwatch.read()
-
-        return {
-            "import_s": round(imported.wall),
-            "import_CPU_s": round(imported.cpu, 1),
-            **summarise_times("search", [answer.search_ms for answer in answers]),
-            **summarise_times("retrieval", [answer.retrieval_ms for answer in answers]),
-            **score_results(questions, [answer.texts for answer in answers]),
-            "entries": scripted.count_entries(),
-            **summarise_times("chat", [answer.request_ms for answer in answers]),
-            **summarise_times("choice", choices_ms),
-            "choice_CPU_ms": round(1000 * chosen.cpu / len(choices)),
-        }
+    scripted.chat_when_idle(_WARM_UP)
+    answers = [scripted.chat_when_idle(question.text) for question in questions]
+    return {
+        "import_CPU_s": round(imported.cpu, 1),
+        **summarise_chats(answers),
+        **score_results(questions, [answer.texts for answer in answers]),
+        "entries": scripted.count_entries(),
+        **summarise_calls("import", calls),
+    }
 
 
 def _measure_peer(
@@ -122,7 +117,6 @@ def _measure_peer(
             results.append([labels.sub("", text) for text in texts])
 
     return {
-        "import_s": round(imported.wall),
         "import_CPU_s": round(imported.cpu, 1),
         **summarise_times("search", times_ms),
         **score_results(questions, results, budget),

@@ -1,19 +1,19 @@
 """A server with a scripted LLM, seen only through its API, its log and its prompts, so that any version can run."""
 
 import json
-import random
+import re
 import time
-from collections.abc import Generator, Mapping
+from collections.abc import Generator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
-from itertools import product
 from pathlib import Path
-from typing import Any, NamedTuple, override
+from statistics import mean
+from typing import NamedTuple
 from uuid import uuid4
 
-from evals.history.data import CHOICE
-from evals.history.imports import OWNER, OWNER_ID, ScriptedReader, is_imported
-from evals.local_endpoint import EndpointResponse, build_completion, find_schema_name
+from evals.history.data import summarise_times
+from evals.history.imports import OWNER, OWNER_ID, is_imported
+from evals.history.llm import ANSWER, Call, ScriptedLlm
 from evals.temporary_server import TemporaryServer, temporary_server, wait_until
 from parley.system.log import LOG_FILE
 
@@ -23,45 +23,58 @@ _SETTINGS = {
     "SERVE__RATE_LIMIT_SCALE": "100",
     **{f"MODEL__{budget}_PER_DAY": "1000000000" for budget in _BUDGETS},
 }
-_ANSWER = "Let me think about that."
-_SEARCHES_OF_CHOICE = 12
-_SEARCHES_OF_LOOK_UP = 2
-_ATTITUDES = ("likes", "dislikes", "avoids", "cannot afford", "often chooses", "has tried", "is tired of", "wants")
-_QUALITIES = ("cheap", "quiet", "spicy", "long", "outdoor", "foreign", "late", "crowded", "healthy", "classic")
-_TOPICS = ("meals", "films", "trips", "books", "sports", "music", "parties", "walks", "games", "drinks", "classes")
-_PHRASES = [" ".join(words) for words in product(_ATTITUDES, _QUALITIES, _TOPICS)]
+_QUOTED = r'"(?:[^"\\]|\\.)*"'
+_PASSAGE = re.compile(rf"\[\d+\] (?:you|record|unknown|{_QUOTED}): ({_QUOTED})")
 
 
 class TimedChat(NamedTuple):
-    """The time of a whole request, those that the twin logged, and the texts in its prompt.
+    """The times of a request, those that the twin logged, and the LLM's calls meanwhile.
 
     The search of the stores is a part of the retrieval.
     """
 
     request_ms: float
+    first_word_ms: float
     retrieval_ms: float
     search_ms: float
-    texts: list[str]
+    calls: Sequence[Call]
+    calls_to_first_word: Sequence[Call]
+
+    @property
+    def prompt(self) -> Call:
+        """The call that answered."""
+        return next(call for call in self.calls if call.schema is None)
+
+    @property
+    def texts(self) -> list[str]:
+        """The passages in its prompt."""
+        return list_passages(self.prompt.contents[1])
 
 
-class _ScriptedTwin(ScriptedReader):
-    """Also answers chats, and keeps the last one's `context`. For a choice it writes twelve searches, else two."""
+def list_passages(context: str) -> list[str]:
+    """Return the texts in a chat's evidence, without the profile's entries. In 0.5.0, each line is JSON."""
+    texts = []
+    heading = ""
+    for line in context.split("\n"):
+        if line.startswith("# "):
+            heading = line
+        elif line.startswith('{"id"') and (text := json.loads(line).get("text")):
+            texts.append(text)
+        elif heading != "# Your profile" and (passage := _PASSAGE.match(line)):
+            texts.append(json.loads(passage[1]))
+    return texts
 
-    context = ""
 
-    @override
-    def respond(self, request: Mapping[str, Any]) -> EndpointResponse:
-        contents = [message["content"] for message in request["messages"]]
-        match find_schema_name(request):
-            case None:
-                self.context = contents[1]
-                return build_completion(request, f"{_ANSWER} [no statement]")
-            case "WrittenSearches":
-                count = _SEARCHES_OF_CHOICE if CHOICE in contents[-1] else _SEARCHES_OF_LOOK_UP
-                searches = random.Random(contents[-1]).sample(_PHRASES, count)
-                return build_completion(request, json.dumps({"searches": searches}))
-            case _:
-                return super().respond(request)
+def summarise_chats(chats: Sequence[TimedChat]) -> dict[str, float]:
+    """Return the times of some chats, and the mean size of their prompts."""
+    return {
+        **summarise_times("search", [chat.search_ms for chat in chats]),
+        **summarise_times("retrieval", [chat.retrieval_ms for chat in chats]),
+        **summarise_times("first_word", [chat.first_word_ms for chat in chats]),
+        **summarise_times("chat", [chat.request_ms for chat in chats]),
+        "prompt_tokens": round(mean(chat.prompt.count_tokens() for chat in chats)),
+        "prompt_characters": round(mean(sum(map(len, chat.prompt.contents)) for chat in chats)),
+    }
 
 
 @dataclass(frozen=True)
@@ -69,25 +82,41 @@ class ScriptedServer:
     """A server on which the owner of the chats is registered, and its LLM."""
 
     server: TemporaryServer
-    llm: _ScriptedTwin
+    llm: ScriptedLlm
 
     def chat(self, person: str, message: str) -> TimedChat:
         """Send a person's message to their twin, in a new session. Raises `ValueError` if the LLM did not answer."""
-        body = {"session_id": uuid4().hex, "message": message}
         log_file = self.server.state / LOG_FILE
-        with log_file.open("rb") as log:
+        with log_file.open("rb") as log, self.llm.record() as calls:
             log.seek(log_file.stat().st_size)
             started = time.perf_counter()
-            answer = self.server.call("POST", f"/twin/{person}/chat?stream=false", json=body)
-            request_ms = 1000 * (time.perf_counter() - started)
+            first_word_at = self._stream_answer(person, message)
+            ended = time.perf_counter()
             lines = log.readlines()
+
         retrievals = [json.loads(line)["retrieval_ms"] for line in lines if b'"retrieval_ms"' in line]
         searches = [json.loads(line)["search_ms"] for line in lines if b'"search_ms"' in line]
-        if answer["answer"] != _ANSWER or not retrievals:
-            raise ValueError(f"a chat was not answered by the LLM, or logged no retrieval: {answer}")
+        if not (retrievals and searches):
+            raise ValueError("a chat logged no retrieval or no search")
+        return TimedChat(
+            request_ms=1000 * (ended - started),
+            first_word_ms=1000 * (first_word_at - started),
+            retrieval_ms=sum(retrievals),
+            search_ms=sum(searches),
+            calls=calls,
+            calls_to_first_word=[call for call in calls if call.ended < first_word_at],
+        )
 
-        items = [json.loads(line) for line in self.llm.context.split("\n") if line.startswith('{"id"')]
-        return TimedChat(request_ms, sum(retrievals), sum(searches), [item["text"] for item in items if "text" in item])
+    def _stream_answer(self, person: str, message: str) -> float:
+        """Read a chat's stream to its end, and return when the first word came."""
+        body = {"session_id": uuid4().hex, "message": message}
+        with self.server.api.http.stream("POST", f"/twin/{person}/chat", json=body) as response:
+            lines = [(time.perf_counter(), line) for line in response.iter_lines()]
+
+        events = [(at, json.loads(line.removeprefix("data:"))) for at, line in lines if line.startswith("data:")]
+        if not events or events[-1][1].get("answer") != ANSWER:
+            raise ValueError(f"a chat was not answered by the LLM: {lines}")
+        return next(at for at, data in events if data.get("text") or data.get("answer"))
 
     def chat_when_idle(self, message: str) -> TimedChat:
         """Send the owner's message once the work on earlier ones is done."""
@@ -121,7 +150,7 @@ def scripted_server(
     """Run a default server without token budgets or rate limits. The arguments are those of `temporary_server`."""
     settings = _SETTINGS | settings
     with (
-        _ScriptedTwin(delay_s=0) as llm,
+        ScriptedLlm() as llm,
         temporary_server(settings, endpoint=llm.environment, checkout=checkout, kept_state=kept_state) as server,
     ):
         server.call("PUT", f"/people/{OWNER_ID}", json={"name": OWNER})

@@ -60,7 +60,7 @@ class DebateEndpoint(LocalEndpoint):
     def respond(self, request: Mapping[str, Any]) -> EndpointResponse:
         texts = [message["content"] for message in request["messages"]]
         prompt = next(message["content"] for message in request["messages"] if message["role"] == "user")
-        answer = _write_answer(find_schema_name(request), prompt)
+        answer = write_answer(find_schema_name(request), prompt)
         fault = self._draw_fault("".join(texts))
         text = _spoil(answer, fault) if fault else json.dumps(answer)
 
@@ -87,7 +87,7 @@ def _spoil(answer: _Json, fault: str) -> str:
     return "" if fault == "empty" else text[: len(text) // 2]
 
 
-def _write_answer(schema: str | None, prompt: str) -> _Json:
+def write_answer(schema: str | None, prompt: str) -> _Json:
     """Return the usable answer to a prompt that asks for this schema."""
     if schema == "ExtractionResponse":
         texts = " ".join(re.findall(r"<text[^>]*>(.*?)</text>", prompt, re.DOTALL))
@@ -147,7 +147,8 @@ def _propose(data: _Json) -> _Json:
 def _judge(data: _Json) -> _Json:
     """Find every limit kept, and strike nothing. Every sixth twin cites one of its entries against each option."""
     view: _Json = {"rating": 4, "reason": "It is close to what you have enjoyed before, and breaks no limit."}
-    if int(data["person"].removeprefix("Member ")) % 6 == 5:
+    number = data["person"].removeprefix("Member ")
+    if number.isdecimal() and int(number) % 6 == 5:
         against = [int(number) for number, fields in data["evidence"].items() if "open_entry" in fields]
         view = {"rating": 1, "reason": "You have not enjoyed such a day before.", "against": against[:1]}
     options = data["options"].items()

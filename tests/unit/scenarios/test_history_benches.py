@@ -8,6 +8,8 @@ from pathlib import Path
 
 from evals.history.data import Question, load_realtalk, score_results, splice_messages
 from evals.history.imports import Message
+from evals.history.llm import Call, count_in_sequence
+from evals.history.server import list_passages
 
 
 def test_only_evidence_within_the_budget_counts() -> None:
@@ -40,3 +42,22 @@ def test_a_history_that_is_longer_than_its_source_repeats_no_message() -> None:
     history = islice(splice_messages(chat, set(), random.Random(0)), 300)
 
     assert len({message.text for message in history}) == 300
+
+
+def test_calls_in_sequence_are_the_longest_chain_without_overlap() -> None:
+    times = [(0, 9), (1, 3), (2, 4), (3, 5), (6, 8)]
+
+    assert count_in_sequence(Call(started, ended, None, []) for started, ended in times) == 3
+
+
+def test_the_passages_of_a_prompt_exclude_its_entries_headings_and_notes() -> None:
+    lines = [
+        "# Your profile",
+        '[1] you: "an entry"',
+        "# Monday",
+        r'[2] you: "a \"cat\"" | now: "a dog"',
+        '[3] "Sam: Jr": "a fish"',
+        '[4] unknown: "a bird"',
+    ]
+
+    assert list_passages("\n".join(lines)) == ['a "cat"', "a fish", "a bird"]
