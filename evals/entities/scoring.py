@@ -5,6 +5,7 @@ tokens. Dev and test splits are reported separately.
 """
 
 import asyncio
+import json
 import time
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -14,6 +15,7 @@ from itertools import product
 from random import Random
 from typing import TextIO
 
+import numpy as np
 from rich.console import Console
 from rich.table import Table
 
@@ -43,6 +45,7 @@ _SCORED_TYPES = {
 _REPORTED_TYPES = (*TYPES, "overall", "work", "product", "event")
 _GENRES = ("edited prose", "tweets", "encyclopedia")
 NO_HANDLES = "without @"
+_RESAMPLES = 2_000
 
 TokenSpan = tuple[int, int, str]
 type _Splits = Mapping[str, Sequence[LabelledSentence]]
@@ -111,10 +114,12 @@ def score_mentions(sentences: Sequence[LabelledSentence], mentions: Sequence[Seq
     overall = SpanCounts()
     without_handles = SpanCounts()
     has_handles = False
+    totals = [(0, 0)]  # of correct spans and of all spans, after each sentence
     for sentence, found in zip(sentences, mentions, strict=True):
         gold = set(sentence.spans)
         predicted = to_token_spans(sentence, found)
         overall.add(gold, predicted)
+        totals.append((overall.correct["overall"], overall.predicted["overall"] + overall.gold["overall"]))
 
         handles = find_split_handles(sentence)
         has_handles = has_handles or bool(handles)
@@ -123,10 +128,35 @@ def score_mentions(sentences: Sequence[LabelledSentence], mentions: Sequence[Seq
             {span for span in predicted if span[0] not in handles},
         )
 
-    figures = {"": overall.compute_figures()}
+    figures = {"": {**overall.compute_figures(), **_bootstrap_f1(np.diff(totals, axis=0))}}
     if has_handles:
         figures[NO_HANDLES] = without_handles.compute_figures()
     return figures
+
+
+def _bootstrap_f1(counts: np.ndarray) -> Figures:
+    """Return the 95 % interval of F1, from each sentence's correct spans and its predicted plus gold spans."""
+    drawn = np.random.default_rng(0).integers(len(counts), size=(_RESAMPLES, len(counts)))
+    correct, spans = counts[drawn].sum(axis=1).T
+    low, high = np.percentile(2 * correct / np.maximum(spans, 1), [2.5, 97.5]).tolist()
+    return {"overall f1 from": _percent(low), "overall f1 to": _percent(high)}
+
+
+def _list_errors(sentence: LabelledSentence, mentions: Sequence[Mention]) -> dict[str, list[str]]:
+    """Return the names of a sentence that were missed, and those that were found but are not labelled so."""
+    gold = set(sentence.spans)
+    predicted = to_token_spans(sentence, mentions)
+    errors: dict[str, list[str]] = defaultdict(list)
+    for start, end, kind in sorted(gold ^ predicted):
+        if kind in TYPES:
+            name = " ".join(sentence.tokens[start:end])
+            errors["missed" if (start, end, kind) in gold else "wrong"].append(f"{name} ({kind})")
+    return errors
+
+
+def _draw(sentences: Sequence[LabelledSentence], count: int, seed: int) -> list[LabelledSentence]:
+    """Return `count` of the sentences at random, or all if there are no more."""
+    return Random(seed).sample(sentences, count) if count < len(sentences) else list(sentences)
 
 
 def _get_genre(dataset: NerDataset) -> str:
@@ -142,9 +172,10 @@ def run(bench: Bench, progress: Progress) -> tuple[dict[str, Figures], dict[str,
     chosen = ("dev", "test") if bench.options["split"] == "both" else (bench.options["split"],)
     for dataset, split in product(DATASETS, chosen):
         if dataset.name in bench.options["only"] and (sentences := read_split(bench.data, dataset, split)):
-            if bench.limit and bench.limit < len(sentences):
-                sentences = Random(bench.seed).sample(sentences, bench.limit)
-            splits[f"{_get_genre(dataset)}/{dataset.name} {split}"] = sentences
+            seen = set(_draw(sentences, bench.options["skip"], bench.seed))
+            unseen = [sentence for sentence in sentences if sentence not in seen]
+            if drawn := _draw(unseen, bench.limit or len(unseen), bench.seed):
+                splits[f"{_get_genre(dataset)}/{dataset.name} {split}"] = drawn
 
     if not splits:
         raise ValueError(f"no dev or test part of any set in {bench.data}")
@@ -195,6 +226,7 @@ async def _score_backends(
     progress.begin(len(splits) * len(backends))
     figures: dict[str, Figures] = {}
     seconds: defaultdict[str, float] = defaultdict(float)
+    details: list[str] = []
     for name, sentences in sorted(splits.items(), key=lambda split: _GENRES.index(split[0].split("/")[0])):
         for extractor in backends:
             began = time.process_time()
@@ -203,7 +235,13 @@ async def _score_backends(
             for variant, found in score_mentions(sentences, mentions).items():
                 caption = f"{name} {variant}".strip()
                 figures[f"{caption}/{extractor.name}"] = found
+            for sentence, names in zip(sentences, mentions, strict=True):
+                if errors := _list_errors(sentence, names):
+                    details.append(json.dumps({"set": name, "by": extractor.name, "text": sentence.text, **errors}))
             progress.step(f"{extractor.name}: {name}")
+
+    if file := bench.options["details"]:
+        file.write_text("".join(f"{line}\n" for line in details), encoding="utf-8")
 
     tokens = sum(len(sentence.tokens) for sentences in splits.values() for sentence in sentences)
     if url := bench.options.get("publish"):
@@ -297,8 +335,14 @@ def _build_summary_table(sets: Mapping[str, Mapping[str, Figures]]) -> Table:
     """Build a table of the overall F1, with a row per dataset and a column per backend."""
     table = Table("", *next(iter(sets.values())), title="F1 of person, organisation and place", title_justify="left")
     for caption, rows in sets.items():
-        table.add_row(caption, *(_format_cell(row["overall f1"]) for row in rows.values()))
+        table.add_row(caption, *map(_format_f1, rows.values()))
     return table
+
+
+def _format_f1(row: Figures) -> str:
+    """Write the overall F1 with any 95 % interval."""
+    f1 = _format_cell(row["overall f1"])
+    return f"{f1} ({row['overall f1 from']:g} to {row['overall f1 to']:g})" if "overall f1 to" in row else f1
 
 
 def _build_speed_table(caption: str, rows: Mapping[str, Figures]) -> Table:

@@ -69,6 +69,17 @@ def test_scores_by_type_and_overall() -> None:
     assert "organisation f1" not in figures  # the set has none to be found
 
 
+def test_the_interval_narrows_with_more_sentences() -> None:
+    def measure_width(pairs: int) -> float:
+        found = [[mention(SENTENCE, "Porto", "GPE")], []] * pairs
+        figures = score_mentions([SENTENCE] * len(found), found)[""]
+        low, f1, high = (figures[f"overall f1{end}"] or 0 for end in (" from", "", " to"))
+        assert low < f1 < high
+        return high - low
+
+    assert measure_width(200) < measure_width(10) / 3
+
+
 def test_precision_is_none_without_predictions() -> None:
     assert score_mentions([SENTENCE], [[]])[""]["person precision"] is None
 
@@ -102,3 +113,16 @@ def test_command_prints_tables_and_writes_json(tmp_path: Path, capsys: pytest.Ca
     assert "tokens per CPU second" in printed
     figures = json.loads(out.read_text())["figures"]
     assert figures["tweets/Broad Twitter dev/spacy"]["place names"] == 1
+
+
+def test_skipped_sentences_are_those_of_the_same_limit(tmp_path: Path) -> None:
+    (tmp_path / "wnut17").mkdir()
+    (tmp_path / "wnut17" / "emerging.dev.conll").write_text("".join(f"and\tB-person\n{n}\tO\n\n" for n in range(9)))
+
+    def list_missed(option: str) -> list[str]:
+        details = tmp_path / "errors.jsonl"
+        assert run_evals(["ner", "--data", str(tmp_path), option, "4", "--details", str(details)]) == 0
+        errors = [json.loads(line) for line in details.read_text().splitlines()]
+        return [error["text"] for error in errors if error["missed"] == ["and (person)"]]
+
+    assert sorted(list_missed("--limit") + list_missed("--skip")) == [f"and {n}" for n in range(9)]
