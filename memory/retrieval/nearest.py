@@ -45,6 +45,8 @@ class EntryVectors:
         if matrix is None:
             searches = (self._store.find_nearest(self._person, query, limit=limit, entries=True) for query in queries)
             return await asyncio.gather(*searches)
+        if not ids:
+            return [[] for _ in queries]
 
         vectors = np.array(await self._embedder.embed(queries), dtype=np.float32)
         return [_pick_nearest(ids, cosines, limit) for cosines in vectors @ matrix.T]
@@ -62,10 +64,11 @@ class EntryVectors:
     def _replace_rows(self, outdated: set[str], loaded: dict[str, bytes]) -> None:
         """Drop the rows of the `outdated` journal IDs, and append the `loaded` ones."""
         ids = sorted(loaded)  # Ties are then the same in every store.
-        rows = np.frombuffer(b"".join(loaded[id] for id in ids), np.float32).reshape(-1, self._embedder.dimension)
         kept = [row for row, id in enumerate(self._ids) if id not in outdated]
+        rows = [] if self._matrix is None else list(self._matrix[kept])
+        rows += [np.frombuffer(loaded[id], np.float32) for id in ids]
         self._ids = [self._ids[row] for row in kept] + ids
-        self._matrix = rows if self._matrix is None else np.concatenate([self._matrix[kept], rows])
+        self._matrix = np.array(rows, np.float32)
 
 
 def _pick_nearest(ids: Sequence[str], cosines: np.ndarray, limit: int) -> list[MemoryHit]:
