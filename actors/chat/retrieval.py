@@ -19,13 +19,15 @@ from actors.profile.memories import cite_memory
 from actors.profile.visibility import is_shared_with
 from actors.selection import EntrySelector
 from graph.ontology import twin
+from memory.retrieval.catalogue import is_message, is_passage
+from memory.retrieval.namespace import Namespace
 from memory.retrieval.query import has_name, strip_names, to_first_person
 from memory.retrieval.search import MemoryQuery, is_expired
 from parley.errors import RetrievalError
 from parley.events.base import is_event_id
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.identity import derive_id, person_group, project_group
-from parley.iterables import interleave
+from parley.iterables import interleave, take_within
 from parley.journal import StoredEvent, select_events
 from parley.ports import MemoryHit
 from parley.records import Evidence, Fact, Memory
@@ -37,6 +39,9 @@ MAX_MEMORIES = 30
 MAX_CHARS = 9_000
 """The length of the best memories together."""
 
+_PASSAGE_CHARS = 18_000  # No prompt takes more of passages.
+_LINE_CHARS = 20  # that a prompt adds to each
+_MAX_NEAR_DOCUMENTS = 30
 _MAX_TURNS = 200  # The prompt takes as many of them as fit.
 _RECENT_TURNS = 6
 _MAX_NEAR_CITED = 8
@@ -133,6 +138,33 @@ class Retrieved:
         """Append the evidence whose ID is new."""
         known = {evidence.id for evidence in self.evidence}
         self.evidence += {evidence.id: evidence for evidence in found if evidence.id not in known}.values()
+
+
+def _measure_passage(memory: Memory) -> int:
+    """Return about how many characters a memory takes among a prompt's passages. Entries have their own share."""
+    return 0 if memory.metadata["source"] == "preference" else len(memory.text) + _LINE_CHARS
+
+
+async def _fill_prompt(
+    namespace: Namespace, request: RetrievalRequest, best: Sequence[Memory], rest: Sequence[Memory]
+) -> list[Memory]:
+    """Return the texts that fill a prompt beside a search's `best` results, best first.
+
+    The `rest` of its results already has the messages around the best ones, so only documents lack their context.
+    """
+    space = _PASSAGE_CHARS - sum(map(_measure_passage, best))
+    if request.is_filtered:
+        return take_within(rest, _measure_passage, space)
+
+    texts = list(filter(is_passage, rest))
+    if documents := [hit for hit in best if is_passage(hit) and not is_message(hit)]:
+        texts = interleave([await namespace.find_surrounding(documents, _MAX_NEAR_DOCUMENTS, request.allows), texts])
+    if sum(map(_measure_passage, texts)) < space:
+        texts += await namespace.list_few_passages(request.allows)
+
+    taken = {memory.id for memory in best}
+    new = {text.id: text for text in texts if text.id not in taken}
+    return take_within(new.values(), _measure_passage, space)
 
 
 class Retrieval:
@@ -334,12 +366,8 @@ class Retrieval:
         best = ranked[: max(1, fitting)]
         found.add(map(found.register, best))
 
-        if request.wide and request.is_filtered:
-            rest = ranked[len(best) :]
-            found.surrounding += map(found.register, rest)
-        elif request.wide:
-            nearby = await namespace.find_surrounding(best, _MAX_SURROUNDING, request.allows)
-            found.surrounding += map(found.register, nearby)
+        if request.wide:
+            found.surrounding += map(found.register, await _fill_prompt(namespace, request, best, ranked[len(best) :]))
 
     async def _find_entities(self, request: RetrievalRequest) -> list[str]:
         """Return the names in the person's graph that resemble a question: "Which cities?" finds Porto."""

@@ -162,8 +162,6 @@ class Namespace:
     async def find_surrounding(self, hits: Sequence[Memory], limit: int, allowed: _Filter = bool) -> list[Memory]:
         """Return up to `limit` other allowed passages of the hits' files, nearest first (parent-document retrieval).
 
-        If the person has at most 500 memories, the passages of other files follow, newest first.
-
         Args:
             hits: Search results, best first. Distances to a better hit count less.
         """
@@ -175,9 +173,10 @@ class Namespace:
         neighbours = await self._index.find_around(self._person, placed, count)
         neighbours.sort(key=lambda near: ((5 + near.hit) * near.gap, near.number))
         numbers = list(dict.fromkeys(near.number for near in neighbours))
-        found = await pool.take(np.array(numbers, dtype=np.intp), limit)
+        return await pool.take(np.array(numbers, dtype=np.intp), limit)
 
-        if pool.texts <= _MAX_SMALL_NAMESPACE:
-            rest = await pool.load(sorted(set(range(pool.size)).difference(numbers)))
-            found += sorted(rest, key=lambda memory: (memory.metadata["created_at"], memory.id), reverse=True)
-        return found[:limit]
+    async def list_few_passages(self, allowed: _Filter) -> list[Memory]:
+        """Return all allowed passages, newest first, unless the person has more than 500 memories."""
+        pool = await self._open_pool(lambda memory: is_passage(memory) and allowed(memory))
+        passages = await pool.load(range(pool.size)) if pool.texts <= _MAX_SMALL_NAMESPACE else []
+        return sorted(passages, key=lambda memory: (memory.metadata["created_at"], memory.id), reverse=True)

@@ -1,5 +1,7 @@
 """What one search has read from the index. It loads a memory only when the search gets to it."""
 
+from bisect import bisect_left
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Sequence
 from itertools import batched
 
@@ -16,6 +18,7 @@ type Mask = NDArray[np.bool_]
 """A flag for every text, at the position of its number."""
 
 _MIN_PAGE = 32
+_REACH = 5  # messages on each side of a candidate
 
 
 class MemoryPool:
@@ -55,10 +58,6 @@ class MemoryPool:
         known = self.keep_known(numbers)
         return known[self.scope[known]].tolist()
 
-    def look_up[T: np.generic](self, values: NDArray[T], memories: Iterable[Memory]) -> NDArray[T]:
-        """Return the values of some loaded memories, from an array over all."""
-        return values[[self.numbers[memory.id] for memory in memories]]
-
     async def load(self, numbers: Sequence[int]) -> list[Memory]:
         """Return the allowed memories with these numbers, in order."""
         if missing := dict.fromkeys(number for number in numbers if number not in self._loaded):
@@ -83,17 +82,27 @@ class MemoryPool:
         numbers = np.flatnonzero(among)[::-1]
         return await self.take(numbers[np.argsort(-scores[numbers], kind="stable")], count)
 
-    async def find_sessions(self, memories: Iterable[Memory], limit: int) -> list[list[int]]:
-        """Return the numbers in the first `limit` sessions of these memories. Any but a message is a session alone."""
-        firsts: dict[str, Memory] = {}
-        for memory in memories:
-            firsts.setdefault(label_session(memory) if is_message(memory) else memory.id, memory)
-            if len(firsts) == limit:
-                break
+    async def find_excerpts(self, memories: Sequence[Memory], limit: int) -> list[list[int]]:
+        """Return about `limit` numbers, by session: the first of these memories, and the messages around them.
 
-        labels = [label for label, memory in firsts.items() if is_message(memory)]
-        members = await self._index.find_labelled(self._person, labels)
-        return [self.narrow(members[key]) if key in members else [self.numbers[key]] for key in firsts]
+        Any memory but a message is a session alone.
+        """
+        labels = {memory.id: label_session(memory) for memory in memories if is_message(memory)}
+        labelled = await self._index.find_labelled(self._person, set(labels.values()))
+        days = {label: self.narrow(numbers) for label, numbers in labelled.items()}
+
+        excerpts: defaultdict[str, set[int]] = defaultdict(set)
+        for memory in memories:
+            session = labels.get(memory.id, memory.id)
+            number = self.numbers[memory.id]
+            day = days.get(session, [])
+            place = bisect_left(day, number)
+            new = {number, *day[max(0, place - _REACH) : place + _REACH + 1]} - excerpts[session]
+            excerpts[session] |= new
+            limit -= len(new)
+            if limit <= 0:
+                break
+        return [sorted(numbers) for numbers in excerpts.values()]
 
     async def load_sessions(self, sessions: Sequence[Sequence[int]]) -> list[list[Memory]]:
         """Return the allowed memories of each session, in the order in which they were written."""

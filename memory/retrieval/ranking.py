@@ -1,19 +1,19 @@
-"""Rank the memories that a search has found: each within its conversation, and then around the best ones.
+"""Rank the memories that a search has found: each within its conversation, and then by the days of the best ones.
 
 The weights are in units of cosine. They were chosen with `python -m evals locomo`, `lifebench` and `prefeval`.
 """
 
-import heapq
 import re
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from datetime import tzinfo
 from functools import lru_cache
 
 import numpy as np
+from numpy.typing import NDArray
 
-from memory.retrieval.catalogue import find_day, is_message, read_day, read_titled
-from memory.retrieval.keyword_index import Posting, Scores, score_bm25, tokenize
+from memory.retrieval.catalogue import find_day, is_message, read_day
+from memory.retrieval.keyword_index import Numbers, Posting, Scores, score_bm25, tokenize
 from memory.retrieval.periods import TIME_WORD
 from memory.retrieval.pool import Mask, MemoryPool
 from parley.records import Memory
@@ -37,8 +37,6 @@ _QUESTION_PENALTY = 0.05  # A question is rarely the answer.
 _OPENING_WEIGHT = 0.1  # News comes first.
 _ASKS_WHEN = re.compile(r"\b(when|how long|(?:what|which) (?:time|date|day|week|month|year))\b", re.IGNORECASE)
 
-_MAX_SIMILAR_TERMS = 25
-_RESEMBLANCE_WEIGHT = 1.0
 _DAY_EXAMPLES = 10
 _NEARNESS_WEIGHT = 0.4
 _HALF_NEARNESS_DAYS = 3
@@ -72,70 +70,58 @@ async def match_words(pool: MemoryPool, postings: Sequence[Posting]) -> tuple[Sc
 
 
 def score_in_context(
-    session: Sequence[Memory], numbers: list[int], all_matches: Scores, terms: Terms, question: str
-) -> Iterator[float]:
-    """Yield a score for each message of a session. A reply matches at least as well as the question before it.
+    memories: Sequence[Memory], sizes: Numbers, matches: Scores, terms: Terms, question: str
+) -> Scores:
+    """Score memories within their sessions. A reply matches at least as well as the question before it.
 
     Args:
-        session: The messages, in order, or any other memory by itself.
-        numbers: Their numbers.
-        all_matches: How well every memory matches by itself.
-        terms: From `match_words`.
+        memories: One session after another: some messages of a day in order, or any other memory by itself.
+        sizes: The number of memories in each session.
+        matches: How well each matches by itself.
+        terms: From `match_words`, for these memories.
         question: If it asks when, messages that name a time score higher.
     """
-    matches = all_matches[numbers].tolist()
-    coverage = _measure_coverage(terms, numbers)
-    best = max(matches, default=0.0)
-    asks_when = _ASKS_WHEN.search(question)
-    for index, message in enumerate(session):
-        is_reply = index > 0 and "?" in session[index - 1].text
-        own = max(matches[index], matches[index - 1]) if is_reply else matches[index]
+    rows = np.arange(len(memories))
+    places = rows - np.repeat(sizes.cumsum() - sizes, sizes)  # within the session
+    first = rows - np.minimum(places, _NEIGHBOURS)
+    end = rows + np.minimum(np.repeat(sizes, sizes) - places, _NEIGHBOURS + 1)
 
-        near = matches[max(0, index - _NEIGHBOURS) : index + _NEIGHBOURS + 1]
-        score = own + _NEIGHBOUR_WEIGHT * (sum(near) / len(near) - own) + _SESSION_WEIGHT * (best - own)
-        score += _COVERAGE_WEIGHT * coverage[index]
+    def sum_nearby(values: Scores | Mask) -> Scores:
+        """Add to each memory's value those of its neighbours."""
+        totals = np.concatenate([[0.0], values.cumsum()])
+        return totals[end] - totals[first]
 
-        if asks_when and TIME_WORD.search(message.text):
-            score += _TIME_WEIGHT
-        if message.text.endswith("?"):
-            score -= _QUESTION_PENALTY
-        yield score + _OPENING_WEIGHT / (1 + index // 2)
-
-
-def _measure_coverage(terms: Terms, numbers: list[int]) -> list[float]:
-    """Return, for each message of a session, the weight of the query's words in it and its neighbours, up to 1."""
-    coverage = [0.0] * len(numbers)
+    is_reply = (places > 0) & np.roll(["?" in memory.text for memory in memories], 1)
+    own = np.where(is_reply, np.maximum(matches, np.roll(matches, 1)), matches)
+    scores = own + _NEIGHBOUR_WEIGHT * (sum_nearby(matches) / (end - first) - own)
+    scores += _SESSION_WEIGHT * (spread_maximum(matches, sizes) - own)
     for share, has_term in terms:
-        covered: set[int] = set()
-        for place, number in enumerate(numbers):  # Most sessions are too short for NumPy to pay off.
-            if has_term[number]:
-                covered.update(range(max(0, place - _NEIGHBOURS), min(len(numbers), place + _NEIGHBOURS + 1)))
-        for place in covered:
-            coverage[place] += share
-    return coverage
+        scores += _COVERAGE_WEIGHT * share * (sum_nearby(has_term) > 0)
+
+    if _ASKS_WHEN.search(question):
+        scores += _TIME_WEIGHT * np.array([_read_wording(memory.text)[1] for memory in memories])
+    scores -= _QUESTION_PENALTY * np.array([memory.text.endswith("?") for memory in memories])
+    return scores + _OPENING_WEIGHT / (1 + places // 2)
 
 
-def score_shared_words(pool: MemoryPool, hits: Sequence[Memory], postings: Sequence[Sequence[Posting]]) -> Scores:
-    """Return every memory's bonus for sharing the rarest words of the best hits. The nth hit counts 1/n.
+def spread_maximum[T: np.generic](values: NDArray[T], sizes: Numbers) -> NDArray[T]:
+    """Return for each memory the greatest value in its session, given the sizes of the consecutive sessions."""
+    return np.repeat(np.maximum.reduceat(values, sizes.cumsum() - sizes), sizes)
 
-    Divided by the square root of the memory's length in characters, it estimates a sum of TF-IDF cosines.
 
-    Args:
-        postings: Those of each hit's terms.
+def raise_related(
+    memories: Sequence[Memory], sizes: Numbers, scores: Scores, best: Sequence[Memory], zone: tzinfo | None
+) -> Scores:
+    """Raise each score towards the best of its session, and by its nearness to the days of the `best` hits.
+
+    An exchange then stays together. One event leaves several texts, and many share no word with a question about it.
     """
-    scores = np.zeros(pool.size)
-    for rank, (hit, terms) in enumerate(zip(hits, postings, strict=True), 1):
-        total = sum(term.measure_rarity(pool.texts) ** 2 for term in terms)
-        shares = np.zeros(pool.size)
-        for term in heapq.nsmallest(_MAX_SIMILAR_TERMS, terms, key=lambda term: len(term.numbers)):
-            shares[pool.keep_known(term.numbers)] += term.measure_rarity(pool.texts) ** 2 / total
-
-        shares[pool.numbers[hit.id]] = 0.0
-        scores += _RESEMBLANCE_WEIGHT / rank * len(read_titled(hit)) ** 0.5 * shares
-    return scores
+    gains = _SESSION_PULL * (spread_maximum(scores, sizes) - scores) + _score_nearness(memories, best, zone)
+    gains -= _COST_PER_CHAR * np.array([len(memory.text) for memory in memories])
+    return scores + gains * np.repeat(np.minimum(1.0, _SHORT_SESSION / sizes), sizes)
 
 
-def score_nearness(memories: Sequence[Memory], hits: Sequence[Memory], zone: tzinfo | None) -> Scores:
+def _score_nearness(memories: Sequence[Memory], hits: Sequence[Memory], zone: tzinfo | None) -> Scores:
     """Return the bonus of each of these memories for being written near the days of the best hits."""
     days = [find_day(memory, zone) for memory in memories]
     ordinals = np.array([day.toordinal() if day else 0 for day in days])
@@ -148,22 +134,6 @@ def score_nearness(memories: Sequence[Memory], hits: Sequence[Memory], zone: tzi
 
     nearness[ordinals == 0] = _UNDATED_NEARNESS
     return _NEARNESS_WEIGHT * nearness
-
-
-def rank_with_feedback(sessions: Iterable[Sequence[Memory]], feedback: Mapping[str, float]) -> list[Memory]:
-    """Rank scored memories again, each raised towards the best of its session, so that an exchange stays together.
-
-    Args:
-        feedback: What the memories gain from being related to the best hits, by ID.
-    """
-    raised: list[tuple[float, Memory]] = []
-    for session in sessions:
-        best = max(hit.score for hit in session)
-        share = min(1.0, _SHORT_SESSION / len(session))
-        for hit in session:
-            gain = _SESSION_PULL * (best - hit.score) + feedback[hit.id] - _COST_PER_CHAR * len(hit.text)
-            raised.append((hit.score + share * gain, hit))
-    return [hit for _, hit in sorted(raised, key=lambda pair: -pair[0])]
 
 
 def select_leading(hits: Sequence[Memory], closest: Sequence[Memory]) -> list[Memory]:

@@ -1,9 +1,10 @@
 """One search of a person's memories: by meaning, by words and titles, and by when and with whom they were written.
 
 The index gives the numbers of what matches, and arrays over all numbers add that up. Only the most promising
-memories are then loaded, and scored within their conversations.
+memories are then loaded with the messages around them, and scored within their conversations.
 """
 
+import heapq
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from datetime import date, datetime, timedelta
 from itertools import chain
@@ -12,23 +13,19 @@ from typing import NamedTuple
 import numpy as np
 
 from memory.retrieval import ranking
-from memory.retrieval.catalogue import PROJECT, WITH, label_participant, read_titled
+from memory.retrieval.catalogue import PROJECT, WITH, label_participant
 from memory.retrieval.index import SearchIndex
-from memory.retrieval.keyword_index import Posting, Scores
+from memory.retrieval.keyword_index import Numbers, Posting, Scores
 from memory.retrieval.periods import find_periods
 from memory.retrieval.pool import Mask, MemoryPool
 from memory.retrieval.query import find_names, find_people, find_subjects, has_name, strip_names
 from parley.records import Memory
 from parley.schedule import DateRange
 
-_MAX_CANDIDATES = 250
-_MAX_HITS = 80  # Comparing wordings takes time, and a question gets only the best 30.
+_MAX_CANDIDATES = 120
 _MAX_PLAIN_HITS = 5  # that are scored even if many others fit the period or the person
-_MAX_SESSIONS = 80
-_MIN_SESSIONS = 16
-_ENOUGH_MEMORIES = 330  # Long sessions take time to score, so fewer of them are taken.
-_WORD_EXAMPLES = 5
-_USUAL_CHARS = 100  # of a memory that has not been loaded
+_MAX_BEST_HITS = 20  # enough for the leading ones, even if many are repetitions
+_MAX_SCORED = 260  # memories: the best candidates, and the messages around them
 _MAX_ENTITY_TEXTS = 60
 _MAX_DELAY = timedelta(days=4)  # between an event and a text about it
 
@@ -84,7 +81,6 @@ class MemorySearch:
         self._by_period = np.zeros(pool.size)
         self._terms: ranking.Terms = ()
         self._subjects: set[str] = set()  # the names of those whom the question is about
-        self._scored: dict[str, list[Memory]] = {}  # sessions, by the ID of their first memory
 
     async def read_question(self) -> None:
         """Score all memories by the question's words, days and people, and apply the query's filters.
@@ -134,86 +130,46 @@ class MemorySearch:
         by_meaning[list(nearest)] = list(nearest.values())
         self._matches += by_meaning
 
-        is_candidate = is_match | (self._bonuses > 0)
-        promising = await pool.take_best(self._matches + self._bonuses, is_candidate, _MAX_CANDIDATES)
+        promising = await pool.take_best(self._matches + self._bonuses, is_match | (self._bonuses > 0), _MAX_CANDIDATES)
         plain = await pool.take_best(self._matches, is_match, _MAX_PLAIN_HITS)
-        sessions = await self._score_sessions([*plain, *promising])
-        scored = sorted(chain.from_iterable(sessions), key=lambda hit: -hit.score)
-        hits = self._deduplicate(scored)
-        if self._query.is_topic or not hits:
-            return hits
+        sessions = await pool.load_sessions(await pool.find_excerpts([*plain, *promising], _MAX_SCORED))
+        if not sessions:
+            return []
 
-        is_candidate[[pool.numbers[hit.id] for hit in scored]] = True
-        closest = sorted(scored, key=lambda hit: -self._matches[pool.numbers[hit.id]])
-        leading = ranking.select_leading(hits, self._deduplicate(closest[:_MAX_PLAIN_HITS]))
-        return self._deduplicate(leading + await self._follow_hits(hits, plain, is_candidate))
+        memories = list(chain.from_iterable(sessions))
+        sizes = np.array([len(session) for session in sessions])
+        scores = self._score(memories, sizes)
+        hits = [memories[place].with_score(scores.item(place)) for place in np.argsort(-scores, kind="stable")]
+        if self._query.is_topic:
+            return self._deduplicate(hits)
 
-    async def _follow_hits(self, hits: Sequence[Memory], plain: Sequence[Memory], is_candidate: Mask) -> list[Memory]:
-        """Rank again, in favour of the words and days of the best hits (pseudo-relevance feedback).
+        best = self._deduplicate(hits[:_MAX_BEST_HITS])
+        closest = heapq.nlargest(_MAX_PLAIN_HITS, hits, key=lambda hit: self._matches[pool.numbers[hit.id]])
+        raised = ranking.raise_related(memories, sizes, scores, best, self._query.at.tzinfo)
+        rest = [memories[place].with_score(scores.item(place)) for place in np.argsort(-raised, kind="stable")]
+        return self._deduplicate(ranking.select_leading(best, self._deduplicate(closest)) + rest)
 
-        One event leaves several texts, and many of them share no word with a question about it.
+    def _score(self, memories: Sequence[Memory], sizes: Numbers) -> Scores:
+        """Score the memories of consecutive sessions of these sizes.
 
-        Args:
-            plain: The best matches without any bonus.
-            is_candidate: What the question itself has found.
+        If the person asked about writes in a session, what others write there counts less.
         """
-        pool = self._pool
-        examples = hits[:_WORD_EXAMPLES]
-        postings = await self._index.match(self._person, [read_titled(hit) for hit in examples])
-        shared_words = ranking.score_shared_words(pool, examples, postings)
-        is_related = is_candidate | (shared_words > 0)  # Its day alone does not make a memory related.
-
-        def score_feedback(memories: Sequence[Memory]) -> Scores:
-            """Return what each of these memories gains from the best hits."""
-            lengths = [len(read_titled(memory)) for memory in memories]
-            resemblance = pool.look_up(shared_words, memories) / np.sqrt(lengths)
-            nearness = ranking.score_nearness(memories, hits, self._query.at.tzinfo)
-            return pool.look_up(is_related, memories) * (resemblance + nearness)
-
-        # A memory's day and length are known only once it is loaded, so an estimate chooses which are.
-        scores = self._matches + self._bonuses
-        candidates = await pool.take_best(scores + shared_words / _USUAL_CHARS**0.5, is_related, _MAX_CANDIDATES)
-        order = np.argsort(-pool.look_up(scores, candidates) - score_feedback(candidates), kind="stable")
-        sessions = await self._score_sessions([*plain, *(candidates[place] for place in order)])
-
-        scored = list(chain.from_iterable(sessions))
-        feedback = dict(zip((hit.id for hit in scored), score_feedback(scored).tolist(), strict=True))
-        return ranking.rank_with_feedback(sessions, feedback)
-
-    def _deduplicate(self, ranked: Sequence[Memory]) -> list[Memory]:
-        """Merge the repetitions among the best of these memories, except on the days that were asked about."""
-        is_listing = self._query.period or self._query.person or self._query.is_topic
-        best = ranked[: _ENOUGH_MEMORIES if is_listing else _MAX_HITS]
-        return ranking.deduplicate(best, {hit.id for hit in best if self._by_period[self._pool.numbers[hit.id]]})
-
-    async def _score_sessions(self, candidates: Sequence[Memory]) -> list[list[Memory]]:
-        """Score the first candidates: a message with its day of the conversation, and any other memory alone."""
-        chosen: list[list[int]] = []
-        for numbers in await self._pool.find_sessions(candidates, _MAX_SESSIONS):
-            chosen.append(numbers)
-            if len(chosen) >= _MIN_SESSIONS and sum(map(len, chosen)) >= _ENOUGH_MEMORIES:
-                break
-
-        sessions = list(filter(None, await self._pool.load_sessions(chosen)))
-        for session in sessions:
-            if session[0].id not in self._scored:
-                self._scored[session[0].id] = self._score_session(session)
-        return [self._scored[session[0].id] for session in sessions]
-
-    def _score_session(self, session: Sequence[Memory]) -> list[Memory]:
-        """Score a session's memories. If the person asked about writes in it, what others write there counts less."""
-        by_others: list[bool] = []
-        for memory in session:
+        by_subject: list[bool] = []
+        for memory in memories:
             data = memory.metadata
             writers = self._query.names if data.get("sender") == self._person else [data.get("speaker")]
-            by_others.append(self._subjects.isdisjoint(writers))
+            by_subject.append(not self._subjects.isdisjoint(writers))
+        is_own = np.array(by_subject)
+        is_beside_subject = ranking.spread_maximum(is_own, sizes) & ~is_own
 
-        numbers = [self._pool.numbers[memory.id] for memory in session]
-        in_context = ranking.score_in_context(session, numbers, self._matches, self._terms, self._query.text)
-        scores = self._bonuses[numbers] + list(in_context)
-        if not all(by_others):
-            scores[by_others] -= _SPEAKER_WEIGHT
-        return [memory.with_score(score) for memory, score in zip(session, scores.tolist(), strict=True)]
+        numbers = np.array([self._pool.numbers[memory.id] for memory in memories])
+        terms = [(share, has_term[numbers]) for share, has_term in self._terms]
+        in_context = ranking.score_in_context(memories, sizes, self._matches[numbers], terms, self._query.text)
+        return in_context + self._bonuses[numbers] - _SPEAKER_WEIGHT * is_beside_subject
+
+    def _deduplicate(self, ranked: Sequence[Memory]) -> list[Memory]:
+        """Merge the repetitions among these memories, except on the days that were asked about."""
+        return ranking.deduplicate(ranked, {hit.id for hit in ranked if self._by_period[self._pool.numbers[hit.id]]})
 
     async def _find_labelled(self, labels: Collection[str]) -> Mask:
         """Return which memories have any of these labels."""
