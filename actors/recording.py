@@ -276,10 +276,11 @@ class Recorder:
         by_id = self._fold.profile.by_id
         ids = self._list_statement_ids(name, report.statements)
         entries = tuple(by_id[id] for id in dict.fromkeys(ids) if id in by_id)
+        others = [entry for entry in by_id.values() if entry.id not in ids] if entries else []
         return ProfileUpdate(
             entries=entries,
-            ended=tuple(old for old in by_id.values() if any(_was_ended_by(old, new) for new in entries)),
-            protected=tuple(old for old in by_id.values() if any(_resists(old, new) for new in entries)),
+            ended=tuple(old for old in others if any(_was_ended_by(old, new) for new in entries)),
+            protected=tuple(old for old in others if any(_resists(old, new) for new in entries)),
             unread=report.unread or (),
             has_dropped=report.is_set_aside,
             cautions=frozenset(report.cautions),

@@ -4,10 +4,9 @@ The weights are in units of cosine. They were chosen with `python -m evals locom
 """
 
 import re
-from collections import defaultdict
-from collections.abc import Collection, Iterable, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Collection, Sequence
 from datetime import tzinfo
-from functools import lru_cache
 
 import numpy as np
 from numpy.typing import NDArray
@@ -99,7 +98,7 @@ def score_in_context(
         scores += _COVERAGE_WEIGHT * share * (sum_nearby(has_term) > 0)
 
     if _ASKS_WHEN.search(question):
-        scores += _TIME_WEIGHT * np.array([_read_wording(memory.text)[1] for memory in memories])
+        scores += _TIME_WEIGHT * np.array([bool(TIME_WORD.search(memory.text)) for memory in memories])
     scores -= _QUESTION_PENALTY * np.array([memory.text.endswith("?") for memory in memories])
     return scores + _OPENING_WEIGHT / (1 + places // 2)
 
@@ -148,25 +147,22 @@ def select_leading(hits: Sequence[Memory], closest: Sequence[Memory]) -> list[Me
     return leading
 
 
-def deduplicate(ranked: Iterable[Memory], dated: Collection[str] = ()) -> list[Memory]:
+def deduplicate(ranked: Sequence[Memory], dated: Collection[str] = ()) -> list[Memory]:
     """Merge memories with the same author and words, keeping the latest at the best rank.
 
     A message is preferred to the preference that was extracted from it. "I ran today" is kept once for each day,
     and so are the memories whose IDs are in `dated`, because their time was asked about.
     """
+    wordings = [tuple(tokenize(memory.text)) for memory in ranked]
+    uses = Counter(wordings)
+
     copies: defaultdict[tuple[object, ...], list[Memory]] = defaultdict(list)
-    for memory in ranked:
-        words, names_time = _read_wording(memory.text)
+    for memory, words in zip(ranked, wordings, strict=True):
         data = memory.metadata
-        day = read_day(memory) if names_time or memory.id in dated else None
+        is_daily = uses[words] > 1 and (memory.id in dated or TIME_WORD.search(memory.text))  # That search is slow.
+        day = read_day(memory) if is_daily else None
         copies[data.get("whose"), data.get("speaker"), day, "?" in memory.text, words].append(memory)
     return [max(group, key=_recency_key).with_score(group[0].score) for group in copies.values()]
-
-
-@lru_cache(maxsize=20_000)
-def _read_wording(text: str) -> tuple[str, bool]:
-    """Return a text's normalised words, and whether it names a time, such as "today"."""
-    return " ".join(tokenize(text)), TIME_WORD.search(text) is not None
 
 
 def _recency_key(memory: Memory) -> tuple[str, bool]:
