@@ -11,7 +11,7 @@ from evals.history.llm import Call, count_in_sequence
 from evals.history.server import ScriptedServer
 from evals.reliability.script import QUESTION, list_people, write_diary
 
-_CALL_S = 2
+_CALL_S = 4  # longer than a large twin lags behind the small ones
 _PROJECT = "team"
 _SMALL_TWINS = list_people(3)
 _DIARY_SENTENCES = 40

@@ -118,6 +118,8 @@ def _write_json(schema: str, instructions: str, data: str) -> dict[str, Any]:
         case "WrittenSearches":
             count = _SEARCHES_OF_CHOICE if CHOICE in data else _SEARCHES_OF_LOOK_UP
             return {"searches": random.Random(data).sample(_PHRASES, count)}
+        case "QuestionOutput":
+            return write_answer(schema, data) | {"searches": _PHRASES[:_SEARCHES_OF_CHOICE]}
         case "Ideas":
             return {"ideas": [{"label": label, "text": f"{label}."} for label in _IDEAS]}
         case _:
