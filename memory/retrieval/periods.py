@@ -12,12 +12,10 @@ from parley.schedule import DateRange
 from parley.text.locale import MONTH, MONTHS, UNAMBIGUOUS_MONTH, WEEKDAY, join_locales, load_locales
 from parley.text.words import ISO_DAY
 
-TIME_WORD = re.compile(
+_TIME_WORD = re.compile(
     rf"\b(?:\d{{4}}|\d{{1,2}}[:.]\d{{2}}|{UNAMBIGUOUS_MONTH}|{WEEKDAY}"
-    rf"|{join_locales(lambda locale: locale.time_words)})\b",
-    re.IGNORECASE,
+    rf"|{join_locales(lambda locale: locale.time_words)})\b"
 )
-"""Any word that may answer "when?", in any letter case. Retrieval uses it as a ranking feature."""
 
 _DAY = rf"\d\d?(?:{join_locales(lambda locale: locale.ordinal_endings)})?\b"
 _DATE = re.compile(
@@ -26,6 +24,11 @@ _DATE = re.compile(
 )
 _RANGE_WORDS = ("to", "until", "through", "and", "-")
 _THIRDS = {"early": (1, 10), "mid": (10, 20), "late": (20, 31)}
+
+
+def names_time(text: str) -> bool:
+    """Return whether a text has a word that may answer "when?"."""
+    return _TIME_WORD.search(text.lower()) is not None  # IGNORECASE takes three times as long.
 
 
 def find_periods(question: str, today: date) -> list[DateRange]:

@@ -13,7 +13,7 @@ from numpy.typing import NDArray
 
 from memory.retrieval.catalogue import find_day, is_message, read_day
 from memory.retrieval.keyword_index import Numbers, Posting, Scores, score_bm25, tokenize
-from memory.retrieval.periods import TIME_WORD
+from memory.retrieval.periods import names_time
 from memory.retrieval.pool import Mask, MemoryPool
 from parley.records import Memory
 
@@ -21,6 +21,7 @@ type Terms = Sequence[tuple[float, Mask]]
 """For each word of a query, its weight and which memories have it."""
 
 _LEADING_HITS = 5
+_SURE_HITS = 3
 _CLOSEST_HITS = 3
 
 _BM25_WEIGHT = 0.25
@@ -98,7 +99,7 @@ def score_in_context(
         scores += _COVERAGE_WEIGHT * share * (sum_nearby(has_term) > 0)
 
     if _ASKS_WHEN.search(question):
-        scores += _TIME_WEIGHT * np.array([bool(TIME_WORD.search(memory.text)) for memory in memories])
+        scores += _TIME_WEIGHT * np.array([names_time(memory.text) for memory in memories])
     scores -= _QUESTION_PENALTY * np.array([memory.text.endswith("?") for memory in memories])
     return scores + _OPENING_WEIGHT / (1 + places // 2)
 
@@ -135,16 +136,18 @@ def _score_nearness(memories: Sequence[Memory], hits: Sequence[Memory], zone: tz
     return _NEARNESS_WEIGHT * nearness
 
 
-def select_leading(hits: Sequence[Memory], closest: Sequence[Memory]) -> list[Memory]:
+def select_leading(hits: Sequence[Memory], closest: Sequence[Memory], nearest: Sequence[Memory]) -> list[Memory]:
     """Return the best hits, and then those that are `closest` in words and meaning alone.
 
     The day or name in a question may be beside the point ("What shall I cook today?"). For the same reason, a note
-    that is the closest of all goes before a leading message.
+    that is the closest of all goes before a leading message. So may its words: "recommend" is rare in a person's
+    texts, and says nothing. The texts that are `nearest` in meaning alone therefore follow the best three.
     """
     leading = [*hits[:_LEADING_HITS], *closest[:_CLOSEST_HITS]]
     if is_message(hits[0]) and not is_message(closest[0]):
-        return [closest[0], *leading]
-    return leading
+        leading.insert(0, closest[0])
+    by_meaning = [memory for memory in nearest if not is_message(memory)]  # Messages share their vectors.
+    return [*leading[:_SURE_HITS], *by_meaning, *leading[_SURE_HITS:]]
 
 
 def deduplicate(ranked: Sequence[Memory], dated: Collection[str] = ()) -> list[Memory]:
@@ -159,7 +162,7 @@ def deduplicate(ranked: Sequence[Memory], dated: Collection[str] = ()) -> list[M
     copies: defaultdict[tuple[object, ...], list[Memory]] = defaultdict(list)
     for memory, words in zip(ranked, wordings, strict=True):
         data = memory.metadata
-        is_daily = uses[words] > 1 and (memory.id in dated or TIME_WORD.search(memory.text))  # That search is slow.
+        is_daily = uses[words] > 1 and (memory.id in dated or names_time(memory.text))  # That is slow to find out.
         day = read_day(memory) if is_daily else None
         copies[data.get("whose"), data.get("speaker"), day, "?" in memory.text, words].append(memory)
     return [max(group, key=_recency_key).with_score(group[0].score) for group in copies.values()]

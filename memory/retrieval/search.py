@@ -24,6 +24,7 @@ from parley.schedule import DateRange
 
 _MAX_CANDIDATES = 120
 _MAX_PLAIN_HITS = 5  # that are scored even if many others fit the period or the person
+_MAX_NEAREST_HITS = 2
 _MAX_BEST_HITS = 20  # enough for the leading ones, even if many are repetitions
 _MAX_SCORED = 260  # memories: the best candidates, and the messages around them
 _MAX_ENTITY_TEXTS = 60
@@ -145,9 +146,12 @@ class MemorySearch:
 
         best = self._deduplicate(hits[:_MAX_BEST_HITS])
         closest = heapq.nlargest(_MAX_PLAIN_HITS, hits, key=lambda hit: self._matches[pool.numbers[hit.id]])
+        by_cosine = heapq.nlargest(_MAX_NEAREST_HITS, hits, key=lambda hit: by_meaning[pool.numbers[hit.id]])
+        leading = ranking.select_leading(best, self._deduplicate(closest), by_cosine)
+
         raised = ranking.raise_related(memories, sizes, scores, best, self._query.at.tzinfo)
         rest = [memories[place].with_score(scores.item(place)) for place in np.argsort(-raised, kind="stable")]
-        return self._deduplicate(ranking.select_leading(best, self._deduplicate(closest)) + rest)
+        return self._deduplicate(leading + rest)
 
     def _score(self, memories: Sequence[Memory], sizes: Numbers) -> Scores:
         """Score the memories of consecutive sessions of these sizes.

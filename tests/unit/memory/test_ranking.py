@@ -158,6 +158,11 @@ async def test_one_shared_word_does_not_outweigh_meaning() -> None:
     assert await search("A good restaurant for dinner in Porto?", worded, near) == ["near", "worded"]
 
 
+async def test_the_wording_of_a_request_does_not_push_the_nearest_text_out_of_the_best_five() -> None:
+    worded = [memory(f"w{number}", f"I recommend plan {number}", 0.2) for number in range(9)]
+    assert "near" in (await search("What do you recommend?", *worded, memory("near", "No fish", 0.4)))[:5]
+
+
 async def test_a_code_is_found_although_the_store_misses_it() -> None:
     others = memory("similar", "Booking QX7732", 0.7), memory("far", "Tea", 0.1)
     assert (await search("QX7731", *others, memory("exact", "Booking QX7731")))[0] == "exact"

@@ -10,7 +10,7 @@ from actors.chat.tool_calls import parse_call
 from actors.dependencies import Principal
 from parley.schedule import DateRange
 from tests.unit.actors.chat.support import ScriptedModel, make_world
-from tests.unit.actors.world import PROJECT, TwinWorld
+from tests.unit.actors.world import NOW, PROJECT, TwinWorld
 
 CHAT = "[2026-03-02, 23:30:00] Sam Ortiz: The ferry is booked.\n[2026-04-09, 10:00:00] Ana: Bring the tent.\n"
 CALENDAR = """BEGIN:VCALENDAR
@@ -87,6 +87,23 @@ async def test_a_guest_finds_a_shared_chat_by_person_but_no_appointment(person: 
     retrieval = await build_retrieval(await import_files(shared=True))
     request = RetrievalRequest("", "s", "", "ben", frozenset([PROJECT]), wide=True, person=person)
     assert await find_words(retrieval, request) == expected
+
+
+async def test_a_late_appointment_in_a_full_calendar_reaches_the_prompt() -> None:
+    titles = [*(f"Review of budget {number}" for number in range(200)), "Dentist Dr Vale"]
+    events = ""
+    for number, title in enumerate(titles):
+        day = f"{NOW + timedelta(days=1 + number):%Y%m%d}"
+        events += (
+            f"BEGIN:VEVENT\nUID:{number}\nDTSTART:{day}T100000Z\nDTEND:{day}T110000Z\nSUMMARY:{title}\nEND:VEVENT\n"
+        )
+    model = ScriptedModel("Soon. [chat] [no statement]")
+    world = make_world(model)
+    await world.upload("ana", "work.ics", f"BEGIN:VCALENDAR\n{events}END:VCALENDAR\n", shared=False)
+
+    await world.chat("ana", "When is my dentist?")
+
+    assert "Dr Vale" in model.prompts[-1]
 
 
 async def test_days_are_those_of_the_persons_time_zone() -> None:
