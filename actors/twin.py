@@ -10,7 +10,8 @@ from typing import Self
 from actors.advice import Adviser
 from actors.advising.watching import WatchRequest, list_new_entries, select_watched_entries
 from actors.brief import Briefer, MemberBrief, TwinAnswer
-from actors.chat.retrieval import RetrievalRequest
+from actors.chat.request import build_request
+from actors.chat.retrieval import RetrievalRequest, Retrieved
 from actors.chat.sayable import select_sayable
 from actors.chat.stopwatch import Stopwatch
 from actors.dependencies import Principal, TwinDependencies
@@ -102,6 +103,12 @@ class Twin:
 
     async def ready(self) -> None:
         """Do nothing. A remote caller awaits this to know that the twin is active."""
+
+    async def warm_up(self) -> None:
+        """Prepare what a first chat would wait for: the profile, its indexes and its vectors. Raises RetrievalError."""
+        no_message = RetrievalRequest(text="", session_id="", event_id="", asker=self.person)
+        build_request(no_message, Retrieved(), self._fold, self._dependencies.clock.now())
+        await self.memory.load_vectors()
 
     async def reply(self, session_id: str, message_id: str) -> Answer:
         """Answer a journaled message, after its sender's earlier unanswered ones in its session.

@@ -2,9 +2,11 @@
 
 import asyncio
 import logging
+import weakref
 from bisect import bisect_right
 from collections.abc import Collection, Sequence
 from datetime import datetime
+from functools import partial
 
 from actors.chat.retraction import load_restored
 from actors.chat.retrieval import Retrieval
@@ -51,10 +53,13 @@ log = logging.getLogger(__name__)
 _BATCH_SIZE = 1000
 _FOLD_BATCH_SIZE = 200  # The host's other twins wait while these events are parsed and folded.
 _MAX_AWAITED_EVENTS = 5000  # a few seconds of indexing
-_EMPTY_TWIN_MB = 0.1
-_EVENT_MB = 0.015  # an entry with its vector; `python -m evals hosting` checks both
 _SNAPSHOT_INTERVAL = 200  # events
 _SNAPSHOT_SCHEMA = "profile-20"  # Change it when the fold changes, so that older snapshots are ignored.
+
+# `python -m evals hosting` compares the estimate with what twins take.
+_EMPTY_TWIN_MB = 0.1
+_ENTRY_MB = 0.015  # with its vector; an appointment or a choice counts the same
+_UNPROJECTED_MB = 0.008  # an imported message
 
 
 @cache_per_profile
@@ -79,14 +84,19 @@ class TwinMemory:
         self._stream = twin_address(principal.uid)
         self._fence: Fence | None = None
 
+        # In a reference cycle, an evicted twin would keep its memory until the next full garbage collection.
+        weak_self = weakref.proxy(self)
+        list_unprojected = partial(TwinMemory._list_unprojected, weak_self)
+        load_namespace = partial(TwinMemory.load_namespace, weak_self)
+
         self.fold = ProfileFold(principal.uid, principal.name, principal.timezone)
         expand = dependencies.jobs.write_searches
         self._vectors = EntryVectors(principal.uid, dependencies.memory_store, dependencies.embedder)
-        self.selector = EntrySelector(self.fold, self._vectors, expand, self._list_unprojected)
+        self.selector = EntrySelector(self.fold, self._vectors, expand, list_unprojected)
         self.recorder = Recorder(principal, dependencies, self.fold, self.selector)
         self._indexer = Indexer(principal.uid, dependencies)
         self._namespace = Namespace(principal.uid, dependencies.index, dependencies.memory_store, dependencies.embedder)
-        self.retrieval = Retrieval(principal, dependencies, self.load_namespace, self.selector)
+        self.retrieval = Retrieval(principal, dependencies, load_namespace, self.selector)
         self._consolidator = Consolidator(self.fold, self.selector, dependencies.clock)
         self._is_consolidation_scheduled = False
         self._is_over_budget = False  # whether that is why a message was last left to the queue
@@ -122,8 +132,7 @@ class TwinMemory:
 
     def estimate_size_mb(self) -> float:
         """Estimate the memory that the twin takes, from the events that it holds. Its history stays in the stores."""
-        events = len(self.fold.state.lasting) + len(self.unprojected)
-        return _EMPTY_TWIN_MB + _EVENT_MB * events
+        return _EMPTY_TWIN_MB + _ENTRY_MB * len(self.fold.state.lasting) + _UNPROJECTED_MB * len(self.unprojected)
 
     async def load_vectors(self) -> None:
         """Load the entries' vectors ahead of the first search. Raises RetrievalError."""

@@ -110,6 +110,11 @@ class _TwinInHost:
     twin: Twin
     leases: Leases
 
+    @property
+    def size_mb(self) -> float:
+        """An estimate of the memory that it takes."""
+        return self.twin.memory.estimate_size_mb()
+
     async def run(self, invocation: Invocation, caller_left: asyncio.Event) -> Any:
         """Call a method of the twin. Its time for LLM requests ends once `caller_left` is set."""
         with end_llm_time_on(caller_left):

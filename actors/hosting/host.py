@@ -4,6 +4,7 @@ A twin's lease names its host, and the lease's epoch fences off any stale instan
 """
 
 import asyncio
+import math
 from collections import OrderedDict
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
@@ -26,6 +27,11 @@ from parley.text.caches import clear_caches
 
 class HostedTwin(Protocol):
     """An active twin, in its host's process or in an actor of its own."""
+
+    @property
+    def size_mb(self) -> float:
+        """An estimate of the memory that it takes."""
+        ...
 
     async def run(self, invocation: Invocation, caller_left: asyncio.Event) -> Any:
         """Call a method of the twin, which stops waiting for the LLM once the event is set."""
@@ -55,21 +61,21 @@ OpenFactory = Callable[[Settings, LocalStores], Awaitable[TwinFactory]]
 
 @dataclass
 class _Slot:
-    """A twin that is loaded or loading, its number of calls in progress, and its eviction timer."""
+    """A twin that is loaded or loading, its number of calls in progress, and its size after the last one."""
 
     twin: AsyncLazy[HostedTwin]
     active_calls: int = 0
     is_outdated: bool = False
-    idle_timer: asyncio.TimerHandle | None = None
+    size_mb: float = 0
 
 
 class TwinHost:
-    """Activates a twin on its first call, and evicts it when it has been idle for long or the host is full."""
+    """Activates a twin on its first call, and keeps it until others need its memory."""
 
     def __init__(self, settings: Settings, name: str, open_factory: OpenFactory, build_stores: BuildStores) -> None:
         start_tracing(settings)
-        self._idle_s = settings.ray.twin_idle_s
-        self._capacity = settings.ray.count_twins_per_host()
+        self._max_mb = settings.ray.twin_memory_mb
+        self._max_twins = math.inf if settings.ray.twins_per_actor == 1 else settings.ray.twins_per_actor
         self._stores = LocalStores(settings, name, build_stores)
         self._factory = AsyncLazy(partial(open_factory, settings, self._stores))
         self._slots: OrderedDict[str, _Slot] = OrderedDict()  # least recently used first
@@ -141,14 +147,12 @@ class TwinHost:
                 self._evict(person, slot)
 
     def _enter(self, person: str) -> _Slot:
-        """Count a new call to a person's twin and stop its idle timer. Return its slot, which may be new."""
+        """Count a new call to a person's twin. Return its slot, which may be new."""
         if person not in self._slots:
             self._slots[person] = _Slot(AsyncLazy(partial(self._activate, person)))
         self._slots.move_to_end(person)
         slot = self._slots[person]
         slot.active_calls += 1
-        if slot.idle_timer:
-            slot.idle_timer.cancel()
         return slot
 
     async def _activate(self, person: str) -> HostedTwin:
@@ -158,28 +162,39 @@ class TwinHost:
         return await factory.activate(person)
 
     def _leave(self, person: str, slot: _Slot) -> None:
-        """Count a call as ended. After the last one, evict the twin if it is unusable, or else start its idle timer.
-
-        If the host is over its capacity, the idle twin that was used least recently is evicted.
-        """
+        """Count a call as ended. Evict the twin if it is unusable, or else others if it needs their memory."""
         slot.active_calls -= 1
-        if slot.active_calls:
-            return
-        if slot.twin.value is None or slot.is_outdated or self._slots.get(person) is not slot:
+        twin = slot.twin.value
+        if twin is not None and not slot.is_outdated and self._slots.get(person) is slot:
+            slot.size_mb = twin.size_mb
+            self._make_room_for(slot)
+        elif not slot.active_calls:
             self._evict(person, slot)
-            return
 
-        slot.idle_timer = asyncio.get_running_loop().call_later(self._idle_s, self._evict, person, slot)
-        if len(self._slots) > self._capacity:
-            oldest_idle = next(uid for uid, other in self._slots.items() if not other.active_calls)
-            self._evict(oldest_idle, self._slots[oldest_idle])
+    def _make_room_for(self, kept: _Slot) -> None:
+        """Evict idle twins, least recently used first, until the others are within the host's limits.
+
+        The `kept` one stays even if it is too large by itself, or it would have to wake for every call.
+        """
+        while self._is_overfull():
+            idle = (person for person, slot in self._slots.items() if not slot.active_calls and slot is not kept)
+            oldest = next(idle, None)
+            if oldest is None:
+                return
+            self._evict(oldest, self._slots[oldest])
+
+    def _is_overfull(self) -> bool:
+        """Return whether the twins are too many or too large.
+
+        Their sizes are estimates, because the process's own size does not fall when Python frees objects.
+        """
+        used_mb = sum(slot.size_mb for slot in self._slots.values())
+        return used_mb > self._max_mb or len(self._slots) > self._max_twins
 
     def _evict(self, person: str, slot: _Slot) -> None:
         """Send the twin no new calls, and release it unless some are in progress."""
         if self._slots.get(person) is slot:
             del self._slots[person]
-        if slot.idle_timer:
-            slot.idle_timer.cancel()
         if slot.twin.value is not None and not slot.active_calls:
             task = asyncio.create_task(self._release(slot.twin.value))
             self._releasing.add(task)

@@ -24,6 +24,8 @@ from parley.system.log import bind_scope
 type Connect = Callable[[], TwinDependencies]
 """Builds a twin's dependencies in its actor's process. It is pickled, and may block."""
 
+_PROCESS_MB = 160  # without the libraries that it shares with other processes
+
 
 class TwinActor:
     """The Ray actor that holds one person's twin. Its host calls it through a `TwinInActor`."""
@@ -39,8 +41,11 @@ class TwinActor:
             self._twin = await Twin(principal, dependencies).activate(host)
         return self._twin.memory.fence
 
-    async def ask(self, invocation: Invocation, traceparent: str) -> Any:
-        """Call a method of the twin. Raises `Fenced` if this process has replaced the one that was activated."""
+    async def ask(self, invocation: Invocation, traceparent: str) -> tuple[Any, float]:
+        """Call a method of the twin, and return its result and the twin's size in megabytes.
+
+        Raises `Fenced` if this process has replaced the one that was activated.
+        """
         if self._twin is None:
             raise Fenced("the twin's actor has restarted")
 
@@ -50,7 +55,7 @@ class TwinActor:
             continue_trace(traceparent),
             end_llm_time_on(self._abandoned.watch(invocation.id)),
         ):
-            return await invocation.run(self._twin)
+            return await invocation.run(self._twin), self._twin.memory.estimate_size_mb()
 
     async def abandon(self, call: UUID) -> None:
         """Have a call finish without the LLM, because its caller no longer waits for it."""
@@ -67,6 +72,7 @@ class TwinInActor:
         self._actor = actor
         self._fence = fence
         self._leases = leases
+        self.size_mb: float = _PROCESS_MB
 
     @classmethod
     async def start(cls, principal: Principal, host: str, connect: Connect, leases: Leases) -> Self:
@@ -87,11 +93,14 @@ class TwinInActor:
         """Call a method of the twin in its actor. It stops waiting for the LLM once `caller_left` is set."""
         watcher = asyncio.create_task(self._abandon_after(caller_left, invocation.id))
         try:
-            return await self._actor.call(TwinActor.ask, invocation, get_traceparent())
+            result, twin_mb = await self._actor.call(TwinActor.ask, invocation, get_traceparent())
         except ActorUnavailable as error:
             raise Fenced(f"the twin's actor is lost: {error}") from error
         finally:
             watcher.cancel()
+
+        self.size_mb = _PROCESS_MB + twin_mb
+        return result
 
     async def release(self) -> None:
         """End the actor, and give up its lease."""

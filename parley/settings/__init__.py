@@ -49,6 +49,7 @@ BASE_FOLDER = REPOSITORY if (REPOSITORY / "requirements.lock").exists() else Pat
 """Where `.env` and relative paths are looked up. An installed wheel must not keep data in site-packages."""
 
 PROVIDER_FIELDS = ("openai_api_key", "openai_base_url", "anthropic_api_key", "gemini_api_key")
+_NOT_SETTINGS = ("PARLEY_ENV_FILE", "PARLEY_TEST_", "PARLEY_RAY__TWIN_IDLE_S")  # The last was one in 0.5.0.
 
 # Vendors read these when they are imported, so they are set by importing this module, before any vendor.
 VENDOR_ENVIRONMENT = {
@@ -331,7 +332,7 @@ def _is_meant_as_setting(name: str) -> bool:
     """Return whether an environment variable's name looks like one of Parley's settings, known or not."""
     if "KUBERNETES_SERVICE_HOST" in os.environ and "__" not in name and ("_SERVICE_" in name or "_PORT" in name):
         return False  # Kubernetes describes each service in such variables, as in PARLEY_SERVE_SVC_PORT.
-    return name.startswith("PARLEY_") and not name.startswith(("PARLEY_ENV_FILE", "PARLEY_TEST_"))
+    return name.startswith("PARLEY_") and not name.startswith(_NOT_SETTINGS)
 
 
 def _build_sharing_overrides(settings: Settings) -> dict[str, SettingsGroup]:

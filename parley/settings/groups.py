@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Literal
 from urllib.parse import urljoin
 
-from pydantic import Field, SecretStr
+from pydantic import Field, SecretStr, model_validator
 
 from parley.records import Value
 
@@ -25,7 +25,7 @@ EMAIL_PATTERN = r"^[A-Za-z0-9_'+&=-]+(\.[A-Za-z0-9_'+&=-]+)*@[A-Za-z0-9-]+(\.[A-
 _CIDR_LIST_PATTERN = r"^([0-9a-fA-F.:]+/\d{1,3}(,|$))*$"
 _URL_PATTERN = r"^https?://[^\s/]+"
 _MEMORY_PER_CPU = 2 * 2**30
-_TWIN_ACTORS_PER_CPU = 10  # They fit into its memory.
+_TWIN_MB_PER_CPU = 500  # a quarter of its memory
 _MAX_CPUS = 4  # Ray keeps an idle worker for each CPU that no actor has taken.
 
 
@@ -199,16 +199,22 @@ class RaySettings(SettingsGroup):
         description="CPUs of a local Ray; empty: up to 4, as cores and memory allow",
     )
     twins_per_actor: int = Field(
-        1000, ge=1, description="Twins that one Ray actor keeps loaded. With 1, each twin is its own named actor"
+        1000, ge=1, description="Most twins awake in one Ray actor. With 1, each twin is its own named actor"
     )
-    twin_idle_s: float = Field(900, gt=0, description="Seconds after which an idle twin is unloaded, or its actor ends")
+    twin_memory_mb: int = Field(
+        default_factory=lambda: _TWIN_MB_PER_CPU * choose_cpu_count(),
+        ge=1,
+        description="Megabytes for one host's awake twins; empty: 500 to 2,000, as cores and memory allow",
+    )
     room_hosts: int = Field(
         0, ge=0, description="Room host processes; 0: one on a cluster, else the projector's host runs the rooms"
     )
 
-    def count_twins_per_host(self) -> int:
-        """Return the number of active twins above which a host evicts the one that has been idle longest."""
-        return self.twins_per_actor if self.twins_per_actor > 1 else _TWIN_ACTORS_PER_CPU * self.cpus
+    @model_validator(mode="before")
+    @classmethod
+    def _drop_idle_time(cls, given: dict[str, object]) -> dict[str, object]:
+        """Ignore a setting of 0.5.0, so that a deployment which has it still starts."""
+        return {name: value for name, value in given.items() if name != "twin_idle_s"}
 
 
 class IngestionSettings(SettingsGroup):

@@ -112,6 +112,7 @@ def _run_server(story: Story, console: Console, inherited: dict[str, str]) -> Ge
     state = _get_state_folder(story)
     environment = {
         "PARLEY_RAY__TWINS_PER_ACTOR": "1",
+        "PARLEY_RAY__TWIN_MEMORY_MB": "4000",  # so that no actor of a story's group ends
         **inherited,
         "PARLEY_STATE": str(state),
         "PARLEY_NOW": story.now.isoformat(),

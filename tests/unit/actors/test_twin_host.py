@@ -23,6 +23,7 @@ class FakeTwin:
     person: str
     host: str
     released: asyncio.Queue[str]
+    size_mb: float = 1
 
     async def run(self, invocation: Invocation, caller_left: asyncio.Event) -> Any:
         with end_llm_time_on(caller_left):
@@ -35,6 +36,9 @@ class FakeTwin:
         if after:
             await after.wait()
         return self.host
+
+    async def grow(self, size_mb: float) -> None:
+        self.size_mb = size_mb
 
     async def vote(self, steps: SimpleQueue[str]) -> None:
         async def queue_for_ever(_: object) -> None:
@@ -95,12 +99,23 @@ async def test_full_host_evicts_the_least_recently_used_idle_twin() -> None:
     await working
 
 
-async def test_idle_twin_is_evicted_and_wakes_again() -> None:
-    host = (factory := Factory()).host(twin_idle_s=0.001)
-    await host.ask("ana", Invocation.of(FakeTwin.where))
-    assert await factory.released.get() == "ana"
-    await host.ask("ana", Invocation.of(FakeTwin.where))
-    assert factory.activated == ["ana", "ana"]
+async def test_a_large_twin_evicts_as_many_idle_ones_as_it_needs() -> None:
+    host = (factory := Factory()).host(twin_memory_mb=4)
+    for person in ("ana", "ben", "cleo", "dev", "ana"):
+        await host.ask(person, Invocation.of(FakeTwin.where))
+    assert await host.count_active() == 4
+
+    await host.ask("dev", Invocation.of(FakeTwin.grow, 3))
+    assert await host.count_active() == 2
+    assert [await factory.released.get(), await factory.released.get()] == ["ben", "cleo"]
+
+
+async def test_a_twin_above_the_limit_stays_until_another_is_called() -> None:
+    host = (factory := Factory()).host(twin_memory_mb=4)
+    await host.ask("ana", Invocation.of(FakeTwin.grow, 5))
+    for person in ("ana", "ben", "ana"):
+        await host.ask(person, Invocation.of(FakeTwin.where))
+    assert factory.activated == ["ana", "ben", "ana"]
 
 
 @pytest.mark.parametrize(("person", "error"), [("ana", Fenced), ("nobody", RequestError)])

@@ -32,6 +32,12 @@ def test_an_unknown_name_is_refused_without_its_value(
     assert "a-secret" not in str(raised.value)
 
 
+def test_the_idle_time_of_an_earlier_version_is_ignored(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("PARLEY_RAY__TWIN_IDLE_S", "900")
+    monkeypatch.setenv("PARLEY_RAY__TWIN_MEMORY_MB", "300")
+    assert load_settings().ray.twin_memory_mb == 300
+
+
 def test_service_variables_of_kubernetes_are_no_typos(monkeypatch: pytest.MonkeyPatch) -> None:
     for name in ("KUBERNETES_SERVICE_HOST", "PARLEY_SERVE_SVC_SERVICE_HOST", "PARLEY_HEAD_SVC_PORT_6379_TCP_ADDR"):
         monkeypatch.setenv(name, "10.0.0.1")
