@@ -86,6 +86,7 @@ def overview(team: Team) -> None:
 def twin(team: Team) -> None:
     """Talk to a twin, teach it, and take its advice."""
     word = team.prose.make_word()
+    team.visit("wake_twin")
     answer = team.visit(
         "chat: about a decision", session_id=word, project=PROJECT, message="What did we decide to eat?"
     )

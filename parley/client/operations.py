@@ -1120,6 +1120,10 @@ class Operations:
         limit. To correct a limit, or a sentence that code has worded, correct its entries.
         """
 
+    @operation("POST", "/twin/{uid}/wake")
+    def wake_twin(self, uid: str) -> None:
+        """Load your twin if it sleeps, so that it answers your next message sooner."""
+
     @operation("DELETE", "/uploads/{id}")
     def erase_upload(self, id: str) -> models.ErasureReceipt:
         """Erase an upload's files, all data extracted from them, and answers and reasons based on it."""

@@ -172,6 +172,14 @@ async def leave_message(services: Services, access: Access, uid: Uid, body: Chat
     await store_message(thread, body, services, in_confidence=in_confidence)
 
 
+@route("POST /twin/{uid}/wake", status=204, errors=[404])
+@operation(is_self("uid"))
+async def wake_twin(services: Services, access: Access, uid: Uid) -> None:
+    """Load your twin if it sleeps, so that it answers your next message sooner."""
+    await services.adapters.registry.get_person(uid)
+    await services.twin(uid).call(Twin.warm_up)
+
+
 @route("POST /twin/{uid}/chat/stop", status=204, errors=[404])
 @operation(is_self("uid"))
 async def stop_answers(services: Services, access: Access, uid: Uid, session_id: SessionId = "default") -> None:

@@ -43,6 +43,7 @@ class Incoming:
     Attributes:
         id: Unique, and the same if the service repeats it.
         kind: With `left`, the `user` is whoever is no longer in the group. With `moved`, `text` is the group's new ID.
+            With `presence`, the user is typing or has read the chat, and only `chat` and `user` are known.
         is_direct: The chat is a direct one, with nobody in it but the user and the bot.
         user: Is "" for a message that is sent in the name of a group or a channel.
         thread: The ID of the group's topic or thread, or "" for its main timeline.
@@ -57,7 +58,7 @@ class Incoming:
     """
 
     id: str
-    kind: Literal["message", "edit", "deletion", "tap", "left", "moved"]
+    kind: Literal["message", "edit", "deletion", "tap", "left", "moved", "presence"]
     chat: str
     is_direct: bool
     user: str

@@ -7,6 +7,7 @@ from memory.bot.store import BotStore
 from memory.postgres import AdvisoryLock
 from parley.clock import bind_sent_time
 from parley.errors import RequestError, SyncError
+from serving.api.chat import wake_twin
 from serving.bot import conversation, groups, inbox, own_data, room_cards
 from serving.bot.context import ChatBot
 from serving.bot.messenger import ChatOutage, ChatRefusal, open_messenger
@@ -54,7 +55,7 @@ async def _work(bot: ChatBot, lock: AdvisoryLock) -> None:
         running.remove(view)
 
     async with asyncio.TaskGroup() as tasks:
-        tasks.create_task(_receive(bot))
+        tasks.create_task(_receive(bot, tasks))
         while await lock.is_held():
             for view, version in (await bot.store.list_views()).items():
                 if shown.get(view) != version and view not in running:
@@ -64,7 +65,7 @@ async def _work(bot: ChatBot, lock: AdvisoryLock) -> None:
         raise SyncError("The chat bot has lost its lock.", retryable=True)
 
 
-async def _receive(bot: ChatBot) -> None:
+async def _receive(bot: ChatBot, tasks: asyncio.TaskGroup) -> None:
     """Carry out updates in order. The cursor moves only after them, so the service keeps whatever is not done."""
     address = bot.messenger.address
     while True:
@@ -72,7 +73,12 @@ async def _receive(bot: ChatBot) -> None:
             cursor, read_until = await bot.store.load_cursor(address)
             asked_at = bot.services.adapters.clock.now()  # Before the wait, in which a laptop may fall asleep.
             updates, cursor = await bot.messenger.receive(cursor)
+            for user in {update.user for update in updates}:
+                tasks.create_task(_wake_twin(bot, user))
+
             for update in updates:
+                if update.kind == "presence":
+                    continue
                 read_until = update.sent_at or read_until  # A tap without a time counts as early as it can have been.
                 if not await bot.store.is_handled(update.id):
                     with bind_sent_time(read_until):
@@ -82,6 +88,15 @@ async def _receive(bot: ChatBot) -> None:
         except ChatOutage as error:  # Reconnecting would cancel the messages that are being sent.
             log.warning("the chat service is unavailable", extra={"error": str(error)})
             await asyncio.sleep(_RETRY_S)
+
+
+async def _wake_twin(bot: ChatBot, user: str) -> None:
+    """Load the twin, if any, of a user who has shown a sign of life, since they may write to it next."""
+    try:
+        if member := await bot.find_member(user=user):
+            await member.call(wake_twin, member.uid)
+    except Exception as error:  # Their message will wake it, or report why it cannot.
+        log.warning("a twin was not woken", exc_info=error)
 
 
 async def _show(bot: ChatBot, view: tuple[str, ...]) -> None:

@@ -8,7 +8,7 @@ import { signInView } from "./account/sign-in.js";
 import { welcomeView } from "./account/welcome.js";
 import { askAgainView, askView } from "./question/ask.js";
 import { joinView } from "./invitations/join.js";
-import { Problem } from "./lib/api.js";
+import { Problem, post } from "./lib/api.js";
 import { fill, findAll, h, navigate } from "./lib/dom.js";
 import { setViewerZone } from "./lib/format.js";
 import { actions, button, personBadge, toast } from "./lib/widgets.js";
@@ -79,6 +79,14 @@ const renderTabs = (current) =>
     [...VIEWS].map(([name, { tab }]) => tab && link(name, tab, current)),
   );
 
+/**
+ * Have the twin loaded by the time of a first message. No view waits for it, and a chat reports its own errors.
+ * @param {Session} me
+ */
+function wakeTwin(me) {
+  if (me.uid) post("/twin/{uid}/wake", { uid: me.uid }).catch(() => {});
+}
+
 /** @param {AbortSignal} signal */
 async function renderView(signal) {
   const me = await loadSession();
@@ -89,6 +97,7 @@ async function renderView(signal) {
   const name = VIEWS.has(requested) ? requested : home;
   const { draw, under, tab, isPublic } = VIEWS.get(name);
   watchMode(me, name, signal);
+  wakeTwin(me);
   /** @type {Record<string, Api.MarkReadIn>} */
   const seen = id ? { rooms: { room_id: id } } : {};
   fill(navigation, me.uid && renderMasthead(me, under, renderBadge(me, seen[name], signal)));

@@ -113,6 +113,17 @@ async def test_a_wrong_token_is_refused_and_a_closed_port_is_an_outage(network, 
                 pass
 
 
+async def test_typing_and_reading_show_that_a_user_is_present(inbox, ann, ben, group):
+    message = ann.say(group, "Lunch?")
+    await inbox.receive(group)
+    ben.call(ben.client.update_receipt_marker(group, message))
+    assert [(action.kind, action.user) for action in await inbox.receive(group)] == [("presence", ben.id)]
+
+    ann.call(ann.client.room_typing(group))
+    assert [(action.kind, action.user) for action in await inbox.receive(group)] == [("presence", ann.id)]
+    ann.call(ann.client.room_typing(group, typing_state=False))
+
+
 @in_both_kinds
 async def test_a_gap_is_filled_in_order_back_to_the_cursor_or_the_entry(inbox, ann, group):
     first = ann.say(group, "first")

@@ -38,8 +38,8 @@ def collector() -> Iterator[HttpServer]:
 def actor_server(
     model: ScriptedEndpoint, collector: HttpServer, tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[RunningServer]:
-    settings = {"PARLEY_RAY__TWINS_PER_ACTOR": "1", "PARLEY_RAY__TWIN_IDLE_S": "10", **NO_ENTITIES, **NO_COMPACTION}
-    settings |= model.environment
+    settings = {"PARLEY_RAY__TWINS_PER_ACTOR": "1", "PARLEY_RAY__TWIN_MEMORY_MB": "400"}  # for two actors
+    settings |= NO_ENTITIES | NO_COMPACTION | model.environment
     settings |= {"OTEL_EXPORTER_OTLP_ENDPOINT": collector.base_url, "OTEL_BSP_SCHEDULE_DELAY": "200"}
     with running_server(tmp_path_factory.mktemp("actors"), **settings) as server:
         yield server
@@ -120,8 +120,11 @@ def test_an_answers_tokens_and_cost_cross_the_processes(api: ApiClient) -> None:
     assert done.json["cost"]["calls"] == 1
 
 
-def test_an_idle_twins_actor_ends_and_a_question_starts_another(api: ApiClient, actor_server: RunningServer) -> None:
-    wait_for(lambda: not actor_server.descendants("ray::TwinActor"), "the idle actors have ended")
+def test_a_full_host_ends_an_actor_and_a_question_starts_another(api: ApiClient, actor_server: RunningServer) -> None:
+    api.wait_for_jobs()
+    for uid in (BEN, api.create_person("cleo")):
+        api.api.wake_twin(uid)
+    wait_for(lambda: f"twin/{ANA}" not in list_actors(actor_server), "the least recently used actor has ended")
     answer = api.ask(ANA, "Do you love sushi?")
     assert answer["answer"].startswith("Loves sushi")
     assert answer["evidence"]

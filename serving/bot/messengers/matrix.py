@@ -37,7 +37,7 @@ type _Event = nio.Event | nio.BadEvent
 
 _POLL_MS = 20_000
 _NOTHING = {"not_types": ["*"]}
-_SYNC_FILTER = {"presence": _NOTHING, "account_data": _NOTHING, "room": {"ephemeral": _NOTHING}}
+_SYNC_FILTER = {"presence": _NOTHING, "account_data": _NOTHING}
 _MESSAGE_TYPES = ("m.room.message", "m.room.encrypted", "m.sticker", "m.poll.start", "org.matrix.msc3381.poll.start")
 _REPLY_FALLBACK = re.compile(r"\A> (\* )?<@.*\n(>.*\n)*\n?")
 _TEXT_FORMS = {
@@ -118,6 +118,11 @@ class MatrixMessenger:
 
         incoming: list[Incoming] = []
         for chat, update in (sync.rooms.join | sync.rooms.leave).items():
+            present = _list_present(update.ephemeral) - {self.address}
+            incoming += [Incoming(id="", kind="presence", chat=chat, is_direct=False, user=user) for user in present]
+            if not (update.timeline.events or update.timeline.limited):
+                continue
+
             room = await self._fetch_room(chat)
             for event in await self._fill_gap(chat, update.timeline, cursor):
                 with suppress(ChatRefusal):  # Such as the edit of a message that the bot may not see.
@@ -403,6 +408,17 @@ class MatrixMessenger:
         if not any(chat in chats for chats in directs.values()):  # A chat never passes to another user.
             path = f"user/{quote(self.address, safe='')}/account_data/m.direct"
             await _request(self._client, "PUT", path, directs | {user: [*directs.get(user, []), chat]})
+
+
+def _list_present(events: list[Any]) -> set[str]:
+    """Return who is typing or has just read a room, according to its ephemeral events."""
+    users: set[str] = set()
+    for event in events:
+        if isinstance(event, nio.TypingNoticeEvent):
+            users.update(event.users)
+        elif isinstance(event, nio.ReceiptEvent):
+            users.update(receipt.user_id for receipt in event.receipts)
+    return users
 
 
 def _find_newcomer(event: Any) -> str:

@@ -196,6 +196,13 @@ def test_the_chat_asks_the_team_and_labels_a_guess(
     tab.expect_text("This answer was based on something that was erased.")
 
 
+def test_opening_any_view_wakes_the_twin(keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab) -> None:
+    uid = keyless_client.create_person("sleepy-page")
+    with tab.page.expect_response(f"**/twin/{uid}/wake") as woken:
+        tab.open_as(uid, f"{keyless_server.url}/#/projects")
+    assert woken.value.status == 204
+
+
 def test_stop_ends_an_answer_and_frees_the_chat(
     keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab
 ) -> None:
