@@ -19,7 +19,7 @@ from actors.profile.memories import cite_memory
 from actors.profile.visibility import is_shared_with
 from actors.selection import EntrySelector
 from graph.ontology import twin
-from memory.retrieval.catalogue import is_message, is_passage
+from memory.retrieval.catalogue import is_note, is_passage
 from memory.retrieval.namespace import Namespace
 from memory.retrieval.query import has_name, strip_names, to_first_person
 from memory.retrieval.search import MemoryQuery, is_expired
@@ -157,7 +157,7 @@ async def _fill_prompt(
         return take_within(rest, _measure_passage, space)
 
     texts = list(filter(is_passage, rest))
-    if documents := [hit for hit in best if is_passage(hit) and not is_message(hit)]:
+    if documents := list(filter(is_note, best)):
         texts = interleave([await namespace.find_surrounding(documents, _MAX_NEAR_DOCUMENTS, request.allows), texts])
     if sum(map(_measure_passage, texts)) < space:
         texts += await namespace.list_few_passages(request.allows)

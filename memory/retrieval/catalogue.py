@@ -41,6 +41,11 @@ def is_passage(memory: Memory) -> bool:
     return "sha256" in memory.metadata and memory.metadata["source"] != "preference"
 
 
+def is_note(memory: Memory) -> bool:
+    """Return whether a memory is a passage of a document, rather than of a conversation."""
+    return is_passage(memory) and not is_message(memory)
+
+
 def is_dated(memory: Memory) -> bool:
     """Return whether a memory counts for the day on which it was written. A calendar counts for those that it lists."""
     data = memory.metadata

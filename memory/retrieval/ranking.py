@@ -3,6 +3,7 @@
 The weights are in units of cosine. They were chosen with `python -m evals locomo`, `lifebench` and `prefeval`.
 """
 
+import heapq
 import re
 from collections import Counter, defaultdict
 from collections.abc import Collection, Sequence
@@ -11,7 +12,7 @@ from datetime import tzinfo
 import numpy as np
 from numpy.typing import NDArray
 
-from memory.retrieval.catalogue import find_day, is_message, read_day
+from memory.retrieval.catalogue import find_day, is_message, read_day, read_titled
 from memory.retrieval.keyword_index import Numbers, Posting, Scores, score_bm25, tokenize
 from memory.retrieval.periods import names_time
 from memory.retrieval.pool import Mask, MemoryPool
@@ -37,6 +38,7 @@ _QUESTION_PENALTY = 0.05  # A question is rarely the answer.
 _OPENING_WEIGHT = 0.1  # News comes first.
 _ASKS_WHEN = re.compile(r"\b(when|how long|(?:what|which) (?:time|date|day|week|month|year))\b", re.IGNORECASE)
 
+_MAX_SIMILAR_TERMS = 25
 _DAY_EXAMPLES = 10
 _NEARNESS_WEIGHT = 0.4
 _HALF_NEARNESS_DAYS = 3
@@ -109,19 +111,37 @@ def spread_maximum[T: np.generic](values: NDArray[T], sizes: Numbers) -> NDArray
     return np.repeat(np.maximum.reduceat(values, sizes.cumsum() - sizes), sizes)
 
 
-def raise_related(
-    memories: Sequence[Memory], sizes: Numbers, scores: Scores, best: Sequence[Memory], zone: tzinfo | None
-) -> Scores:
-    """Raise each score towards the best of its session, and by its nearness to the days of the `best` hits.
+def score_shared_words(pool: MemoryPool, hits: Sequence[Memory], postings: Sequence[Sequence[Posting]]) -> Scores:
+    """Return every memory's bonus for sharing the rarest words of some hits. The nth hit counts 1/n.
+
+    Divided by the square root of the memory's length in characters, it estimates a sum of TF-IDF cosines.
+
+    Args:
+        postings: Those of each hit's terms.
+    """
+    scores = np.zeros(pool.size)
+    for rank, (hit, terms) in enumerate(zip(hits, postings, strict=True), 1):
+        total = sum(term.measure_rarity(pool.texts) ** 2 for term in terms)
+        shares = np.zeros(pool.size)
+        for term in heapq.nsmallest(_MAX_SIMILAR_TERMS, terms, key=lambda term: len(term.numbers)):
+            shares[pool.keep_known(term.numbers)] += term.measure_rarity(pool.texts) ** 2 / total
+
+        shares[pool.numbers[hit.id]] = 0.0
+        scores += len(read_titled(hit)) ** 0.5 * shares / rank
+    return scores
+
+
+def raise_related(memories: Sequence[Memory], sizes: Numbers, scores: Scores, feedback: Scores) -> Scores:
+    """Raise each score towards the best of its session, and by the `feedback` that it gets from the best hits.
 
     An exchange then stays together. One event leaves several texts, and many share no word with a question about it.
     """
-    gains = _SESSION_PULL * (spread_maximum(scores, sizes) - scores) + _score_nearness(memories, best, zone)
+    gains = _SESSION_PULL * (spread_maximum(scores, sizes) - scores) + feedback
     gains -= _COST_PER_CHAR * np.array([len(memory.text) for memory in memories])
     return scores + gains * np.repeat(np.minimum(1.0, _SHORT_SESSION / sizes), sizes)
 
 
-def _score_nearness(memories: Sequence[Memory], hits: Sequence[Memory], zone: tzinfo | None) -> Scores:
+def score_nearness(memories: Sequence[Memory], hits: Sequence[Memory], zone: tzinfo | None) -> Scores:
     """Return the bonus of each of these memories for being written near the days of the best hits."""
     days = [find_day(memory, zone) for memory in memories]
     ordinals = np.array([day.toordinal() if day else 0 for day in days])

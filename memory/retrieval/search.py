@@ -4,7 +4,6 @@ The index gives the numbers of what matches, and arrays over all numbers add tha
 memories are then loaded with the messages around them, and scored within their conversations.
 """
 
-import heapq
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from datetime import date, datetime, timedelta
 from itertools import chain
@@ -13,7 +12,7 @@ from typing import NamedTuple
 import numpy as np
 
 from memory.retrieval import ranking
-from memory.retrieval.catalogue import PROJECT, WITH, label_participant
+from memory.retrieval.catalogue import PROJECT, WITH, is_note, label_participant, read_titled
 from memory.retrieval.index import SearchIndex
 from memory.retrieval.keyword_index import Numbers, Posting, Scores
 from memory.retrieval.periods import find_periods
@@ -27,6 +26,9 @@ _MAX_PLAIN_HITS = 5  # that are scored even if many others fit the period or the
 _MAX_NEAREST_HITS = 2
 _MAX_BEST_HITS = 20  # enough for the leading ones, even if many are repetitions
 _MAX_SCORED = 260  # memories: the best candidates, and the messages around them
+_WORD_EXAMPLES = 5
+_MAX_RELATED = 60
+_USUAL_CHARS = 100  # of a memory that has not been loaded
 _MAX_ENTITY_TEXTS = 60
 _MAX_DELAY = timedelta(days=4)  # between an event and a text about it
 
@@ -137,24 +139,48 @@ class MemorySearch:
         if not sessions:
             return []
 
+        shared_words = await self._score_shared_words(promising)
+        sessions += [[memory] for memory in await self._take_related(shared_words, sessions)]
+
         memories = list(chain.from_iterable(sessions))
+        numbers = np.array([pool.numbers[memory.id] for memory in memories])
         sizes = np.array([len(session) for session in sessions])
-        scores = self._score(memories, sizes)
-        hits = [memories[place].with_score(scores.item(place)) for place in np.argsort(-scores, kind="stable")]
+        scores = self._score(memories, numbers, sizes)
+
+        def sort_by(values: Scores, count: int | None = None) -> list[Memory]:
+            """Return the memories with the highest of these values, each with its score."""
+            places = np.argsort(-values, kind="stable")[:count]
+            return [memories[place].with_score(scores.item(place)) for place in places]
+
         if self._query.is_topic:
-            return self._deduplicate(hits)
+            return self._deduplicate(sort_by(scores))
 
-        best = self._deduplicate(hits[:_MAX_BEST_HITS])
-        closest = heapq.nlargest(_MAX_PLAIN_HITS, hits, key=lambda hit: self._matches[pool.numbers[hit.id]])
-        by_cosine = heapq.nlargest(_MAX_NEAREST_HITS, hits, key=lambda hit: by_meaning[pool.numbers[hit.id]])
-        leading = ranking.select_leading(best, self._deduplicate(closest), by_cosine)
+        best = self._deduplicate(sort_by(scores, _MAX_BEST_HITS))
+        closest = self._deduplicate(sort_by(self._matches[numbers], _MAX_PLAIN_HITS))
+        leading = ranking.select_leading(best, closest, sort_by(by_meaning[numbers], _MAX_NEAREST_HITS))
 
-        raised = ranking.raise_related(memories, sizes, scores, best, self._query.at.tzinfo)
-        rest = [memories[place].with_score(scores.item(place)) for place in np.argsort(-raised, kind="stable")]
-        return self._deduplicate(leading + rest)
+        feedback = shared_words[numbers] / np.sqrt([len(read_titled(memory)) for memory in memories])
+        feedback += ranking.score_nearness(memories, best, self._query.at.tzinfo)
+        return self._deduplicate(leading + sort_by(ranking.raise_related(memories, sizes, scores, feedback)))
 
-    def _score(self, memories: Sequence[Memory], sizes: Numbers) -> Scores:
-        """Score the memories of consecutive sessions of these sizes.
+    async def _score_shared_words(self, candidates: Sequence[Memory]) -> Scores:
+        """Score all memories by the words of the notes among the best candidates (pseudo-relevance feedback).
+
+        The words of a message lead astray: its context is the messages around it.
+        """
+        notes = [] if self._query.is_topic else list(filter(is_note, candidates[:_WORD_EXAMPLES]))
+        postings = await self._index.match(self._person, [read_titled(note) for note in notes]) if notes else []
+        return ranking.score_shared_words(self._pool, notes, postings)
+
+    async def _take_related(self, shared_words: Scores, sessions: Sequence[Sequence[Memory]]) -> list[Memory]:
+        """Return the best memories outside these sessions that have `shared_words`."""
+        is_new = shared_words > 0
+        is_new[[self._pool.numbers[memory.id] for session in sessions for memory in session]] = False
+        estimates = self._matches + self._bonuses + shared_words / _USUAL_CHARS**0.5
+        return await self._pool.take_best(estimates, is_new, _MAX_RELATED)
+
+    def _score(self, memories: Sequence[Memory], numbers: Numbers, sizes: Numbers) -> Scores:
+        """Score the numbered memories of consecutive sessions of these sizes.
 
         If the person asked about writes in a session, what others write there counts less.
         """
@@ -166,7 +192,6 @@ class MemorySearch:
         is_own = np.array(by_subject)
         is_beside_subject = ranking.spread_maximum(is_own, sizes) & ~is_own
 
-        numbers = np.array([self._pool.numbers[memory.id] for memory in memories])
         terms = [(share, has_term[numbers]) for share, has_term in self._terms]
         in_context = ranking.score_in_context(memories, sizes, self._matches[numbers], terms, self._query.text)
         return in_context + self._bonuses[numbers] - _SPEAKER_WEIGHT * is_beside_subject

@@ -212,6 +212,13 @@ async def test_the_closest_note_follows_the_best_five_texts_of_a_day_that_is_bes
     assert "note" in (await search("Where should I go for dinner today?", *diary, memory("note", "No fish", 0.4)))[:6]
 
 
+@pytest.mark.parametrize(("hidden", "expected"), [("", ["hit", "related"]), ("hit", []), ("related", ["hit"])])
+async def test_a_text_is_found_by_the_words_of_a_note_unless_either_is_hidden(hidden: str, expected: list[str]) -> None:
+    note = memory("hit", "Holiday at Casa Azul", source="document", sha256="file")
+    others = memory("related", "Casa Azul costs 90"), memory("other", "Tea")
+    assert await search("holiday", note, *others, hidden=hidden) == expected
+
+
 async def test_of_a_long_day_only_the_messages_around_a_hit_are_loaded() -> None:
     day = [memory(f"m{number}", f"Tea {number}", domain="message", start=number) for number in range(100)]
     day[50] = memory("hit", "The oboe", domain="message", start=50)
