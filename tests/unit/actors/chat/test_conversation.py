@@ -204,8 +204,8 @@ async def test_a_fact_inside_an_earlier_question_reaches_the_llm(world: TwinWorl
 
 async def test_a_question_is_found_by_search_like_any_other_message(world: TwinWorld) -> None:
     await send(world, message := "Can we avoid stairs, with my bad knee?")
-    index = (await world.twin("ana")).memory.retrieval
-    found = await index.gather(retrieval.RetrievalRequest("knee", "another", "", "ana"))
+    twin = await world.twin("ana")
+    found = await twin.memory.retrieval.gather(retrieval.RetrievalRequest("knee", "another", "", "ana"))
     assert [evidence.quote for evidence in found.evidence] == [message]
 
 

@@ -89,7 +89,8 @@ async def test_a_chat_partner_who_is_never_named_is_found(world: TwinWorld) -> N
     results = await use(world, call("look_up_name", name="sam"))
     assert results[1].endswith("20, from 2024-01-13 to 2024-05-25.")
 
-    _, excerpts = await (await world.twin("ana")).memory.retrieval.find_chats("sam")
+    twin = await world.twin("ana")
+    _, excerpts = await twin.memory.retrieval.find_chats("sam")
     assert {text.valid_from.month for text in excerpts.evidence if text.whose == "own"} == {1, 2, 3, 4, 5}
 
 
