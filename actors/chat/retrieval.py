@@ -332,7 +332,9 @@ class Retrieval:
     async def _search_memories(self, request: RetrievalRequest, found: Retrieved) -> None:
         """Add the nearest memories and entries to `found`, or note that the memories are unavailable."""
         searches = [to_first_person(request.text, self._names), *request.written] if request.text.strip() else []
-        nearest, entities = await asyncio.gather(self._selector.find_nearest(searches), self._find_entities(request))
+        nearest, entities = await asyncio.gather(
+            self._selector.find_nearest(searches), self._find_entities(request, found)
+        )
         try:
             await self._add_memories(request, nearest[0] if nearest else (), entities, found)
         except RetrievalError:
@@ -369,8 +371,11 @@ class Retrieval:
         if request.wide:
             found.surrounding += map(found.register, await _fill_prompt(namespace, request, best, ranked[len(best) :]))
 
-    async def _find_entities(self, request: RetrievalRequest) -> list[str]:
-        """Return the names in the person's graph that resemble a question: "Which cities?" finds Porto."""
+    async def _find_entities(self, request: RetrievalRequest, found: Retrieved) -> list[str]:
+        """Return the names in the person's graph that resemble a question: "Which cities?" finds Porto.
+
+        If the graph is unavailable, that is noted in `found`.
+        """
         if not request.text or request.projects is not None:  # It also holds names from private files.
             return []
 
@@ -379,6 +384,7 @@ class Retrieval:
         try:
             return [entity.name for entity in await self._dependencies.graph.search_entities(group, query)]
         except RetrievalError:
+            found.missing.append("facts")
             return []
 
     async def _search_votes(self, project: str, question: str, found: Retrieved) -> None:

@@ -101,7 +101,7 @@ async def test_a_message_that_is_not_in_the_journal_cannot_be_answered(harness: 
         await twin.reply("s", "m9")
 
 
-async def test_own_texts_are_found_while_the_graph_is_unavailable(harness: TwinHarness, tmp_path: Path) -> None:
+async def test_answer_reports_unavailable_graph(harness: TwinHarness, tmp_path: Path) -> None:
     uid = await harness.person("graphless")
     await harness.upload(uid, "notes.md", NOTES)
     await (await harness.activate(uid)).memory.observe(await read_journal(harness, uid))
@@ -110,6 +110,7 @@ async def test_own_texts_are_found_while_the_graph_is_unavailable(harness: TwinH
     await harness.say(uid, QUESTION, "s", "m1")
     answer = await twin.reply("s", "m1")
     assert "sardines" in answer.text
+    assert answer.missing_sources == ("facts",)
     await unavailable.close()
 
 
