@@ -11,7 +11,8 @@ from parley.events.twin import EntriesLinked, LinkAnswered, Retracted
 from parley.profile.money import PriceLimit
 from parley.profile.tastes import Preference
 from tests.contracts.facts import ANA, day, list_texts, make_fact
-from tests.unit.actors.chat.support import ScriptedModel, call, read_items
+from tests.fakes.evidence import read_items
+from tests.unit.actors.chat.support import ScriptedModel, call
 from tests.unit.actors.world import TwinWorld
 
 

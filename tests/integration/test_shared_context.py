@@ -16,9 +16,10 @@ from parley.identity import new_transaction, project_group
 from parley.posts import build_message_events, build_withdrawal_events
 from parley.rooms.debate import Message
 from serving.jobs import build_answerer
+from tests.fakes.evidence import read_items
 from tests.fakes.room_people import ScriptedTwin, make_config, make_list
 from tests.integration.twin_fixtures import TwinHarness, open_harness
-from tests.unit.actors.chat.support import ScriptedModel, read_items
+from tests.unit.actors.chat.support import ScriptedModel
 
 PROJECT = "film-club"
 POSTED_AT = datetime(2020, 3, 2, tzinfo=UTC)
