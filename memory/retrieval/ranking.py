@@ -13,10 +13,11 @@ import numpy as np
 from numpy.typing import NDArray
 
 from memory.retrieval.catalogue import find_day, is_message, read_day, read_titled
-from memory.retrieval.keyword_index import Numbers, Posting, Scores, score_bm25, tokenize
+from memory.retrieval.keyword_index import Numbers, Posting, Scores, score_bm25
 from memory.retrieval.periods import names_time
 from memory.retrieval.pool import Mask, MemoryPool
 from parley.records import Memory
+from parley.text.words import normalise_text
 
 type Terms = Sequence[tuple[float, Mask]]
 """For each word of a query, its weight and which memories have it."""
@@ -176,7 +177,7 @@ def deduplicate(ranked: Sequence[Memory], dated: Collection[str] = ()) -> list[M
     A message is preferred to the preference that was extracted from it. "I ran today" is kept once for each day,
     and so are the memories whose IDs are in `dated`, because their time was asked about.
     """
-    wordings = [tuple(tokenize(memory.text)) for memory in ranked]
+    wordings = [normalise_text(memory.text) for memory in ranked]
     uses = Counter(wordings)
 
     copies: defaultdict[tuple[object, ...], list[Memory]] = defaultdict(list)
