@@ -82,7 +82,7 @@ def _build_plan(member: BotMember, plan: PlanOut, hidden: set[str]) -> Card:
     shown = [decision for decision in plan.decisions if decision.room_id not in hidden][:_MAX_DECISIONS]
     for decision in shown:
         title = f"{'Decided' if decision.is_firm else 'Not firmly decided'}: {decision.title}"
-        blocks.append(_list_first(title, [line.text for line in decision.lines]))
+        blocks.append(_list_first(title, [line.text for line in decision.lines if not line.facts.tasks]))
 
     omitted = len(plan.decisions) - len(shown)
     link = f"{find_base_url(member.bot.services.settings)}/#/projects/{plan.project}"

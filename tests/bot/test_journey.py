@@ -305,6 +305,7 @@ def test_the_plan_is_read_its_tasks_are_finished_and_twins_watch_it(club: Club) 
     assert (
         "Tasks\n• Flyers: Ben, due Saturday 20 June 2026\n\nDecided: Who does what?\n• We meet on Mondays." in plan.text
     )
+    assert plan.text.count("Flyers") == 1
     tap(ben, of_ben, "Undo 1: Hosting")
     see(ben, of_ben, "Your tasks", "Done 1: Hosting")
     ben.say(of_ben, "Flyers are finished.")
