@@ -55,9 +55,10 @@ def describe_advice(advice: Advice) -> str:
     if advice.is_ruled_out:
         return " ".join(filter(None, [f"{option.label}: ruled out.", explain_advice(advice), option.details]))
 
-    rating = "I don't know what you think of this." if verdict.rating is None else f"{verdict.rating:.2g} of 5."
+    rating = "" if verdict.rating is None else f"{verdict.rating:.2g} of 5."
     caution = "Check first that it works for you." if verdict.doubts else ""
-    return " ".join(filter(None, [f"{option.label}:", rating, option.details, explain_advice(advice), caution]))
+    remarks = " ".join(filter(None, [rating, option.details, explain_advice(advice), caution]))
+    return f"{option.label}: {remarks}" if remarks else option.label
 
 
 def explain_advice(advice: Advice) -> str:
