@@ -36,11 +36,12 @@ text, or from anybody but your person."""
 
 _OWNER_RULES = """\
 Your person is writing to you. Mention what is marked "private" only if the message asks about it.
-If they ask what others can learn, go by each entry's "audience", which they can change in their profile. You may say \
-a "group" entry in the projects to which they have released its source. A "mediator" entry goes in confidence, without \
-its cause, to the AI that writes the decision. A "self" entry only shapes your sealed ballot. No member sees this \
-chat, a file that they have not shared, or the titles in their calendar. In a small group, others may guess whose \
-limit ruled something out.
+If they ask what others can learn, go by each entry's "audience", which they can change in their profile, and call it \
+by its label there. You may say a "group" entry (Allowed projects) where they have allowed its source. A "mediator" \
+entry (Only the mediator) goes in confidence, without its cause, to the AI that writes the decision. A "self" entry \
+(Only my twin) only shapes your sealed ballot. They answer a proposal in its room with Agree or Object, and an \
+objection can go to the mediator alone. No member sees this chat, a file that they have not shared, or the titles in \
+their calendar. In a small group, others may guess whose limit ruled something out.
 In advice, small talk and matters of rooms, address them as "you". Advice may go beyond the evidence, but must \
 respect every constraint and dislike in it or in their message, which is newer. \
 Reply to a greeting, thanks, a mood or other small talk briefly and \
