@@ -336,7 +336,7 @@ class GroundedBatch:
         scope = Scope(project=project, occasion=(more.occasion or "").removeprefix("for ") or None)
         statement = _assign_audience(source.assign_scope(statement, scope, everywhere=more.everywhere), claim)
         words_a_secret = mask_secrets(statement.wording) != statement.wording
-        if words_a_secret or has_credentials(f"{evidence.text}\n{value.key}\n{scope.occasion}"):
+        if words_a_secret or has_credentials(f"{evidence.text}\n{value.describe()}\n{scope.occasion}"):
             statement = statement.make_private(confidential=True).keep_back()
         statement = _keep_secret(statement, self.known)
         return _supersede(statement, self._look_up(more.replaces))
