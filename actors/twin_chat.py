@@ -347,8 +347,14 @@ class TwinChat:
         async def search_again(tool: SearchMemory) -> AnswerRequest:
             """Run another search with the sender's rights, and return the results as a new request."""
             period = DateRange(*tool.period) if tool.period else None
-            written = join_searches(tool.searches)
-            new_search = replace(search, text=tool.query, period=period, person=tool.person or "", written=written)
+            new_search = replace(
+                search,
+                text=tool.query,
+                period=period,
+                person=tool.person or "",
+                written=join_searches(tool.searches),
+                passage_chars=2 * search.passage_chars,
+            )
             found = await self._retrieve(new_search, () if new_search.is_filtered else fresh)
             return build_request(new_search, found, self._memory.fold, self._dependencies.clock.now())
 

@@ -93,7 +93,8 @@ _OWNER_TOOL_USES = """\
 - what is waiting for them or is on their plate: questions, open rooms and tasks. Then list every \
 open task of that result, each once and with its date, and no task from anywhere else
 - all of one kind, such as what they are good at, if the profile is shown only in part
-- advice or a how-to that is no recommendation, if the profile is shown only in part: search first, with `searches`
+- advice or a how-to that is no recommendation, if the profile is shown only in part: search first, with a query and \
+`searches`
 - how their tastes, views or life have changed: what has ended is mostly not shown
 - who somebody is to them, or their history with a person or thing, even if the evidence lacks that name
 - a recommendation, whenever they ask what to choose, plan or do. Call it alone, and last: they get its checked \

@@ -39,7 +39,9 @@ MAX_MEMORIES = 30
 MAX_CHARS = 9_000
 """The length of the best memories together."""
 
-_PASSAGE_CHARS = 18_000  # No prompt takes more of passages.
+_PASSAGE_CHARS = 18_000
+"""About what a chat's first prompt takes of passages. After a tool, it takes twice as much."""
+
 _LINE_CHARS = 20  # that a prompt adds to each
 _MAX_NEAR_DOCUMENTS = 30
 _MAX_TURNS = 200  # The prompt takes as many of them as fit.
@@ -70,6 +72,7 @@ class RetrievalRequest:
         period: Retrieve only the texts from these days.
         person: Retrieve only the texts that are by, with or about the person of this name.
         written: An LLM's further searches for profile entries.
+        passage_chars: How much text a wide search returns.
     """
 
     text: str
@@ -83,6 +86,7 @@ class RetrievalRequest:
     period: DateRange | None = None
     person: str = ""
     written: Sequence[str] = ()
+    passage_chars: int = _PASSAGE_CHARS
 
     @property
     def is_filtered(self) -> bool:
@@ -152,7 +156,7 @@ async def _fill_prompt(
 
     The `rest` of its results already has the messages around the best ones, so only documents lack their context.
     """
-    space = _PASSAGE_CHARS - sum(map(_measure_passage, best))
+    space = request.passage_chars - sum(map(_measure_passage, best))
     if request.is_filtered:
         return take_within(rest, _measure_passage, space)
 
