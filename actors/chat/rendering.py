@@ -45,6 +45,7 @@ from parley.profile.value_summary import ValueStatement
 from parley.records import Evidence
 from parley.text.encoded import remove_encoded_data
 from parley.text.quotation import name_or_default
+from parley.text.words import measure_overlap
 
 _BYTES_PER_TOKEN = 4
 _ID_TOKENS = 2
@@ -196,18 +197,18 @@ def _list_turns(request: AnswerRequest) -> list[ChatMessage]:
     return [*request.history, ChatMessage(role="user", content=request.message)]
 
 
-def encode_line(fields: Mapping[str, object], *, is_scanned: bool = False) -> str:
+def encode_line(fields: Mapping[str, object], *, scanned: str = "") -> str:
     """Write the fields that are not empty as one line, such as `you: "Hello" | private`, with credentials masked.
 
     Args:
-        is_scanned: The texts were scanned for credentials when they were written, and had none.
+        scanned: The name of a field whose text was scanned for credentials when it was written, and had none.
     """
     parts = []
     for name, value in fields.items():
         if value is True:
             parts.append(name)
         elif value:
-            parts.append(f"{name}: {_quote(value, is_scanned=is_scanned)}")
+            parts.append(f"{name}: {_quote(value, is_scanned=name == scanned)}")
     return " | ".join(parts)
 
 
@@ -298,8 +299,8 @@ def _present_entry(entry: ProfileEntry, request: AnswerRequest, *, is_detailed: 
         "audience": request.is_owner and is_detailed and entry.audience,
         "switched off in group decisions": request.is_owner and entry.unused,
     }
-    # An entry with a credential is always private.
-    return EvidenceItem(cite_statement(entry.id, entry), _PROFILE, encode_line(fields, is_scanned=not entry.private))
+    line = encode_line(fields, scanned="" if entry.private else "quote")  # A quoted credential makes it private.
+    return EvidenceItem(cite_statement(entry.id, entry), _PROFILE, line)
 
 
 def _present_wording(passage: ChatPassage, request: AnswerRequest) -> EvidenceItem:
@@ -328,11 +329,13 @@ def _present_calendar(request: AnswerRequest, tokens: float) -> list[EvidenceIte
             title = appointment.busy.title if request.is_owner else appointment.evidence_id
             series[title, appointment.busy.unsure].append(appointment)
 
-    def is_retrieved(dates: Sequence[KnownBusy]) -> bool:
-        """Whether the search for this message found any of these appointments."""
-        return any(appointment.evidence_id in request.entry_ranks for appointment in dates)
+    def measure_relevance(dates: Sequence[KnownBusy]) -> float:
+        """Return 1 if the last answer cited one of these appointments, or else how well their title fits."""
+        if any(appointment.evidence_id in request.entry_ranks for appointment in dates):
+            return 1
+        return measure_overlap(request.message, dates[0].busy.title) if request.is_owner else 0
 
-    ranked = sorted(series.values(), key=is_retrieved, reverse=True)
+    ranked = sorted(series.values(), key=measure_relevance, reverse=True)
     items = _take_within((_present_series(dates, request) for dates in ranked), tokens)
 
     omitted = [dates[0].busy.start for dates in ranked[len(items) :]]
@@ -375,7 +378,9 @@ def _present_passage(passage: ChatPassage, request: AnswerRequest) -> EvidenceIt
 
     # An import marks whatever has a credential as private.
     is_scanned = passage.evidence.span is not None and not passage.private
-    line = encode_line(_describe_passage(passage, request), is_scanned=is_scanned)
+    line = encode_line(
+        _describe_passage(passage, request), scanned=_name_author(passage.evidence) if is_scanned else ""
+    )
     return EvidenceItem(passage.evidence, heading, line)
 
 

@@ -38,7 +38,6 @@ def build_request(search: RetrievalRequest, found: Retrieved, fold: ProfileFold,
     wordings = [ChatPassage(evidence=wording) for wording in search.sayable.passages if wording.id not in shown]
 
     ranked = dict.fromkeys(cited.id for cited in search.cited)
-    ranked |= dict.fromkeys(fact.evidence_id for fact in found.facts)
     ranked |= dict.fromkeys(cited.id for cited in (*found.evidence, *entries))
     return AnswerRequest(
         message=search.text,

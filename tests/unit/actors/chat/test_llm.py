@@ -15,6 +15,7 @@ from parley.chat import append_receipts
 from parley.commands import Command
 from parley.errors import LlmError, LlmTooLarge, LlmUnavailable, LlmUnusable
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
+from parley.profile.facts import PersonalFact
 from parley.profile.food import Allergy
 from parley.profile.tastes import Preference
 from serving.jobs import build_answerer
@@ -113,6 +114,25 @@ def test_the_calendar_shows_coming_dates_hides_titles_from_guests_and_admits_gap
     for_guest = build_prompt(make_request("When?", profile=profile, asker="ben"), tokens=1_000)
     assert "Choir" not in for_guest
     assert "are not all listed" in for_guest
+
+
+def test_a_far_appointment_is_listed_if_the_owner_names_it() -> None:
+    busy = []
+    for number, title in enumerate([*(f"Lesson {number}" for number in range(300)), "Dentist"], 1):
+        at = NOW + timedelta(days=number)
+        busy.append(KnownBusy(evidence_id=str(number), busy=Busy(start=at, end=at + timedelta(hours=1), title=title)))
+    profile = make_profile(busy=busy)
+
+    assert "Dentist" in build_prompt(make_request("When is my dentist?", profile=profile))
+    assert "Dentist" not in build_prompt(make_request("When am I free?", profile=profile))
+    named, unnamed = (make_request(message, profile=profile, asker="ben") for message in ("Dentist?", "When?"))
+    assert build_prompt(named) == build_prompt(unnamed)
+
+
+def test_an_entrys_description_is_masked_even_if_its_quote_has_no_credential() -> None:
+    profile = make_profile(PersonalFact(text="Wifi password is Zq9abc123"))
+    entry = profile.entries[0].replace(quote="Me too.", private=False)
+    assert "password is [secret]" in build_prompt(make_request("Hi?", profile=profile.replace(entries=[entry])))
 
 
 async def test_a_command_is_read_from_the_owners_words_alone() -> None:
