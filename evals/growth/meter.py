@@ -39,7 +39,7 @@ UNION SELECT 'notifications' FROM notification_outbox WHERE next_at <= now()
 """
 _SEARCHES = "search_texts|nearest_windows|texts_of_events|labelled_texts|load_indexed|compare_texts"
 _NOT_HISTORY = {
-    "hits": re.compile(rf"(<=>|ts_rank).*LIMIT|^({_SEARCHES})$"),
+    "hits": re.compile(rf"(<[=#]>|ts_rank).*LIMIT|^({_SEARCHES})$"),
     "loaded": re.compile(r"^snapshot_events$"),
     "decisions": re.compile(r"^decided_rooms$"),
 }
