@@ -37,7 +37,7 @@ UNION SELECT 'projections' WHERE EXISTS (SELECT FROM outbox) OR EXISTS (SELECT F
 UNION SELECT 'erasures' FROM erasure WHERE pending ->> 'person' IS NOT NULL
 UNION SELECT 'notifications' FROM notification_outbox WHERE next_at <= now()
 """
-_SEARCHES = "search_texts|nearest_windows|texts_of_events|labelled_texts|load_indexed|compare_texts"
+_SEARCHES = "search_texts|nearest_windows|texts_of_events|texts_around|labelled_texts|load_indexed|compare_texts"
 _NOT_HISTORY = {
     "hits": re.compile(rf"(<[=#]>|ts_rank).*LIMIT|^({_SEARCHES})$"),
     "loaded": re.compile(r"^snapshot_events$"),
