@@ -1,11 +1,12 @@
 """The pgvector table behind Mem0: its schema, and a connection pool that reconnects."""
 
+import sys
 import threading
 import time
+from array import array
 from collections.abc import Callable, Sequence
 from typing import override
 
-import numpy as np
 import psycopg
 from psycopg import sql
 from psycopg.adapt import Dumper
@@ -130,7 +131,7 @@ class VectorCollection:
     def load_entry_vectors(self, person: str, journal_ids: Sequence[str] | None) -> dict[str, bytes]:
         """Return the vectors of these entries, or of all, as native float32 by journal ID. Raises like `run`."""
         rows = self._fetch(_LOAD_ENTRY_VECTORS, person=person, ids=None if journal_ids is None else list(journal_ids))
-        return {id: np.frombuffer(sent, ">f4", offset=_VECTOR_HEADER).astype(np.float32).tobytes() for id, sent in rows}
+        return {id: _read_vector(sent) for id, sent in rows}
 
     def _fetch(self, statement: sql.SQL | sql.Composed, **parameters: object) -> list[TupleRow]:
         def fetch(pool: ConnectionPool) -> list[TupleRow]:
@@ -222,3 +223,11 @@ def require_model(source: PostgresSource, model: str) -> None:
 def _resolve_conninfo(source: PostgresSource) -> str:
     """Return the connection string, starting the embedded server if `source` is a function."""
     return source if isinstance(source, str) else source()
+
+
+def _read_vector(sent: bytes) -> bytes:
+    """Convert pgvector's binary form, which is big-endian, to native float32."""
+    values = array("f", sent[_VECTOR_HEADER:])
+    if sys.byteorder == "little":
+        values.byteswap()
+    return values.tobytes()
