@@ -67,6 +67,7 @@ async def test_a_message_is_projected_with_its_answer_or_after_a_wait(
         version = await harness.adapters.journal.head("twin/ana")
         await count_pending_after(0)
         assert await harness.adapters.outbox.count_pending("twin/ana", version) == 0
+        await harness.project_everything()  # The other tests share the outbox.
 
 
 async def test_long_backlog_does_not_hide_other_streams(

@@ -65,7 +65,7 @@ async def test_chat_gets_who_decided_and_only_the_askers_own_vote(harness: TwinH
     assert "1 June 2026" in decision["decision"]
     [vote] = await ask(harness, "How did I vote?", "favoured")
     assert f"not Ilse in person, favoured up on: {config.question.text}" in str(vote)
-    assert vote["date"] == "Mon 2026-06-01"
+    assert vote["heading"] == "2026-06-01 (Mon)"
 
 
 async def test_chat_finds_a_message_by_speaker_or_meaning_until_it_is_withdrawn(harness: TwinHarness) -> None:
@@ -83,7 +83,7 @@ async def test_chat_finds_a_message_by_speaker_or_meaning_until_it_is_withdrawn(
 
     for question in ("What did Omar say?", "Who mentioned car trouble?"):
         [said] = await ask(harness, question, "flat tyre")
-        assert (said["by"], said["date"]) == ("somebody else: Omar", "Mon 2020-03-02")
+        assert (said["by"], said["heading"].partition(",")[0]) == ('"Omar"', "2020-03-02 (Mon)")
 
     await journal.append(build_withdrawal_events(cast(Any, events[0]), POSTED_AT), new_transaction())
     assert await ask(harness, "What did Omar say?", "flat tyre") == []
