@@ -39,7 +39,7 @@ MAX_MEMORIES = 30
 MAX_CHARS = 9_000
 """The length of the best memories together."""
 
-_PASSAGE_CHARS = 18_000
+_PASSAGE_CHARS = 19_500
 """About what a chat's first prompt takes of passages. After a tool, it takes twice as much."""
 
 _LINE_CHARS = 20  # that a prompt adds to each
