@@ -42,10 +42,7 @@ more: give what holds for one kind of occasion its `occasion`, and what is tempo
 
 _NAMES = """\
 names: the distinct proper names in the texts, copied exactly, by type: PERSON, NORP, FAC, ORG, GPE, LOC, PRODUCT, \
-EVENT, WORK_OF_ART, LAW, LANGUAGE. Give each whole, and no part of it alone, as "Madras" in "Madras curry". Type it by \
-what it means there: a brand is a PRODUCT where its goods or service are meant, a shop or restaurant is a FAC where \
-somebody goes to it, and a team or band is an ORG. Leave out pets, web and mail addresses, and words that may \
-be no name."""
+EVENT, WORK_OF_ART, LAW, LANGUAGE."""
 
 _EXAMPLE = """\
 Example: "Lost my job, so 15 euros tops for lunch." gives \

@@ -242,7 +242,7 @@ async def test_an_answer_without_any_valid_statement_is_unusable() -> None:
 
 def test_the_instructions_suit_an_inexpensive_model() -> None:
     schema = describe_schema(ExtractionResponse).content
-    assert len(schema + SYSTEM_PROMPT) <= 6_800, "Every request of an import repeats them."
+    assert len(schema + SYSTEM_PROMPT) <= 12_873 // 2, "That is half of those of 0.3.0."
     assert schema.count("audience: ") == 1
     assert "audience?" not in schema
 
