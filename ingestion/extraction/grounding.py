@@ -55,7 +55,7 @@ class NameGroup(Value):
 
 
 class Unsure(Value):
-    """Text `n`, if you cannot tell which words are the author's, with its speakers' or writers' names."""
+    """Text `n` and its speakers or writers, if unsure which words are the author's."""
 
     n: int
     names: tuple[str, ...] = ()
