@@ -45,6 +45,11 @@ def find_prompt(club: Club, words: str) -> str:
     return wait_for(lambda: [call.prompt for call in club.llm.calls if words in call.prompt], "the LLM reads it")[0]
 
 
+def find_extraction(club: Club, words: str) -> str:
+    """Return the request that extracts these words. A chat that cites them as evidence can come before it."""
+    return wait_for(lambda: [call.prompt for call in club.llm.calls if words in call.texts], "the LLM extracts it")[0]
+
+
 def test_a_forwarded_file_is_not_ones_own_until_one_says_so(club: Club) -> None:
     club.llm.play(Scenario())
     ana, _ = join_ana(club)
@@ -62,8 +67,8 @@ def test_a_file_keeps_its_time_and_its_caption(club: Club) -> None:
     club.llm.play(Scenario())
     ana, _ = join_ana(club)
     send_file(club, ana, "note.txt", "I cannot row tomorrow.", caption="I love sushi.", **DAYS_AGO)
-    assert 'uploaded="2026-05' in find_prompt(club, "I cannot row tomorrow.")
     wait_for(lambda: "sushi" in read_profile(club), "her twin reads the caption")
+    assert 'uploaded="2026-05' in find_extraction(club, "I cannot row tomorrow.")
 
 
 def test_a_question_a_comment_and_a_post_keep_their_time_and_struck_words(club: Club) -> None:
@@ -71,7 +76,7 @@ def test_a_question_a_comment_and_a_post_keep_their_time_and_struck_words(club: 
     ana, group = join_ana(club)
     ana.say(group, "/learn on")
     ana.post(group, text="I cannot sail tomorrow.", **DAYS_AGO)
-    assert "2026-05-20" in find_prompt(club, "I cannot sail tomorrow.")
+    assert "2026-05-20" in find_extraction(club, "I cannot sail tomorrow.")
     ana.post(group, text="/decide Shall we sing tomorrow?", **DAYS_AGO)
     assert "2026-05-20" in find_prompt(club, "Shall we sing tomorrow?")
 
