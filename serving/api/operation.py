@@ -70,7 +70,7 @@ class route:
         status: The status of a success.
         errors: Error statuses beyond those that every route has.
         streams: The request can take long, so it holds one of the caller's stream slots.
-        core: It is one of the few that docs/reference/api.md teaches, and is also listed under "core".
+        core: It is one of the few that a front end needs, and is also listed under "core".
     """
 
     address: str

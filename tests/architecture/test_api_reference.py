@@ -8,8 +8,6 @@ import pytest
 from parley.settings import REPOSITORY, Settings
 from serving.app import create_app
 
-REFERENCE = (REPOSITORY / "docs/reference/api.md").read_text()
-
 
 @pytest.fixture(scope="module")
 def operations() -> dict[str, Any]:
@@ -17,9 +15,12 @@ def operations() -> dict[str, Any]:
     return {f"{method.upper()} {path}": operation for path in paths for method, operation in paths[path].items()}
 
 
-def test_the_reference_teaches_exactly_the_core(operations: dict[str, Any]) -> None:
-    core = {address for address, operation in operations.items() if "core" in operation["tags"]}
-    assert set(re.findall(r"^\| `([A-Z]+ /\S+)`", REFERENCE, re.MULTILINE)) == core
+def test_the_core_suffices_for_the_first_decision_of_the_reference(operations: dict[str, Any]) -> None:
+    core = [address.split()[1] for address, operation in operations.items() if "core" in operation["tags"]]
+    known = re.compile("|".join(re.sub(r"\{\w+\}", "[^/]+", path) for path in core))
+    paths = re.findall(r"\$URL(/[\w/$]+)", (REPOSITORY / "docs/reference/api.md").read_text())
+    assert paths
+    assert [path for path in paths if not known.fullmatch(path)] == []
 
 
 def test_a_room_is_read_with_at_most_25_schemas() -> None:

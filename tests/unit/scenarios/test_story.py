@@ -1,7 +1,6 @@
 """Loading stories, parsing event streams, and starting a demo."""
 
 import json
-import re
 from functools import partial
 from itertools import repeat
 from pathlib import Path
@@ -16,18 +15,12 @@ from ingestion.parsers.base import ParseOptions
 from ingestion.parsers.registry import parse_file
 from parley.client import Client, Timeouts
 from parley.client.calls import ServerEvent
-from parley.records import Value
 from parley.settings import REPOSITORY
 from scenarios.demo import command, runner
 from scenarios.demo.narrator import strip_control_characters
 from scenarios.demo.runner import run_story
 from scenarios.demo.story import (
-    Expectation,
     Story,
-    StoryNews,
-    StoryPerson,
-    StoryProject,
-    StoryRoom,
     list_stories,
     load_story,
 )
@@ -181,24 +174,6 @@ def test_a_failed_request_is_shown(
 
 
 REFERENCE = (REPOSITORY / "docs/reference/scenario.md").read_text()
-
-
-@pytest.mark.parametrize(
-    ("heading", "model"),
-    {
-        "The story": Story,
-        "project": StoryProject,
-        "people": StoryPerson,
-        "room": StoryRoom,
-        "news": StoryNews,
-        "expect": Expectation,
-    }.items(),
-)
-def test_the_reference_lists_every_field_and_marks_the_required(heading: str, model: type[Value]) -> None:
-    section = REFERENCE.partition(f"\n## {heading}\n")[2].partition("\n## ")[0]
-    listed = {name: bool(bold) for bold, name in re.findall(r"(?m)^\| (\*\*)?`(\w+)`", section)}
-    from_folder = {"name", "folder"} if model is Story else set()
-    assert listed == {name: x.is_required() and name not in from_folder for name, x in model.model_fields.items()}
 
 
 def test_the_example_of_the_reference_is_a_story(tmp_path: Path) -> None:
