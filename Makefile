@@ -9,13 +9,8 @@ PARLEY := .venv/bin/parley
 # This test generates load at a fixed rate, so it must not share the machine with others.
 ALONE := tests/e2e/test_chaos.py
 QUICK := tests/journeys tests/contracts tests/histories tests/unit
-# These would take CI beyond 45 minutes.
-NOT_IN_CI := $(ALONE) $(wildcard tests/e2e/test_*kills.py) tests/e2e/test_growth.py tests/e2e/test_cluster.py \
-	tests/e2e/test_study_on_ray.py tests/integration/test_llm_studies.py tests/e2e/test_background_ingestion.py \
-	tests/integration/test_large_import.py tests/e2e/page/test_large_import.py tests/e2e/page/test_chat_buttons.py \
-	tests/e2e/page/test_settings.py tests/e2e/page/test_twin_page.py tests/e2e/page/test_project_home.py \
-	tests/e2e/page/test_open_room.py tests/e2e/page/test_profile_forms.py tests/e2e/page/test_results.py \
-	tests/e2e/test_stories.py tests/integration/test_servers_under_load.py
+# These kill processes or grow a long history, which takes too long for CI.
+NOT_IN_CI := $(ALONE) $(wildcard tests/e2e/test_*kills.py) tests/e2e/test_growth.py tests/e2e/test_cluster.py
 # The make of macOS is too old for this option.
 OUTPUT_SYNC := $(if $(filter output-sync,$(.FEATURES)),--output-sync)
 NODE_MODULES := node_modules tests/oidc_provider/node_modules tests/axe/node_modules
