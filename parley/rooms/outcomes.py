@@ -69,6 +69,9 @@ QuestionKind = Literal[
 ]  # fmt: skip
 """A room's count asks the first four. `serving/api/questions.py` adds the others."""
 
+SAY_THIS = "Say this"
+"""The answer that confirms a guess."""
+
 
 class Question(Value):
     """Whatever waits for a person. It takes one of its `answers` or, if it is `private` or a `guess`, their own words.
