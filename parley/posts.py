@@ -61,27 +61,20 @@ def build_message_events(
     return [posted, copy_to_twin(message.by, str(posted.id), words, at)]
 
 
-def build_withdrawal_events(message: NewEvent[MessagePosted], at: datetime) -> list[NewEvent]:
-    """Build the events that take a message back from its project, and from its author's twin."""
+def build_withdrawal_events(
+    message: NewEvent[MessagePosted], at: datetime, *, is_hidden: bool = False
+) -> list[NewEvent]:
+    """Build the events that take a message back from its project, and from its author's twin.
+
+    If the project's owner hides it, the twin keeps it: only its author can make their twin forget it.
+    """
     id = str(message.id)
     person = message.event.by
-    key = make_withdrawal_key(id)
-    event = MessageWithdrawn(message=id, by=person)
-    withdrawn = NewEvent(stream=message.stream, key=key, occurred_at=at, event=event)
-    if person is None:
-        return [withdrawn]
-    return [withdrawn, forget_copy(person, id, at)]
-
-
-def build_hiding_events(message: NewEvent[MessagePosted], at: datetime) -> list[NewEvent]:
-    """Build the events that take a message out of its project. Only its author can make their twin forget it."""
-    id = str(message.id)
-    person = message.event.by
-    event = MessageWithdrawn(message=id, by=person, is_hidden=True)
+    event = MessageWithdrawn(message=id, by=person, is_hidden=is_hidden)
     withdrawn = NewEvent(stream=message.stream, key=make_withdrawal_key(id), occurred_at=at, event=event)
     if person is None:
         return [withdrawn]
-    return [withdrawn, hide_copy(person, id, at)]
+    return [withdrawn, hide_copy(person, id, at) if is_hidden else forget_copy(person, id, at)]
 
 
 def copy_to_twin(person: str, message: str, words: WordsPosted, at: datetime) -> NewEvent:

@@ -22,7 +22,7 @@ from parley.errors import RequestError
 from parley.events.project import MessagePosted, MessageWithdrawn, QuestionRaised
 from parley.identity import PersonId, RoomId, new_transaction, project_address
 from parley.journal import NewEvent, StoredEvent, has_event, select, select_events
-from parley.posts import CONTEXT_MESSAGES, PLANNER, build_hiding_events, build_message_events, build_withdrawal_events
+from parley.posts import CONTEXT_MESSAGES, PLANNER, build_message_events, build_withdrawal_events
 from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, Source
 from parley.rooms.public import PublicMessage, publish_message
 from serving.api.operation import operation, route
@@ -176,7 +176,7 @@ async def hide_message(services: Services, access: Access, id: Uid, message: str
     stored = await MessageStore(services.adapters.postgres, id).find(message)
     if stored is None:
         raise RequestError("The project has no such message.", 404, "Load the conversation again.")
-    events = build_hiding_events(stored, services.adapters.clock.now())
+    events = build_withdrawal_events(stored, services.adapters.clock.now(), is_hidden=True)
     await services.adapters.journal.append(events, new_transaction())
     await _take_from_rooms(stored, services)
 

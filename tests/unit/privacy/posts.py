@@ -5,7 +5,7 @@ from datetime import timedelta
 from negotiation.shared.messages import compose_message
 from parley.events.project import MessagePosted
 from parley.journal import StoredEvent
-from parley.posts import build_hiding_events, build_message_events, build_withdrawal_events
+from parley.posts import build_message_events, build_withdrawal_events
 from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group
 
@@ -23,5 +23,6 @@ async def withdraw(group: Group, message: StoredEvent[MessagePosted]) -> None:
 
 
 async def hide(group: Group, message: StoredEvent[MessagePosted]) -> None:
-    await group.world.journal.append(build_hiding_events(message, group.world.clock.now()), "hiding")
+    events = build_withdrawal_events(message, group.world.clock.now(), is_hidden=True)
+    await group.world.journal.append(events, "hiding")
     await group.twins[message.event.by].memory.profile()
