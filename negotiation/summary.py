@@ -55,7 +55,7 @@ def summarise_room(history: RoomHistory) -> Summary:
         closings=closings,
         over_at=find_expiry(closings[-1]) if closings else None,
         period=span_decisions(closings),
-        voters=tuple(sorted(_list_voters(history))),
+        voters=tuple(sorted(set(config.question.participants).difference(list_silent(history)))),
         questions=() if history.is_cancelled else tuple(question.id for question in history.list_open_questions()),
         unconfirmed=[
             person for person in config.question.participants if person in checks and checks[person].has_unread
@@ -112,8 +112,8 @@ def _describe_proposed_work(history: RoomHistory) -> dict[str, list[str]]:
     return {person: tasks.select(person).describe(question.get_name, question.zone) for person in people}
 
 
-def _list_voters(history: RoomHistory) -> list[str]:
-    """Return the participants whose answer holds."""
+def list_silent(history: RoomHistory) -> list[str]:
+    """Return the participants who have no answer that holds, not even that they leave it to their twin."""
     config = history.get_config()
     find = partial(count.find_response, Debate(history)) if config.has_debate else Poll(history).find_response
-    return [person for person in config.question.participants if find(person) != "none"]
+    return [person for person in config.question.participants if find(person) == "none"]

@@ -8,7 +8,6 @@ from typing import override
 
 from negotiation.commands import AnswerQuestion, CastVote, Command, LeaveToTwin, PostComment
 from negotiation.config import RoomRequest
-from negotiation.debate import count
 from negotiation.debate.commands import Agree, Object, RequestPass, StatePosition
 from negotiation.debate.state import Debate
 from negotiation.poll.rules.registry import load_rule
@@ -16,6 +15,7 @@ from negotiation.poll.state import Poll
 from negotiation.records import format_markdown
 from negotiation.reopening import Role
 from negotiation.shared.state import RoomHistory
+from negotiation.summary import list_silent
 from negotiation.view import RoomView
 from parley.cost import PricedCost, sum_costs
 from parley.rooms.config import DEFAULT_WAIT, Mode
@@ -184,11 +184,8 @@ class Room:
         history = self._read_history()
         if history.status != "open" or history.current.result is None:
             return []
-        if history.get_config().has_debate:
-            debate = Debate(history)
-            return [twin for twin in self._twins if count.find_response(debate, twin.core.person.uid) == "none"]
-        poll = Poll(history)
-        return [twin for twin in self._twins if poll.find_response(twin.core.person.uid) == "none"]
+        silent = list_silent(history)
+        return [twin for twin in self._twins if twin.core.person.uid in silent]
 
     def describe_for(self, twin: Twin) -> list[str]:
         """Return sentences on what the decision, or what leads, means for the person: their share, tasks and price."""

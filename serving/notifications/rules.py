@@ -2,18 +2,16 @@
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
-from functools import partial
 
 from memory.notifications.outbox import NewNotification, RoomNotifications
 from negotiation.conflicts import is_current
-from negotiation.debate.count import find_response
 from negotiation.debate.schedule import has_failed
 from negotiation.debate.state import Debate
 from negotiation.poll.state import Poll
 from negotiation.poll.view import find_leader
 from negotiation.shared.deadline import find_deadline
 from negotiation.shared.state import RoomHistory, Round
-from negotiation.summary import list_offered_times
+from negotiation.summary import list_offered_times, list_silent
 from parley.events.room import ProposalMade, ResultReached, Submitted
 from parley.journal import StoredEvent, select
 from parley.options import Option
@@ -106,7 +104,7 @@ def _propose(history: RoomHistory) -> Iterator[NewNotification]:
         return
 
     version = _find_start_of_proposal(history, debate.resolution_id)
-    for person in dict.fromkeys([*_list_silent(history), *filter(debate.has_missed_change, seated)]):
+    for person in dict.fromkeys([*list_silent(history), *filter(debate.has_missed_change, seated)]):
         yield NewNotification(person=person, kind="proposed", version=version)
 
 
@@ -123,13 +121,6 @@ def _find_start_of_proposal(history: RoomHistory, resolution: str) -> int:
         else:
             came_back = max(came_back, hidden_at.get(stored.version) or stored.version + 1)
     return max(posted, came_back)
-
-
-def _list_silent(history: RoomHistory) -> list[str]:
-    """Return the participants who have no answer that holds, not even that they leave it to their twin."""
-    config = history.get_config()
-    find = partial(find_response, Debate(history)) if config.has_debate else Poll(history).find_response
-    return [person for person in config.question.participants if find(person) == "none"]
 
 
 def _tell_of_lead(history: RoomHistory) -> Iterator[NewNotification]:
@@ -198,7 +189,7 @@ def _remind(history: RoomHistory) -> Iterator[NewNotification]:
         return
 
     version = _find_latest(history, Reopened, DeadlineChanged)
-    for person in _list_silent(history):
+    for person in list_silent(history):
         yield NewNotification(person=person, kind="deadline", version=version)
 
 
