@@ -50,8 +50,8 @@ def count_expected(history: RoomHistory, members: Collection[str]) -> int | None
         return None
 
     departed: set[str] = set()
-    for submission in history.get_submissions().values():
-        match submission:
+    for stored in history.submissions:
+        match stored.event.submission:
             case GroupSizeChanged():
                 departed.clear()
             case Left(person=person) | Removed(person=person, discards_vetoes=False):  # The discarded never belonged.

@@ -1,8 +1,7 @@
 """The submissions that a round includes."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from itertools import pairwise
-from typing import override
 
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import (
@@ -14,7 +13,7 @@ from parley.rooms.submissions import (
 )
 
 
-class Submissions(Mapping[str, Submission]):
+class Submissions:
     """A room's submissions up to some point, by journal ID and oldest first."""
 
     def __init__(self, by_id: Mapping[str, Submission]) -> None:
@@ -22,18 +21,6 @@ class Submissions(Mapping[str, Submission]):
         self._by_person: dict[str | None, dict[str, Submission]] = {}
         for id, submission in by_id.items():
             self._by_person.setdefault(submission.person, {})[id] = submission
-
-    @override
-    def __getitem__(self, id: str) -> Submission:
-        return self._by_id[id]
-
-    @override
-    def __iter__(self) -> Iterator[str]:
-        return iter(self._by_id)
-
-    @override
-    def __len__(self) -> int:
-        return len(self._by_id)
 
     def select[Selected](self, kind: type[Selected]) -> list[Selected]:
         """Return the submissions of one type, oldest first."""

@@ -265,8 +265,7 @@ async def test_each_room_loses_an_entry_once_and_only_if_it_went_too_far_there()
     rooms = []
 
     async def count_withdrawals() -> list[int]:
-        submissions = [(await group.get_history(room)).get_submissions().values() for room in rooms]
-        return [sum(isinstance(one, Withdrawal) for one in submission) for submission in submissions]
+        return [len((await group.get_history(room)).get_submissions().select(Withdrawal)) for room in rooms]
 
     await group.allow("ana", mode="speak_for_me")
     await group.release("ana")

@@ -61,7 +61,7 @@ class Ana:
 
     async def has_withdrawn(self, room: RoomQuestion) -> bool:
         history = await self.group.get_history(room.room)
-        return any(isinstance(submission, Withdrawal) for submission in history.get_submissions().values())
+        return bool(history.get_submissions().select(Withdrawal))
 
     async def describe(self, source: str = DIARY) -> SourceRelease:
         return await self.group.twins["ana"].editor.get_release(source, {})
