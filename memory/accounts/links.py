@@ -87,8 +87,7 @@ class LinkStore:
 
     async def find_own_result(self, id: str, person: str) -> str | None:
         """Return the ID of a link's latest closed room in which a person has a seat, if there is one."""
-        rows = await self._postgres.fetch_all("own_result_of_link", id=id, person=person)
-        return rows[0][0] if rows else None
+        return await self._postgres.fetch_value("own_result_of_link", id=id, person=person)
 
     async def list_for_room(self, room: str) -> dict[str, str | None]:
         """Return who made each working link to which a room was put, by the link's ID."""

@@ -3,7 +3,7 @@
 from collections.abc import Collection
 
 from memory.notifications.inbox import NOTIFICATION_KINDS, NotificationKind
-from memory.postgres import PostgresStore, parse_row
+from memory.postgres import PostgresStore
 from parley.records import Value
 
 
@@ -30,8 +30,7 @@ class AddressStore(PostgresStore):
 
     async def load(self, person: str) -> EmailSettings:
         """Return a person's settings, or the defaults."""
-        row = await self._postgres.fetch_one("email_settings", person=person)
-        return parse_row(EmailSettings, row) if row else EmailSettings()
+        return await self._postgres.fetch_record(EmailSettings, "email_settings", person=person) or EmailSettings()
 
     async def find_people(self, address: str) -> list[str]:
         """Return the UIDs of the people who have confirmed this address, ignoring case."""

@@ -354,13 +354,6 @@ class ProfileEntry(Statement):
         ids = [link.other for link in self.links if link.effect == "narrowed" and not link.waits]
         return [entries[id] for id in ids if id in entries]
 
-    @property
-    def limit(self) -> Limit:
-        """The value of a hard or soft limit. Raises TypeError for other types."""
-        if not isinstance(self.value, Limit):
-            raise TypeError(f"{self.value.type} is not a limit")
-        return self.value
-
 
 class Profile(Value):
     """What a twin knows of its person, folded from their journal.

@@ -39,9 +39,8 @@ class PriceLimit(HardOrSoftLimit, title="Price limit"):
 
     def describe_amount(self) -> str:
         """Describe the amount and what it is for, such as "120 GBP per night for lodging"."""
-        amount = f"{self.amount:.2f}".removesuffix(".00")
-        purpose = self.category and f"for {self.category}"
-        return " ".join(filter(None, [amount, self.currency, f"per {self.per}", purpose]))
+        price = Price(amount=self.amount, currency=self.currency, per=self.per).description
+        return f"{price} for {self.category}" if self.category else price
 
     @override
     def to_edge(self, timezone: str = "UTC") -> Edge:
