@@ -24,6 +24,12 @@ class Model(BaseModel):
 
     model_config = ConfigDict(frozen=True)
 
+    @override
+    def model_post_init(self, context: object, /) -> None:
+        """Count a default `type` as set, so that it is sent. The server tells a union's members apart by it."""
+        if "type" in type(self).model_fields:
+            self.model_fields_set.add("type")
+
 
 class ClientError(Exception):
     """A request failed, timed out or returned an invalid response. The message can be shown to users."""

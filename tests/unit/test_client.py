@@ -11,7 +11,7 @@ import pytest
 
 from parley.client import AsyncClient, Client, ClientError, Problem, Timeouts
 from parley.client.calls import Model
-from parley.client.models import ListRequest, OptionRequest
+from parley.client.models import EntryIn, ListRequest, OptionRequest, Preference
 
 UPLOAD = {"upload_id": "u1", "person": "ana", "files": [], "added_next_year": 1}
 
@@ -60,6 +60,13 @@ async def test_unset_arguments_are_omitted_and_errors_give_advice(server: Script
         "participants": ["ana"],
         "lists": [{"name": "day", "options": [{"text": "Monday"}, "Friday"]}],
     }
+
+
+async def test_a_value_is_sent_with_its_type(server: ScriptedServer) -> None:
+    server.answers = [httpx.Response(200, json={"entries": [], "conflicts": []})]
+    await resolve(server.api.add_entries("ana", entries=[EntryIn(value=Preference(subject="tea", score=1))]))
+    [entry] = json.loads(server.sent[0].content)["entries"]
+    assert entry == {"value": {"type": "preference", "subject": "tea", "score": 1}}
 
 
 async def test_upload_from_path_and_memory(server: ScriptedServer, tmp_path: Path) -> None:
