@@ -1,6 +1,6 @@
 """Compare a project's plan with the news, for one person and in one call of the LLM."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import partial
@@ -243,7 +243,7 @@ def _describe_earlier(record: RecommendationRecord, profile: Profile) -> dict[st
 
 
 def _build_record(
-    request: WatchRequest, notice: WatchNotice, cited: Iterable[_Item], ends: tuple[str, ...]
+    request: WatchRequest, notice: WatchNotice, cited: Sequence[_Item], ends: tuple[str, ...]
 ) -> RecommendationRecord:
     """Return a notice as a recommendation whose one option is to speak up."""
     notes = []
@@ -269,4 +269,5 @@ def _build_record(
         advice=(Advice(option=option, verdict=verdict, notes=tuple(notes)),),
         draft=GroupQuestion(project=request.project, question=notice.draft.strip(), ends=ends, is_post=is_post),
         read_until=request.read_until,
+        lines=sorted({*ends, *(item.id for item in cited if isinstance(item, PlanLine))}),
     )

@@ -829,6 +829,18 @@ CREATE FUNCTION standing_notice(reader text, notice text) RETURNS SETOF event LA
       AND NOT EXISTS (SELECT FROM event WHERE kind = 'forgotten' AND stream = e.stream AND version > e.version)
 $$;
 
+-- Whether the group has taken up a notice: one of its lines of the plan has been ended, or a room is open to change it.
+CREATE FUNCTION is_taken_up(notice event, in_project text) RETURNS boolean LANGUAGE sql STABLE AS $$
+    SELECT EXISTS (
+        SELECT FROM room r, jsonb_array_elements_text(notice.payload #> '{recommendation,lines}') AS line
+        WHERE r.project = in_project AND CASE
+            WHEN r.status = 'open' THEN (
+                SELECT payload #> '{config,question,project_context,ends}' ? line
+                FROM event WHERE stream = r.stream AND version = 1)
+            WHEN r.evidence_at >= notice.occurred_at THEN r.closings::jsonb #> '{-1,ends}' ? line
+        END)
+$$;
+
 -- A person's notifications that still apply.
 CREATE FUNCTION notifications_of(reader text) RETURNS SETOF notification LANGUAGE sql STABLE
 BEGIN ATOMIC
@@ -840,7 +852,8 @@ BEGIN ATOMIC
             THEN stream IS NOT NULL OR project NOT IN (SELECT project FROM project_member WHERE person = reader)
         WHEN kind = 'seat' AND NOT EXISTS (SELECT FROM seat_request r WHERE r.stream = n.stream AND NOT r.is_declined)
             THEN false
-        WHEN kind = 'noticed' AND (NOT EXISTS (SELECT FROM standing_notice(reader, n.detail)) OR EXISTS (
+        WHEN kind = 'noticed' AND (NOT EXISTS (
+            SELECT FROM standing_notice(reader, n.detail) e WHERE NOT is_taken_up(e, n.project)) OR EXISTS (
             SELECT FROM event e WHERE e.kind = 'choice_made'
               AND subject_of(e.stream, e.kind, e.payload) = 'twin/' || reader || ' recommendation:' || n.detail))
             THEN false

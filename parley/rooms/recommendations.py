@@ -80,6 +80,7 @@ class RecommendationRecord(Value):
         importing: Some files had not been read yet.
         draft: Set if the twin spoke up unasked. Its one option is then to send this to the group.
         read_until: With a draft, that of its `WatchRequest`.
+        lines: With a draft, the IDs of the lines of the plan that it cites or would change.
     """
 
     request: RecommendationRequest
@@ -87,6 +88,7 @@ class RecommendationRecord(Value):
     importing: bool = False
     draft: GroupQuestion | None = Field(default=None, exclude_if=lambda draft: draft is None)
     read_until: int = Field(default=0, exclude_if=lambda read_until: not read_until)
+    lines: tuple[str, ...] = Field(default=(), exclude_if=lambda lines: not lines)
 
     @property
     def recommended(self) -> Advice | None:

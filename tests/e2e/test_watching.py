@@ -97,6 +97,26 @@ def test_news_becomes_a_private_recommendation_whose_dismissal_teaches(choir: Wa
     assert said["their_choice"] == f'I turned down "{STEP}" for "Shall I raise this with the group?". They mop fast.'
 
 
+def test_a_notice_goes_once_the_group_takes_up_its_line(choir: Watched) -> None:
+    choir.post(FLOOD)
+    choir.run()
+    [notice] = choir.list_notices()
+    choir.read(choir.ask(others=("ben",), lists=offer("We wear red", "We wear blue")))
+    assert choir.list_notices() == [notice]
+
+    lists = offer("We sing in the church", "We sing outside")
+    room = choir.ask(others=("ben",), lists=lists, ends=list(notice.group_question.ends))
+    assert choir.read(room)["status"] == "open"
+    assert not choir.list_notices()
+
+    for name in ("ana", "ben"):
+        choir.vote(name, room, "We sing in the church")
+    choir.read(room)
+    choir["ana"].http.post(f"/rooms/{room}/close")  # unless the votes have closed it
+    wait_for(lambda: choir.read(room)["status"] == "closed", "the room closes")
+    assert not choir.list_notices()
+
+
 def test_it_runs_once_a_day_after_any_kind_of_news_unless_it_is_off(choir: Watched) -> None:
     choir.post("I love sushi.", by="ana")
     assert not choir["ben"].api.change_watch(choir.uid("ben"), choir.id, is_on=False).is_on
