@@ -52,7 +52,7 @@ _MAX_NAMED = 3
 
 def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str]:
     """Yield sentences on what was recorded, what that replaces or stands in for, and what it will rule out."""
-    if len(recorded.entries) > _MAX_NAMED:  # The sentences on who may hear them name each one.
+    if not _are_named(recorded.entries, recorded):  # The sentences on who may hear them name each one.
         yield f"Recorded {len(recorded.entries)} things."
     elif recorded.entries:
         yield f"Recorded: {describe_entries(recorded.entries, fold.profile)}.".replace("?.", "?")
@@ -95,7 +95,8 @@ def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str
 
 def _are_named(entries: Sequence[ProfileEntry], recorded: ProfileUpdate) -> bool:
     """Return whether the receipt's first sentence names exactly these of its entries, so that "this" is clear."""
-    return len(entries) == len(recorded.entries) <= _MAX_NAMED
+    most = 1 if any(entry.is_secret for entry in entries) else _MAX_NAMED
+    return len(entries) == len(recorded.entries) <= most
 
 
 def _describe_kept_back(recorded: ProfileUpdate, profile: Profile) -> Iterator[str]:
@@ -153,8 +154,7 @@ def describe_failure(error: LlmError) -> str:
 
 def describe_confidential(entries: Sequence[ProfileEntry], fold: ProfileFold) -> str:
     """Name the entries that have become confidential in `fold`, and say what the mediator will read of them."""
-    descriptions = dict.fromkeys(describe_entry(entry, fold.profile) for entry in entries)
-    text = f"I'll keep this private: {'; '.join(descriptions)}."
+    text = f"I'll keep this private: {describe_entries(entries, fold.profile)}."
     if _find_muted(entries, fold):
         return f"{text} {_VETOES_NOTHING}"
     return " ".join([text, *_describe_confided(fold.profile.by_id[entry.id] for entry in entries)])
@@ -188,12 +188,8 @@ def _find_muted(entries: Sequence[ProfileEntry], fold: ProfileFold) -> list[Prof
 
 
 def describe_entries(entries: Iterable[ProfileEntry], profile: Profile) -> str:
-    """Join the entries' distinct descriptions with semicolons, marking the private ones."""
-    descriptions = []
-    for entry in entries:
-        description = describe_entry(entry, profile)
-        descriptions.append(f"{description} (private)" if entry.is_secret else description)
-    return "; ".join(dict.fromkeys(descriptions))
+    """Join the entries' distinct descriptions with semicolons."""
+    return "; ".join(dict.fromkeys(describe_entry(entry, profile) for entry in entries))
 
 
 def list_changes(recorded: ProfileUpdate, profile: Profile) -> tuple[RecordedEntry, ...]:

@@ -130,7 +130,19 @@ async def test_a_long_receipt_names_each_entry_once_under_who_may_hear_it() -> N
     assert count == "Recorded 4 things."
     assert group.endswith("I may say: “A car is mine.” “A tent is mine.”")
     assert mediator == "Only the mediator may read: “A boat is mine.”"
-    assert nobody.startswith("I tell nobody “Has a loan")
+    assert nobody.startswith("I tell nobody “Has a loan”")
+
+
+async def test_a_secret_beside_another_entry_is_named_once() -> None:
+    world = make_world(ScriptedModel("[statement] [standalone]"))
+    claims = []
+    for thing, audience in {"boat": "mediator", "loan": "self"}.items():
+        claim = {"kind": "fact", "object": f"Has a {thing}", "quote": f"have a {thing}", "audience": audience}
+        claims.append(claim | {"wording": f"A {thing} is mine."})
+    await reply(world, "I have a boat. I have a loan.", ScriptedModel(json.dumps({"statements": claims})))
+
+    receipt = (await world.journal.read_turns("ana", "talk"))[-1].event.answer.receipts[0].text
+    assert (receipt.count("boat"), receipt.count("loan")) == (1, 1)
 
 
 async def test_a_secret_is_promised_once() -> None:
