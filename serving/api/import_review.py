@@ -376,9 +376,9 @@ def compare_profiles(before: Profile, after: Profile, files: Set[str]) -> Profil
 
     totals: list[str] = []
     if unlisted := hard[_MAX_HARD:]:
-        totals.append(f"More hard limits in your profile: {len(unlisted):,}.")
+        totals.append(f"More hard limits: {len(unlisted):,}.")
     if unlisted := soft[_MAX_SOFT:]:
-        totals.append(f"More in your profile: {describe_counts(entry.category for entry in unlisted)}.")
+        totals.append(f"Also learned: {describe_counts(entry.category for entry in unlisted)}.")
 
     busy_spans = [appointment.busy.span for appointment in after.busy]
     counts = {

@@ -26,7 +26,7 @@ def test_an_old_diet_is_listed_before_a_hundred_newer_limits() -> None:
     after = before.replace(entries=[build_entry(day, value) for day, value in enumerate(values)])
     difference = compare_profiles(before, after, {FILE})
     assert [entry.id for entry in difference.learned[:2]] == ["0", "100"]
-    assert difference.totals == ["More hard limits in your profile: 76."]
+    assert difference.totals == ["More hard limits: 76."]
 
 
 def test_the_examples_come_from_each_category_and_the_rest_is_counted() -> None:
@@ -36,7 +36,7 @@ def test_the_examples_come_from_each_category_and_the_rest_is_counted() -> None:
     after = before.replace(entries=[build_entry(day, value) for day, value in enumerate([*skills, *views])])
     difference = compare_profiles(before, after, {FILE})
     assert {entry.category for entry in difference.learned} == {"skills", "views"}
-    assert difference.totals == ["More in your profile: Skills (8), Views and values (97)."]
+    assert difference.totals == ["Also learned: Skills (8), Views and values (97)."]
 
 
 def test_equal_notes_become_one_line_with_their_total() -> None:
