@@ -10,6 +10,7 @@ from parley.chat import GroupQuestion
 from parley.events.chat import WITHDRAWN_ANSWER
 from parley.identity import derive_id
 from parley.profile.sources import POSTED
+from parley.rooms.outcomes import Question
 from parley.rooms.requests import ListRequest, OptionRequest
 from serving.api.chat import ChatIn, TurnOut, leave_message, list_turns, send_message
 from serving.api.messages import MessageIn, ProjectMessageIn, post_message, post_room_message
@@ -30,6 +31,7 @@ _UNSPOKEN = (
     "That went to your twin, which tells the group none of it. "
     "So does what you write next, until you have finished or pause for five minutes."
 )
+_WHILE_ASKED = "That went to your twin, which tells the group none of it, since you have yet to answer on {}."
 _NO_ROOM = "I cannot tell which question you mean. Tap Object under its proposal, or reply to it in the group."
 _EDITED = "An edit is a new message, and what you first wrote stands. Tell your twin what it should forget."
 _HOW_TO_LIMIT = (
@@ -54,11 +56,16 @@ def _identify_message(update: Incoming) -> str:
     return derive_id("update", update.id).hex
 
 
-async def listen(member: BotMember, update: Incoming, card: Card, topic: str = "receipt") -> str:
-    """Show a card, and take what its person writes in the next minutes as replies to it. People seldom use Reply."""
+async def listen(
+    member: BotMember, update: Incoming, card: Card, topic: str = "receipt", stop: str = "I have finished"
+) -> str:
+    """Show a card, and take what its person writes in the next minutes as replies to it. People seldom use Reply.
+
+    `stop` is the label of the button that ends that, or "" for none.
+    """
     until = (update.sent_at or member.bot.services.adapters.clock.now()) + _PAUSE
     await member.bot.store.await_words(member.uid, card.on_reply, until)
-    buttons = {**card.buttons, "Never mind" if topic == "objection" else "I have finished": ("drop_objection",)}
+    buttons = {**card.buttons, stop: ("drop_objection",)} if stop else card.buttons
     await member.screen.show(topic, {update.id: replace(card, buttons=buttons)})
     return ""
 
@@ -72,12 +79,15 @@ async def keep_listening(member: BotMember, update: Incoming) -> BotAction:
     return member.account.awaited
 
 
-async def list_private_questions(member: BotMember) -> dict[str, BotAction]:
-    """Return what a person has been asked in private, each as a button's label and the action that answers it.
+async def list_private_questions(member: BotMember) -> list[Question]:
+    """Return what a person has been asked in private, and might answer in any message."""
+    return [
+        asked for asked in await member.call(list_questions, member.uid) if asked.takes_words or asked.is_about_limit
+    ]
 
-    That is () for a question that takes no words.
-    """
-    asked = [each for each in await member.call(list_questions, member.uid) if each.takes_words or each.is_about_limit]
+
+async def _list_answers(member: BotMember, asked: Collection[Question]) -> dict[str, BotAction]:
+    """Return a button's label and its action for each request for words. That is () for a question that takes none."""
     answers: dict[str, BotAction] = {}
     for question in asked:
         verb = {"guess": "Correct the guess", "private": "Answer the mediator"}.get(question.kind, "Answer")
@@ -98,13 +108,18 @@ async def confide(member: BotMember, update: Incoming, *earlier: str, cause: str
     await tell_twin(member, update, in_confidence=True)
     lines = (*earlier, _identify_message(update))
     asked = await list_private_questions(member)
-    buttons: dict[str, BotAction] = {label: ("forward", *action, *lines) for label, action in asked.items() if action}
+    answers = await _list_answers(member, asked)
+    buttons: dict[str, BotAction] = {label: ("forward", *action, *lines) for label, action in answers.items() if action}
     blocks = [
         _EDITED if update.kind == "edit" else cause or (_NO_ROOM if update.command in ("tell", "veto") else ""),
-        _UNSPOKEN,
-        f"Or let the mediator read {f'these {len(lines)} messages' if earlier else 'it'}:" if buttons else "",
+        _WHILE_ASKED.format(" and ".join(f"“{question.title}”" for question in asked)) if asked else _UNSPOKEN,
+        f"If it is an answer, let the mediator read {f'these {len(lines)} messages' if earlier else 'it'}:"
+        if buttons
+        else "",
     ]
-    return await listen(member, update, Card(blocks, buttons, ("confide", *lines)))
+    # While a question is open, every message is kept back, so there is nothing to finish.
+    card = Card(blocks, buttons, ("confide", *lines))
+    return await listen(member, update, card, stop="" if asked else "I have finished")
 
 
 async def join_lines(member: BotMember, lines: Collection[str]) -> str:

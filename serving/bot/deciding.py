@@ -3,8 +3,8 @@
 from collections.abc import Awaitable, Mapping
 from dataclasses import replace
 
-from negotiation.debate.count import SAY_THIS
 from parley.errors import RequestError
+from parley.rooms.outcomes import SAY_THIS
 from parley.rooms.public_poll import Answer
 from serving.api.messages import (
     MessageIn,
@@ -107,7 +107,7 @@ async def ask_objection(member: BotMember, update: Incoming, room: str, proposal
     """Ask for an objection's words in the direct chat."""
     title = (await member.call(view_room, room)).config.short_title
     prompt = Card([title, member.bot.spell(_HOW_TO_OBJECT)], on_reply=("object", room, proposal))
-    await conversation.listen(member, update, prompt, "objection")
+    await conversation.listen(member, update, prompt, "objection", "Never mind")
     if not update.is_direct:
         await member.bot.messenger.answer_tap(update, "Tell me why, in our direct chat.")
     return ""
@@ -116,7 +116,7 @@ async def ask_objection(member: BotMember, update: Incoming, room: str, proposal
 async def ask_correction(member: BotMember, update: Incoming, room: str, question: str) -> str:
     """Ask for the words that replace a guess. They are awaited as an objection's are."""
     prompt = Card([member.bot.spell(_HOW_TO_CORRECT)], on_reply=("answer", room, question))
-    return await conversation.listen(member, update, prompt, "objection")
+    return await conversation.listen(member, update, prompt, "objection", "Never mind")
 
 
 async def object_to(member: BotMember, update: Incoming, room: str, proposal: str = "") -> str:

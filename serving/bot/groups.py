@@ -11,6 +11,7 @@ from parley.identity import derive_id, derive_uid_stem, fit_title
 from parley.people import Project
 from parley.rooms.config import MAX_PARTICIPANTS
 from parley.rooms.submissions import GroupSizeChanged, Left
+from serving.api.invitations import LinkIn, create_link
 from serving.api.people import depart, get_person
 from serving.api.privacy import DisclosureIn, change_disclosure
 from serving.api.sessions import make_person
@@ -19,7 +20,8 @@ from serving.auth.rules import owns_project
 from serving.bot.context import BotMember, ChatBot
 from serving.bot.messenger import ChatRefusal, Incoming
 from serving.bot.screen import BotAction, Card
-from serving.bot.text import Titled
+from serving.bot.text import Markdown, Titled
+from serving.runtime.record import find_base_url
 
 LEARN = "Let twins learn from our talk"
 _JOIN: dict[str, BotAction] = {"Join": ("invite",)}
@@ -48,6 +50,11 @@ _TERMS = (
 _TERMS_OFFLINE = (
     "For now no AI model is connected, so there are only polls, and no mediator. Your twin reads only calendars and "
     "plain statements, such as “I am allergic to peanuts”. Check that it confirms each one."
+)
+_LINK_DAYS = 2  # Few, since only the page can revoke a link.
+_LINK_TERMS = (
+    f"For {_LINK_DAYS} days, whoever opens this link can become a member on the page, and read the plan and its "
+    "debates. Send it to nobody else."
 )
 _ANONYMOUS = "That has not counted, because I cannot tell who sent it. Please send it under your own name."
 _HAS_ACCOUNT = "If you have a Parley account, first get a code on its page, and send it here: /account CODE"
@@ -114,13 +121,14 @@ async def offer_groups(bot: ChatBot, update: Incoming) -> None:
     for group in await bot.store.list_groups():
         if await _is_in_group(bot, group, update.user):
             buttons = {
-                "Join": ("join", group.chat, "speak_for_me"),
-                "Join, but my twin only votes": ("join", group.chat, "only_vote"),
+                "Speak for me": ("join", group.chat, "speak_for_me"),
+                "Only vote": ("join", group.chat, "only_vote"),
             }
             notes = ["It also learns from what you write in the group."] if group.learns else []
             notes += [] if bot.services.adapters.llm.name else [_TERMS_OFFLINE]
             notes += [] if member else [bot.spell(_HAS_ACCOUNT)]
-            cards[f"{update.id} {group.chat}"] = Card([Titled(f"Join “{group.title}”?", _TERMS), *notes], buttons)
+            terms = Titled(f"To join “{group.title}”, choose what your twin may do", _TERMS)
+            cards[f"{update.id} {group.chat}"] = Card([terms, *notes], buttons)
 
     alone = Card([bot.spell("You are in no linked group. Add me to a private one, and say /link there.")])
     screen = member.screen if member else bot.open_screen(update.chat)
@@ -189,6 +197,20 @@ async def link_account(bot: ChatBot, update: Incoming) -> str:
         return bot.spell(f"That code does not work. {advice}")
     await offer_groups(bot, update)
     return "This chat now reaches the twin of your account."
+
+
+async def invite_to_page(member: BotMember, update: Incoming) -> str:
+    """Give an owner each project's invitation link, for people who are not in the chat."""
+    services = member.bot.services
+    projects = await services.adapters.registry.list_person_projects(member.uid)
+    owned = [project for project in projects if project.owner == member.uid]
+    for project in owned:
+        made = await member.call(
+            create_link, project.id, LinkIn(room=None, days=_LINK_DAYS), find_base_url(services.settings)
+        )
+        card = Card([Titled(f"Invite to “{project.title}”", made.url), _LINK_TERMS, Markdown(made.notice)])
+        await member.screen.note(f"{update.id} {project.id}", card)
+    return "" if owned else "Only a project's owner invites people to the page. Or add them to the group."
 
 
 async def leave(member: BotMember, group: LinkedGroup) -> None:

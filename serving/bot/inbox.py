@@ -3,9 +3,8 @@
 from contextlib import suppress
 from dataclasses import replace
 
-from negotiation.debate.count import SAY_THIS
 from parley.errors import RequestError
-from parley.rooms.outcomes import Question
+from parley.rooms.outcomes import SAY_THIS, Question
 from serving.api.invitations import join_project
 from serving.api.notifications import NotificationOut, load_inbox
 from serving.api.questions import answer_question, list_questions
@@ -16,7 +15,6 @@ from serving.bot.context import OUTDATED, BotMember
 from serving.bot.messenger import Incoming, identify_button
 from serving.bot.screen import BotAction, Card
 from serving.bot.text import Block, Titled
-from serving.runtime.record import find_base_url
 
 _SHOWN_OTHERWISE = ("invited", "proposed", "question", "seat", "conflict", "message", "decided", "changed")
 """The notifications about a room that its cards or a question repeat."""
@@ -79,7 +77,7 @@ async def _describe_noticed(member: BotMember, notice: NotificationOut, recommen
         return [
             Titled(f"{notice.heading}: {notice.title}", f"{noticed.summary} Only you see this."),
             Titled(f"If you send it, you {sending}", draft.question),
-            f"To edit it first: {find_base_url(member.bot.services.settings)}/{notice.link}",
+            "To word it differently, write it yourself instead.",
         ]
     return []
 

@@ -16,7 +16,7 @@ from serving.api.rooms import list_rooms
 from serving.bot.context import BotMember
 from serving.bot.messenger import ChatFile, Incoming
 from serving.bot.screen import BotAction, Card
-from serving.bot.text import Block, Titled, format_messages
+from serving.bot.text import Block, Titled, format_messages, list_lines
 
 _READING = "Your twin is reading your file."
 _MAY_TELL = "Where you allow it, your twin may tell the group"
@@ -68,14 +68,13 @@ async def _show_review(member: BotMember, upload: str) -> None:
     blocks: list[Block] = ["Your file is stored."]
     blocks += [group.description for group in review.authorship if not group.needs_answer]
     for title, entries in (("Your twin has learned", review.learned), ("No longer holds", review.ended)):
-        if entries:
-            blocks.append(Titled(title, "\n".join(f"• {entry.description}" for entry in entries)))
+        blocks.append(list_lines(title, [entry.description for entry in entries]))
     blocks += ["\n".join([*review.totals, *review.replaced, *review.failed, *review.skipped]), review.notice]
 
     buttons: dict[str, BotAction] = {"Erase this file": ("confirm_erasure", upload)}
     if status.estimate:
         tokens = status.estimate.periods[0].tokens
-        blocks.append(f"It can be searched now. Reading all of it takes about {tokens:,} tokens of the LLM.")
+        blocks.append(f"It can be searched now. Reading all of it takes about {tokens:,} tokens of the AI model.")
         buttons["Read all of it"] = ("read_all", upload)
     cause = f"{upload} {status.reading}"
     await member.screen.note(cause, Card(blocks, buttons))
@@ -195,7 +194,7 @@ async def erase_account(member: BotMember, update: Incoming) -> str:
 
     receipt = await member.call(personal_data.erase_person, member.uid)
     remains = [*receipt.remains, "Your own messages in the chat, until you delete them."]
-    blocks = [Titled("Your account is erased. What remains:", "\n".join(f"• {line}" for line in remains))]
+    blocks = [list_lines("Your account is erased. What remains:", remains)]
     messenger = member.bot.messenger
     for number, part in enumerate(format_messages(blocks, messenger.max_length)):
         await messenger.send(update.chat, part, f"{receipt.id}-{number}")  # A screen would store the chat's ID again.

@@ -1,6 +1,6 @@
 """A project's plan and a person's tasks. Each request gets a new message, which replaces the last and lasts a day."""
 
-from collections.abc import Sequence
+from collections.abc import Collection
 
 from serving.api.project_plan import PlanOut, TaskMarkIn, describe_task, get_plan, mark_task
 from serving.api.projects import list_projects
@@ -8,13 +8,12 @@ from serving.bot.context import BotMember
 from serving.bot.messenger import Incoming
 from serving.bot.room_cards import is_shown
 from serving.bot.screen import BotAction, Card
-from serving.bot.text import Block, Titled
-from serving.runtime.record import find_base_url
+from serving.bot.text import Block, Titled, list_lines
 
-_MAX_LINES = 5  # of each list in the plan
-_MAX_DECISIONS = 4
-_MAX_TASKS = 12
-_MAX_LINE_CHARS = 130
+_MAX_DECISIONS = 5
+_MAX_TASK_BUTTONS = 12
+_OTHERS = "Also decided. To read one, add a word of its title to /plan"
+_HIDDEN = "Not all of the plan is for this chat. For the rest, send me /plan in our direct chat."
 
 
 async def show_group_plan(member: BotMember, update: Incoming) -> str:
@@ -26,14 +25,16 @@ async def show_group_plan(member: BotMember, update: Incoming) -> str:
     rooms = {part.room_id for part in (*plan.open, *plan.decisions)}
     hidden = {room for room in rooms if not await is_shown(bot, update.chat, room)}
     await bot.open_screen(update.chat, thread=update.thread).show(
-        "plan", {update.id: _build_plan(member, plan, hidden)}
+        "plan", {update.id: _build_plan(member, plan, update.words, hidden)}
     )
     return ""
 
 
 async def show_own_plans(member: BotMember, update: Incoming) -> str:
     """Show a person the plan of each of their projects."""
-    cards = {f"{update.id} {plan.project}": _build_plan(member, plan, set()) for plan in await _load_plans(member)}
+    cards = {
+        f"{update.id} {plan.project}": _build_plan(member, plan, update.words) for plan in await _load_plans(member)
+    }
     await member.screen.show("plan", cards)
     return "" if cards else "You are in no project yet."
 
@@ -49,11 +50,11 @@ async def show_tasks(member: BotMember, update: Incoming, marked: str = "") -> s
         ]
 
         buttons: dict[str, BotAction] = {}
-        for number, task in enumerate(own[:_MAX_TASKS], 1):
+        for number, task in enumerate(own[:_MAX_TASK_BUTTONS], 1):
             word = "Undo" if task.is_done else "Done"
             buttons[f"{word} {number}: {task.label}"] = ("mark_task", plan.project, task.id, word)
         if own:
-            blocks = [_list_first(f"Your tasks in “{plan.title}”", lines, _MAX_TASKS, bullet="")]
+            blocks = [Titled(f"Your tasks in “{plan.title}”", "\n".join(lines))]
             cards[f"{update.id} {plan.project}"] = Card(blocks, buttons)
     await member.screen.show("tasks", cards)
     return "" if cards else "You have no open task."
@@ -70,31 +71,23 @@ async def _load_plans(member: BotMember) -> list[PlanOut]:
     return [await member.call(get_plan, project.id) for project in await member.call(list_projects, member.uid)]
 
 
-def _build_plan(member: BotMember, plan: PlanOut, hidden: set[str]) -> Card:
-    """Build the first open rooms and tasks, and the latest decisions, except those of the `hidden` rooms."""
+def _build_plan(member: BotMember, plan: PlanOut, words: str, hidden: Collection[str] = ()) -> Card:
+    """Build the open rooms, the tasks, and the latest decisions with these `words` in their title.
+
+    Nothing is shortened, since its reader may have no page. What comes from the `hidden` rooms is left out.
+    """
     tasks = [describe_task(task) for task in plan.tasks if not task.is_done and task.room_id not in hidden]
     blocks: list[Block] = [
         Titled(f"{plan.title}: the plan", "" if plan.decisions else "No decision holds."),
-        _list_first("Open", [room.title for room in plan.open if room.room_id not in hidden]),
-        _list_first("Tasks", tasks),
+        list_lines("Open", [room.title for room in plan.open if room.room_id not in hidden]),
+        list_lines("Tasks", tasks),
     ]
 
-    shown = [decision for decision in plan.decisions if decision.room_id not in hidden][:_MAX_DECISIONS]
+    readable = [decision for decision in plan.decisions if decision.room_id not in hidden]
+    shown = [decision for decision in readable if words.casefold() in decision.title.casefold()][:_MAX_DECISIONS]
     for decision in shown:
         title = f"{'Decided' if decision.is_firm else 'Not firmly decided'}: {decision.title}"
-        blocks.append(_list_first(title, [line.text for line in decision.lines if not line.facts.tasks]))
+        blocks.append(list_lines(title, [line.text for line in decision.lines if not line.facts.tasks]))
 
-    omitted = len(plan.decisions) - len(shown)
-    link = f"{find_base_url(member.bot.services.settings)}/#/projects/{plan.project}"
-    return Card([*blocks, f"The whole plan{f', with {omitted} more of its decisions' if omitted else ''}: {link}"])
-
-
-def _list_first(title: str, lines: Sequence[str], limit: int = _MAX_LINES, bullet: str = "• ") -> Block:
-    """List the first lines, shortened, and say how many more there are."""
-    listed = [bullet + _cut(line) for line in lines[:limit]]
-    more = [f"… and {len(lines) - limit} more"] if len(lines) > limit else []
-    return Titled(title, "\n".join(listed + more)) if lines else ""
-
-
-def _cut(line: str) -> str:
-    return line if len(line) <= _MAX_LINE_CHARS else f"{line[:_MAX_LINE_CHARS]}…"
+    others = list_lines(member.bot.spell(_OTHERS), [decision.title for decision in readable if decision not in shown])
+    return Card([*blocks, others, member.bot.spell(_HIDDEN) if hidden else ""])

@@ -9,6 +9,7 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
 
+from memory.bot.store import LinkedGroup
 from negotiation.shared.reader import Reader
 from negotiation.view import RoomState, RoomView
 from parley.errors import RequestError
@@ -17,14 +18,13 @@ from parley.rooms.public_debate import EndedLine, OwnAnswer, PublicDebate, Shown
 from parley.rooms.public_poll import Answer, BallotRow
 from serving.api.calendars import get_room_calendar
 from serving.api.participants import OwnBallot, get_ballot, present_ballot
-from serving.api.people import get_person
 from serving.api.reports import describe_votes
 from serving.api.rooms import get_room_details, list_rooms, name_ended, name_lines
 from serving.auth.tokens import OWNER
 from serving.bot.context import BotMember, ChatBot
 from serving.bot.messenger import ChatFile, ChatRefusal, Incoming
-from serving.bot.screen import BotAction, Card
-from serving.bot.text import Block, Markdown, Titled, list_excerpts
+from serving.bot.screen import BotAction, Card, Screen
+from serving.bot.text import Block, Markdown, Titled, list_excerpts, list_lines
 from serving.notifications.content import describe_wait
 
 MARKS: dict[Answer, str] = {"yes": "yes", "if_need_be": "maybe", "no": "no"}
@@ -34,9 +34,10 @@ _GROUP = Reader(insider=True)  # It is nobody, so the room shows it nobody's own
 _MAX_OPTION_BUTTONS = 12
 _NEWS_FOR = timedelta(days=7)
 _ELSEWHERE = (
-    "Somebody was asked who is not in this chat or has not tapped Join, so I do not show the debate here. "
-    "It is in your direct chat with me, and on the page."
+    "Somebody takes part who has not agreed that non-members read along. "
+    "So this is in your direct chat with me until everybody here has joined."
 )
+_CLOSED_ELSEWHERE = "This has closed. The result is in your direct chat with me."
 _TAPS_ARE_SEEN = "Everybody sees your reaction. To answer unseen, send me /status in our direct chat."
 _WAITS_FOR_ALL = (
     "I wait for everybody in this group, also those who have yet to join, "
@@ -58,16 +59,19 @@ async def show_room(bot: ChatBot, chat: str, room: str) -> None:
 
     state = view.build_state()
     group = await bot.get_group(chat)
+    screen = bot.open_screen(chat, thread=await bot.store.find_thread(chat, room))
     if placeholder := await _find_placeholder(bot, chat, view):
-        cards = {f"elsewhere {placeholder.digest}": replace(placeholder, is_past=state.status != "open")}
+        is_news = state.status == "open" or _has_just_closed(bot, state)
+        cards = {f"elsewhere {placeholder.digest}": replace(placeholder, is_past=not is_news)}
     else:
-        told = [said for said in state.conversation if said.voice == "mediator" or said.author in group.joined]
+        authors = {*group.joined, *view.config.question.participants}
+        told = [said for said in state.conversation if said.voice == "mediator" or said.author in authors]
         state = state.model_copy(update={"conversation": told})
         card = await _build_group_card(bot, view, state)
         # A revision is a new message, so that a tap or a /close is about the text that its person read.
         proposal = {derive_id("proposal", card.on_reply).hex: card}
-        cards = await _build_cards(bot, state, withdrawal, proposal, ("comment", room))
-    await bot.open_screen(chat, thread=await bot.store.find_thread(chat, room)).show(room_address(room), cards)
+        cards = await _build_cards(bot, screen, state, withdrawal, proposal, ("comment", room))
+    await screen.show(room_address(room), cards)
 
 
 def _is_put_to_all(view: RoomView) -> bool:
@@ -87,8 +91,7 @@ async def show_own_room(member: BotMember, room: str) -> None:
         if is_in_group:
             cards[f"{key} {_identify_edition(state, withdrawal)}"] = card
         else:
-            own_facts = await _describe_own_facts(member, state)
-            cards = await _build_cards(member.bot, state, withdrawal, {key: card}, ("remark", room), own_facts)
+            cards = await _build_cards(member.bot, member.screen, state, withdrawal, {key: card}, ("remark", room))
         if own and own.notice:
             notice = Card([Titled(state.title, own.notice)], on_reply=("remark", room))
             cards[f"notice {notice.digest}"] = notice
@@ -133,20 +136,22 @@ async def _find_own_state(member: BotMember, room: str) -> RoomState | None:
 
 
 async def _build_cards(
-    bot: ChatBot,
-    state: RoomState,
-    withdrawal: int,
-    proposal: dict[str, Card],
-    on_reply: BotAction,
-    own_facts: Block = "",
+    bot: ChatBot, screen: Screen, state: RoomState, withdrawal: int, proposal: dict[str, Card], on_reply: BotAction
 ) -> dict[str, Card]:
-    """Build a room's messages for any chat, by key: the debate, the `proposal` or poll, and the decision."""
+    """Build a room's messages for any chat, by key: the debate, the `proposal` or poll, and the decision.
+
+    The decision is sent at once, so that it does not wait for the edits and deletions of the others.
+    """
     edition = _identify_edition(state, withdrawal)
     debate = Card(_describe_debate(bot, state), on_reply=on_reply)
     cards = {}
-    if state.status == "closed":  # First, so that it does not wait for the edits of the others.
-        decision = await _build_decision(bot, state, on_reply, own_facts)
+    if state.status == "closed":
+        decision = await _build_decision(bot, state, on_reply)
         cards[f"decision {decision.digest}"] = decision
+        with suppress(ChatRefusal):  # That must not hold up a deletion.
+            await screen.show(room_address(state.room_id), cards, keeps_others=True)
+        if state.debate and state.winner:  # The decision repeats it, and on Matrix no edit takes its buttons away.
+            proposal = {}
 
     for key, card in {"debate": debate, **proposal}.items():
         past = replace(card, buttons={}, on_reply=on_reply, is_past=True)
@@ -162,8 +167,9 @@ def _identify_edition(state: RoomState, withdrawal: int) -> str:
 async def _find_placeholder(bot: ChatBot, chat: str, view: RoomView) -> Card | None:
     """Return what a group gets in place of a room that it may not read, or None if it may.
 
-    Only those who joined in the chat have agreed that it reads their words. So the card is empty if somebody else
-    asked the question. It is also empty for a room with guests, which nobody in the group can mend.
+    It may if it holds only members, who could read the room on the page, or if all who are asked have joined in the
+    chat: only they have agreed that others there read their words. So the card is empty if somebody else asked the
+    question. It is also empty for a room with guests, which nobody in the group can mend.
     """
     try:
         await bot.messenger.check_group(chat)
@@ -175,11 +181,24 @@ async def _find_placeholder(bot: ChatBot, chat: str, view: RoomView) -> Card | N
     # Nobody's leaving may publish a hidden room.
     people = question.participants if await is_shown(bot, chat, view.id) else view.config.names
     others = set(people).difference(group.joined)
-    if not question.admits_guests and all(map(is_pseudonym, others)):
+    if not question.admits_guests and (all(map(is_pseudonym, others)) or await _has_only_members(bot, group)):
         return None
     if question.admits_guests or question.opened_by not in group.joined:
         return Card([])
+    if view.status == "closed":
+        return Card([Titled(question.text, _CLOSED_ELSEWHERE)], on_reply=("comment", view.id))
     return Card([Titled(question.text, _ELSEWHERE)], {"Join": ("invite",)}, ("comment", view.id))
+
+
+async def _has_only_members(bot: ChatBot, group: LinkedGroup) -> bool:
+    """Return whether everybody in a chat has joined. Each is looked for, since a stranger may have replaced one."""
+    members = [await bot.find_member(person=person) for person in group.joined]
+    present = [await bot.messenger.is_member(group.chat, member.account.user) for member in members if member]
+    return sum(present) == await bot.messenger.count_members(group.chat)
+
+
+def _has_just_closed(bot: ChatBot, state: RoomState) -> bool:
+    return state.status == "closed" and bot.services.adapters.clock.now() - state.progress.rounds[-1].at <= _NEWS_FOR
 
 
 async def is_shown(bot: ChatBot, chat: str, room: str) -> bool:
@@ -188,13 +207,15 @@ async def is_shown(bot: ChatBot, chat: str, room: str) -> bool:
 
 
 def _describe_debate(bot: ChatBot, state: RoomState) -> list[Block]:
-    """Describe the question, what has been said, and why there is no proposal."""
+    """Describe the question, what has been said, and the reasons for the proposal or why there is none."""
     said = [message for message in state.conversation if message.text and message.kind != "proposal"]
     asker = state.people.names.get(state.config.opened_by or "")
     blocks: list[Block] = [Titled(state.question, f"Asked by {asker}." if asker else "")]
     blocks += [Titled(message.label, message.text) for message in said]
 
-    if state.debate and not state.debate.proposal:
+    if state.debate and (proposal := state.debate.proposal):
+        blocks.append(Markdown(proposal.explanation))
+    elif state.debate:
         blocks.append(state.debate.notice)
         if state.debate.has_failed:
             blocks.append(bot.spell("Whoever asked can reply to this with /retry."))
@@ -210,7 +231,7 @@ async def _build_group_card(bot: ChatBot, view: RoomView, state: RoomState) -> C
     if state.debate is None:
         ends = await name_lines(state.project, view.config.question.project_context.ends, view.id, bot.services)
         ballot = present_ballot(view)
-        options = _list_lines("Options", [_name_option(row) for row in ballot.rows])
+        options = list_lines("Options", [_name_option(row) for row in ballot.rows])
         blocks = [*([options] if options and state.status == "open" else _describe_poll(state)), _strike_out(ends)]
         buttons = {} if view.config.is_secret else _list_option_buttons(state.room_id, ballot)
         how = "Tap each option that suits you, and then Done. Your twin then marks the others. " if buttons else ""
@@ -236,9 +257,9 @@ def _describe_proposal(debate: PublicDebate, proposal: ShownProposal) -> list[Bl
     return [
         Titled(f"{_name_proposal(proposal)}: {proposal.headline}", debate.notice),
         Markdown(proposal.decision) if proposal.author == "mediator" else proposal.decision,
-        _list_lines("Facts", proposal.fact_lines),
-        Markdown(proposal.explanation),
+        list_lines("Facts", proposal.fact_lines),
         _strike_out(proposal.ends),
+        "The reasons are at the end of the debate above." if proposal.explanation else "",
     ]
 
 
@@ -246,12 +267,8 @@ def _name_proposal(proposal: ShownProposal) -> str:
     return "Proposal" if proposal.version == 1 else f"Proposal {proposal.version}"
 
 
-def _list_lines(title: str, lines: Sequence[str], tag: str = "") -> Block:
-    return Titled(title, "\n".join(f"• {line}" for line in lines), tag) if lines else ""
-
-
 def _strike_out(ended: Sequence[EndedLine]) -> Block:
-    return _list_lines("This ends", [line.describe() for line in ended], "s")
+    return list_lines("This ends", [line.describe() for line in ended], "s")
 
 
 def _list_answer_buttons(room: str, proposal: ShownProposal) -> dict[str, BotAction]:
@@ -287,7 +304,7 @@ def _list_option_buttons(room: str, ballot: OwnBallot) -> dict[str, BotAction]:
     return {**buttons, "Done": ("delegate", room)} if 0 < len(buttons) <= _MAX_OPTION_BUTTONS else {}
 
 
-async def _build_decision(bot: ChatBot, state: RoomState, on_reply: BotAction, own_facts: Block) -> Card:
+async def _build_decision(bot: ChatBot, state: RoomState, on_reply: BotAction) -> Card:
     """Build a closed room's result with its calendar file. It has only what no withdrawal takes away."""
     blocks: list[Block] = [Titled(state.record.headline)]
     if state.winner and state.debate and (proposal := state.debate.proposal):
@@ -296,12 +313,11 @@ async def _build_decision(bot: ChatBot, state: RoomState, on_reply: BotAction, o
     file = None
     with suppress(RequestError):  # It has no time.
         file = ChatFile("decision.ics", await get_room_calendar(bot.services, bot.authorise(OWNER), state.room_id))
-    is_past = bot.services.adapters.clock.now() - state.progress.rounds[-1].at > _NEWS_FOR
     return Card(
-        [state.title, *blocks, own_facts if state.winner else "", state.record.count],
+        [state.title, *blocks, _describe_own_facts(state) if state.winner else "", state.record.count],
         on_reply=on_reply,
         file=file,
-        is_past=is_past,
+        is_past=not _has_just_closed(bot, state),
     )
 
 
@@ -312,7 +328,7 @@ async def build_own_card(member: BotMember, state: RoomState) -> Card:
             state.title,
             *_describe_own_answer(state.debate.you, proposal),
             *_describe_proposal(state.debate, proposal),
-            await _describe_own_facts(member, state),
+            _describe_own_facts(state, known=proposal.fact_lines),
         ]
         return Card(blocks, _list_answer_buttons(state.room_id, proposal), ("remark", state.room_id, proposal.id))
     return await _build_ballot(member, state, has_options=True)
@@ -322,7 +338,7 @@ async def _build_private_card(member: BotMember, state: RoomState) -> Card:
     """Build what an open room holds for one participant alone. Mostly that is nothing, and the card has no text."""
     if state.status == "open" and state.debate and state.debate.you and (proposal := state.debate.proposal):
         warnings = list(_describe_own_answer(state.debate.you, proposal))
-        own_facts = await _describe_own_facts(member, state, known=proposal.fact_lines)
+        own_facts = _describe_own_facts(state, known=proposal.fact_lines)
         heading = Titled(state.title, f"{_name_proposal(proposal)} is in the group.")
         blocks = [heading, *warnings, own_facts] if warnings or own_facts else []
         buttons = _list_answer_buttons(state.room_id, proposal) if warnings else {}
@@ -344,13 +360,9 @@ async def _build_ballot(member: BotMember, state: RoomState, *, has_options: boo
     return Card(blocks, buttons, ("mark_ballot", room, *ballot.option_ids))
 
 
-async def _describe_own_facts(member: BotMember, state: RoomState, known: Sequence[str] = ()) -> Block:
-    """Describe the reader's share, hours, costs and tasks, unless they are `known`, and the zone that we guessed."""
+def _describe_own_facts(state: RoomState, known: Sequence[str] = ()) -> Block:
+    """Describe the reader's share, hours, costs and tasks, unless they are `known`. A group has none."""
     lines = [line for line in state.you.for_you if line not in known]
-    proposal = state.debate.proposal if state.debate else None
-    if lines and (proposal is None or proposal.facts.select(member.uid).meetings):
-        person = await member.call(get_person, member.uid)
-        lines.append(f"Your time zone is {person.timezone.removeprefix('Etc/')}.")
     return Titled("For you", "\n".join(lines)) if lines else ""
 
 

@@ -64,6 +64,7 @@ _DIRECT_COMMANDS: dict[str, _Handler] = {
     "tasks": plan.show_tasks,
     "limits": conversation.show_limits,
     "files": own_data.list_files,
+    "invite": groups.invite_to_page,
     "timezone": own_data.set_timezone,
     "export": own_data.export,
     "erase": own_data.erase_account,
@@ -95,6 +96,7 @@ Your words in the group are a comment. In your direct chat, begin one with /tell
 In your direct chat with me:
 Talk to your twin, ask it for advice, or send it files and voice notes.
 /start joins a group, and /account CODE links a Parley account.
+/invite gives the owner a link for somebody who would use the page instead of this chat.
 /status shows how your open questions stand, and lets you answer unseen.
 /plan shows your projects' plans, and /tasks lets you mark your tasks as done.
 /limits shows what never works for you, and lets you add to it.
@@ -251,7 +253,7 @@ async def _route_words(member: BotMember, update: Incoming) -> str:
 
     # A reply to their own message, to one in another chat, or to one that has gone, may be about something private.
     is_unclear = update.command or (update.reply_to and not answered)
-    if is_unclear or await conversation.list_private_questions(member):
+    if is_unclear or await member.screen.list_replies("objection") or await conversation.list_private_questions(member):
         return await conversation.confide(member, update)
     return await conversation.tell_twin(member, update)
 

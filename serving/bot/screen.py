@@ -56,8 +56,8 @@ class Screen:
     writing: asyncio.Lock = field(default_factory=asyncio.Lock)
     thread: str = ""
 
-    async def show(self, topic: str, cards: Mapping[str, Card]) -> None:
-        """Show these cards on a topic, by key, and no others. Raises `ChatRefusal` or `ChatOutage`."""
+    async def show(self, topic: str, cards: Mapping[str, Card], *, keeps_others: bool = False) -> None:
+        """Show these cards on a topic, by key, and by default no others. Raises `ChatRefusal` or `ChatOutage`."""
         shown = {sent.key: sent for sent in await self.store.list_messages(self.chat, topic)}
         wanted: dict[str, tuple[Card, Outgoing]] = {}
         for key, card in cards.items():
@@ -65,7 +65,7 @@ class Screen:
                 for number, part in enumerate(self._split(card)):
                     wanted[f"{key}/{number}"] = card, replace(part, thread=self.thread)
 
-        for key in shown.keys() - wanted.keys():
+        for key in () if keeps_others else shown.keys() - wanted.keys():
             await self.delete(shown[key])
         for key, (card, part) in wanted.items():
             async with self.writing:

@@ -1,6 +1,6 @@
 """Formats and splits messages. A plain string is shown as it is, so nobody's words need escaping."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from html import escape
 from itertools import groupby
 from typing import NamedTuple
@@ -37,6 +37,11 @@ class Titled(NamedTuple):
 
 
 type Block = str | Markdown | Titled
+
+
+def list_lines(title: str, lines: Sequence[str], tag: str = "") -> Block:
+    """List plain lines under a title, or return nothing if there are none."""
+    return Titled(title, "\n".join(f"• {line}" for line in lines), tag) if lines else ""
 
 
 def list_excerpts(heading: str, lines: Iterable[str]) -> Markdown:

@@ -55,14 +55,15 @@ def _count_when_quiet(network: MatrixNetwork) -> int:
     return count
 
 
-def _set_up_group(members: list[ChatUser]) -> str:
+def _set_up_group(members: list[ChatUser], checkout: Path | None) -> str:
     owner, *others = members
     group = owner.create_group("Club", others)
     owner.say(group, "/link")
     for member in members:
         member.tap(_see(member, group, "", "Join"), "Join")
         direct = member.follow_invitation()
-        member.tap(_see(member, direct, "Everybody in the group reads", "Join"), "Join")
+        offer = _see(member, direct, "Everybody in the group reads", "Speak for me" if checkout is None else "Join")
+        member.tap(offer, offer.buttons[0])
         _see(member, direct, "You have joined")
         print("a member has joined", file=sys.stderr)
     return group
@@ -102,7 +103,7 @@ def measure(checkout: Path | None) -> DecisionCost:
         settings = {f"BOT__{name.upper()}": value for name, value in network.settings.items()}
         settings["BOT__ADMINS"] = members[0].id
         with temporary_server(settings, endpoint=endpoint, checkout=checkout):
-            return _decide(network, members, _set_up_group(members))
+            return _decide(network, members, _set_up_group(members, checkout))
 
 
 def main() -> None:

@@ -104,7 +104,7 @@ def join(user: ChatUser, group: str) -> str:
     """Join by three taps, and return the direct chat."""
     tap(user, group, "Join")
     direct = user.follow_invitation()
-    user.tap(see(user, direct, "Everybody in the group reads", "Join"), "Join")
+    user.tap(see(user, direct, "Everybody in the group reads", "Speak for me"), "Speak for me")
     see(user, direct, "You have joined")
     return direct
 

@@ -179,7 +179,10 @@ def test_lines_beside_a_private_question_are_unspoken_until_one_button_sends_the
     chat.write("But only on Friday.")
     assert "my van" not in chat.hold_pass() + chat.said + chat.list_sayable()
 
-    chat.ben.tap(chat.see("these 2 messages"), "Send it as my answer")
+    receipt = chat.see("these 2 messages")
+    assert "you have yet to answer on “What shall we do?”" in receipt.text
+    assert receipt.buttons == ("Send it as my answer",)
+    chat.ben.tap(receipt, "Send it as my answer")
     chat.see("I have your answer. Only the mediator reads it.")
     chat.write("I hate driving this lot.")
     read = chat.hold_pass()

@@ -248,7 +248,7 @@ def test_the_bot_answers_in_the_topic_where_it_was_asked(club: Club) -> None:
     see(ben, group, "In the group:")
 
     answers = [seen for seen in ben.read(group) if seen != terms]
-    assert [club.network.find_topic(seen) for seen in answers] == [topic] * 6
+    assert [club.network.find_topic(seen) for seen in answers] == [topic] * 5
 
 
 @pytest.mark.parametrize("discard", [False, True])
@@ -257,15 +257,15 @@ def test_a_removed_member_cannot_rejoin_by_a_tap(club: Club, *, discard: bool) -
     join(ana, group)
     of_ben = join(ben, group)
     project = club.api.get_project(club.find_project())
-    offer = see(ben, of_ben, "Everybody in the group reads", "Join")
+    offer = see(ben, of_ben, "Everybody in the group reads", "Speak for me")
 
     club.api.leave_project(project.id, project.members[1], discard=discard)
-    ben.tap(offer, "Join")
+    ben.tap(offer, "Speak for me")
     be_told(ben, of_ben, "You have been removed")
     assert club.api.get_project(project.id).members == project.members[:1]
 
     club.api.put_project(project.id, title=project.title, members=project.members)
-    ben.tap(offer, "Join")
+    ben.tap(offer, "Speak for me")
     wait_for(lambda: ben.dump(of_ben).count("You have joined") == 2, "he has joined again")
 
 
@@ -278,7 +278,7 @@ def test_whoever_has_left_the_group_can_come_back(club: Club) -> None:
     see(ben, of_ben, "You have left")
 
     club.network.chats[group].statuses[ben.id] = "member"
-    tap(ben, of_ben, "Join")
+    tap(ben, of_ben, "Speak for me")
 
     wait_for(lambda: len(club.api.get_project(club.find_project()).members) == 2, "he has joined again")
 
@@ -296,3 +296,52 @@ def test_linking_offers_learning_which_only_the_owner_can_accept(club: Club) -> 
     ben.say(group, "I love jazz.")
 
     assert wait_for(club.list_posts, "a post") == ["I love jazz."]
+
+
+def test_the_owner_invites_somebody_to_the_page(club: Club) -> None:
+    group, (ana, ben, _) = club.link_group()
+    of_ana, of_ben = join(ana, group), join(ben, group)
+
+    ben.say(of_ben, "/invite")
+    see(ben, of_ben, "Only a project's owner")
+    ana.say(group, "/invite")
+    see(ana, of_ana, "Send it here instead")
+    ana.say(of_ana, "/invite")
+    token = see(ana, of_ana, "/#/join/").text.split("/#/join/")[1].split()[0]
+
+    invitation = club.api.preview_invitation(token=token)
+    assert (invitation.project, invitation.invited_by, invitation.room) == (club.find_project(), "Ana", None)
+    assert "/#/join/" not in ben.dump(group) + ben.dump(of_ben)
+
+
+def test_a_group_of_members_reads_a_room_with_somebody_on_the_page_until_a_stranger_comes(club: Club) -> None:
+    group, (ana, ben, cleo) = club.link_group()
+    assert isinstance(club.network, TelegramNetwork)
+    of_ana, _, _ = (join(user, group) for user in (ana, ben, cleo))
+    club.api.put_person("vera", name="Vera")
+    club.api.join_project(club.find_project(), "vera")
+    _, proposal = ask(club, ana, group)
+    room = load_room(club).room_id
+    club.api.post_room_message(room, text="I know a bar.", person="vera")
+    see(ben, group, "Vera\nI know a bar.")
+    assert "Karaoke" not in ana.dump(of_ana)
+
+    statuses = club.network.chats[group].statuses
+    dan = club.network.add_user("Dan")
+    statuses |= {cleo.id: "left", dan.id: "member"}  # Telegram reports neither, and the count is the same.
+    ana.tap(proposal, "Agree")
+    see(dan, group, "until everybody here has joined", "Join")
+    assert "Karaoke" not in dan.dump(group)
+    assert "a bar" not in dan.dump(group)
+
+    ana.say(of_ana, "/close", see(ana, of_ana, "Proposal: Karaoke", "Agree").id)
+    assert not see(dan, group, "This has closed.").buttons
+    ana.say(group, "/plan")
+    assert "Karaoke" not in see(dan, group, "Not all of the plan is for this chat").text
+
+    del statuses[dan.id]
+    statuses[cleo.id] = "member"
+    ana.say(group, "Thanks.", see(ana, group, "This has closed.").id)
+    see(ben, group, "Decided: Karaoke")
+    ana.say(group, "/plan")
+    see(ben, group, "ecided: Bowling or karaoke on Friday?")

@@ -235,12 +235,12 @@ def test_who_may_link_a_group_or_an_account_and_whose_rooms_the_group_reads(club
     club.api.join_project(club.find_project(), "benedict")  # on the page, where nobody has told him of the group
     ana.say(group, "/decide Darts or chess?")
     see(ben, of_ben, "Proposal: Karaoke", "Agree")
-    placeholder = see(ben, group, "Darts or chess?\nSomebody was asked", "Join")
+    placeholder = see(ben, group, "Darts or chess?\nSomebody takes part", "Join")
     assert "Karaoke" not in cleo.dump(group)
-    earlier = see(ben, of_ben, "", "Join")
+    earlier = see(ben, of_ben, "", "Speak for me")
     ben.tap(placeholder, "Join")
     wait_for(lambda: earlier.id not in [seen.id for seen in ben.read(of_ben)], "a new offer")
-    tap(ben, of_ben, "Join")
+    tap(ben, of_ben, "Speak for me")
     proposal = see(cleo, group, "Proposal: Karaoke")
 
     wait_for(lambda: "Proposal: Karaoke" not in ben.dump(of_ben), "the room leaves his direct chat")
@@ -301,7 +301,7 @@ def test_the_plan_is_read_its_tasks_are_finished_and_twins_watch_it(club: Club) 
     ben.tap(see(ben, of_ben, "Due soon: Hosting", "Done"), "Done")
     wait_for(lambda: "Due soon" not in ben.dump(of_ben), "the reminder is deleted")
     ana.say(group, "/plan")
-    plan = see(cleo, group, "The whole plan")
+    plan = see(cleo, group, ": the plan")
     assert (
         "Tasks\n• Flyers: Ben, due Saturday 20 June 2026\n\nDecided: Who does what?\n• We meet on Mondays." in plan.text
     )
@@ -311,7 +311,7 @@ def test_the_plan_is_read_its_tasks_are_finished_and_twins_watch_it(club: Club) 
     ben.say(of_ben, "Flyers are finished.")
     see(ben, of_ben, "Marked as done: “Flyers”")
     ben.say(of_ben, "/plan")
-    assert "Tasks\n• Hosting: Ben, due Tuesday 2 June 2026\n\n" in see(ben, of_ben, "The whole plan").text
+    assert "Tasks\n• Hosting: Ben, due Tuesday 2 June 2026\n\n" in see(ben, of_ben, ": the plan").text
     ana.say(of_ana, "/tasks")
     see(ana, of_ana, "You have no open task.")
 

@@ -26,11 +26,12 @@ def test_a_direct_chat_holds_only_what_is_private_and_no_answer_edits_the_propos
     ben.tap(warning, "Agree")
     cleo.say(of_cleo, "/status")
     see(cleo, of_cleo, "2 of 3 have answered", "Agree")
+    assert ana.dump(group).count("Proposal: Karaoke") == 1
     cleo.tap(proposal, "Leave it to my twin")
 
     see(ana, group, "Decided: Karaoke")
     wait_for(lambda: "is against" not in ben.dump(of_ben), "the warning is deleted")
-    assert ana.dump(group).count("Proposal: Karaoke") in (1, 2)  # One edit takes its buttons away.
+    wait_for(lambda: "Proposal: Karaoke" not in ana.dump(group), "the decision replaces the proposal")
     assert ana.dump(of_ana) == before
     assert "harbour" not in ben.dump(of_ben) + cleo.dump(of_cleo)
 
@@ -46,6 +47,8 @@ def test_a_room_that_the_group_may_not_read_is_in_the_direct_chat_until_its_pers
     club.api.join_project(club.find_project(), "dora")  # on the page
     proposal = see(ana, of_ana, "harbour bar", "Agree")
     wait_for(lambda: "harbour" not in ben.dump(group), "the room leaves the group")
+    assert "time zone" not in proposal.text
+    assert "For you" not in proposal.text  # It would repeat the facts.
     tap(ben, of_ben, "Agree")
     be_told(ben, of_ben, "You have agreed")
     ana.say(of_ana, "/close", proposal.id)

@@ -6,7 +6,6 @@ import pytest
 from parley.chat import OptionCard, Receipt
 from parley.rooms.outcomes import Question
 from parley.rooms.public_debate import EndedLine
-from parley.settings import Settings
 from serving.api.chat import TurnOut
 from serving.api.project_plan import PlanOut
 from serving.bot import groups, inbox, plan, room_cards
@@ -72,7 +71,7 @@ async def test_a_hidden_room_is_named_only_if_its_asker_has_joined(
 
 
 async def test_a_proposal_opens_with_its_revision_and_its_changes_and_has_all_that_an_agreement_names() -> None:
-    proposal = Mock(version=2, headline="Grill", decision="[Ben]: pays", explanation="", fact_lines=["Lamb"])
+    proposal = Mock(version=2, headline="Grill", decision="[Ben]: pays", explanation="It is warm.", fact_lines=["Lamb"])
     proposal.configure_mock(author="mediator", ends=[EndedLine(id="a", text="No meat")])
     proposal.configure_mock(added=["|---|:-:|", "| Lamb | **Ben** |"], removed=["- Nuts"])
     debate = Mock(proposal=proposal, notice="Provisional.", you=Mock(response="objected"))
@@ -81,8 +80,11 @@ async def test_a_proposal_opens_with_its_revision_and_its_changes_and_has_all_th
     assert message.text.replace("\n\n", "\n") == (
         "Lunch\nChanged since you objected\nYour objection holds until you answer again.\n"
         "New\n• Lamb · Ben\nDropped\n• Nuts\n"
-        "Proposal 2: Grill\nProvisional.\n[Ben]: pays\nFacts\n• Lamb\nThis ends\n• No meat"
+        "Proposal 2: Grill\nProvisional.\n[Ben]: pays\nFacts\n• Lamb\nThis ends\n• No meat\n"
+        "The reasons are at the end of the debate above."
     )
+    state.configure_mock(question="Lunch?", conversation=[], people=Mock(names={}))
+    assert format_messages(room_cards._describe_debate(Mock(), state), 4000)[0].text == "Lunch?\n\nIt is warm."
 
 
 def test_only_markdown_is_interpreted() -> None:
@@ -112,9 +114,10 @@ def test_ended_lines_are_struck_out() -> None:
     assert message.html == "<b>This ends</b>\n<s>• Tea &lt;at&gt; 5</s>"
 
 
-async def test_a_groups_plan_of_fifty_decisions_is_one_message_without_its_hidden_rooms() -> None:
+@pytest.mark.parametrize(("words", "read"), [("", 0), ("R48", 48)])
+async def test_a_groups_plan_cuts_no_line_and_names_all_but_its_hidden_rooms(words: str, read: int) -> None:
     def make_decision(room: str) -> dict[str, object]:
-        lines = [{"id": f"{room}-{n}", "room_id": room, "text": f"In {room} " + "word " * 20} for n in range(8)]
+        lines = [{"id": f"{room}-{n}", "room_id": room, "text": f"In {room} " + "word " * 30} for n in range(8)]
         fields = {"headline": "", "is_firm": True, "decided_on": "2026-06-01"}
         return fields | {"room_id": room, "title": f"What about {room}?", "lines": lines}
 
@@ -126,15 +129,17 @@ async def test_a_groups_plan_of_fifty_decisions_is_one_message_without_its_hidde
     rooms = ["hidden", *(f"r{n}" for n in range(49))]
     whole = {"open": [], "tasks": list(map(make_task, rooms)), "decisions": list(map(make_decision, rooms))}
     screen = AsyncMock()
-    bot = AsyncMock(open_screen=Mock(return_value=screen))
-    bot.services.settings = Settings(public_url="https://p.example")
+    bot = AsyncMock(open_screen=Mock(return_value=screen), spell=str)
     bot.store.list_messages = AsyncMock(
         side_effect=lambda _, topic: [Mock(key="elsewhere" if "hidden" in topic else "debate")]
     )
     loaded = PlanOut.model_validate(whole | {"project": "club", "title": "Club", "history": []})
-    await plan.show_group_plan(Mock(bot=bot, call=AsyncMock(return_value=loaded)), Mock(id="1"))
+    await plan.show_group_plan(Mock(bot=bot, call=AsyncMock(return_value=loaded)), Mock(id="1", words=words))
 
-    [message] = format_messages(screen.show.call_args.args[1]["1"].blocks, 4096)
+    [message] = format_messages(screen.show.call_args.args[1]["1"].blocks, 100_000)
     assert "hidden" not in message.text
-    assert "… and 44 more" in message.text
-    assert message.text.endswith("with 46 more of its decisions: https://p.example/#/projects/club")
+    assert message.text.count(f"In r{read} " + "word " * 30) == 8
+    assert "In r20 " not in message.text
+    assert [
+        room for room in rooms[1:] if f"about {room}?" not in message.text or f"for {room}:" not in message.text
+    ] == []
