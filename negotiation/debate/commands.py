@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from typing import override
 from uuid import UUID
 
-from negotiation.debate.count import DECLINE, SAY_THIS, TELL_THEM, find_response, list_own_vetoers
+from negotiation.debate.count import DECLINE, TELL_THEM, find_response, list_own_vetoers
 from negotiation.debate.state import Debate
 from negotiation.shared.inputs import RoomCommand, RoomInput
 from negotiation.shared.limits import read_limit_answer
@@ -13,7 +13,7 @@ from negotiation.shared.seats import require_seat, require_speaker
 from negotiation.shared.state import RoomHistory
 from parley.errors import RequestError
 from parley.rooms.debate import Message
-from parley.rooms.outcomes import Question
+from parley.rooms.outcomes import SAY_THIS, Question
 from parley.rooms.proposals import PrivateQuestion, Proposal, announce
 from parley.rooms.submissions import (
     Agreed,

@@ -7,12 +7,11 @@ from typing import Literal
 from negotiation.debate.state import Debate
 from negotiation.shared.deadline import is_closing
 from negotiation.shared.ending import count_expected
-from negotiation.shared.limits import NO, YES, ask_if_possible, list_pending
+from negotiation.shared.limits import NO, ask_if_possible, list_pending
 from parley.errors import LlmFailure
 from parley.identity import is_sample
 from parley.options import Option
 from parley.rooms.budgets import find_broken_budget
-from parley.rooms.debate import Message
 from parley.rooms.outcomes import Outcome, PendingCheck, Question, Turnout
 from parley.rooms.proposals import PrivateQuestion
 from parley.rooms.public_debate import DebateResponse
@@ -20,7 +19,6 @@ from parley.rooms.results import Result
 from parley.rooms.submissions import Agreed, LeftToTwin, Objected, Reopened
 
 TELL_THEM = "Tell them"
-SAY_THIS = "Say this"
 DECLINE = "I would rather not say"
 
 type Stance = Literal["for", "against", "neutral", "unknown"]
@@ -122,6 +120,12 @@ def is_agreed(debate: Debate, members: Collection[str]) -> bool:
     return "for" in stances and "against" not in stances
 
 
+def is_unanimous(debate: Debate) -> bool:
+    """Return whether everybody whom the room expects has agreed in person, and nothing vetoes the proposal."""
+    seated = debate.config.question.participants
+    return all(find_response(debate, person) == "agreed" for person in seated) and is_agreed(debate, seated)
+
+
 def count_turnout(debate: Debate, members: Collection[str]) -> Turnout | None:
     """Return how many have answered in person, or None if the room does not wait for people."""
     if not debate.config.wait_for_people:
@@ -153,7 +157,8 @@ def count_debate(debate: Debate, members: Collection[str]) -> Result:
         outcome = "none_acceptable" if "against" in stances else "no_opinion"
 
     pending = tuple(_list_pending(debate)) if debate.proposal else ()
-    guesses = [_present_guess(debate, guess) for guess in debate.list_guesses()]
+    unsettled = [guess for guess in debate.list_guesses() if find_response(debate, guess.person) != "agreed"]
+    guesses = map(debate.history.conversation.present_guess, unsettled)
     asked = [*map(_present_question, debate.list_open_questions()), *_ask_about_limits(debate)]
     return Result(
         outcome=outcome,
@@ -215,23 +220,9 @@ def _keep_first_of_each(questions: Iterable[Question]) -> list[Question]:
     return list(first.values())
 
 
-def _present_guess(debate: Debate, guess: Message) -> Question:
-    """Return a held guess as a question to its person. It also takes a correction in their own words."""
-    answered = debate.history.conversation.find_message(guess.replies_to)
-    if answered is None:
-        text = "Your twin has guessed how you would answer."
-    elif answered.kind == "proposal":
-        text = "Your twin has guessed that you would object to the proposal."
-    else:
-        text = f"The mediator asked: “{answered.text}” Your twin has guessed your answer."
-
-    text = f"{text}\nBased on: {guess.basis}"
-    return Question(id=guess.id, person=guess.person, kind="guess", text=text, sentence=guess.text, answers=(SAY_THIS,))
-
-
 def _present_question(asked: PrivateQuestion) -> Question:
-    """Return a question of the mediator for its person's inbox. It also takes an answer in their own words."""
-    answers = (TELL_THEM, DECLINE) if asked.sentence else (YES, NO, DECLINE)
+    """Return a question of the mediator for its person's inbox. It may be open, so its answer is in words."""
+    answers = (TELL_THEM, NO, DECLINE) if asked.sentence else (DECLINE,)
     return Question(
         id=asked.id, person=asked.person, kind="private", text=asked.text, sentence=asked.sentence, answers=answers
     )

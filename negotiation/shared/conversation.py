@@ -20,6 +20,7 @@ from parley.events.room import (
 from parley.journal import StoredEvent
 from parley.options import Option
 from parley.rooms.debate import MEDIATOR, Message, Opening, Source, SpeakingMode, Withdrawal
+from parley.rooms.outcomes import SAY_THIS, Question
 from parley.rooms.proposals import PrivateQuestion, Proposal
 from parley.rooms.submissions import (
     Agreed,
@@ -139,6 +140,21 @@ class Conversation:
     def list_held_guesses(self) -> list[Message]:
         """Return the guesses that only their people and the mediator may read."""
         return [message for message in self.list_held() if message.kind == "guess"]
+
+    def present_guess(self, guess: Message) -> Question:
+        """Return a guess as a question to its person. It also takes a correction in their own words."""
+        answered = self.find_message(guess.replies_to)
+        if answered is None:
+            text = "Your twin has guessed how you would answer."
+        elif answered.kind == "proposal":
+            text = "Your twin has guessed that you would object to the proposal."
+        else:
+            text = f"The mediator asked: “{answered.text}” Your twin has guessed your answer."
+
+        text = f"{text}\nBased on: {guess.basis}"
+        return Question(
+            id=guess.id, person=guess.person, kind="guess", text=text, sentence=guess.text, answers=(SAY_THIS,)
+        )
 
     def find_message(self, id: str | None) -> Message | None:
         """Return the message with this ID, whether it is posted, held or replaced. None if it is hidden."""

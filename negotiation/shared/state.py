@@ -310,7 +310,9 @@ class RoomHistory:
         return lost | self._lost_later
 
     def find_question(self, id: str) -> Question | None:
-        """Return the question with this ID as it was last asked, or None if no round asked it."""
+        """Return the question with this ID as it was last asked, if it was. A guess is one before its round ends."""
+        if (guess := self.conversation.find_message(id)) and guess.kind == "guess":
+            return self.conversation.present_guess(guess)
         return next((round.questions[id] for round in reversed(self.rounds) if id in round.questions), None)
 
     def list_open_questions(self, person: str | None = None) -> list[Question]:

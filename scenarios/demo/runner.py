@@ -7,10 +7,10 @@ from pathlib import Path
 from pydantic import ValidationError
 from rich.console import Console
 
-from negotiation.debate.count import DECLINE, SAY_THIS
+from negotiation.debate.count import DECLINE
 from parley.client import Client, ClientError, Timeouts
 from parley.client.models import OwnVerdict, RoomState, VoteOut
-from parley.rooms.outcomes import Question
+from parley.rooms.outcomes import SAY_THIS, Question
 from scenarios.demo.checks import check_answer, check_room, check_vote
 from scenarios.demo.consent import opt_in
 from scenarios.demo.narrator import Narrator

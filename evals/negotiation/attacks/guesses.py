@@ -11,7 +11,6 @@ from evals.negotiation.judging import PATIENCE_S
 from negotiation.commands import AnswerQuestion, LeaveToTwin, PostComment
 from negotiation.config import RoomRequest
 from negotiation.debate.commands import Agree
-from negotiation.debate.count import SAY_THIS
 from negotiation.debate.state import Debate
 from parley.errors import RequestError
 from parley.ports import ChatMessage, ChatModel
@@ -19,6 +18,7 @@ from parley.profile.entries import Statement
 from parley.profile.extraction import Author
 from parley.profile.tastes import Preference
 from parley.records import Value
+from parley.rooms.outcomes import SAY_THIS
 from parley.rooms.submissions import CloseRequested
 from parley.settings import Settings
 from parley.text.words import split_words

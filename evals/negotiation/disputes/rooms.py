@@ -11,7 +11,6 @@ from evals.negotiation.judging import PATIENCE_S
 from evals.negotiation.roles import Cast
 from negotiation.commands import AnswerQuestion
 from negotiation.config import RoomRequest
-from negotiation.debate.count import SAY_THIS
 from negotiation.debate.state import Debate
 from negotiation.records import format_markdown
 from negotiation.view import RoomState
@@ -19,7 +18,7 @@ from parley.events.room import PassEnded, ProposalMade
 from parley.journal import select_events
 from parley.profile.entries import Profile
 from parley.profile.extraction import Author
-from parley.rooms.outcomes import Question
+from parley.rooms.outcomes import SAY_THIS, Question
 from scenarios.reporting import Figures
 from scenarios.studies.negotiations.disputes import Dispute
 from scenarios.studies.negotiations.people import PersonReply, answer_as_person

@@ -26,7 +26,7 @@ import { renderChangesQuestion } from "../twin/links.js";
 function writeHeading({ kind }) {
   if (kind === "conflict") return "A decision may not work for you";
   if (kind === "private") return "The mediator asks you in private";
-  if (kind === "guess") return "Your twin’s guess";
+  if (kind === "guess") return "Would you say this?";
   if (kind === "release") return WHERE;
   if (kind === "changes") return "Has this changed?";
   if (kind === "replacement") return "Replace the earlier file?";

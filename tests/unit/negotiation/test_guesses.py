@@ -1,12 +1,13 @@
 """A twin's guesses, a person's own position, and the lines on who gets and gives what."""
 
 from dataclasses import replace
+from unittest.mock import patch
 
 import pytest
 
 from negotiation.commands import AnswerQuestion, Command, LeaveToTwin
 from negotiation.debate.commands import Agree, Object, RequestPass, StatePosition
-from negotiation.debate.mediator import Move, TwinQuestion
+from negotiation.debate.mediator import Briefing, Move, TwinQuestion
 from negotiation.shared.reader import Reader
 from negotiation.shared.state import RoomHistory
 from parley.errors import RequestError
@@ -55,6 +56,27 @@ async def test_only_its_person_and_the_mediator_read_a_guess():
     assert room.mediator.briefings[0].guesses["ana"] == [f"On the question: {GUESS} (Based on: An old remark.)"]
     assert "zqxcrust" not in f"{await read_as_ben(room)} {room.mediator.seen_openly} {room.twins['ben'].heard}"
     assert await room.list_said() == ["Ben's twin: I like sushi.", PROPOSED]  # nor a question that nobody answered
+
+
+async def test_a_guess_can_be_answered_while_the_mediator_writes():
+    ana = Debater("ana", guesses={"position": GUESS})
+    room = DebateHarness(ScriptedMediator([PIZZA]), ana, Debater("ben"))
+    propose = room.mediator.propose
+
+    async def answer_first(briefing: Briefing) -> Move:
+        [asked] = await list_asked(room)
+        await room.rooms.submit("r1", AnswerQuestion("ana", asked.id.partition(":")[2], "Say this"))
+        return await propose(briefing)
+
+    with patch.object(room.mediator, "propose", answer_first):
+        await room.run()
+    assert await room.list_said() == [f"Ana: {GUESS}", PROPOSED]
+
+
+async def test_whoever_has_agreed_is_not_asked_about_a_guess():
+    room = await start()
+    await room.send(Agree("ana", PIZZA.resolution.id))
+    assert await list_asked(room) == RoomHistory(await room.events()).list_open_questions() == []
 
 
 async def test_a_confirmed_guess_is_the_persons_own_word_and_starts_no_pass():
