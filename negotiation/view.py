@@ -277,8 +277,8 @@ class RoomView:
     def describe_for_reader(self, timezone: str | None = None, gone: Collection[str] = ()) -> list[str]:
         """Return what the decision, or what leads, asks of the reader: their hours, costs and tasks.
 
-        While a debate is open, its line on what they get and give comes first. The lines of the plan whose IDs are
-        `gone` ask nothing.
+        A debate's line on what they get and give comes first, until lines of the plan, by ID, are `gone`. Those ask
+        nothing.
         """
         question = self.config.question
         person = self.reader.person
@@ -290,7 +290,7 @@ class RoomView:
         if self.config.has_debate:
             proposal = self._view_debate(timezone).proposal
             winner = proposal.resolution if proposal else None
-            if proposal and person in proposal.shares and self.status == "open":
+            if proposal and person in proposal.shares and not gone:
                 lines.append(proposal.shares[person])
         else:
             winner = self._show_winner(result) if result else None

@@ -53,13 +53,17 @@ class Meeting(Value):
         series = self.find_series(zone)
         return list_occurrences(series, after, zone) if series else [Interval(start=self.start, end=self.end)]
 
+    def is_whole_days(self, zone: ZoneInfo) -> bool:
+        """Return whether it runs from midnight to midnight in the room's `zone`."""
+        return self.start.astimezone(zone).time() == self.end.astimezone(zone).time() == time.min
+
     def describe_time(self, zone: ZoneInfo, viewer: ZoneInfo | None = None) -> str:
         """Return its time or its series in words, on the clock of the `viewer`.
 
         Whole days and a series stay in the room's `zone`, since they may land on other days elsewhere.
         """
         viewer = viewer or zone
-        is_whole_days = self.start.astimezone(zone).time() == self.end.astimezone(zone).time() == time.min
+        is_whole_days = self.is_whole_days(zone)
         first = format_period(self.start, self.end, zone if is_whole_days else viewer)
         series = self.find_series(zone)
         if series is None:
@@ -182,6 +186,15 @@ class Option(Value):
     def list_lines(self, get_name: GetName, zone: ZoneInfo, viewer: ZoneInfo | None = None) -> list[str]:
         """Return the lines of its text, and then one for each fact. Verdicts number them from 1."""
         return [*split_lines(self.text), *self.facts.describe(get_name, zone, viewer)]
+
+    def select_stated(self, zone: ZoneInfo) -> Facts:
+        """Return the facts that a line of its text states, but none with hours or ingredients, which that may omit."""
+        stated = join_facts([fact for fact, point in zip(self.facts.split(), self.stated_in, strict=False) if point])
+        return Facts(
+            meetings=tuple(meeting for meeting in stated.meetings if meeting.is_whole_days(zone)),
+            costs=stated.costs,
+            tasks=tuple(task for task in stated.tasks if not task.hours),
+        )
 
     def has_begun(self, now: datetime, zone: ZoneInfo) -> bool:
         """Return whether it is too late for a meeting: its hour has come, its days are over, or its series is."""

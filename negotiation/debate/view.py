@@ -122,6 +122,7 @@ class DebateView:
             explanation=proposal.explain(),
             facts=resolution.facts.release_tasks(self._question.list_present()),
             fact_lines=tuple(self._question.describe_facts(resolution.facts, self._zone)),
+            stated_facts=tuple(self._question.describe_facts(resolution.select_stated(self._question.zone))),
             picks=proposal.picks,
             ends=tuple(EndedLine(id=id) for id in self._list_ends(proposal)),
             added=tuple(line for line in lines if line not in before),

@@ -2454,6 +2454,8 @@ class ShownProposal(Model):
     facts: parley.options.Facts
     fact_lines: list[str]
     """The facts in words, with times in your zone."""
+    stated_facts: list[str]
+    """Those `fact_lines` that only repeat a line of the `decision`."""
     picks: list[str]
     """The labels of the listed options that it takes."""
     ends: list[EndedLine]

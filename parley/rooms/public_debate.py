@@ -42,6 +42,7 @@ class ShownProposal(Public):
     explanation: str = Field(description="Who gets and gives what, reasons, open points and dissent, in Markdown.")
     facts: Facts
     fact_lines: tuple[str, ...] = Field(description="The facts in words, with times in your zone.")
+    stated_facts: tuple[str, ...] = Field(description="Those `fact_lines` that only repeat a line of the `decision`.")
     picks: tuple[str, ...] = Field(description="The labels of the listed options that it takes.")
     ends: tuple[EndedLine, ...] = Field(description="The lines of the project's plan that end with its adoption.")
     added: tuple[str, ...] = Field(description="Its new lines since you last answered, or else since the last version.")

@@ -6,7 +6,14 @@ import { formatTime, joinParts } from "../lib/format.js";
 import { createUnreadBadge } from "../lib/tabs.js";
 import { actions, button, fold, tag } from "../lib/widgets.js";
 import { renderProposal } from "../room/proposal.js";
-import { isAwaited, mayAnswer, renderCautions, renderOwnNotice, renderResponse } from "../room/response.js";
+import {
+  describeStanding,
+  isAwaited,
+  mayAnswer,
+  renderCautions,
+  renderOwnNotice,
+  renderResponse,
+} from "../room/response.js";
 import { renderEmailSettings } from "./email.js";
 import { renderQuestion } from "./questions.js";
 
@@ -65,7 +72,7 @@ async function markFollowed(me, { kind, link, project, room_id }) {
 }
 
 /** @param {Api.NotificationOut} notification @param {Action} onclick */
-const renderNotification = ({ heading, title, text, link, created_at, read }, onclick) =>
+const renderNotification = ({ heading, title, text, link, created_at, read, project, task }, onclick) =>
   h(
     "li",
     { "aria-label": `${heading}: ${title}` },
@@ -80,6 +87,7 @@ const renderNotification = ({ heading, title, text, link, created_at, read }, on
       ),
       !read && tag("New", "chosen"),
     ),
+    task && actions(h("a.button", { href: path`#/ask/${project}/${task}` }, "Change this")),
   );
 
 /**
@@ -108,7 +116,7 @@ function renderProposed(me, room) {
     ".card.stack.question.notice.proposal-card",
     { role: "group", "aria-label": `Proposal: ${title}` },
     h("a", { href: path`#/rooms/${room_id}` }, title),
-    debate.notice && h("p.standing.fair", debate.notice),
+    describeStanding(debate) && h("p.standing.fair", debate.notice),
     renderCautions(debate),
     renderProposal(debate.proposal, room.you.for_you),
     renderResponse(room, me.uid, reload),

@@ -43,7 +43,8 @@ export function createDebate({ room_id: id, me, config, may_manage }, onComment)
 
     const proposal = debate?.proposal;
     const post = conversation.findLast(({ kind, text }) => kind === "proposal" && text === proposal?.headline);
-    redraw(changes, post && proposal, () => post && renderChanges(proposal));
+    const showsChanges = post && !(status === "open" && debate.you?.is_asked_again); // Then the proposal has them.
+    redraw(changes, showsChanges && proposal, () => showsChanges && renderChanges(proposal));
     if (post) log.querySelector(`#message-${post.id} .speech`).append(changes);
   };
   return { element, belowMessages, update };

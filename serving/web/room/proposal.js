@@ -27,17 +27,18 @@ function renderPoints(text) {
 
 /**
  * All that an agreement names, with nothing folded: the headline, the decision, its facts and the lines that it ends.
- * A planner's words are shown as typed.
+ * No fact is shown twice. A planner's words are shown as typed.
  * @param {Api.ShownProposal} proposal @param {string[]} forYou The facts that ask something of the reader.
  */
-export function renderProposal({ author, headline, decision, fact_lines, ends }, forYou = []) {
+export function renderProposal({ author, headline, decision, fact_lines, stated_facts, ends }, forYou = []) {
   const addsToHeadline = ![headline, `${headline}.`].includes(dropMarkup(decision));
-  const otherFacts = fact_lines.filter((line) => !forYou.includes(line));
+  const unstated = (/** @type {string[]} */ lines) => lines.filter((line) => !stated_facts.includes(line));
+  const facts = unstated(fact_lines).filter((line) => !forYou.includes(line));
   return [
     h("h2.headline", { dir: "auto" }, headline),
-    renderForYou(forYou),
+    renderForYou(unstated(forYou)),
     addsToHeadline && (author === "mediator" ? renderMarkdown(decision) : renderPoints(decision)),
-    renderList(otherFacts.length < fact_lines.length ? "Other facts" : "Facts", otherFacts),
+    facts.length > 0 && h(".small-print", h("ul.facts", { "aria-label": "Facts" }, facts.map(renderItem))),
     renderEnded("This ends", ends),
   ];
 }
@@ -53,10 +54,12 @@ export const renderForYou = (lines) =>
   h(".for-you", h("p.kicker", "For you"), h("ul", { "aria-label": "For you" }, lines.map(renderItem)));
 
 /**
- * The lines that a revision has added and removed. On a phone, only the first are in view.
+ * The lines that a revision has added and removed. If most are new, the proposal itself is the shorter read.
  * @param {Api.ShownProposal} proposal
  */
-export function renderChanges({ added, removed }) {
+export function renderChanges({ headline, decision, fact_lines, added, removed }) {
+  const all = [headline, ...decision.split("\n").filter(Boolean), ...fact_lines];
+  if (added.length > all.length / 2) return null;
   const lines = [...renderChanged("ins", added), ...renderChanged("del", removed)];
   return lines.length > 0 && h("ul.changes", { "aria-label": "What changed" }, lines);
 }

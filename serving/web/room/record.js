@@ -8,7 +8,7 @@ import { actions, button, openFormDialog, quietButton, submitButton, tag } from 
 import { changeRoom, closeRoom, renderMediation, renderNextStep } from "./manage.js";
 import { describeMeetings, getMeetings } from "./marks.js";
 import { renderForYou, renderImpossible, renderList, renderProposal } from "./proposal.js";
-import { mayAnswer, renderCautions } from "./response.js";
+import { describeStanding, mayAnswer, renderCautions } from "./response.js";
 import { isActive } from "./status.js";
 
 const OUTCOME = ["decision", "open_points", "next_steps"];
@@ -34,7 +34,8 @@ export function renderHeadline(state) {
 
 /** @param {Room} state */
 function renderDebated(state) {
-  const { proposal, notice, impossible } = state.debate;
+  const { proposal, impossible } = state.debate;
+  const notice = mayAnswer(state) ? describeStanding(state.debate) : state.debate.notice;
   const isRejected = state.status === "closed" && !state.result?.winner;
   return [
     h("p.kicker", nameProposal(state)),

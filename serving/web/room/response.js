@@ -25,6 +25,8 @@ const STILL_COUNTS = {
 };
 const VETO_HOLDS =
   "You said “Not possible for me”, so nothing is adopted. To agree or leave it to your twin lifts that.";
+const VETO_STILL_HOLDS =
+  "This has changed since you said “Not possible for me”. Nothing is adopted until you agree or leave it to your twin.";
 export const AGREEMENT_IS_COUNTED = "Everybody in the room sees how many agree.";
 
 /** @type {Partial<Record<Api.OwnAnswer["response"], string>>} */
@@ -48,15 +50,17 @@ export const isAwaited = ({ response, is_asked_again }) => response === "none" |
 export const renderOwnNotice = (own) =>
   own?.notice && h("p.standing.fair.own-notice", { role: "status" }, own.notice, " ", tag("Only you see this"));
 
+/** How the proposal stands. Whoever is asked again after their veto knows why. @param {Api.PublicDebate} debate */
+export const describeStanding = ({ notice, you }) => (you?.has_vetoed && you.is_asked_again ? "" : notice);
+
 /**
  * What the reader should know before the proposal: what their twin has against it, and what changed since they answered.
  * @param {Api.PublicDebate} debate
  */
-export const renderCautions = ({ proposal, you }) => [
-  renderTwinView(you),
-  you.is_asked_again &&
-    h(".stack.asked-again", h("p", STILL_COUNTS[you.response] ?? ASKED_AGAIN), renderChanges(proposal)),
-];
+export function renderCautions({ proposal, you }) {
+  const caution = you.has_vetoed ? VETO_STILL_HOLDS : (STILL_COUNTS[you.response] ?? ASKED_AGAIN);
+  return [renderTwinView(you), you.is_asked_again && h(".stack.asked-again", h("p", caution), renderChanges(proposal))];
+}
 
 /**
  * It follows the whole proposal, so that nobody agrees to a part that they have not had on their screen.
@@ -87,7 +91,6 @@ export function renderResponse({ room_id: id, debate: { proposal, you }, convers
     );
 
   return [
-    you.has_vetoed && h("p", VETO_HOLDS),
     h(
       ".actions.answer-bar",
       button("Agree", agree, { class: !isAgainst(you.twin) && "primary" }),

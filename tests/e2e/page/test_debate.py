@@ -102,7 +102,9 @@ def test_a_whole_negotiation_on_a_phone(
     expect(card).to_contain_text(SECOND.headline)
     tab.expect_text("Is 19 June in time?")
     tab.check_layout("inbox-proposal")
-    tab.tap("Yes")
+    tab.type("Your answer", "Yes.")
+    expect(tab.page.get_by_role("button", name="Yes")).to_have_count(0)  # The question could be an open one.
+    tab.tap("Send")
     expect(tab.page.get_by_role("group", name="The mediator asks")).to_have_count(0)
     tab.press("Object", card)
     expect(tab.page.get_by_role("dialog").get_by_role("textbox")).to_have_count(1)
@@ -135,16 +137,22 @@ def test_people_confirm_or_correct_their_twins_guesses(
     guesses = {"Ana": "Check everybody at sign-up. Safety comes first.", "Ben": "No check at all. It costs us members."}
     share = "Ben keeps a quick sign-up, and gives up chats without a check."
     move = Move(SECOND.headline, SECOND.decision, SECOND.explanation, shares={"Ben": share})
-    llm.play(Scenario(sentences=SENTENCES, lists=[{"name": "policy"}], guesses=guesses, moves=[move]))
+    may_propose = Event()
+    waits = {"MediatorText": lambda _: None if may_propose.wait(PATIENCE_S) else ""}
+    llm.play(Scenario(sentences=SENTENCES, lists=[{"name": "policy"}], guesses=guesses, moves=[move], answers=waits))
     ana, ben, chloe = people = create_team(client, "page-guess")
-    room = client.decide("page-guess", QUESTION, people, wait_for_people=True, title="Fake profiles")["room_id"]
+    room = client.open_room("page-guess", QUESTION, people, wait_for_people=True, title="Fake profiles")["room_id"]
     messages = tab.page.get_by_role("article")
-    guess = tab.page.get_by_role("group", name="Your twin\u2019s guess")
+    guess = tab.page.get_by_role("group", name="Would you say this?")
     tab.page.set_viewport_size(PHONE)
 
     tab.open_as(ben, f"{server.url}/#/rooms/{room}")
     expect(guess).to_contain_text(guesses["Ben"])
     expect(guess).to_contain_text(f"Based on: {SIGN_UP}")
+    expect(tab.record).to_be_hidden()
+    expect(guess.get_by_role("button", name="Say this")).to_be_in_viewport()
+    tab.check_layout("early-guess")
+    may_propose.set()
     expect(tab.record.get_by_role("list", name="For you")).to_have_text(share)
     expect(tab.page.get_by_role("main")).not_to_contain_text(guesses["Ana"])
     tab.check_layout("guess")
@@ -211,6 +219,40 @@ def test_a_twin_against_offers_its_objection_in_private(
     expect(tab.page.get_by_role("radiogroup", name="The proposal: Karaoke on Friday")).to_be_visible()
     expect(tab.page.get_by_role("button", name="Agree")).to_have_count(0)
     tab.check_layout("followed")
+
+
+def test_a_revision_says_each_thing_once_to_whoever_vetoed(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    decision = "- The trip costs at most 350 EUR each.\n- Ana books the flat by 19 June.\n- Ben finds a train."
+    tasks = [
+        {"label": "Book the flat", "owner": "Ana", "last_day": "2026-06-19", "line": "Ana books"},
+        {"label": "Find a train", "owner": "Ben", "hours": 2, "line": "Ben finds"},
+        {"label": "Pack the skis", "owner": "Chloe"},
+    ]
+    costs = [{"label": "Trip", "amount": 350, "currency": "EUR", "per": "person", "line": "The trip costs"}]
+    share = "Ben gets other dates, and finds the train."
+    facts = {"tasks": tasks, "costs": costs}
+    revised = Move("We go skiing", decision, when="cannot travel", facts=facts, shares={"Ben": share})
+    llm.play(Scenario(moves=[Move("We go to a spa", "- We stay for four days."), revised]))
+    _, ben, _ = people = create_team(client, "page-once")
+    room = client.decide("page-once", "Where do we go?", people, mode="debate", wait_for_people=True)["room_id"]
+    client.api.object_to_proposal(room, ben, text="I cannot travel then.", veto=True)
+    client.api.request_pass(room)
+
+    tab.open_as(ben, f"{server.url}/#/rooms/{room}")
+    expect(tab.record.locator(".headline")).to_have_text(revised.headline)
+    own = tab.record.get_by_role("list", name="For you").get_by_role("listitem")
+    expect(own).to_have_text([share, "Find a train: Ben, 2 h"])
+    expect(tab.record.get_by_role("list", name="Facts")).to_have_text("Pack the skis: Chloe")
+    expect(tab.record.get_by_text("not possible")).to_have_count(1)
+    expect(tab.page.get_by_role("list", name="What changed")).to_have_count(0)
+    tab.check_layout("revised")
+
+    for person in people:
+        client.api.agree(room, person, proposal=client.room(room)["debate"]["proposal"]["id"])
+    expect(tab.decision).to_have_text(revised.headline)
+    expect(own.first).to_have_text(share)
 
 
 def test_agree_and_close_follow_the_whole_resolution_that_they_name(
