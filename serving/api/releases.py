@@ -125,7 +125,12 @@ async def release_in_room(services: Services, access: Access, id: Uid, uid: Uid,
 
 
 async def release_new_upload(services: Services, person: str, source: str, projects: Sequence[str]) -> None:
-    """Journal the projects to which a new upload is released, also if there are none. It need not wait for the twin."""
+    """Journal the projects to which a new upload is released, also if there are none. It need not wait for the twin.
+
+    Somebody without a project has had no choice, so they are asked once they have one.
+    """
+    if not (projects or await services.adapters.registry.get_memberships(person)):
+        return
     event = ReleaseChanged(source=source, projects=dict.fromkeys(projects, True))
     now = services.adapters.clock.now()
     new = NewEvent(stream=twin_address(person), key=f"release:{source}", occurred_at=now, event=event)

@@ -175,4 +175,4 @@ function renderJoinForm(me, token, invitation) {
 const describeRole = ({ room, title }) =>
   room
     ? "You join as a guest. Your twin, a private assistant, learns from your votes and rules out what is not possible for you. It does so unnamed, but a very small group can guess. The organiser may ask you further questions, or invite you to become a member. You can leave at any time."
-    : `You join “${title}”, where your twin, a private assistant, votes for you from what you tell it. Members see your name and the results.`;
+    : `You join “${title}”, where your twin, a private assistant, votes for you from what you tell it. If you let it, it also speaks for you, and members read what it says. They see your name and the results.`;

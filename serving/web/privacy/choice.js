@@ -65,6 +65,8 @@ async function renderChoice(me, { id, room }, label, onSaved) {
       me,
       changes.filter((change) => !forRoom.includes(change)),
     );
+    for (const { source } of releases.filter((release) => !room && !release.has_chosen))
+      await patch("/people/{uid}/releases/{source}", { uid: me.uid, source, body: { projects: {} } }); // No tick is an answer.
     await patch("/people/{uid}/projects/{id}/disclosure", { ...address, body: { mode: data.get("mode") } });
     let confirmation = "Saved.";
     for (const { source } of forRoom) {

@@ -99,3 +99,10 @@ def test_an_imported_source_is_asked_about_once(server: RunningServer, client: A
     release = client.api.list_releases(uid)[-1]
     assert release.has_chosen
     assert not release.released_to
+
+
+def test_a_file_from_before_the_first_project_is_asked_about(client: ApiClient) -> None:
+    uid = client.create_person("xenia-inbox")
+    client.upload(uid, {"diary.md": "I love tea."})
+    client.create_project("xenia-club", uid)
+    assert [asked.title for asked in client.api.list_questions(uid) if asked.kind == "release"] == ["diary.md"]
