@@ -456,6 +456,24 @@ def hosting(memory_mb: Annotated[int, Option(min=500, help="The host's limit for
 
 
 @register
+def cluster(
+    debates: Annotated[int, Option(min=2, help="Debates at once, each in a team of its own.")] = 200,
+    members: Annotated[int, Option(min=2, help="Twins in each team.")] = 10,
+    entries: Annotated[int, Option(min=2, help="Entries of each twin.")] = 10,
+    call_s: Annotated[float, Option(min=0, help="Seconds that each LLM call takes.")] = 2,
+    state: Annotated[Path | None, Option(resolve_path=True, help="Keep the twins here for the next run.")] = None,
+) -> Benchmark:
+    """Hold many debates on two Ray nodes of this machine with a scripted LLM, and kill one node midway.
+
+    It needs Linux, and 8 GB. The exit status is 1 if anything is lost or doubled, or a twin was absent.
+    """
+    from evals.cluster.runner import has_failed, print_result, run
+
+    options = {"debates": debates, "members": members, "entries": entries, "call_s": call_s, "state": state}
+    return Benchmark(run, Path(), print_result, options, has_failed)
+
+
+@register
 def study() -> Benchmark:
     """Time a study of 40 debates and one of a single debate, with a scripted LLM that takes 2 s a call."""
     from evals.study import run

@@ -144,6 +144,21 @@ def wait_until[T](poll: Callable[[], T | None], what: str, pause_s: float, withi
     raise ValueError(f"timed out after {within_s:.0f} s: {what}")
 
 
+def build_environment(
+    state: Path, settings: Mapping[str, str] | None, *, with_model: bool = False, endpoint: Mapping[str, str] | None
+) -> dict[str, str]:
+    """Return a server's environment variables. The arguments are those of `temporary_server`."""
+    dropped = _NOT_INHERITED if with_model else (*_NOT_INHERITED, *LLM_VARIABLES)
+    inherited = {name: value for name, value in os.environ.items() if not name.startswith(dropped)}  # noqa: TID251
+    if os.environ.get("PARLEY_RAY__ADDRESS") == "none":  # noqa: TID251  any other address is somebody's cluster
+        inherited["PARLEY_RAY__ADDRESS"] = "none"
+
+    environment = inherited | {"PARLEY_ENV_FILE": "", "PARLEY_STATE": str(state), "PARLEY_SERVE__PORT": "0"}
+    if endpoint:  # most scripted endpoints of benchmarks do not recognise entities
+        environment |= {**endpoint, "PARLEY_INGESTION__ENTITIES": "false"}
+    return environment | {"PARLEY_NOW": NOW} | {f"PARLEY_{name}": value for name, value in (settings or {}).items()}
+
+
 @contextmanager
 def temporary_server(
     settings: Mapping[str, str] | None = None,
@@ -165,16 +180,7 @@ def temporary_server(
         kept_state: Use this state folder instead, and remove nothing from it.
     """
     state = kept_state or Path(tempfile.mkdtemp(prefix="parley-bench-"))
-    dropped = _NOT_INHERITED if with_model else (*_NOT_INHERITED, *LLM_VARIABLES)
-    inherited = {name: value for name, value in os.environ.items() if not name.startswith(dropped)}  # noqa: TID251
-    if os.environ.get("PARLEY_RAY__ADDRESS") == "none":  # noqa: TID251  any other address is somebody's cluster
-        inherited["PARLEY_RAY__ADDRESS"] = "none"
-
-    environment = inherited | {"PARLEY_ENV_FILE": "", "PARLEY_STATE": str(state), "PARLEY_SERVE__PORT": "0"}
-    if endpoint:  # most scripted endpoints of benchmarks do not recognise entities
-        environment |= {**endpoint, "PARLEY_INGESTION__ENTITIES": "false"}
-    environment |= {"PARLEY_NOW": NOW} | {f"PARLEY_{name}": value for name, value in (settings or {}).items()}
-
+    environment = build_environment(state, settings, with_model=with_model, endpoint=endpoint)
     with Client(timeouts=Timeouts(request_s=_TIMEOUT_S, wait_s=_TIMEOUT_S, pause_s=0.1)) as api:
         server = TemporaryServer(state, api, environment, checkout=checkout)
         failed = False

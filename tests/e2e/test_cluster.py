@@ -12,11 +12,12 @@ import psycopg
 import pytest
 from psycopg import sql
 
+from evals.cluster.nodes import TOKEN, running_nodes
 from graph.local_neo4j import Neo4jLogin
 from parley.settings import REPOSITORY
 from parley.system.processes import kill_session
+from tests.cli import run_evals
 from tests.e2e.conftest import NO_ENTITIES
-from tests.e2e.ray_nodes import TOKEN, running_nodes
 from tests.e2e.server import JUNE, ApiClient, RunningServer, get_winner, make_options, server_environment, wait_for
 from tests.fakes.hanging import hanging
 from tests.fakes.s3_storage import S3Storage
@@ -173,3 +174,10 @@ def test_both_nodes_use_the_stores_and_a_debate_outlives_its_node(cluster: TwoNo
     assert not any(
         (cluster.head.state / folder).exists() for folder in ("originals", "postgres", "graph", "../proxy/arriving")
     )
+
+
+def test_the_benchmark_kills_a_node_with_twins_and_loses_nothing(tmp_path: Path) -> None:
+    assert run_evals(["cluster", "--debates=4", "--members=3", "--call-s=0.5", f"--out={tmp_path}/result.json"]) == 0
+    figures = json.loads((tmp_path / "result.json").read_text())["figures"]
+    assert figures["the kill"]["twins on the node"] > 0
+    assert all(figures["CPU of a debate, s"][kind] > 0 for kind in ("twin hosts", "API", "Postgres", "Redis and graph"))

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
+from evals.cluster.nodes import TOKEN, running_nodes
 from parley.system.processes import kill_session
 from scenarios.studies import StudyResults, read_study, run_study
-from tests.e2e.ray_nodes import TOKEN, running_nodes
 from tests.e2e.server import REPOSITORY, wait_for
 from tests.fakes.scripted import ScriptedEndpoint
 

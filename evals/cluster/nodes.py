@@ -8,9 +8,9 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
+from evals.temporary_server import wait_until
 from parley.system.processes import find_free_port, kill_session
 from serving.runtime.ray_node import HEAD_OPTIONS, LOCAL_DEFAULTS, NODE_OPTIONS, RAY_START
-from tests.e2e.server import wait_for
 
 RESOURCES = ("--num-cpus=1", f"--object-store-memory={100 << 20}")
 TOKEN = {"RAY_AUTH_TOKEN": secrets.token_hex(32)}  # a cluster of several nodes cannot be bound to loopback
@@ -27,16 +27,20 @@ class Nodes(NamedTuple):
 @contextmanager
 def running_nodes(variables: Mapping[str, str], launcher: Sequence[str] = ()) -> Generator[Nodes]:
     """Run both nodes with these environment variables, each as the arguments of the command `launcher`."""
-    environment = {**variables, **LOCAL_DEFAULTS, **TOKEN}
-    environment |= {"RAY_AUTH_MODE": "token", "RAY_health_check_period_ms": "500"}
+    environment = {"RAY_health_check_period_ms": "500", **variables, **LOCAL_DEFAULTS, **TOKEN}
+    environment["RAY_AUTH_MODE"] = "token"
     with TemporaryDirectory() as folder, ExitStack() as stack:
 
         def start_node(*options: str) -> tuple[str, int]:
             (address := Path(folder, "ray_current_cluster")).unlink(missing_ok=True)  # written once a node is up
             command = [*launcher, *RAY_START, "--block", *NODE_OPTIONS, *RESOURCES, *options]
-            node = stack.enter_context(subprocess.Popen(command, env=environment, start_new_session=True))
+            node = stack.enter_context(
+                subprocess.Popen(command, env=environment, stdout=subprocess.DEVNULL, start_new_session=True)
+            )
             stack.callback(kill_session, node.pid)
-            return wait_for(lambda: address.exists() and address.read_text(), "the node is up"), node.pid
+            return wait_until(
+                lambda: address.read_text() if address.exists() else "", "a node is up", 0.1, 300
+            ), node.pid
 
         address, head = start_node(
             *HEAD_OPTIONS,
