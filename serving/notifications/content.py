@@ -143,7 +143,8 @@ def _describe_reminder(notification: Notification, room: ListedRoom) -> Notifica
             return NotificationContent(
                 heading=heading,
                 title=sanitize_title(line.task.label, "A task"),
-                text=f"Your task from “{room.title}” {verb} due on {format_day(line.due)}. Mark it once it is done.",
+                text=f"Your task from “{room.title}” {verb} due on {format_day(line.due)}. "
+                "Mark it once it is done, or ask the group for a new date or owner.",
                 link=f"#/projects/{notification.project}",
             )
     return None
@@ -237,7 +238,8 @@ def describe_wait(deadline: datetime | None, timezone: str) -> str:
     if deadline is None:
         return "Your answer could change the result."
     until = deadline.astimezone(ZoneInfo(timezone))
-    return f"The room waits for your answer until {until:%A} {until.day} {until:%B, %H:%M} ({timezone})."
+    zone = timezone.removeprefix("Etc/")
+    return f"The room waits for your answer until {until:%A} {until.day} {until:%B, %H:%M} ({zone})."
 
 
 def _describe_result(notification: Notification, room: ListedRoom, timezone: str) -> tuple[str, str]:

@@ -53,6 +53,8 @@ def test_tasks_are_marked_on_the_plan(
 
     wait_for(count_reminders, "Ben is reminded")
     tab.open_as(ben, f"{server.url}/#/inbox")
+    expect(tab.page.get_by_role("link", name="Change this")).to_have_attribute("href", f"#/ask/page-todo/{logo.id}")
+    tab.check_layout("reminder")
     tab.follow("Due soon")
     expect(own).to_contain_text("Logo")
     wait_for(lambda: not count_reminders(), "the reminder is read")
@@ -170,7 +172,19 @@ def test_a_twins_notice_is_sent_or_dismissed(
     client.wait_for_jobs()
 
     card = tab.item("Raise the fee")
-    tab.open_as(ana, f"{server.url}/#/inbox")
+    tab.open_as(ben, f"{server.url}/#/projects/page-watch")
+    tab.press("Open the draft message")
+    tab.press("Post it")
+    expect(tab.page.get_by_role("article", name="Ben")).to_contain_text("Who pays the council?")
+
+    tab.continue_as(cleo, "projects/page-watch/settings")
+    tab.press("Dismiss")
+    tab.expect_text("Dismissed.")
+    expect(card).to_have_count(0)
+    tab.page.get_by_label("My twin watches the plan").uncheck()
+    tab.expect_text("Saved.")
+
+    tab.continue_as(ana, "inbox")
     tab.follow("Your twin noticed something")
     card.get_by_text("Evidence").click()
     expect(card.locator("q")).to_contain_text(PRICE)
@@ -188,16 +202,5 @@ def test_a_twins_notice_is_sent_or_dismissed(
     assert asked["project_context"]["ends"] == [client.api.get_plan("page-watch").decisions[0].lines[0].id]
     client.api.wait_for_result(tab.last_segment)
 
-    tab.continue_as(ben, "projects/page-watch")
-    tab.press("Open the draft message")
-    tab.press("Post it")
-    expect(tab.page.get_by_role("article", name="Ben")).to_contain_text("Who pays the council?")
-
-    tab.continue_as(cleo, "projects/page-watch/settings")
-    tab.press("Dismiss")
-    tab.expect_text("Dismissed.")
-    expect(card).to_have_count(0)
-    tab.page.get_by_label("My twin watches the plan").uncheck()
-    tab.expect_text("Saved.")
     watches = [client.api.get_watch(person, "page-watch") for person in (ana, ben, cleo)]
     assert [(watch.is_on, watch.recommendations) for watch in watches] == [(True, []), (True, []), (False, [])]
