@@ -6,7 +6,7 @@ import time
 from functools import cache, lru_cache
 
 SWEEP_INTERVAL_S = 600.0
-_PACKAGES = ("actors.", "graph.", "ingestion.", "memory.", "negotiation.", "parley.", "serving.")
+_PACKAGES = ("actors.", "graph.", "ingestion.", "memory.", "negotiation.", "offline.", "parley.", "serving.")
 _CACHE_TYPE = type(lru_cache(len))
 _MAX_MODEL_CACHE_SIZE = 4  # Smaller caches, and unbounded ones, hold models and tables rather than user text.
 

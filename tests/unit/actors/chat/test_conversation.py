@@ -11,6 +11,7 @@ from actors.chat.confirmation import IMPORT_RUNNING, LIMITS_LINK, NOTHING_RECORD
 from actors.chat.prompts import PARTIAL_PROFILE_NOTE
 from graph.ontology import Label, Relation, twin
 from offline.chat.generator import NOTHING_READ
+from offline.text.sentence_types import keep_statements
 from parley.cost import Cost, report_cost
 from parley.errors import LlmUnavailable
 from parley.identity import project_group
@@ -211,8 +212,9 @@ async def test_a_question_is_found_by_search_like_any_other_message(world: TwinW
 
 def test_no_function_keeps_a_text_once_caches_are_cleared() -> None:
     fold_text("My locker is 42.")
+    keep_statements("My locker is 42.")
     clear_caches()
-    assert fold_text.cache_info().currsize == 0
+    assert (fold_text.cache_info().currsize, keep_statements.cache_info().currsize) == (0, 0)
 
 
 async def test_no_vote_reaches_the_prompt_of_a_guests_question() -> None:
