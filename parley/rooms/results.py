@@ -94,11 +94,6 @@ class Result(Value):
         return join_options(self.adopted) if self.adopted else None
 
     @property
-    def is_firm(self) -> bool:
-        """Whether it has a winner that is not drawn at random, guessed or provisional. Only such a result binds."""
-        return bool(self.adopted) and not (self.outcome == "tied" or self.is_best_guess or self.provisional)
-
-    @property
     def waiting_for(self) -> Awaited | None:
         """What the count lacked and will get later: the LLM, a budget, or text that has yet to be read.
 

@@ -7,6 +7,7 @@ from parley.rooms.results import Result
 from parley.rooms.submissions import Reopened
 from tests.histories.poll.model import Item, Person
 from tests.histories.poll.system import System
+from tests.unit.negotiation.polls import is_firm
 
 
 class Referee:
@@ -97,7 +98,7 @@ class Referee:
         assert booked.keys() <= self._seated.keys()
         if not self._system.history.has_result:
             assert not booked
-        if has_closed and result.is_firm and any(item.is_time for item in self._list_winners(result)):
+        if has_closed and is_firm(result) and any(item.is_time for item in self._list_winners(result)):
             assert booked.keys() == self._seated.keys()
 
     async def _check_secrets(self) -> None:

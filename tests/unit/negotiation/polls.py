@@ -75,5 +75,10 @@ class ScriptedPoll(RoomHarness):
         return booked
 
 
+def is_firm(result: Result) -> bool:
+    """Return whether a result has a winner that is not drawn at random, guessed or provisional."""
+    return bool(result.adopted) and not (result.outcome == "tied" or result.is_best_guess or result.provisional)
+
+
 def name_result(result: Result) -> str:
     return result.winner.label if result.winner else result.outcome

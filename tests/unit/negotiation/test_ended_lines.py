@@ -12,6 +12,7 @@ from parley.plan import list_plan_lines
 from parley.rooms.submissions import CloseRequested, Left, RoomCancelled
 from serving.notifications.calendar_events import Removal, RoomCalendar
 from serving.room_index import ListedRoom
+from tests.unit.negotiation.polls import is_firm
 from tests.unit.privacy.group import Group, add_entry, list_ruled_out
 from tests.unit.rating.decisions import DINNER, WHEN, check, decide, import_appointment, make_list, open_room
 from tests.unit.rating.fixtures import PEANUT
@@ -50,7 +51,7 @@ async def test_a_result_that_is_not_firm_ends_lines(group: Group) -> None:
     await group.vote(room, "ana", answers={"Park": "yes", "Hall": "if_need_be"})
     await group.vote(room, "ben", answers={"Park": "if_need_be", "Hall": "yes"})
     result = await group.submit(room, CloseRequested())
-    assert (result.is_firm, result.ends) == (False, ("line",))
+    assert (is_firm(result), result.ends) == (False, ("line",))
 
 
 async def test_a_poll_with_an_undecided_list_ends_nothing(group: Group) -> None:

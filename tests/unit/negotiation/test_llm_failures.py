@@ -32,6 +32,7 @@ from tests.fakes.judgements import judge_all
 from tests.fakes.room_people import make_list, make_time
 from tests.unit.actors.chat.support import send
 from tests.unit.actors.world import PROJECT
+from tests.unit.negotiation.polls import is_firm
 from tests.unit.privacy.group import Group, list_ruled_out
 
 OUTAGE = LlmUnavailable("The LLM is unavailable.")
@@ -92,7 +93,7 @@ async def test_a_room_says_that_it_waits_and_goes_on_when_the_llm_is_back(scene:
     scene.error = None
     result = await scene.wait(room, seconds=30)
     state = await scene.read(room, "ben")
-    assert (state.winner, state.progress.closed_by, state.progress.waiting_for, result.is_firm) == (
+    assert (state.winner, state.progress.closed_by, state.progress.waiting_for, is_firm(result)) == (
         "sushi",
         "twins",
         None,
@@ -189,7 +190,7 @@ async def test_a_room_waits_for_text_that_is_being_read(scene: Scene, monkeypatc
     assert state.progress.closes_at
     assert state.result
     assert state.result.provisional
-    assert (await scene.submit(room, ProfileChanged(person="cara"))).is_firm
+    assert is_firm(await scene.submit(room, ProfileChanged(person="cara")))
     assert (await scene.get_history(room)).closed_by == "twins"
 
 

@@ -7,7 +7,7 @@ from parley.errors import RequestError
 from parley.options import make_option
 from parley.rooms.submissions import Joined, Left, ListsReviewed, ProfileChanged
 from tests.fakes.room_people import answer, make_list
-from tests.unit.negotiation.polls import FILMS, MOTION, TIMES, ScriptedPoll, name_result
+from tests.unit.negotiation.polls import FILMS, MOTION, TIMES, ScriptedPoll, is_firm, name_result
 
 WITH_IDEAS = FILMS.replace(takes_ideas=True)
 ALIEN = frozenset({"Alien"})
@@ -61,13 +61,13 @@ async def test_a_doubt_about_the_winner_is_settled_by_one_answer(text: str, winn
     poll["cem"].unchecked = ALIEN
     assert (await poll.count()).provisional
     assert await reply(poll, text) == winner
-    assert ((await poll.count()).is_firm, await poll.list_asked()) == (True, {})
+    assert (is_firm(await poll.count()), await poll.list_asked()) == (True, {})
 
 
 async def test_a_doubt_about_a_loser_leaves_the_result_firm() -> None:
     poll = want_alien()
     poll["cem"].unchecked = frozenset({"Heat"})
-    assert ((await poll.count()).is_firm, await poll.list_asked()) == (True, {})
+    assert (is_firm(await poll.count()), await poll.list_asked()) == (True, {})
 
 
 async def test_not_possible_holds_until_a_mark_takes_it_back() -> None:

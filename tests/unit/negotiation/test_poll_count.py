@@ -11,7 +11,7 @@ from parley.rooms.submissions import CloseRequested, Joined, Left, ListsReviewed
 from parley.rooms.verdicts import WorkLimits
 from parley.schedule import Interval, Period
 from tests.fakes.room_people import OPENED_AT, ScriptedTwin, make_list, make_time
-from tests.unit.negotiation.polls import FILMS, MOTION, TIMES, ScriptedPoll, name_result
+from tests.unit.negotiation.polls import FILMS, MOTION, TIMES, ScriptedPoll, is_firm, name_result
 
 DAY = timedelta(days=1)
 TASKS = make_list(
@@ -51,7 +51,7 @@ async def test_one_veto_beats_any_majority(rule: str) -> None:
     poll = ScriptedPoll(rule=rule).rate("51 51 --")
     poll["cem"].rules_out = frozenset({"Alien"})
     result = await poll.count()
-    assert (name_result(result), result.is_firm, result.tally.rule) == ("Heat", True, rule)
+    assert (name_result(result), is_firm(result), result.tally.rule) == ("Heat", True, rule)
 
 
 async def test_each_list_is_decided_on_its_own() -> None:
@@ -80,7 +80,7 @@ async def test_a_list_picks_the_best_few(ratings: str, outcome: str, picked: set
 
 async def test_a_tie_is_drawn_by_the_seed_and_binds_nobody() -> None:
     results = [await ScriptedPoll(size=2, seed=seed).rate("51 15").count() for seed in (*range(8), 0)]
-    assert {(result.outcome, result.is_firm) for result in results} == {("tied", False)}
+    assert {(result.outcome, is_firm(result)) for result in results} == {("tied", False)}
     assert ({*map(name_result, results)}, results[0]) == ({"Alien", "Heat"}, results[-1])
 
 
@@ -152,7 +152,7 @@ async def test_unread_text_and_an_unused_part_make_a_result_provisional() -> Non
     poll["ben"].has_unread = True
     assert [check.kind for check in (await poll.count()).pending] == ["unread", "unused"]
     poll["ben"].has_unread = False
-    assert (await poll.count(ListsReviewed())).is_firm
+    assert is_firm(await poll.count(ListsReviewed()))
 
 
 # Who comes
@@ -248,7 +248,7 @@ async def test_the_solver_follows_verdicts_marks_and_hours() -> None:
 async def test_only_the_owner_of_a_task_is_asked_about_it() -> None:
     poll = ScriptedPoll(TASKS, size=2).rate("51 15")
     poll["ana"].unchecked = frozenset({"logo"})
-    assert (await poll.count()).is_firm
+    assert is_firm(await poll.count())
     poll["ana"].unchecked = frozenset({"site", "logo"})
     poll["ben"].rules_out = frozenset({"site"})
     assert (await poll.count(ProfileChanged(person="ana"), ProfileChanged(person="ben"))).provisional
