@@ -75,12 +75,11 @@ class FileWriter:
         The first attempt thus settles how the text is read. A second reading would bring back removed entries.
         """
         document, *coverage = self._file.head
-        silencing = self._claims.build_silencing_events()
         stated = self._build_document_statements()
         imported = document.event.replace(private_quotes=_list_private_quotes(stated))
         texts = [item.text for item in self._plan.new_items] or [self._file.document.text]
         imported = imported.replace(hides_limit=any(map(self._claims.hides_limit, texts)))
-        events = [document.replace(event=imported), *coverage, *silencing, *stated]
+        events = [document.replace(event=imported), *coverage, *stated]
         events += map(self._link_to, sorted(self._plan.earlier_files))
 
         stored = await self._journal.append(events, self._job.transaction_id)
