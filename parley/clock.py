@@ -1,10 +1,11 @@
 """Implementations of `Clock`: the system time, or the fixed time set by `PARLEY_NOW`."""
 
-from collections.abc import Generator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager
 from contextvars import ContextVar
 from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING
+
+from parley.system.concurrency import bind_variable
 
 if TYPE_CHECKING:  # The ports import every event, which a command that only reads settings does not need.
     from parley.ports import Clock
@@ -35,14 +36,9 @@ class FixedClock:
         return self._at
 
 
-@contextmanager
-def bind_sent_time(at: datetime | None) -> Generator[None]:
+def bind_sent_time(at: datetime | None) -> AbstractContextManager[None]:
     """Say when a person sent what the block carries out. A chat service holds that while the server is off."""
-    token = _SENT_AT.set(at)
-    try:
-        yield
-    finally:
-        _SENT_AT.reset(token)
+    return bind_variable(_SENT_AT, at)
 
 
 def get_sent_time(clock: "Clock") -> datetime:

@@ -50,10 +50,7 @@ Title = Annotated[str, StringConstraints(strip_whitespace=True, min_length=1), A
 def fit_title(text: str, max_length: int) -> str:
     """Cut any text down to a valid `Title`. If nothing visible is left, return "?"."""
     line = "".join(filter(_is_printable, " ".join(text.split())))
-    try:
-        return _validate_title(line[:max_length])
-    except ValueError:
-        return "?"
+    return sanitize_title(line[:max_length], "?")
 
 
 def sanitize_title(title: str, default: str) -> str:

@@ -11,7 +11,7 @@ from ingestion.parsers.base import RejectedInputError
 MAX_MEMBERS = 100_000  # Social media archives contain one file per picture.
 MAX_BYTES = 200 * 1024 * 1024  # Total uncompressed bytes read from one archive.
 MAX_COMPRESSION_RATIO = 200  # Prose compresses about 3:1, JSON 20:1, a zip bomb 1000:1.
-_BLOCK_BYTES = 1 << 20
+_HARMLESS_BYTES = 1 << 20  # A member of this size may have any compression ratio.
 
 
 class Archive:
@@ -82,7 +82,7 @@ class Archive:
     def is_bomb(self, member: str) -> bool:
         """Return whether a member looks like a zip bomb: it unpacks to over 1 MiB, beyond `MAX_COMPRESSION_RATIO`."""
         info = self._infos[member]
-        return info.file_size > max(_BLOCK_BYTES, info.compress_size * MAX_COMPRESSION_RATIO)
+        return info.file_size > max(_HARMLESS_BYTES, info.compress_size * MAX_COMPRESSION_RATIO)
 
     def _is_encrypted(self, member: str) -> bool:
         return bool(self._infos[member].flag_bits & 0x1)
@@ -99,20 +99,15 @@ class Archive:
             RejectedInputError: If it exceeds `limit` bytes, the compression ratio limit or the archive's total budget.
         """
         info = self._infos[member]
-        max_size = min(limit, self._remaining_bytes, max(_BLOCK_BYTES, info.compress_size * MAX_COMPRESSION_RATIO))
+        max_size = min(limit, self._remaining_bytes, max(_HARMLESS_BYTES, info.compress_size * MAX_COMPRESSION_RATIO))
 
-        parts: list[bytes] = []
-        size = 0
-        with self.open(member) as file:
-            while block := file.read(_BLOCK_BYTES):
-                size += len(block)
-                self._remaining_bytes -= len(block)
-                if size > max_size:
-                    raise RejectedInputError(
-                        "too_large", f"{member!r} in {self.name!r} is too large when unpacked.", "Send it unpacked."
-                    )
-                parts.append(block)
-        return b"".join(parts)
+        data = self.read_head(member, max_size + 1)
+        self._remaining_bytes -= len(data)
+        if len(data) > max_size:
+            raise RejectedInputError(
+                "too_large", f"{member!r} in {self.name!r} is too large when unpacked.", "Send it unpacked."
+            )
+        return data
 
 
 def is_zip(data: bytes) -> bool:

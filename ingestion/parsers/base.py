@@ -372,7 +372,7 @@ class TextBuilder:
 
 def clean_text(text: str) -> str:
     """Strip text, normalise line breaks, and replace the lone surrogates and NULs Postgres rejects."""
-    encodable = text if text.isascii() else text.encode("utf-8", "replace").decode()
+    encodable = text if text.isascii() else text.encode("utf-16", "surrogatepass").decode("utf-16", "replace")
     return encodable.replace("\x00", "\ufffd").replace("\r\n", "\n").replace("\r", "\n").strip()
 
 

@@ -30,7 +30,7 @@ from parley.events.imports import ItemKind
 _EPOCH = datetime(2010, 11, 4, 1, 42, 54, 657000, tzinfo=UTC)
 """The epoch of Snowflake IDs. Earlier IDs were sequential and encode no time."""
 _LAST_SEQUENTIAL_ID = 29_700_859_247
-_ID = re.compile(r"\d{1,19}")
+_ID = re.compile(r"[0-9]{1,19}")
 _SHORT_LINK = re.compile(r"https?://t\.co/\w{1,30}")
 _MEDIA_LINK = re.compile(r"/status/\d+/(?:photo|video)/\d+$")
 _HOST = re.compile(r"^https?://(?:www\.|mobile\.)?(?:twitter|x)\.com/", re.IGNORECASE)
@@ -88,12 +88,7 @@ class Tweet:
 
 def _parse_tweet_id(value: object) -> int | None:
     """Parse an ID given as a string or number; None if invalid."""
-    if isinstance(value, bool) or not isinstance(value, (str, int)):
-        return None
-    if isinstance(value, int) and not 0 <= value < 1 << 63:
-        return None
-    text = str(value)
-    return int(text) if _ID.fullmatch(text) and text.isascii() else None
+    return int(value) if isinstance(value, str | int) and _ID.fullmatch(str(value)) else None
 
 
 def _decode_id_time(number: int) -> datetime | None:

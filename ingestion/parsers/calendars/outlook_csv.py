@@ -24,6 +24,7 @@ from ingestion.parsers.chats.timestamps import (
     to_24_hour,
 )
 from ingestion.parsers.documents.csv_tables import Row, decode_csv
+from parley.schedule import SUPPORTED_YEARS
 
 _FIRST_COLUMNS = ("subject", "start date", "start time", "end date", "end time")
 _COLUMN_COUNT = 22  # in every language
@@ -32,7 +33,6 @@ _BUSY_STATUSES = {"0": "FREE", "1": "TENTATIVE", "2": "BUSY", "3": "FREE", "4": 
 """These are not the numbers of Outlook's own OlBusyStatus, in which 3 is out of office."""
 
 _MAX_ROWS = 50_000
-_YEARS = range(1900, 2200)
 _DATE = re.compile(DATE)
 _TIME = re.compile(rf"(?P<before>\D{{0,8}}){TIME}(?P<after>\D{{0,8}})")
 _ORDER_NAMES: dict[DateOrder, str] = {"dmy": "day first", "mdy": "month first"}
@@ -145,7 +145,7 @@ def _read_moment(day: str, hour: str, order: DateOrder, zone: ZoneInfo) -> datet
     numbers = _DATE.fullmatch(day)
     clock = _TIME.fullmatch(hour or "0:00")
     found = build_date(get_date_parts(numbers), order) if numbers else None
-    if found is None or clock is None or found.year not in _YEARS:
+    if found is None or clock is None or found.year not in SUPPORTED_YEARS:
         return None
     hours = to_24_hour(int(clock["hour"]), clock["before"] + clock["after"])
     return datetime.combine(found, time.min, zone) + timedelta(hours=hours, minutes=int(clock["minute"]))

@@ -8,10 +8,10 @@ from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 from ingestion.parsers.base import CalendarEvent, ParseOptions
+from parley.schedule import WEEKDAY_CODES
 
 _PROPERTY = re.compile(r'([\w-]+)(?:;(?:[^":]|"[^"]*")*)?:(.*)', re.DOTALL)
 _DATE = re.compile(r"(?<!\d)(\d{4})[-/.]?(\d\d)[-/.]?(\d\d)")
-_WEEKDAYS = ("MO", "TU", "WE", "TH", "FR", "SA", "SU")
 _NUMBER = re.compile(r"[1-9]\d{0,5}")
 _FREQUENCIES = {"DAILY": (1, ""), "WEEKLY": (7, "%w"), "MONTHLY": (31, "%d"), "YEARLY": (366, "%m%d")}
 """The most days in one period, and the part of the date that all occurrences share."""
@@ -128,7 +128,7 @@ def _estimate_days(rule: str, first: date, since: date, until: date) -> Iterator
 
     day = max(first, since)
     while day <= last:
-        fits_weekday = _WEEKDAYS[day.weekday()] in weekdays or not weekdays.issubset(_WEEKDAYS)
+        fits_weekday = WEEKDAY_CODES[day.weekday()] in weekdays or not weekdays.issubset(WEEKDAY_CODES)
         if day.month in months and fits_weekday and (not is_plain or day.strftime(pattern) == first.strftime(pattern)):
             yield day
         day += _DAY

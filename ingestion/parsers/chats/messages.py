@@ -15,6 +15,7 @@ from ingestion.parsers.base import (
     RejectedInputError,
     ReplyTo,
     SkipReason,
+    clean_text,
     describe_skipped,
 )
 from parley.events.imports import ItemKind
@@ -95,7 +96,7 @@ class MessageCollector:
         """Add a message, skipping it if it has no text. None counts as an unreadable message."""
         if message is None:
             self.skip(SkipReason.UNREADABLE)
-        elif text := sanitize_text(message.text).strip():
+        elif text := clean_text(message.text):
             self.messages.append(message._replace(text=text))
         else:
             self.skip(SkipReason.NO_TEXT)
@@ -167,20 +168,6 @@ def build_item(message: ExportedMessage, start: int, end: int) -> Item:
     return Item(**fields, start=start, end=end)
 
 
-def sanitize_text(text: str) -> str:
-    """Replace lone surrogates and NULs, which Postgres rejects, and convert line breaks to LF."""
-    if "\x00" in text:
-        text = text.replace("\x00", "\ufffd")
-    if "\r" in text:
-        text = text.replace("\r\n", "\n").replace("\r", "\n")
-
-    try:
-        text.encode()
-    except UnicodeEncodeError:
-        text = text.encode("utf-16", "surrogatepass").decode("utf-16", "replace")  # Rejoin surrogate pairs.
-    return text
-
-
 def remove_quote_marks(text: str) -> str:
     """Remove one ">" from the start of each line."""
     return re.sub(r"^[ \t]*> ?", "", text, flags=re.MULTILINE).strip()
@@ -194,7 +181,7 @@ def format_quote(text: str) -> str:
 @lru_cache(maxsize=4096)  # a chat has few names and many messages
 def clean_name(name: str, limit: int = 200) -> str:
     """Remove invisible characters, collapse whitespace and truncate to `limit` characters."""
-    line = sanitize_text(name[: 2 * limit].replace("\n", " "))
+    line = clean_text(name[: 2 * limit].replace("\n", " "))
     words = INVISIBLE.sub("", line).split()
     return " ".join(words)[:limit].strip()
 

@@ -4,7 +4,7 @@ import re
 from pathlib import PurePosixPath
 from zoneinfo import ZoneInfo
 
-from ingestion.parsers.base import ParsedDocument, ParseOptions, ReplyTo
+from ingestion.parsers.base import ParsedDocument, ParseOptions, ReplyTo, clean_text
 from ingestion.parsers.chats.messages import (
     SELF_LABELS,
     ExportedMessage,
@@ -13,7 +13,6 @@ from ingestion.parsers.chats.messages import (
     clean_name,
     parse_iso_time,
     remove_quote_marks,
-    sanitize_text,
 )
 from ingestion.parsers.json_fields import Record, as_records, get_str, try_parse_json
 
@@ -47,7 +46,7 @@ def _parse_message(message: Record, thread: str, zone: ZoneInfo) -> ExportedMess
         return None
 
     is_own = author.casefold() in SELF_LABELS
-    quote = remove_quote_marks(sanitize_text(get_str(message, "quote")))
+    quote = remove_quote_marks(clean_text(get_str(message, "quote")))
     return ExportedMessage(
         "" if is_own else author,
         get_str(message, "body"),

@@ -99,7 +99,7 @@ def test_wrongly_typed_fields_are_skipped(odd: object) -> None:
 
 def test_lone_surrogates_and_nuls_are_replaced() -> None:
     raw = b'{"data": [{"id": "1", "text": "a\\ud800b\\u0000c", "edit_history_tweet_ids": ["1"]}]}'
-    assert items(parse_file("a.json", raw, make_parse_options()))["1"].text == "a?b\ufffdc"
+    assert items(parse_file("a.json", raw, make_parse_options()))["1"].text == "a\ufffdb\ufffdc"
 
 
 @settings(max_examples=150, deadline=None, derandomize=True, suppress_health_check=list(HealthCheck))
