@@ -24,7 +24,6 @@ _HOW_TO_ANSWER = (
     "To answer in your own words, use Reply on this message. Only the mediator, an AI, reads them, "
     "unless you begin with /tell. Nobody else learns that you were asked."
 )
-_MEANWHILE = "Until you answer, your twin tells the group nothing that you write here."
 
 
 async def show_inbox(member: BotMember) -> None:
@@ -84,8 +83,7 @@ async def _describe_noticed(member: BotMember, notice: NotificationOut, recommen
 
 def _build_guess(question: Question) -> Card:
     about = (question.room or "", question.id)
-    advice = f"{_GUESS_IS_PRIVATE} {_MEANWHILE}"
-    blocks = [Titled("Your twin's guess", question.title), f"“{question.sentence}”", question.text, advice]
+    blocks = [Titled("Your twin's guess", question.title), f"“{question.sentence}”", question.text, _GUESS_IS_PRIVATE]
     buttons: dict[str, BotAction] = {SAY_THIS: ("say_guess", *about), "Correct it": ("ask_correction", *about)}
     return Card(blocks, buttons, ("answer", *about))
 
@@ -95,9 +93,7 @@ def _build_question(member: BotMember, question: Question) -> Card:
     if question.sentence:
         blocks.append(f"The others would read: “{question.sentence}”")
     if question.kind == "private":
-        blocks.append(member.bot.spell(f"{_HOW_TO_ANSWER} {_MEANWHILE}"))
-    elif question.is_about_limit:
-        blocks.append(_MEANWHILE)
+        blocks.append(member.bot.spell(_HOW_TO_ANSWER))
     elif not question.answers:
         blocks.append("Reply to this message with your answer.")
 
