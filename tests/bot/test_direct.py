@@ -77,6 +77,7 @@ class Chat:
         """Have the twins debate again, and return what the mediator has read."""
         self.settle()
         room = self.api.list_rooms(project=self.project)[0].room_id
+        self.api.wait_for_room(room)  # An answer starts a pass of its own, which may miss the lines after it.
         calls = len(self.llm.list_prompts("MediatorText"))
         self.api.request_pass(room)
         wait_for(lambda: len(self.llm.list_prompts("MediatorText")) > calls, "the next pass")
