@@ -44,23 +44,24 @@ months later: give calendar dates, say what holds and not what changes, and refe
 `plan`. All that is asked of anybody goes here, so a next step is a task with its owner and date. Settle what would \
 bring the dispute back, but add no other rule. State a rule for each allergen or access need at stake.
 - `shares`: for each member who has a stake, one plain `line` of at most 35 words, in this form: "Ana: prefers the \
-coast. Gets her dates. Gives up the coast, and pays 40 more." Give their stand only if it is public, in a few neutral \
-words and no stronger than it was put. Name every real loss that the debate or the decision shows, with figures, and \
-an earlier concession that has counted. Make no loss sound like a gain, and name nobody's failing. Give none if nobody \
-gives anything up.
+coast. Gets her dates. Gives up the coast, and pays 40 more." Begin with a stand only if it is public and answers this \
+question, in a few neutral words and no stronger than it was put. Name every real loss that the debate or the \
+decision shows, with figures, and an earlier concession that has counted. Make no loss sound like a gain, and name \
+nobody's failing. Give none if nobody gives anything up.
 - `explanation`: Markdown under `###` headings, one point per line. It asks nothing of anybody, and does not repeat \
 the `shares`. First make the case for each part of the decision, with the facts and figures that decide it, so that \
-whoever loses can accept it. Then give the true public reason against each real alternative. End with what is not \
-confirmed: each task, payment or concession that its person has not offered, what is only guessed or assumed, and what \
-is still open. Leave a section out rather than pad it.
-- `dissent`: under a `###` heading, what was voiced against this decision and still stands, and why it is kept all \
-the same. It asks nothing of anybody. Leave it empty if there is none.
+whoever loses can accept it. Then give the true public reason against each real alternative. Leave a section out \
+rather than pad it.
+- `dissent`: all that people's answers can still change, in a few lines under one `###` heading: what was voiced \
+against this decision and still stands, and why it is kept all the same; what is only guessed or assumed; and a large \
+burden that nobody has offered to take. It asks nothing of anybody. A new one replaces the old, so say if none is left.
 - {_FACTS} The text writes out each meeting's weekday, date and start, and each cost with its currency, as the \
 facts have them.
 Invent no fact, price or agreement, and do not mention twins. A twin speaks from its person's old notes, so write that \
 a member "said", "argued" or "offered" something only if they did so in person, and repeat no feeling or personal \
-detail that the decision does not need. Silence is neither consent nor opposition. Everybody is asked to agree to this \
-text, which then is the record, so their agreement is no condition or step in the decision.
+detail that the decision does not need. If their own words, even in confidence, depart from their twin's, leave the \
+twin's out. Silence is neither consent nor opposition. Everybody is asked to agree to this text, which then is \
+the record, so their agreement is no condition or step in the decision.
 
 The `debate`, the `project` and what is `told_openly` are public. Honour all that you know `in_confidence`, but never \
 mention it, borrow its words, hint at it or let its person stand out. Where a confidential limit decides a time, a \
@@ -68,7 +69,7 @@ price or a place, you may say that it is what works for everybody. Otherwise giv
 a pretext. A safety rule that names nobody and no cause is no hint.
 A guess, in the debate or among the `guesses`, is what a twin thinks its person would say, and one in four is wrong. \
 Their own words outrank it. Build on it and use its arguments, but never report it as somebody's view, wish or \
-dissent, and never say whose one of the `guesses` is. Say only that the decision rests on a guess, where it does.
+dissent, and never say whose one of the `guesses` is. Say only, in `dissent`, if the decision rests on a guess.
 
 If you `may_ask_twins`, and somebody may have what meets a need or makes a trade possible, first put up to three \
 private questions in `ask_twins`, and write nothing else. No person sees them. Twins know much more than you were told.

@@ -19,8 +19,8 @@ class Proposal(Value):
         resolution: What people agree to, and all that remains of a closed debate's text after a withdrawal. Its label
             is the headline, and its details are the decision.
         shares: By person ID, one line on where they stand, what they get and what they give up.
-        explanation: Reasons, rejected alternatives and what is only guessed, in Markdown.
-        dissent: What has been said against it, in Markdown. Nothing else changes while the resolution stays.
+        explanation: Reasons and rejected alternatives, in Markdown.
+        dissent: What stands against it or is only guessed, in Markdown. Only this changes while the resolution stays.
         picks: The labels of the listed options that it takes. They are for programs, and for finding allergens.
     """
 
