@@ -109,14 +109,19 @@ def test_a_project_continues_after_an_upgrade(file: Path, tmp_path: Path, llm_en
         assert get_winner(client.decide(PROJECT, "Snack: peanuts or apples?", [ANA, BEN], mode="poll")) == "apples"
 
         room = release.rooms["open"]
-        assert get_winner(wait_until_asked_anew(client, room)) == "hiking", "Ana's saved vote no longer counts"
-        for person in (ANA, BEN):
+        is_asked_anew = LAST_OF_BASELINE in release.migrations  # In a later state, Ana's saved answers still count.
+        waiting = (ANA, BEN) if is_asked_anew else (BEN,)
+        if is_asked_anew:
+            assert get_winner(wait_until_asked_anew(client, room)) == "hiking", "Ana's saved vote no longer counts"
+        for person in waiting:
             client.api.cast_vote(room, person, option="bowling")
         wait_for(lambda: client.room(room)["status"] == "closed", "both votes close the room")
         assert get_winner(client.room(room)) == "bowling"
 
         if release.debate:
-            assert_debate_is_decided(client, release.debate)
+            if is_asked_anew:
+                wait_until_asked_anew(client, release.debate)
+            assert_debate_is_decided(client, release.debate, waiting)
 
 
 def wait_until_asked_anew(client: ApiClient, room: str) -> dict[str, Any]:
@@ -130,13 +135,13 @@ def wait_until_asked_anew(client: ApiClient, room: str) -> dict[str, Any]:
     return state
 
 
-def assert_debate_is_decided(client: ApiClient, room: str) -> None:
-    """Check that a saved debate has a proposal without being asked for one, and closes once both people agree."""
-    state = wait_until_asked_anew(client, room)
+def assert_debate_is_decided(client: ApiClient, room: str, waiting: tuple[str, ...]) -> None:
+    """Check that a saved debate has a proposal without being asked for one, and closes once `waiting` agree."""
+    state = client.wait_for_result(room)
     assert COMMENT in [said["text"] for said in state["conversation"]]
     assert {said["author"] for said in state["conversation"] if said["kind"] == "position"} == {ANA, BEN}
 
-    for person in (ANA, BEN):
+    for person in waiting:
         client.api.agree(room, person, proposal=state["debate"]["proposal"]["id"])
     wait_for(lambda: client.room(room)["status"] == "closed", "both agreements close the debate")
     assert get_winner(client.room(room)) == "hiking"
