@@ -79,6 +79,7 @@ class TwinHost:
         self._stores = LocalStores(settings, name, build_stores)
         self._factory = AsyncLazy(partial(open_factory, settings, self._stores))
         self._slots: OrderedDict[str, _Slot] = OrderedDict()  # least recently used first
+        self._used_mb = 0.0  # by the twins in the slots
         self._releasing: set[asyncio.Task[None]] = set()
         self._batches = BatchServer(self.ask)
         self._abandoned = AbandonedCalls()
@@ -166,6 +167,7 @@ class TwinHost:
         slot.active_calls -= 1
         twin = slot.twin.value
         if twin is not None and not slot.is_outdated and self._slots.get(person) is slot:
+            self._used_mb += twin.size_mb - slot.size_mb
             slot.size_mb = twin.size_mb
             self._make_room_for(slot)
         elif not slot.active_calls:
@@ -188,13 +190,13 @@ class TwinHost:
 
         Their sizes are estimates, because the process's own size does not fall when Python frees objects.
         """
-        used_mb = sum(slot.size_mb for slot in self._slots.values())
-        return used_mb > self._max_mb or len(self._slots) > self._max_twins
+        return self._used_mb > self._max_mb or len(self._slots) > self._max_twins
 
     def _evict(self, person: str, slot: _Slot) -> None:
         """Send the twin no new calls, and release it unless some are in progress."""
         if self._slots.get(person) is slot:
             del self._slots[person]
+            self._used_mb -= slot.size_mb
         if slot.twin.value is not None and not slot.active_calls:
             task = asyncio.create_task(self._release(slot.twin.value))
             self._releasing.add(task)

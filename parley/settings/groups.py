@@ -199,7 +199,7 @@ class RaySettings(SettingsGroup):
         description="CPUs of a local Ray; empty: up to 4, as cores and memory allow",
     )
     twins_per_actor: int = Field(
-        1000, ge=1, description="Most twins awake in one Ray actor. With 1, each twin is its own named actor"
+        20_000, ge=1, description="Most twins awake in one Ray actor. With 1, each twin is its own named actor"
     )
     twin_memory_mb: int = Field(
         default_factory=lambda: _TWIN_MB_PER_CPU * choose_cpu_count(),

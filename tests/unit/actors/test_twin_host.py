@@ -99,6 +99,13 @@ async def test_full_host_evicts_the_least_recently_used_idle_twin() -> None:
     await working
 
 
+async def test_a_host_with_the_memory_keeps_the_twins_of_a_lost_node_awake() -> None:
+    host = Factory().host(twin_memory_mb=2000)
+    for number in range(2000):
+        await host.ask(f"person{number}", Invocation.of(FakeTwin.where))
+    assert await host.count_active() == 2000
+
+
 async def test_a_large_twin_evicts_as_many_idle_ones_as_it_needs() -> None:
     host = (factory := Factory()).host(twin_memory_mb=4)
     for person in ("ana", "ben", "cleo", "dev", "ana"):
