@@ -110,6 +110,7 @@ class Conversation:
         self._withdrawn: set[str] = set()  # the IDs of messages
         self._guesses: dict[_Subject, Contribution[Message]] = {}  # those that have not lapsed
         self._settled: set[_Subject] = set()  # where people have answered for themselves
+        self._overtaken: set[str] = set()  # who has spoken for themselves in this round, unknown to their twin
         self._proposal: str | None = None  # the ID of the latest proposal's message
         self._delegated: set[str] = set()  # who has left the room to their twin
         self._racing: list[tuple[int, Withdrawal | GuestsAdmitted]] = []  # unknown to writers who are still at work
@@ -236,6 +237,7 @@ class Conversation:
                 self._record_submission(submission, version)
             case RoundStarted():
                 self._racing.clear()
+                self._overtaken.clear()
                 self._turn_starts.append(version)
             case PositionWritten(opening=opening):
                 self._record_opening(opening, version)
@@ -289,7 +291,7 @@ class Conversation:
     def _record_guess(self, guess: Message, version: int, *, is_held: bool) -> None:
         """Let a guess replace the last one on its subject, unless its person has answered that themselves."""
         subject = (guess.person, guess.replies_to)
-        if subject in self._settled:
+        if subject in self._settled or (is_held and guess.person in self._overtaken):
             self._add_message([], guess, version, is_held=True)  # Nobody reads it, but an erasure has to find it.
             return
 
@@ -304,6 +306,8 @@ class Conversation:
         A posted guess stays, or the room would notice words that went to the mediator alone.
         """
         self._settled.add((person, replies_to))
+        if not keeps_others:
+            self._overtaken.add(person)
         self._drop_held(lambda guess: guess.person == person and (guess.replies_to == replies_to or not keeps_others))
 
     def _drop_held(self, is_over: Callable[[Message], bool]) -> None:

@@ -73,6 +73,21 @@ async def test_a_guess_can_be_answered_while_the_mediator_writes():
     assert await room.list_said() == [f"Ana: {GUESS}", PROPOSED]
 
 
+async def test_a_correction_during_a_pass_drops_the_guesses_that_the_pass_has_yet_to_make():
+    ana = Debater("ana", guesses={"position": GUESS, "answer": "Quality matters most."})
+    room = DebateHarness(ScriptedMediator([PIZZA]), ana, Debater("ben"))
+
+    async def correct_first(_: object) -> list[TwinQuestion]:
+        for asked in await list_asked(room):
+            await room.rooms.submit("r1", AnswerQuestion("ana", asked.id.partition(":")[2], "Whatever is cheapest."))
+        return [TwinQuestion("Price or quality?")]
+
+    with patch.object(room.mediator, "ask_openly", correct_first):
+        await room.run()
+    assert "answer" in ana.asked
+    assert await list_asked(room) == []
+
+
 async def test_whoever_has_agreed_is_not_asked_about_a_guess():
     room = await start()
     await room.send(Agree("ana", PIZZA.resolution.id))
