@@ -339,7 +339,7 @@ async def _build_private_card(member: BotMember, state: RoomState) -> Card:
     if state.status == "open" and state.debate and state.debate.you and (proposal := state.debate.proposal):
         warnings = list(_describe_own_answer(state.debate.you, proposal))
         own_facts = _describe_own_facts(state, known=proposal.fact_lines)
-        heading = Titled(state.title, f"{_name_proposal(proposal)} is in the group.")
+        heading = Titled(state.title, f"{_name_proposal(proposal)}: see the group chat.")
         blocks = [heading, *warnings, own_facts] if warnings or own_facts else []
         buttons = _list_answer_buttons(state.room_id, proposal) if warnings else {}
         return Card(blocks, buttons, ("remark", state.room_id, proposal.id))
