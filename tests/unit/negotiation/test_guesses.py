@@ -75,7 +75,7 @@ async def test_a_guess_can_be_answered_while_the_mediator_writes():
 
 async def test_a_correction_during_a_pass_drops_the_guesses_that_the_pass_has_yet_to_make():
     ana = Debater("ana", guesses={"position": GUESS, "answer": "Quality matters most."})
-    room = DebateHarness(ScriptedMediator([PIZZA]), ana, Debater("ben"))
+    room = DebateHarness(ScriptedMediator([PIZZA]), ana, Debater("ben", says="I like sushi."))
 
     async def correct_first(_: object) -> list[TwinQuestion]:
         for asked in await list_asked(room):
