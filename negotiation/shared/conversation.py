@@ -276,7 +276,7 @@ class Conversation:
                 self._post([guess.id for guess in self.list_held_guesses() if guess.person == person], version)
             case Agreed(person=person) | Objected(person=person):
                 self._delegated.discard(person)
-                self._settle(person, self._proposal, keeps_others=True)
+                self._settle(person, self._proposal)
             case Left(person=person) | Removed(person=person):
                 self._delegated.discard(person)
             case NoteCorrected(id=id, person=person, text=text):

@@ -94,6 +94,15 @@ async def test_whoever_has_agreed_is_not_asked_about_a_guess():
     assert await list_asked(room) == RoomHistory(await room.events()).list_open_questions() == []
 
 
+async def test_a_guess_does_not_return_with_a_revision():
+    room = await start(mediator=ScriptedMediator([PIZZA, make_proposal("We have sushi.")]))
+    await room.send(Agree("ana", PIZZA.resolution.id))
+    await room.send(RequestPass("ben"))
+    await room.pause()
+    assert (await room.list_said())[-1] == "The mediator: We have sushi."
+    assert await list_asked(room) == []
+
+
 async def test_a_confirmed_guess_is_the_persons_own_word_and_starts_no_pass():
     room = await start(Debater("ana", says="I have an oven.", guesses={"position": GUESS}))
     await answer(room, "Say this")
