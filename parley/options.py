@@ -187,15 +187,6 @@ class Option(Value):
         """Return the lines of its text, and then one for each fact. Verdicts number them from 1."""
         return [*split_lines(self.text), *self.facts.describe(get_name, zone, viewer)]
 
-    def select_stated(self, zone: ZoneInfo) -> Facts:
-        """Return the facts that a line of its text states, but none with hours or ingredients, which that may omit."""
-        stated = join_facts([fact for fact, point in zip(self.facts.split(), self.stated_in, strict=False) if point])
-        return Facts(
-            meetings=tuple(meeting for meeting in stated.meetings if meeting.is_whole_days(zone)),
-            costs=stated.costs,
-            tasks=tuple(task for task in stated.tasks if not task.hours),
-        )
-
     def has_begun(self, now: datetime, zone: ZoneInfo) -> bool:
         """Return whether it is too late for a meeting: its hour has come, its days are over, or its series is."""
         for meeting in self.facts.meetings:

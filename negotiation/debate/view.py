@@ -17,6 +17,7 @@ from negotiation.debate.schedule import has_failed, list_words
 from negotiation.debate.state import Debate
 from negotiation.shared.ending import count_expected
 from negotiation.shared.reader import Reader
+from parley.options import Facts, Option, join_facts
 from parley.rooms.budgets import find_broken_budget
 from parley.rooms.proposals import Proposal, announce
 from parley.rooms.public import DecisionRecord
@@ -24,6 +25,7 @@ from parley.rooms.public_debate import ENDS, EndedLine, ImpossibleLine, OwnAnswe
 from parley.rooms.results import Result
 from parley.rooms.submissions import Agreed, Objected
 from parley.rooms.verdicts import LimitKind, Verdict
+from parley.text.points import list_points
 
 _UNDECIDED = {
     "all_vetoed": "No proposal was possible for everybody.",
@@ -122,7 +124,7 @@ class DebateView:
             explanation=proposal.explain(),
             facts=resolution.facts.release_tasks(self._question.list_present()),
             fact_lines=tuple(self._question.describe_facts(resolution.facts, self._zone)),
-            stated_facts=tuple(self._question.describe_facts(resolution.select_stated(self._question.zone))),
+            stated_facts=tuple(self._question.describe_facts(_select_stated(resolution, self._question.zone))),
             picks=proposal.picks,
             ends=tuple(EndedLine(id=id) for id in self._list_ends(proposal)),
             added=tuple(line for line in lines if line not in before),
@@ -303,3 +305,16 @@ def _name_view(verdict: Verdict) -> TwinView:
     if verdict.is_against:
         return "against"
     return "for" if verdict.is_for else "neutral"
+
+
+def _select_stated(resolution: Option, zone: ZoneInfo) -> Facts:
+    """Return the facts that a line of a resolution states, unless it may omit their times, ingredients or hours."""
+    points = list_points(resolution.details)
+    stated = []
+    for fact, point in zip(resolution.facts.split(), resolution.stated_in, strict=False):
+        has_times = any(not meeting.is_whole_days(zone) for meeting in fact.meetings)
+        hours = [f"{task.hours:g} h" for task in fact.tasks if task.hours]
+        line = points[point - 1] if 0 < point <= len(points) else ""
+        if line and not has_times and not fact.dishes and all(text in line for text in hours):
+            stated.append(fact)
+    return join_facts(stated)

@@ -257,7 +257,7 @@ def _describe_proposal(debate: PublicDebate, proposal: ShownProposal) -> list[Bl
     return [
         Titled(f"{_name_proposal(proposal)}: {proposal.headline}", debate.notice),
         Markdown(proposal.decision) if proposal.author == "mediator" else proposal.decision,
-        list_lines("Facts", proposal.fact_lines),
+        list_lines("Facts", [line for line in proposal.fact_lines if line not in proposal.stated_facts]),
         _strike_out(proposal.ends),
         "The reasons are at the end of the debate above." if proposal.explanation else "",
     ]

@@ -224,9 +224,9 @@ def test_a_twin_against_offers_its_objection_in_private(
 def test_a_revision_says_each_thing_once_to_whoever_vetoed(
     server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
 ) -> None:
-    decision = "- The trip costs at most 350 EUR each.\n- Ana books the flat by 19 June.\n- Ben finds a train."
+    decision = "- The trip costs at most 350 EUR each.\n- Ana books the flat (3 h) by 19 June.\n- Ben finds a train."
     tasks = [
-        {"label": "Book the flat", "owner": "Ana", "last_day": "2026-06-19", "line": "Ana books"},
+        {"label": "Book the flat", "owner": "Ana", "hours": 3, "last_day": "2026-06-19", "line": "Ana books"},
         {"label": "Find a train", "owner": "Ben", "hours": 2, "line": "Ben finds"},
         {"label": "Pack the skis", "owner": "Chloe"},
     ]
