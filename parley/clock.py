@@ -1,11 +1,10 @@
 """Implementations of `Clock`: the system time, or the fixed time set by `PARLEY_NOW`."""
 
-from contextlib import AbstractContextManager
+from collections.abc import Generator
+from contextlib import contextmanager
 from contextvars import ContextVar
 from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING
-
-from parley.system.concurrency import bind_variable
 
 if TYPE_CHECKING:  # The ports import every event, which a command that only reads settings does not need.
     from parley.ports import Clock
@@ -36,9 +35,14 @@ class FixedClock:
         return self._at
 
 
-def bind_sent_time(at: datetime | None) -> AbstractContextManager[None]:
+@contextmanager
+def bind_sent_time(at: datetime | None) -> Generator[None]:
     """Say when a person sent what the block carries out. A chat service holds that while the server is off."""
-    return bind_variable(_SENT_AT, at)
+    token = _SENT_AT.set(at)
+    try:
+        yield
+    finally:
+        _SENT_AT.reset(token)
 
 
 def get_sent_time(clock: "Clock") -> datetime:
