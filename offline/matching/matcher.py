@@ -31,6 +31,7 @@ from parley.profile.agenda import subtract
 from parley.profile.decisions import NOT_CHOSEN_SCORE, USUAL_STRENGTH
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.facts import Knowledge
+from parley.profile.money import PriceLimit
 from parley.profile.tastes import Leaning, Opinion, Preference
 from parley.profile.work import Skill
 from parley.rooms.question import RoomQuestion
@@ -103,8 +104,13 @@ def _judge(request: MatchRequest, subject: Subject, topics: Collection[Topic]) -
 
     closures = [entry for entry, fact in known if _is_closed(fact, option, question)]
     grounds = [_cite(entry, -1) for entry in closures] or _add_earlier_choice(grounds, request, subject)
-    checked = [(entry, checker.check(entry)) for entry in request.open_limits.get(option.id, ())]
+    open_limits = request.open_limits.get(option.id, ())
+    checked = [(entry, checker.check(entry)) for entry in open_limits]
     doubted = [entry for entry, status in checked if status == "unknown"]
+    for entry in profile.limits:  # The facts have only an option's lowest price, so code has not cleared a budget.
+        is_budget = isinstance(entry.value, PriceLimit) and entry in entries and entry not in open_limits
+        if is_budget and checker.check(entry) == "unknown":
+            doubted.append(entry)
     return _sum_up(option, grounds).replace(
         vetoes=[cite_limit(entry) for entry, status in checked if status == "violated"],
         doubts=[cite_limit(entry) for entry in (*doubted, *closures)],

@@ -21,6 +21,7 @@ from offline.text.labels import (
     find_list_categories,
     read_label,
 )
+from offline.text.prices import parse_prices
 from offline.text.subjects import Subject
 from offline.text.tables import INGREDIENT_SECTIONS, load_tables, normalise
 from parley.attributes import LimitStatus, Topic
@@ -299,7 +300,8 @@ class LimitChecker:
     def _check_price(self, entry: ProfileEntry, limit: PriceLimit) -> LimitStatus:
         """Check the option's price against a limit. The limit is met if the option is clearly outside its category.
 
-        An outing without a price leaves it unknown, and so does another currency.
+        An outing without a price leaves it unknown. So does another currency, or a higher sum in its text: its cost is
+        only the least that it may come to.
         """
         exceptions = [other.value for other in entry.find_exceptions(self._profile.by_id)]
         if any(isinstance(other, PriceLimit) and self._is_of(other.category) for other in exceptions):
@@ -312,7 +314,8 @@ class LimitChecker:
 
         currencies = {limit.currency, *(cost.price.currency for cost in self._costs if cost.price.amount)} - {None}
         is_exceeded = exceeds_budget(limit, self._subject.option, self._question, self._profile.person)
-        if not is_exceeded and len(currencies) < 2:
+        named = [price.amount for price in parse_prices(self._text) if price.per in (None, "person", limit.per)]
+        if not is_exceeded and len(currencies) < 2 and max(named, default=0) <= limit.amount:
             return "met"
         if is_covered:
             return "violated" if is_exceeded else "unknown"

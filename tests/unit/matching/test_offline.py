@@ -13,8 +13,9 @@ from actors.similarity import SimilarityService
 from actors.speaking import get_liked
 from offline.matching.matcher import find_likes
 from offline.twin.jobs import OfflineTwinJobs
+from parley.attributes import Price
 from parley.description import capitalise
-from parley.options import NO_OPINION, Facts, Task, make_option
+from parley.options import NO_OPINION, Expense, Facts, Task, make_option
 from parley.profile.conditions import TextLimit
 from parley.profile.decisions import OwnChoice, RatedOption
 from parley.profile.entries import Profile
@@ -122,6 +123,24 @@ async def test_a_known_closure_or_price_counts_against_a_place() -> None:
     profile = make_profile(*known, PriceLimit(amount=30))
     closed, dear = await match(profile, make_question("Café Lume", "Zibbo"))
     assert (closed.rating, [breach.kind for breach in dear.vetoes]) == (0, ["money"])
+
+
+@pytest.mark.parametrize(
+    ("limit", "label", "cheapest", "is_doubted"),
+    [
+        (PriceLimit(amount=30), "Opera, €25 plus €10 for the cloakroom", 25, True),
+        (PriceLimit(amount=30), "Opera, 20-40 EUR", 20, True),
+        (PriceLimit(amount=30), "Opera, 20-30 EUR", 20, False),
+        (PriceLimit(amount=30, per="night"), "Hostel, €120 for our stay", 120, True),
+        (PriceLimit(amount=30, per="night"), "Hostel, €25 for our stay", 25, False),
+    ],
+)
+async def test_a_named_sum_above_a_budget_leaves_a_doubt(
+    limit: PriceLimit, label: str, cheapest: int, is_doubted: bool
+) -> None:
+    option = make_option(label, Facts(costs=[Expense(label=label, price=Price(amount=cheapest, currency="EUR"))]))
+    [verdict] = await match(make_profile(limit), make_question(option))
+    assert (bool(verdict.doubts), verdict.vetoes) == (is_doubted, ())
 
 
 @pytest.mark.parametrize(
