@@ -89,7 +89,7 @@ def _build_guess(question: Question) -> Card:
 
 
 def _build_question(member: BotMember, question: Question) -> Card:
-    blocks: list[Block] = [Titled("A question for you alone", question.title), question.text]
+    blocks: list[Block] = [Titled("For you alone", question.title), question.text]
     if question.sentence:
         blocks.append(f"The others would read: “{question.sentence}”")
     if question.kind == "private":

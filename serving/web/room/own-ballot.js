@@ -81,5 +81,5 @@ function renderProgress(response, { sections }) {
   if (response !== "none") return tag(ANSWERED[response] ?? "Sent", "good");
   const rows = sections.flatMap(({ rows }) => rows);
   const open = rows.filter(({ answer }) => !answer);
-  return open.length < rows.length && tag(`${open.length} not answered`, "fair");
+  return open.length < rows.length && tag(`The poll waits for ${open.length} more of your marks`, "fair");
 }
