@@ -465,7 +465,7 @@ def cluster(
 ) -> Benchmark:
     """Hold many debates on two Ray nodes of this machine with a scripted LLM, and kill one node midway.
 
-    It needs Linux, and 8 GB. The exit status is 1 if anything is lost or doubled, or a twin was absent.
+    It needs Linux and 6 GB. The exit status is 1 if anything is lost or doubled, or a twin was absent.
     """
     from evals.cluster.runner import has_failed, print_result, run
 

@@ -154,6 +154,7 @@ class _Trial:
                 "to a proposal, P95 s": round(np.percentile(times, 95)) if times else None,
                 "LLM calls of each": self._llm.counts["calls"] / count,
                 "tokens of each": round(self._llm.counts["tokens"] / count),
+                "to save an entry meanwhile, mean s": seconds / max(1, len(self._first.added)) - _ENTRY_S,
                 "cores that other programs used": meter.measure_strangers_s() / seconds,
             },
             "CPU of a debate, s": cpu_s | {"all": sum(meter.cpu_s.values()) / count},
