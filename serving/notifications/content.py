@@ -210,7 +210,7 @@ def _describe_room(notification: Notification, room: ListedRoom, timezone: str) 
         case "proposed":
             lead = f"In the lead: {summary.winner}." if summary.winner else "The options have changed."
             work = [f"For you: {line}" for line in summary.work.get(person, ())]
-            return "Changed since you answered", "\n".join([lead, *work])
+            return "Some options still need your mark", "\n".join([lead, *work])
         case "deadline":
             return "Deadline near", describe_wait(summary.closes_at, timezone)
         case "reopened":

@@ -105,6 +105,7 @@ def test_a_newcomer_teaches_her_twin_and_gets_a_decision(
     tab.press("Continue")
     tab.type("How many are you?", "")
     tab.press("Get the link")
+    expect(tab.page.locator(".room h2").first).to_have_text("Invite people")
 
     expect(tab.record.get_by_role("button", name="Agree")).to_be_visible()
     conversation = tab.page.get_by_role("log", name="Conversation")

@@ -5,7 +5,6 @@ import { fill, h, redraw } from "../lib/dom.js";
 import { actions, createFoldedCard, form, quietButton, tag, toast } from "../lib/widgets.js";
 import { POLL_REPLACES, renderEnded } from "../plan/lines.js";
 import { createBallot, describeSending, renderDelegation } from "./ballot.js";
-import { ASKED_AGAIN } from "./response.js";
 import { announceChange } from "./status.js";
 import { openVoteDialog } from "./vote.js";
 
@@ -23,7 +22,7 @@ export function createOwnBallot(first) {
 
   const send = h("button.primary", "Send my answer");
   const progress = h("span");
-  const askedAgain = h("p.asked-again", ASKED_AGAIN);
+  const askedAgain = h("p.asked-again", "Some options still need your mark. Or leave them to your twin.");
   const ends = h(".stack");
   const delegation = renderDelegation(ids.id, ids.uid, announceChange);
   const ballot = createBallot(() => fill(send, describeButton()));

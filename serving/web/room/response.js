@@ -17,7 +17,7 @@ import {
 import { renderDelegation } from "./ballot.js";
 import { isAgainst, renderChanges, renderTwinView } from "./proposal.js";
 
-export const ASKED_AGAIN = "This has changed since you answered, so you are asked again.";
+const ASKED_AGAIN = "This has changed since you answered, so you are asked again.";
 /** @type {Partial<Record<Api.OwnAnswer["response"], string>>} */
 const STILL_COUNTS = {
   objected: "This has changed since you objected. Your objection holds until you answer again.",

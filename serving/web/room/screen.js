@@ -69,6 +69,7 @@ export function createScreen(first, remove) {
   );
   const questions = h(".stack.if-filled", unfolded, privateCard, shared.ended);
   const top = h(".stack", questions);
+  const aboveAll = h(".stack.if-filled.above-all");
   const belowResult = h(".stack");
   const beforeResult = h(".stack");
   const afterResult = h(".stack");
@@ -96,6 +97,7 @@ export function createScreen(first, remove) {
     title,
     renderOrigin(first),
     shared.status,
+    aboveAll,
     columns,
     renderOwnerSwitcher(first),
   ];
@@ -116,12 +118,18 @@ export function createScreen(first, remove) {
     return state.closed_by === "twins" ? belowResult : folded;
   };
   /** @param {Room} state */
+  const placeInvitation = (state) => {
+    if (state.status !== "open") return folded;
+    if (isAlone && !state.debate) return beforeResult;
+    return isAlone && awaitsGuests ? aboveAll : afterResult;
+  };
+  /** @param {Room} state */
   const update = (state) => {
     const isOpen = state.status === "open";
     placeDebate(state);
     record.hidden = state.status === "draft" || isLive;
     record.classList.toggle("closed", state.status === "closed");
-    move(participation.invitation, isOpen ? (isAlone && !state.debate ? beforeResult : afterResult) : folded);
+    move(participation.invitation, placeInvitation(state));
     move(aboutLimits, isOpen ? unfolded : inPrivate);
     if (!ballot.isInUse()) move(ballot.element, placeBallot(state));
     move(nextSteps.limits, needsLimitsFirst(state) ? top : nextSteps.element);
