@@ -69,7 +69,7 @@ export function createScreen(first, remove) {
   );
   const questions = h(".stack.if-filled", unfolded, privateCard, shared.ended);
   const top = h(".stack", questions);
-  const aboveAll = h(".stack.if-filled.above-all");
+  const aboveAll = h(".stack.cards.if-filled.above-all");
   const belowResult = h(".stack");
   const beforeResult = h(".stack");
   const afterResult = h(".stack");
