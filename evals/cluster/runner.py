@@ -259,12 +259,12 @@ class _Trial:
         return {**losses, "entries missing": len(set(self._first.added) - stored)}
 
 
-def has_failed(result: Result) -> bool:
+def has_failed(result: tuple[Mapping[str, Figures], object]) -> bool:
     """Return whether anything was lost. A pass that was begun again costs only LLM calls."""
     return any(count for name, count in result[0]["lost"].items() if name != "passes begun again")
 
 
-def print_result(title: str, result: Result, stream: TextIO) -> None:
+def print_result(title: str, result: tuple[Mapping[str, Figures], object], stream: TextIO) -> None:
     """Print a row for each figure."""
     rows = {}
     for subject, figures in result[0].items():
