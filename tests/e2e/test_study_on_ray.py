@@ -15,7 +15,7 @@ from tests.fakes.scripted import ScriptedEndpoint
 
 STUDY = """
 title: Two nodes
-population: {kind: random, people: 50}
+population: {kind: tasks, family: unlisted}  # Twins speak only if a list is open.
 rooms: 2
 sweep: {seed: [0, 1]}
 baseline: {rule: "node_rules.fair:maximin"}
