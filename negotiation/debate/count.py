@@ -120,12 +120,6 @@ def is_agreed(debate: Debate, members: Collection[str]) -> bool:
     return "for" in stances and "against" not in stances
 
 
-def is_unanimous(debate: Debate) -> bool:
-    """Return whether everybody whom the room expects has agreed in person, and nothing vetoes the proposal."""
-    seated = debate.config.question.participants
-    return all(find_response(debate, person) == "agreed" for person in seated) and is_agreed(debate, seated)
-
-
 def count_turnout(debate: Debate, members: Collection[str]) -> Turnout | None:
     """Return how many have answered in person, or None if the room does not wait for people."""
     if not debate.config.wait_for_people:

@@ -13,7 +13,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
 
-from negotiation.debate.count import find_response, is_impossible, is_unanimous
+from negotiation.debate.count import find_response, is_impossible
 from negotiation.debate.exchange import list_exchange, list_guessed
 from negotiation.debate.free_times import list_free_stretches
 from negotiation.debate.mediator import Briefing, Mediator, Move, TwinQuestion
@@ -26,7 +26,7 @@ from negotiation.debate.review import (
     require_llm,
     review_move,
 )
-from negotiation.debate.schedule import awaits_answers, find_halfway, is_pass_due
+from negotiation.debate.schedule import awaits_answers, find_halfway
 from negotiation.debate.state import Debate
 from negotiation.shared.deadline import is_closing, may_propose
 from negotiation.shared.journal import RoomJournal, RoundSuperseded
@@ -413,14 +413,12 @@ class Pass:
         """Raise RoundSuperseded if words have been hidden since the round began, somebody has gone, or the room closes.
 
         The text in hand may repeat those words, expose a person whose twin would no longer check it, or go unread.
-        Nor does a pass go on once everybody has agreed in person.
         """
         await self.journal.catch_up()
         history = self.journal.history
         began_with = history.get_config(history.current).question.participants
         gone = set(began_with).difference(history.get_config().question.participants)
-        is_over = not may_propose(history) or (is_unanimous(self._debate) and not is_pass_due(self._debate))
-        if gone or is_over or history.conversation.has_hidden_since(history.current.input_version):
+        if gone or history.conversation.has_hidden_since(history.current.input_version) or not may_propose(history):
             raise RoundSuperseded
 
 

@@ -4,7 +4,6 @@ from collections.abc import Iterator
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from negotiation.debate.count import is_unanimous
 from negotiation.debate.state import Debate
 from negotiation.shared.deadline import find_deadline, may_propose
 from parley.events.room import Submitted
@@ -12,7 +11,6 @@ from parley.journal import StoredEvent
 from parley.rooms.budgets import find_broken_budget
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.submissions import (
-    Agreed,
     ContextChanged,
     CountRetried,
     GuessAnswered,
@@ -50,7 +48,7 @@ def is_pass_due(debate: Debate) -> bool:
     if not may_propose(debate.history):
         return False
     if debate.outcome is None:
-        return not is_unanimous(debate) or bool(_list_causes(debate))
+        return True
 
     pauses = [stored for stored in debate.history.submissions if isinstance(stored.event.submission, PauseEnded)]
     ended = pauses[-1].version if pauses else 0
@@ -121,19 +119,12 @@ def _list_causes(debate: Debate) -> list[_Cause]:
     """Return all that the last pass did not know and another should, unless its person could not pay for that."""
     causes = [_Cause(stored, stored.event.submission.person) for stored in list_words(debate)]
     causes += _list_other_causes(debate)
-    if is_unanimous(debate):  # Only second thoughts keep the room open. Closing checks the latest hard limits.
-        causes = [cause for cause in causes if cause.is_urgent or not _has_agreed_since(debate, cause)]
-    else:
-        changes = {person: debate.find_change(person) for person in debate.config.question.participants}
-        causes += [_Cause(change, person) for person, change in changes.items() if change]
+    for person in debate.config.question.participants:
+        if change := debate.find_change(person):
+            causes.append(_Cause(change, person))
 
     new = [cause for cause in causes if cause.stored.version > debate.heard_version]
     return [cause for cause in new if cause.stored.version > debate.spent_at.get(cause.person, 0)]
-
-
-def _has_agreed_since(debate: Debate, cause: _Cause) -> bool:
-    later = [stored.event.submission for stored in debate.history.submissions if stored.version > cause.stored.version]
-    return any(isinstance(answer, Agreed) and answer.person == cause.person for answer in later)
 
 
 def _list_other_causes(debate: Debate) -> Iterator[_Cause]:

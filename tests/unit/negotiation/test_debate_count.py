@@ -1,15 +1,12 @@
 """How people decide a debate: their answers, the count, and the closing."""
 
 from datetime import timedelta
-from unittest.mock import patch
 
 import pytest
 
 from negotiation.commands import AnswerQuestion, CastVote, LeaveToTwin, PostComment
-from negotiation.debate.commands import Agree, Object, StatePosition
-from negotiation.debate.mediator import Briefing, Move
+from negotiation.debate.commands import Agree, Object
 from negotiation.shared.reader import Reader
-from negotiation.shared.state import RoomHistory
 from parley.errors import RequestError
 from parley.events.twin import TimeBooked
 from parley.journal import select_events
@@ -81,12 +78,12 @@ async def test_an_agreement_does_not_survive_a_change_of_the_price():
     assert (await room.show()).status == "open"
 
 
-async def test_an_agreement_survives_a_new_explanation_but_no_room_closes_before_second_thoughts_are_heard():
+async def test_an_agreement_survives_a_new_explanation_but_no_room_closes_before_a_comment_is_heard():
     room = await start()
     room.mediator.moves = [CHEAP.replace(explanation="It is near.")]
-    await room.send(Agree("ben", ID))
-    await room.send(PostComment("ben", "Is it near?"))
     await room.send(Agree("ana", ID))
+    await room.send(PostComment("ben", "Is it near?"))
+    await room.send(Agree("ben", ID))
     assert (await room.show()).status == "open"
 
     await room.pause()
@@ -193,28 +190,3 @@ async def test_a_member_without_a_seat_reads_only_what_was_adopted():
     shown = (await room.rooms.view("r1")).build_state().model_dump_json()
     assert "Luigi" in shown
     assert "keen" not in shown
-
-
-async def test_words_before_their_authors_agreement_keep_no_unanimous_room_open():
-    room = await start()
-    for command in (StatePosition("ana", "Soup would do too."), Agree("ana", ID), Agree("ben", ID)):
-        await room.send(command)
-    assert RoomHistory(await room.events()).status == "closed"
-
-
-async def test_a_pass_ends_when_all_have_agreed_in_person():
-    room = DebateHarness(ScriptedMediator([CHEAP, DEAR]), Debater("ana"), Debater("ben"))
-    await room.run()
-    await room.send(StatePosition("ana", "Soup would do too."))
-    propose = room.mediator.propose
-
-    async def agree_first(briefing: Briefing) -> Move:
-        for person in ("ana", "ben"):
-            await room.rooms.submit("r1", Agree(person, ID))
-        return await propose(briefing)
-
-    with patch.object(room.mediator, "propose", agree_first):
-        await room.pause()
-    closing = RoomHistory(await room.events()).current.result
-    assert closing
-    assert closing.winner == CHEAP.resolution
