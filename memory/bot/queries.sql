@@ -148,7 +148,7 @@ SELECT ARRAY['group', chat], concat(learns, date_trunc('hour', now())) FROM bot_
 UNION ALL
 SELECT ARRAY['room', chat, split_part(address, '/', 2)],
        concat_ws(' ', head, erasure, (SELECT count(*) FROM bot_member m WHERE m.project = g.project),
-                 date_trunc(CASE status WHEN 'open' THEN 'minute' ELSE 'day' END, now()))  -- Who reads the group may change.
+                 CASE status WHEN 'open' THEN date_trunc('minute', now()) END)  -- The group's settings may change.
 FROM bot_group g JOIN room r USING (project) JOIN stream ON address = r.stream, erased
 UNION ALL
 SELECT ARRAY['seat', person, split_part(address, '/', 2)],

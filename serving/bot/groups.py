@@ -200,10 +200,11 @@ async def link_account(bot: ChatBot, update: Incoming) -> str:
 
 
 async def invite_to_page(member: BotMember, update: Incoming) -> str:
-    """Give an owner each project's invitation link, for people who are not in the chat."""
+    """Give an owner the invitation link of each linked project, for people who are not in the chat."""
     services = member.bot.services
     projects = await services.adapters.registry.list_person_projects(member.uid)
-    owned = [project for project in projects if project.owner == member.uid]
+    linked = {group.project for group in await member.bot.store.list_groups()}
+    owned = [project for project in projects if project.owner == member.uid and project.id in linked]
     for project in owned:
         made = await member.call(
             create_link, project.id, LinkIn(room=None, days=_LINK_DAYS), find_base_url(services.settings)

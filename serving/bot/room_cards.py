@@ -9,7 +9,6 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
 
-from memory.bot.store import LinkedGroup
 from negotiation.shared.reader import Reader
 from negotiation.view import RoomState, RoomView
 from parley.errors import RequestError
@@ -33,10 +32,7 @@ MARKS: dict[Answer, str] = {"yes": "yes", "if_need_be": "maybe", "no": "no"}
 _GROUP = Reader(insider=True)  # It is nobody, so the room shows it nobody's own part.
 _MAX_OPTION_BUTTONS = 12
 _NEWS_FOR = timedelta(days=7)
-_ELSEWHERE = (
-    "Somebody takes part who has not agreed that non-members read along. "
-    "So this is in your direct chat with me until everybody here has joined."
-)
+_ELSEWHERE = "Somebody takes part who has not joined in this chat, so this is in your direct chat with me."
 _CLOSED_ELSEWHERE = "This has closed. The result is in your direct chat with me."
 _TAPS_ARE_SEEN = "Everybody sees your reaction. To answer unseen, send me /status in our direct chat."
 _WAITS_FOR_ALL = (
@@ -64,8 +60,7 @@ async def show_room(bot: ChatBot, chat: str, room: str) -> None:
         is_news = state.status == "open" or _has_just_closed(bot, state)
         cards = {f"elsewhere {placeholder.digest}": replace(placeholder, is_past=not is_news)}
     else:
-        authors = {*group.joined, *view.config.question.participants}
-        told = [said for said in state.conversation if said.voice == "mediator" or said.author in authors]
+        told = [said for said in state.conversation if said.voice == "mediator" or said.author in group.joined]
         state = state.model_copy(update={"conversation": told})
         card = await _build_group_card(bot, view, state)
         # A revision is a new message, so that a tap or a /close is about the text that its person read.
@@ -167,9 +162,8 @@ def _identify_edition(state: RoomState, withdrawal: int) -> str:
 async def _find_placeholder(bot: ChatBot, chat: str, view: RoomView) -> Card | None:
     """Return what a group gets in place of a room that it may not read, or None if it may.
 
-    It may if it holds only members, who could read the room on the page, or if all who are asked have joined in the
-    chat: only they have agreed that others there read their words. So the card is empty if somebody else asked the
-    question. It is also empty for a room with guests, which nobody in the group can mend.
+    Only those who joined in the chat have agreed that it reads their words. So the card is empty if somebody else
+    asked the question. It is also empty for a room with guests, which nobody in the group can mend.
     """
     try:
         await bot.messenger.check_group(chat)
@@ -181,20 +175,13 @@ async def _find_placeholder(bot: ChatBot, chat: str, view: RoomView) -> Card | N
     # Nobody's leaving may publish a hidden room.
     people = question.participants if await is_shown(bot, chat, view.id) else view.config.names
     others = set(people).difference(group.joined)
-    if not question.admits_guests and (all(map(is_pseudonym, others)) or await _has_only_members(bot, group)):
+    if not question.admits_guests and all(map(is_pseudonym, others)):
         return None
     if question.admits_guests or question.opened_by not in group.joined:
         return Card([])
     if view.status == "closed":
         return Card([Titled(question.text, _CLOSED_ELSEWHERE)], on_reply=("comment", view.id))
     return Card([Titled(question.text, _ELSEWHERE)], {"Join": ("invite",)}, ("comment", view.id))
-
-
-async def _has_only_members(bot: ChatBot, group: LinkedGroup) -> bool:
-    """Return whether everybody in a chat has joined. Each is looked for, since a stranger may have replaced one."""
-    members = [await bot.find_member(person=person) for person in group.joined]
-    present = [await bot.messenger.is_member(group.chat, member.account.user) for member in members if member]
-    return sum(present) == await bot.messenger.count_members(group.chat)
 
 
 def _has_just_closed(bot: ChatBot, state: RoomState) -> bool:
@@ -257,10 +244,15 @@ def _describe_proposal(debate: PublicDebate, proposal: ShownProposal) -> list[Bl
     return [
         Titled(f"{_name_proposal(proposal)}: {proposal.headline}", debate.notice),
         Markdown(proposal.decision) if proposal.author == "mediator" else proposal.decision,
-        list_lines("Facts", [line for line in proposal.fact_lines if line not in proposal.stated_facts]),
+        list_lines("Facts", _list_unstated(proposal)),
         _strike_out(proposal.ends),
         "The reasons are at the end of the debate above." if proposal.explanation else "",
     ]
+
+
+def _list_unstated(proposal: ShownProposal) -> list[str]:
+    """Return the facts that no line states. Whoever is bound by one of the others still reads it as their own."""
+    return [line for line in proposal.fact_lines if line not in proposal.stated_facts]
 
 
 def _name_proposal(proposal: ShownProposal) -> str:
@@ -328,7 +320,7 @@ async def build_own_card(member: BotMember, state: RoomState) -> Card:
             state.title,
             *_describe_own_answer(state.debate.you, proposal),
             *_describe_proposal(state.debate, proposal),
-            _describe_own_facts(state, known=proposal.fact_lines),
+            _describe_own_facts(state, known=_list_unstated(proposal)),
         ]
         return Card(blocks, _list_answer_buttons(state.room_id, proposal), ("remark", state.room_id, proposal.id))
     return await _build_ballot(member, state, has_options=True)
@@ -338,7 +330,7 @@ async def _build_private_card(member: BotMember, state: RoomState) -> Card:
     """Build what an open room holds for one participant alone. Mostly that is nothing, and the card has no text."""
     if state.status == "open" and state.debate and state.debate.you and (proposal := state.debate.proposal):
         warnings = list(_describe_own_answer(state.debate.you, proposal))
-        own_facts = _describe_own_facts(state, known=proposal.fact_lines)
+        own_facts = _describe_own_facts(state, known=_list_unstated(proposal))
         heading = Titled(state.title, f"{_name_proposal(proposal)}: see the group chat.")
         blocks = [heading, *warnings, own_facts] if warnings or own_facts else []
         buttons = _list_answer_buttons(state.room_id, proposal) if warnings else {}

@@ -302,6 +302,8 @@ def test_the_owner_invites_somebody_to_the_page(club: Club) -> None:
     group, (ana, ben, _) = club.link_group()
     of_ana, of_ben = join(ana, group), join(ben, group)
 
+    owner = club.api.get_project(club.find_project()).members[0]
+    club.api.put_project("private-matters", title="Private matters", members=[owner])
     ben.say(of_ben, "/invite")
     see(ben, of_ben, "Only a project's owner")
     ana.say(group, "/invite")
@@ -312,36 +314,24 @@ def test_the_owner_invites_somebody_to_the_page(club: Club) -> None:
     invitation = club.api.preview_invitation(token=token)
     assert (invitation.project, invitation.invited_by, invitation.room) == (club.find_project(), "Ana", None)
     assert "/#/join/" not in ben.dump(group) + ben.dump(of_ben)
+    catch_up(ana)
+    assert "Private matters" not in ana.dump(of_ana)
 
 
-def test_a_group_of_members_reads_a_room_with_somebody_on_the_page_until_a_stranger_comes(club: Club) -> None:
+def test_a_room_with_somebody_on_the_page_stays_in_the_direct_chats_and_the_group_hears_of_its_end(club: Club) -> None:
     group, (ana, ben, cleo) = club.link_group()
-    assert isinstance(club.network, TelegramNetwork)
     of_ana, _, _ = (join(user, group) for user in (ana, ben, cleo))
     club.api.put_person("vera", name="Vera")
     club.api.join_project(club.find_project(), "vera")
-    _, proposal = ask(club, ana, group)
-    room = load_room(club).room_id
-    club.api.post_room_message(room, text="I know a bar.", person="vera")
-    see(ben, group, "Vera\nI know a bar.")
-    assert "Karaoke" not in ana.dump(of_ana)
+    club.llm.play(Scenario(moves=[Move("Karaoke")]))
+    ana.say(group, "/decide What shall we do?")
+    see(ben, group, "has not joined in this chat")
 
-    statuses = club.network.chats[group].statuses
-    dan = club.network.add_user("Dan")
-    statuses |= {cleo.id: "left", dan.id: "member"}  # Telegram reports neither, and the count is the same.
+    proposal = see(ana, of_ana, "Proposal: Karaoke", "Agree")
     ana.tap(proposal, "Agree")
-    see(dan, group, "until everybody here has joined", "Join")
-    assert "Karaoke" not in dan.dump(group)
-    assert "a bar" not in dan.dump(group)
-
-    ana.say(of_ana, "/close", see(ana, of_ana, "Proposal: Karaoke", "Agree").id)
-    assert not see(dan, group, "This has closed.").buttons
+    catch_up(ana)
+    ana.say(of_ana, "/close", proposal.id)
+    assert not see(ben, group, "This has closed.").buttons
     ana.say(group, "/plan")
-    assert "Karaoke" not in see(dan, group, "Not all of the plan is for this chat").text
-
-    del statuses[dan.id]
-    statuses[cleo.id] = "member"
-    ana.say(group, "Thanks.", see(ana, group, "This has closed.").id)
-    see(ben, group, "Decided: Karaoke")
-    ana.say(group, "/plan")
-    see(ben, group, "ecided: Bowling or karaoke on Friday?")
+    see(ben, group, "Not all of the plan is for this chat")
+    assert "Karaoke" not in ben.dump(group)
