@@ -27,16 +27,16 @@ function renderPoints(text) {
 
 /**
  * All that an agreement names, with nothing folded: the headline, the decision, its facts and the lines that it ends.
- * No fact is shown twice. A planner's words are shown as typed.
+ * A fact that a line states is repeated only to whom it binds, in case the two differ.
+ * A planner's words are shown as typed.
  * @param {Api.ShownProposal} proposal @param {string[]} forYou The facts that ask something of the reader.
  */
 export function renderProposal({ author, headline, decision, fact_lines, stated_facts, ends }, forYou = []) {
   const addsToHeadline = ![headline, `${headline}.`].includes(dropMarkup(decision));
-  const unstated = (/** @type {string[]} */ lines) => lines.filter((line) => !stated_facts.includes(line));
-  const facts = unstated(fact_lines).filter((line) => !forYou.includes(line));
+  const facts = fact_lines.filter((line) => !stated_facts.includes(line) && !forYou.includes(line));
   return [
     h("h2.headline", { dir: "auto" }, headline),
-    renderForYou(unstated(forYou)),
+    renderForYou(forYou),
     addsToHeadline && (author === "mediator" ? renderMarkdown(decision) : renderPoints(decision)),
     facts.length > 0 && h(".small-print", h("ul.facts", { "aria-label": "Facts" }, facts.map(renderItem))),
     renderEnded("This ends", ends),

@@ -243,7 +243,7 @@ def test_a_revision_says_each_thing_once_to_whoever_vetoed(
     tab.open_as(ben, f"{server.url}/#/rooms/{room}")
     expect(tab.record.locator(".headline")).to_have_text(revised.headline)
     own = tab.record.get_by_role("list", name="For you").get_by_role("listitem")
-    expect(own).to_have_text([share, "Find a train: Ben, 2 h"])
+    expect(own).to_have_text([share, "Trip: 350 EUR per person", "Find a train: Ben, 2 h"])
     expect(tab.record.get_by_role("list", name="Facts")).to_have_text("Pack the skis: Chloe")
     expect(tab.record.get_by_text("not possible")).to_have_count(1)
     expect(tab.page.get_by_role("list", name="What changed")).to_have_count(0)
