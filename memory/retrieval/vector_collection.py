@@ -163,7 +163,7 @@ class VectorCollection:
                 with psycopg.connect(conninfo, connect_timeout=5) as connection:
                     self._create_schema(connection)
                 self._pool = ConnectionPool(
-                    conninfo,
+                    self._source,  # Mem0 hides some lost connections from `run`, so the pool restarts the server too
                     min_size=1,
                     max_size=_CONNECTIONS,
                     open=True,

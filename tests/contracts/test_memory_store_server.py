@@ -6,6 +6,7 @@ import signal
 import socket
 import sys
 from pathlib import Path
+from typing import Any
 
 import psycopg
 import pytest
@@ -43,6 +44,24 @@ async def test_killed_server_restarts_without_loss(isolated_postgres: Path) -> N
         assert texts(await memory_store.search("ana", "camping")) == ["I like camping."]
         await memory_store.write("ana", [make_memory("j1", "I like camping."), make_memory("j2", "I own a tent.")])
         assert sorted(texts(await memory_store.list_memories("ana"))) == ["I like camping.", "I own a tent."]
+
+
+async def test_stopped_server_restarts_although_mem0_hid_the_lost_connection(isolated_postgres: Path) -> None:
+    """Mem0's keyword search returns None on any error: see findings/mem0-search-hides-a-lost-connection.sh."""
+
+    def source() -> str:
+        return embedded_postgres.start_or_join(isolated_postgres)
+
+    async with Mem0Store(source, ConstantEmbedder("any", 8), FixedClock(NOW), deadline_s=30) as memory_store:
+        await memory_store.write("ana", [make_memory("j1", "I like camping.")])
+        assert embedded_postgres.stop(isolated_postgres)
+
+        def lose_connections(client: Any) -> None:
+            for _ in range(client.vector_store.connection_pool.get_stats()["pool_available"]):
+                client.vector_store.keyword_search("camping")
+
+        await memory_store._run(lose_connections)
+        assert texts(await memory_store.list_memories("ana")) == ["I like camping."]
 
 
 FIRST_USE = """
