@@ -240,19 +240,17 @@ async def _build_group_card(bot: ChatBot, view: RoomView, state: RoomState) -> C
 
 
 def _describe_proposal(debate: PublicDebate, proposal: ShownProposal) -> list[Block]:
-    """Describe all that an agreement names, and how it stands. A planner's words are shown as typed."""
+    """Describe all that an agreement names, and how it stands. A planner's words are shown as typed.
+
+    Unlike the page, it repeats the facts that a line states: the two may differ, and a group has no "For you".
+    """
     return [
         Titled(f"{_name_proposal(proposal)}: {proposal.headline}", debate.notice),
         Markdown(proposal.decision) if proposal.author == "mediator" else proposal.decision,
-        list_lines("Facts", _list_unstated(proposal)),
+        list_lines("Facts", proposal.fact_lines),
         _strike_out(proposal.ends),
         "The reasons are at the end of the debate above." if proposal.explanation else "",
     ]
-
-
-def _list_unstated(proposal: ShownProposal) -> list[str]:
-    """Return the facts that no line states. Whoever is bound by one of the others still reads it as their own."""
-    return [line for line in proposal.fact_lines if line not in proposal.stated_facts]
 
 
 def _name_proposal(proposal: ShownProposal) -> str:
@@ -320,7 +318,7 @@ async def build_own_card(member: BotMember, state: RoomState) -> Card:
             state.title,
             *_describe_own_answer(state.debate.you, proposal),
             *_describe_proposal(state.debate, proposal),
-            _describe_own_facts(state, known=_list_unstated(proposal)),
+            _describe_own_facts(state, known=proposal.fact_lines),
         ]
         return Card(blocks, _list_answer_buttons(state.room_id, proposal), ("remark", state.room_id, proposal.id))
     return await _build_ballot(member, state, has_options=True)
@@ -330,7 +328,7 @@ async def _build_private_card(member: BotMember, state: RoomState) -> Card:
     """Build what an open room holds for one participant alone. Mostly that is nothing, and the card has no text."""
     if state.status == "open" and state.debate and state.debate.you and (proposal := state.debate.proposal):
         warnings = list(_describe_own_answer(state.debate.you, proposal))
-        own_facts = _describe_own_facts(state, known=_list_unstated(proposal))
+        own_facts = _describe_own_facts(state, known=proposal.fact_lines)
         heading = Titled(state.title, f"{_name_proposal(proposal)}: see the group chat.")
         blocks = [heading, *warnings, own_facts] if warnings or own_facts else []
         buttons = _list_answer_buttons(state.room_id, proposal) if warnings else {}

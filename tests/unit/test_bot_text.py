@@ -81,7 +81,7 @@ async def test_a_proposal_opens_with_its_revision_and_its_changes_and_has_all_th
     assert message.text.replace("\n\n", "\n") == (
         "Lunch\nChanged since you objected\nYour objection holds until you answer again.\n"
         "New\n• Lamb · Ben\nDropped\n• Nuts\n"
-        "Proposal 2: Grill\nProvisional.\n[Ben]: pays\nFacts\n• Lamb\nThis ends\n• No meat\n"
+        "Proposal 2: Grill\nProvisional.\n[Ben]: pays\nFacts\n• Lamb\n• Pay: Ben\nThis ends\n• No meat\n"
         "The reasons are at the end of the debate above."
     )
     state.configure_mock(question="Lunch?", conversation=[], people=Mock(names={}))
