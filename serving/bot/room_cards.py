@@ -65,7 +65,15 @@ async def show_room(bot: ChatBot, chat: str, room: str) -> None:
         card = await _build_group_card(bot, view, state)
         # A revision is a new message, so that a tap or a /close is about the text that its person read.
         proposal = {derive_id("proposal", card.on_reply).hex: card}
-        cards = await _build_cards(bot, screen, state, withdrawal, proposal, ("comment", room))
+        cards = await _build_cards(bot, state, withdrawal, proposal, ("comment", room))
+    await _show_cards(screen, room, cards)
+
+
+async def _show_cards(screen: Screen, room: str, cards: dict[str, Card]) -> None:
+    """Show a room's cards. A decision is sent first, so that it does not wait for edits and deletions."""
+    if decision := {key: card for key, card in cards.items() if key.startswith("decision")}:
+        with suppress(ChatRefusal):  # That must not hold up a deletion.
+            await screen.show(room_address(room), decision, keeps_others=True)
     await screen.show(room_address(room), cards)
 
 
@@ -86,11 +94,11 @@ async def show_own_room(member: BotMember, room: str) -> None:
         if is_in_group:
             cards[f"{key} {_identify_edition(state, withdrawal)}"] = card
         else:
-            cards = await _build_cards(member.bot, member.screen, state, withdrawal, {key: card}, ("remark", room))
+            cards = await _build_cards(member.bot, state, withdrawal, {key: card}, ("remark", room))
         if own and own.notice:
             notice = Card([Titled(state.title, own.notice)], on_reply=("remark", room))
             cards[f"notice {notice.digest}"] = notice
-    await member.screen.show(room_address(room), cards)
+    await _show_cards(member.screen, room, cards)
 
 
 async def show_status(member: BotMember, update: Incoming) -> str:
@@ -131,20 +139,15 @@ async def _find_own_state(member: BotMember, room: str) -> RoomState | None:
 
 
 async def _build_cards(
-    bot: ChatBot, screen: Screen, state: RoomState, withdrawal: int, proposal: dict[str, Card], on_reply: BotAction
+    bot: ChatBot, state: RoomState, withdrawal: int, proposal: dict[str, Card], on_reply: BotAction
 ) -> dict[str, Card]:
-    """Build a room's messages for any chat, by key: the debate, the `proposal` or poll, and the decision.
-
-    The decision is sent at once, so that it does not wait for the edits and deletions of the others.
-    """
+    """Build a room's messages for any chat, by key: the debate, the `proposal` or poll, and the decision."""
     edition = _identify_edition(state, withdrawal)
     debate = Card(_describe_debate(bot, state), on_reply=on_reply)
     cards = {}
     if state.status == "closed":
         decision = await _build_decision(bot, state, on_reply)
         cards[f"decision {decision.digest}"] = decision
-        with suppress(ChatRefusal):  # That must not hold up a deletion.
-            await screen.show(room_address(state.room_id), cards, keeps_others=True)
         if state.debate and state.winner:  # The decision repeats it, and on Matrix no edit takes its buttons away.
             proposal = {}
 
