@@ -257,6 +257,10 @@ class ApiClient:
         self.wait_for_projections()
         wait_for(is_idle, "the jobs end")
 
+    def wait_for_notification(self, person: str, text: str) -> None:
+        """Wait until a person's inbox mentions `text`. The scheduler fills it, and not in a job."""
+        wait_for(lambda: text in self.api.list_notifications(person).model_dump_json(), f"{person} is told: {text}")
+
     def wait_for_entities(self, person: str) -> None:
         """Wait until the named entities in a person's texts are extracted and projected."""
         wait_for(

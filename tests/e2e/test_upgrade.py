@@ -131,7 +131,7 @@ def wait_until_asked_anew(client: ApiClient, room: str) -> dict[str, Any]:
     assert state["status"] == "open"
     assert sum("asked anew" in said["text"] for said in state["conversation"]) == 1
     for person in (ANA, BEN):
-        assert room in client.api.list_notifications(person).model_dump_json()
+        client.wait_for_notification(person, room)
     return state
 
 

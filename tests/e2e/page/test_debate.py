@@ -96,7 +96,7 @@ def test_a_whole_negotiation_on_a_phone(
     tab.press("Agree")
     expect(tab.record).to_contain_text("You have agreed.")
 
-    client.wait_for_jobs()
+    client.wait_for_notification(ben, SECOND.headline)
     tab.continue_as(ben, "inbox")
     card = tab.page.get_by_role("group", name="Proposal: Fake profiles")
     expect(card).to_contain_text(SECOND.headline)
@@ -164,9 +164,8 @@ def test_people_confirm_or_correct_their_twins_guesses(
     expect(messages.last).to_contain_text("A check is fine, but only after sign-up.")
     expect(guess).to_have_count(0)
 
-    client.wait_for_jobs()
-    assert any(guesses["Ana"] in notice.text for notice in client.api.list_notifications(ana).notifications)
-    assert any(share in notice.text for notice in client.api.list_notifications(ben).notifications)
+    client.wait_for_notification(ana, guesses["Ana"])
+    client.wait_for_notification(ben, share)
     tab.continue_as(ana, "inbox")
     expect(guess).to_contain_text(guesses["Ana"])
     tab.check_layout("inbox-guess")
@@ -292,7 +291,7 @@ def test_agree_and_close_follow_the_whole_resolution_that_they_name(
     tab.check_layout("closing-changed")
     tab.press("Close", dialog)
 
-    client.wait_for_jobs()
+    client.wait_for_notification(ben, SECOND.headline)
     tab.continue_as(ben, "inbox")
     card = tab.page.get_by_role("group", name="Proposal:")
     expect(card).to_contain_text("Your objection holds until you answer again.")
