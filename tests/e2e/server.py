@@ -258,8 +258,12 @@ class ApiClient:
         wait_for(is_idle, "the jobs end")
 
     def wait_for_notification(self, person: str, text: str) -> None:
-        """Wait until a person's inbox mentions `text`. The scheduler fills it, and not in a job."""
-        wait_for(lambda: text in self.api.list_notifications(person).model_dump_json(), f"{person} is told: {text}")
+        """Wait until a notification to a person says `text`. `wait_for_jobs` does not wait for notifications."""
+
+        def is_told() -> bool:
+            return any(text in notice.text for notice in self.api.list_notifications(person).notifications)
+
+        wait_for(is_told, f"{person} is told: {text}")
 
     def wait_for_entities(self, person: str) -> None:
         """Wait until the named entities in a person's texts are extracted and projected."""

@@ -130,8 +130,11 @@ def wait_until_asked_anew(client: ApiClient, room: str) -> dict[str, Any]:
     state = client.wait_for_result(room)
     assert state["status"] == "open"
     assert sum("asked anew" in said["text"] for said in state["conversation"]) == 1
-    for person in (ANA, BEN):
-        client.wait_for_notification(person, room)
+
+    def are_told() -> bool:
+        return all(room in client.api.list_notifications(person).model_dump_json() for person in (ANA, BEN))
+
+    wait_for(are_told, "both are told")
     return state
 
 
