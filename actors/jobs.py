@@ -1,7 +1,7 @@
 """All that a twin has read, judged or written outside its chat: the port, and the LLM behind it."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import partial
 from typing import Protocol
 
@@ -27,7 +27,7 @@ from parley.llm.answers import retry_without_passages
 from parley.ports import ChatModel
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.scope import Fits
-from parley.rooms.debate import Source
+from parley.rooms.debate import Source, Thresholds
 from parley.rooms.question import RoomQuestion
 from parley.rooms.recommendations import RecommendationRecord, Suggestions
 
@@ -90,6 +90,7 @@ class LlmTwinJobs:
     """Implements `TwinJobs` with an LLM."""
 
     model: ChatModel
+    thresholds: Thresholds = field(default_factory=Thresholds)
 
     def build_judge(
         self, matcher: OptionMatcher, fold: ProfileFold, load_namespace: LoadNamespace, selector: EntrySelector

@@ -15,7 +15,8 @@ from negotiation.shared.parsing.interface import ParsedQuestion, ParseRequest, Q
 from negotiation.shared.parsing.job import LlmParser
 from parley.ports import ChatModel, Embedder
 from parley.profile.extraction import PreferenceExtractor
-from parley.settings.groups import EVIDENCE_TOKENS
+from parley.rooms.debate import Thresholds
+from parley.settings.groups import EVIDENCE_TOKENS, RoomSettings
 
 
 def build_extractor(model: ChatModel | None) -> PreferenceExtractor:
@@ -68,10 +69,11 @@ def build_answerer(
     return OfflineAnswerGenerator(embedder)
 
 
-def build_twin_jobs(model: ChatModel | None) -> TwinJobs:
-    """Return what speaks, advises and keeps the profile tidy for a twin."""
+def build_twin_jobs(model: ChatModel | None, settings: RoomSettings | None = None) -> TwinJobs:
+    """Return what speaks, advises and keeps the profile tidy for a twin. The `settings` say how sure it must be."""
     if model:
-        return LlmTwinJobs(model)
+        rooms = settings or RoomSettings()
+        return LlmTwinJobs(model, Thresholds(post=rooms.sure_to_post, guess=rooms.sure_to_guess))
     from offline.twin.jobs import OfflineTwinJobs
 
     return OfflineTwinJobs()

@@ -80,7 +80,7 @@ def build_local_dependencies(settings: Settings, model: ChatModel | None, embedd
         "clock": settings.clock,
         "extractor": build_extractor(model),
         "matcher": build_matcher(model),
-        "jobs": build_twin_jobs(model),
+        "jobs": build_twin_jobs(model, settings.room),
         "answerer": build_answerer(model, embedder, settings.model.evidence_tokens),
         "default_mode": "speak_for_me" if settings.auth.issuer is None else None,
         "releases_all": False,

@@ -1,6 +1,6 @@
 """Fit ranked entries into a prompt's budget of tokens. `actors.selection` ranks them."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from parley.iterables import interleave, take_within
 from parley.profile.entries import ProfileEntry
@@ -9,11 +9,14 @@ from parley.profile.lines import estimate_tokens
 BUDGET_TOKENS = 6_000
 """For the entries of one prompt, apart from hard limits. That is about 300 lines."""
 
+FOLLOW_UP_TOKENS = 2_500
+"""The same for a twin's calls after its position, which search for something specific."""
+
 
 def select_entries(
-    entries: Sequence[ProfileEntry], ranking: Sequence[str], budget: float = BUDGET_TOKENS
+    entries: Sequence[ProfileEntry], ranking: Sequence[str], budget: float = BUDGET_TOKENS, kept: Collection[str] = ()
 ) -> list[ProfileEntry]:
-    """Return all hard limits, and as many other entries as fit a `budget` of tokens.
+    """Return all hard limits and the entries with the IDs `kept`, and as many others as fit a `budget` of tokens.
 
     The two kinds take turns, each best first, so that neither crowds out the other if the result is cut.
 
@@ -25,7 +28,7 @@ def select_entries(
     limits: list[ProfileEntry] = []
     others: list[ProfileEntry] = []
     for entry in ranked:
-        if _is_limit(entry):
+        if _is_limit(entry) or entry.id in kept:
             limits.append(entry)
         else:
             others.append(entry)

@@ -28,6 +28,7 @@ from parley.profile.claims import identify_claim, list_outdated, list_standing
 from parley.profile.conditions import Offer
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.facts import Knowledge, PersonalFact, Relationship
+from parley.profile.lines import find_day
 from parley.profile.scope import Fits
 from parley.profile.sources import COMMENT, TOLD
 from parley.profile.tastes import Leaning
@@ -230,6 +231,10 @@ class DisclosurePolicy:
         entries = [self._make_bare(entry) if self.awaits_release(entry) else entry for entry in heard]
         newest = {entry.wording: entry for entry in entries}
         return [entry for entry in entries if newest[entry.wording] is entry]
+
+    def quote_entry(self, entry: ProfileEntry) -> Source:
+        """Return an entry of `list_entries` as others get it: its wording, and the day on which it was stated."""
+        return Source(id=entry.id, text=entry.wording, said_on=find_day(entry, self.whole.timezone))
 
     def list_sayable(self) -> list[ProfileEntry]:
         """Return the entries whose wordings the twin may tell the project's people without asking its person."""

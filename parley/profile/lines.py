@@ -1,7 +1,7 @@
 """Profile entries as the plain dated lines that prompts show."""
 
 from collections.abc import Iterable
-from datetime import timedelta
+from datetime import date, timedelta
 
 from parley.description import format_day
 from parley.profile.entries import Profile, ProfileEntry
@@ -37,13 +37,17 @@ def write_line(entry: ProfileEntry, profile: Profile) -> str:
 
 
 def add_date(text: str, entry: ProfileEntry, timezone: str) -> str:
-    """Return a text after the day on which an entry was stated in an IANA zone, if that is known.
+    """Return a text after the day on which an entry was stated in an IANA zone, if that is known."""
+    day = find_day(entry, timezone)
+    return f"{day}: {text}" if day else text
+
+
+def find_day(entry: ProfileEntry, timezone: str) -> date | None:
+    """Return the day on which an entry was stated in an IANA zone, if that is known.
 
     The day of an upload is no date: it would make an old view the latest.
     """
-    if not entry.is_dated:
-        return text
-    return f"{entry.stated_at.astimezone(load_zone(timezone)):%Y-%m-%d}: {text}"
+    return entry.stated_at.astimezone(load_zone(timezone)).date() if entry.is_dated else None
 
 
 def sort_by_date(entries: Iterable[ProfileEntry]) -> list[ProfileEntry]:

@@ -1,6 +1,7 @@
 """What is said in a room: messages, positions, notes, and how a person lets their twin speak."""
 
 from collections.abc import Mapping
+from datetime import date
 from enum import IntEnum
 from typing import Literal
 
@@ -29,18 +30,37 @@ BRIEF_PREFIX = "brief-"
 """Starts the `room` of a `DisclosureRecord` that is about a planner's brief or inquiry."""
 
 
+class Thresholds(Value):
+    """How sure a twin has to be, in percent, that its person would be content with what it says to others.
+
+    Attributes:
+        post: For a sentence of a position, and for a whole reply, objection or answer.
+        guess: For what they have not said themselves.
+    """
+
+    post: int = Field(default=70, ge=0, le=100)
+    guess: int = Field(default=80, ge=0, le=100)
+
+
 class Source(Value):
     """A profile entry or a post, by its ID, in the wording that its audience may read.
 
     Attributes:
+        said_on: The day on which its person stated it, if that is known.
         is_safety_rule: In a note, it is a hard limit on food or access, which a record may state without its person.
         is_open: In a note, it is a released `group` entry, which the mediator may repeat.
     """
 
     id: str
     text: str
+    said_on: date | None = Field(default=None, exclude_if=lambda day: day is None)
     is_safety_rule: bool = Field(default=False, exclude_if=lambda is_rule: not is_rule)
     is_open: bool = Field(default=False, exclude_if=lambda is_open: not is_open)
+
+    @property
+    def dated_text(self) -> str:
+        """Its text as a prompt shows it, as in "2017-05-02: My son is two"."""
+        return f"{self.said_on}: {self.text}" if self.said_on else self.text
 
 
 class Message(Value):

@@ -21,6 +21,7 @@ _JOBS: dict[str | None, Callable[[Call, Scenario], object]] = {
     "MediatorText": mediator.make_move,
     "Judgements": twin.judge,
     "Speech": twin.speak,
+    "Chances": twin.rate_words,
     "OpenAnswers": twin.answer_openly,
     "EntryShortlist": twin.shortlist,
     "InquiryReply": twin.answer_inquiry,

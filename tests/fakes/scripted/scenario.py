@@ -71,6 +71,7 @@ class Scenario:
         lists: The lists of the question, as in `QuestionOutput`.
         open_questions: What the mediator asks all twins in public.
         guesses: By a member's name, what their twin guesses in place of a position, from all its entries.
+        sure: How sure a twin is of a sentence that has these words, in percent. Of any other, it is 90.
         strikes: Twins strike each line that has any of these words.
         plan_facts: What is read from a planner's text, like a move's `facts`.
         replies: The answer to a chat message that has these words, with its citations and tags.
@@ -83,6 +84,7 @@ class Scenario:
     open_questions: Sequence[str] = ()
     guesses: Mapping[str, str] = field(default_factory=dict)
     moves: Sequence[Move] = ()
+    sure: Mapping[str, int] = field(default_factory=dict)
     strikes: Sequence[str] = ()
     plan_facts: Json = field(default_factory=dict)
     replies: Mapping[str, str] = field(default_factory=dict)

@@ -127,6 +127,16 @@ def speak(call: Call, scenario: Scenario) -> Json:
     return {"text": opening + _say(entries, used), "used": used}
 
 
+def rate_words(call: Call, scenario: Scenario) -> Json:
+    """Rate each sentence as the scenario says, and note all that the mediator may hear."""
+    data = call.data
+    chances = []
+    for number, text in data.get("sentences", {}).items():
+        percent = min((sure for words, sure in scenario.sure.items() if words in text), default=90)
+        chances.append({"sentence": int(number), "percent": percent})
+    return {"chances": chances, "note": [*map(int, data.get("confidential", ())), *map(int, data.get("open", ()))]}
+
+
 def answer_openly(call: Call, _: Scenario) -> Json:
     entries = call.data["entries"]
     answers = []
