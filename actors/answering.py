@@ -1,136 +1,183 @@
-"""Have an LLM speak for a twin: its position and note, its likes, answers to the mediator, and an objection.
+"""Have an LLM speak for a twin: its position and note, a reply, an objection, and its likes.
 
-As in `actors.speaking`, a prompt whose words others read holds only `group` wordings and the person's posts. A private
-answer is a choice among wordings. No answer is cached, because each is about other people's words.
+In a debate, each takes two calls. The first writes from what the group may hear, and the sealed call of
+`actors.discretion` then rates that in sight of everything. What falls short is dropped without a trace.
 """
 
 import logging
 from collections.abc import Awaitable, Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
-from operator import attrgetter
+from itertools import compress
 from typing import override
 
+from actors.discretion import Discretion, Utterances
 from actors.judging.evidence import number_items
 from actors.profile.absences import lies_outside, list_days_away
-from actors.prompts import LIKES_PROMPT, OBJECTION_PROMPT, OPEN_ANSWER_PROMPT, POSITION_PROMPT, PRIVATE_ANSWER_PROMPT
+from actors.profile.budget import BUDGET_TOKENS, FOLLOW_UP_TOKENS
+from actors.prompts import LIKES_PROMPT, OBJECTION_PROMPT, POSITION_PROMPT, REPLY_PROMPT
 from actors.relevance import SHORTLIST, ask_with_fitting, shortlist_entries
-from actors.selection import EntrySelector
-from actors.speaking import WRITE_POSITION, Speaker, Speech, ask_in_debate, fit_sources, read_speech, word_for_mediator
+from actors.selection import EntrySelector, join_searches
+from actors.speaking import (
+    WRITE_OBJECTION,
+    Speaker,
+    Speech,
+    ask_in_debate,
+    check_speech,
+    fit_sources,
+    number_sources,
+    word_for_mediator,
+)
 from parley.errors import LlmError
 from parley.iterables import take_fitting
-from parley.llm.answers import get_numbered
+from parley.llm.answers import ask_and_read, compose_prompt
 from parley.llm.job import Job
 from parley.options import OptionList
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
-from parley.profile.lines import add_date, sort_by_date
+from parley.profile.lines import sort_by_date
 from parley.records import Value
-from parley.rooms.debate import Message, MessageKind, Source
+from parley.rooms.debate import MEDIATOR, Message, MessageKind, Opening, Rejoinder, Source
 from parley.rooms.proposals import Proposal
 from parley.rooms.public_debate import ENDS
+from parley.text.sentences import split_sentences
 
 log = logging.getLogger(__name__)
 
-MAX_NOTE_ENTRIES = 15
-"""The most wishes in a note and entries in a private answer."""
+MAX_NOTE_ENTRIES = 20
+"""The most entries that one sealed call adds to a note, beside hard limits."""
 
 _MAX_POST_CHARS = 8_000  # of a prompt
 _MAX_PLAN_CHARS = 8_000
+_MAX_NEEDS = 24  # searches for what the others have said
 
 
-class OpenAnswer(Speech):
-    """Your answer to one question, and the numbers of the entries behind it."""
+class Position(Value):
+    """What the person would open with, and the numbers of the entries behind it."""
 
-    question: int
-
-
-class OpenAnswers(Value):
-    """One for each question that the entries answer."""
-
-    answers: tuple[OpenAnswer, ...]
+    sentences: tuple[str, ...]
+    guess: str = ""
+    basis: str = ""
+    used: tuple[int, ...] = ()
 
 
-async def _write_answers(
-    model: ChatModel, data: Mapping[str, object], asked: Sequence[Message], sources: Sequence[Source]
-) -> dict[str, Speech]:
-    """Have the LLM answer questions from numbered entries. Return the answers by their questions' IDs."""
-    entries = number_items([source.text for source in sources])
+class Reply(Speech):
+    """Your answer to one message, and the numbers of the entries behind it."""
 
-    def read(written: OpenAnswers) -> dict[str, Speech]:
-        """Raise ValueError if an answer is too long, or cites no entry."""
-        answers: dict[str, Speech] = {}
-        for answer in sorted(written.answers, key=attrgetter("question")):
-            answers[get_numbered(asked, answer.question, "question").id] = read_speech(answer, entries)
-        return answers
-
-    numbered = {"asked": number_items([question.text for question in asked]), "entries": entries}
-    return await ask_in_debate(model, OPEN_ANSWER_PROMPT, {**data, **numbered}, OpenAnswers, read)
+    to: int | None = None
 
 
-ANSWER_OPENLY = Job("debate", llm=_write_answers, cached=False)
-ANSWER_PRIVATELY = Job("debate", llm=partial(shortlist_entries, prompt=PRIVATE_ANSWER_PROMPT), cached=False)
-WRITE_OBJECTION = Job("debate", llm=WRITE_POSITION.llm, cached=False)
+async def _write_position(model: ChatModel, data: Mapping[str, object], sources: Sequence[Source]) -> Position:
+    """Have the LLM write a position and any guess from numbered entries. Raises LlmError."""
+    entries = number_sources(sources)
+
+    def read(written: Position) -> Position:
+        """Raise ValueError if it is too long, cites no entry, or has a guess without a basis."""
+        sentences = tuple(filter(None, map(str.strip, written.sentences)))
+        check_speech(" ".join([*sentences, written.guess, written.basis]), written.used, entries)
+        if written.guess.strip() and not written.basis.strip():
+            raise ValueError("give the `basis` of your guess")
+        return written.replace(sentences=sentences, guess=written.guess.strip(), basis=written.basis.strip())
+
+    return await ask_in_debate(model, POSITION_PROMPT, {**data, "entries": entries}, Position, read)
+
+
+async def _write_reply(
+    model: ChatModel, data: Mapping[str, object], answerable: Sequence[int], sources: Sequence[Source]
+) -> Reply:
+    """Have the LLM answer one of the messages with the numbers `answerable`, or none. Raises LlmError."""
+    entries = number_sources(sources)
+
+    def read(reply: Reply) -> Reply:
+        """Raise ValueError if it is too long, cites no entry, or answers no other member."""
+        check_speech(reply.text, reply.used, entries)
+        if reply.text.strip() and reply.to not in answerable:
+            raise ValueError("give as `to` the number of another member's message in the `debate`")
+        return reply.replace(text=reply.text.strip())
+
+    return await ask_and_read(model, compose_prompt(REPLY_PROMPT, {**data, "entries": entries}), Reply, read)
+
+
+WRITE_POSITION = Job("debate", llm=_write_position)
+WRITE_REPLY = Job("debate", llm=_write_reply, cached=False)
 PICK_LIKES = Job("debate", llm=partial(shortlist_entries, prompt=LIKES_PROMPT))
 
 
 @dataclass(frozen=True)
 class LlmSpeaker(Speaker):
-    """Has an LLM speak for one person. It says nothing if that fails.
-
-    For an answer, the profile is searched for the mediator's questions alone, since it may be on quite another subject
-    than the room's. No LLM expands them: its searches would be cached.
-    """
+    """Has an LLM speak for one person. It says nothing if that or the sealed call fails."""
 
     selector: EntrySelector
     model: ChatModel
+    discretion: Discretion
 
     @override
-    async def _argue(self) -> list[Message]:
+    async def _open_debate(self, opening: Opening) -> Opening:
         decisions = [decision.describe() for decision in self.question.briefing.decisions]
-        data = self._describe_question(plan=take_fitting(decisions, len, _MAX_PLAN_CHARS), style=self.policy.style)
-        write = partial(WRITE_POSITION.run, self.model, POSITION_PROMPT, data)
-        return await ask_with_fitting(partial(self._speak, "position", write), await self._select(self._entries))
+        setting = self._describe_question(plan=take_fitting(decisions, len, _MAX_PLAN_CHARS))
+        searches = await self.selector.list_searches(self.question)
+        try:
+            opening = await self._write_opening(opening, setting, searches)
+        except LlmError as error:
+            opening = opening.replace(note=self._word_note(self._list_possible_limits()), llm_failure=error.failure)
+
+        opening = opening.replace(note=(*opening.note, *list_days_away(self.policy.profile, self.question)))
+        await self._log(opening.note, opening.position, opening.guess)
+        return opening
+
+    async def _write_opening(self, opening: Opening, setting: Mapping[str, object], searches: Sequence[str]) -> Opening:
+        """Write a position and a guess, keep what the twin is sure of, and pick the note. Raises LlmError."""
+        write = partial(WRITE_POSITION.run, self.model, self._add_style(setting))
+        written, read = await self._write(write, await self.selector.select(self._entries, searches))
+        written = written or Position(sentences=())
+        used = _list_used(written.used, read)
+
+        guesses = [f"The twin's guess: {written.guess} Based on: {written.basis}"] if written.guess else []
+        utterances = self._describe_words([*written.sentences, *guesses], setting, used, searches)
+        assessment = await self.discretion.assess(replace(utterances, picks_note=True, budget=BUDGET_TOKENS))
+
+        least = self.discretion.thresholds
+        kept = compress(written.sentences, (sure >= least.post for sure in assessment.sure))
+        guess = None
+        if written.guess and assessment.sure[-1] >= least.guess:
+            guess = self._word("guess", written.guess, used, read, basis=written.basis, sure=assessment.sure[-1])
+
+        # To miss an allergy or a need of access costs too much to leave it to one answer of the LLM.
+        vital = [entry for entry in self._list_notable() if entry.is_vital and self.question.topics]
+        note = self._word_note([*vital, *self._find_noted(assessment.noted)])
+        return opening.replace(position=self._word("position", " ".join(kept), used, read), guess=guess, note=note)
 
     @override
-    async def _select_note(self) -> list[Source]:
-        """Choose the wordings for the mediator: all hard limits, which a position may omit, days away, and kept wishes.
+    async def write_reply(self) -> Rejoinder:
+        """Search the profile for what the others have said, answer one of them, and add to the note. Log both."""
+        heard = number_items(self.question.messages)
+        others = {n: said for n, said in heard.items() if said.person not in (self.policy.profile.person, MEDIATOR)}
+        if not (others and self._may_speak):
+            return Rejoinder()
 
-        A few confidential entries all go in, except for diets in a choice without food or an outing, and what is dated
-        outside the question's period. If there are more, or some only lack a release, those go in that bear on it.
-        """
-        question = self.question
-        may_have_food = bool(question.topics) or not question.lists or any(listed.is_open for listed in question.lists)
-        confidential = self.policy.list_entries("mediator")
-        open_limits = [entry for entry in self._entries if entry.value.is_hard]
-        entries = [entry for entry in confidential + open_limits if may_have_food or entry.value.disclosure != "food"]
-        entries = [entry for entry in entries if not lies_outside(entry, question)]
-
-        if len(entries) > MAX_NOTE_ENTRIES or any(map(self._is_unreleased_wish, entries)):
-            entries = await self._keep_bearing(await self._select(entries))
-
-        vital = [entry for entry in entries if entry.value.is_hard and entry.is_vital]
-        limits = [entry for entry in entries if entry.value.is_hard and not entry.is_vital]
-        wishes = [entry for entry in entries if not entry.value.is_hard]
-        wordings = [word_for_mediator(entry) for entry in (*vital, *limits, *wishes[:MAX_NOTE_ENTRIES])]
-        return wordings + list_days_away(self.policy.profile, question)
-
-    async def _select(self, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
-        """Keep as many entries as a prompt takes, preferring those nearest to the room's question."""
-        return await self.selector.select(entries, await self.selector.list_searches(self.question))
-
-    def _is_unreleased_wish(self, entry: ProfileEntry) -> bool:
-        """Return whether an entry is no hard limit, and would be for the group if its source were released."""
-        return self.policy.awaits_release(entry) and not entry.value.is_hard
-
-    async def _keep_bearing(self, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
-        """Keep the entries that bear on the question, as the LLM judges. Allergies and access needs always stay."""
+        setting = self._build_prompt_data(debate=number_items(self.question.list_heard()))
+        searches = _list_needs([message.text for message in others.values()])
+        write = partial(WRITE_REPLY.run, self.model, setting, list(others))
+        selected = await self.selector.select(self._entries, searches, FOLLOW_UP_TOKENS)
         try:
-            bearing = await ask_with_fitting(partial(SHORTLIST.run, self.model, self._describe_question()), entries)
+            written, read = await self._write(write, selected)
+            written = written or Reply(text="")
+            if not written.text and all(entry.id in self.question.cited for entry in self._list_notable()):
+                return Rejoinder()
+            used = _list_used(written.used, read)
+            utterances = self._describe_words([written.text] if written.text else [], setting, used, searches)
+            assessment = await self.discretion.assess(replace(utterances, picks_note=True))
         except LlmError as error:
-            log.warning("The LLM did not shortlist a note; it has no unreleased wishes", extra={"code": error.code})
-            return [entry for entry in entries if not self._is_unreleased_wish(entry)]
-        return [entry for entry in entries if entry.is_vital and entry not in bearing] + bearing
+            log.warning("a twin does not reply", extra={"code": error.code})
+            return Rejoinder()
+
+        reply = None
+        if written.text and written.to and assessment.sure[0] >= self.discretion.thresholds.post:
+            reply = self._word("reply", written.text, used, read, replies_to=others[written.to].id)
+        new = [id for id in assessment.noted if id not in self.question.cited]
+        note = self._word_note(self._find_noted(new))
+        await self._log(note, reply)
+        return Rejoinder(reply=reply, note=note)
 
     @override
     async def _list_bearing(self) -> list[ProfileEntry]:
@@ -146,95 +193,93 @@ class LlmSpeaker(Speaker):
         return await ask_with_fitting(pick, await self.selector.select(likes, [asked]))
 
     @override
-    async def answer_openly(self, asked: Sequence[Message]) -> list[Message]:
-        """Answer those of the posted questions that the released entries and posts can, and log what is cited."""
-        if not (asked and self._may_speak):
-            return []
-        data = self._build_prompt_data(debate=self.question.list_heard(), style=self.policy.style)
-
-        async def write(selected: Sequence[ProfileEntry]) -> list[Message]:
-            """Have the LLM answer from these entries and the person's posts, if there are any."""
-            sources = self._list_sources(selected)
-            answers = await ANSWER_OPENLY.run(self.model, data, asked, sources) if sources else {}
-            messages = []
-            for question, speech in answers.items():
-                said = await self._word_speech("reply", speech, sources)
-                messages += [message.replace(replies_to=question) for message in said]
-            return messages
-
-        selected = await self.selector.select(self._entries, [question.text for question in asked])
-        try:
-            return await ask_with_fitting(write, selected)
-        except LlmError as error:
-            log.warning("a twin does not answer", extra={"code": error.code})
-            return []
-
-    @override
-    async def answer_privately(self, asked: Sequence[str]) -> list[Source]:
-        """Return and log the wordings that answer the mediator's private questions. Those are stored nowhere."""
-        entries = sort_by_date([*self._entries, *self.policy.list_entries("mediator")])
-        if not (asked and entries and self._may_speak):
-            return []
-
-        choose = partial(ANSWER_PRIVATELY.run, self.model, self._build_prompt_data(asked=asked))
-        try:
-            chosen = await ask_with_fitting(choose, await self.selector.select(entries, asked))
-        except LlmError as error:
-            log.warning("a twin does not answer", extra={"code": error.code})
-            return []
-
-        sources = [word_for_mediator(entry) for entry in chosen[:MAX_NOTE_ENTRIES]]
-        await self.log_sources([source.id for source in sources])
-        return sources
-
-    @override
     async def write_objection(self, proposal: Proposal, entry_ids: Sequence[str]) -> Message | None:
         """Object to a posted proposal from those of these entries that the group may hear, and log what is cited."""
         if not self._may_speak:
             return None
 
         ends = [ENDS + line for line in self.question.briefing.quote_lines(proposal.resolution.ends)]
-        data = self._build_prompt_data(proposal=[*proposal.list_lines(self.question), *ends], style=self.policy.style)
-        write = partial(WRITE_OBJECTION.run, self.model, OBJECTION_PROMPT, data)
+        setting = self._build_prompt_data(proposal=[*proposal.list_lines(self.question), *ends])
+        write = partial(WRITE_OBJECTION.run, self.model, OBJECTION_PROMPT, self._add_style(setting))
         try:
-            said = await self._speak("objection", write, [entry for entry in self._entries if entry.id in entry_ids])
+            written, read = await self._write(write, [entry for entry in self._entries if entry.id in entry_ids])
+            if not (written and written.text):
+                return None
+            used = _list_used(written.used, read)
+            utterances = self._describe_words([written.text], setting, used, [self.question.text])
+            if not await self.discretion.allows(utterances):
+                return None
         except LlmError as error:
             log.warning("a twin does not object", extra={"code": error.code})
             return None
-        return said[0] if said else None
 
-    async def _speak(
-        self,
-        kind: MessageKind,
-        write: Callable[[Sequence[Source]], Awaitable[Speech]],
-        selected: Sequence[ProfileEntry],
-    ) -> list[Message]:
-        """Have the LLM `write` from entries and posts, if there are any. Return what `_word_speech` does."""
-        read = self._list_sources(selected)
-        return await self._word_speech(kind, await write(read), read) if read else []
+        objection = self._word("objection", written.text, used, read)
+        await self._log((), objection)
+        return objection
 
-    async def _word_speech(self, kind: MessageKind, speech: Speech, read: Sequence[Source]) -> list[Message]:
-        """Return a speech as a message of this kind and then a guess, as far as it has them, and log what it cites."""
-        ids = [source.id for source in read]
-        used = [id for number, id in enumerate(ids, 1) if number in speech.used]
-        messages = []
-        if said := self._build_message(kind, speech.text, ids):
-            messages.append(said.replace(used=used))
-        if guess := self._build_message("guess", speech.guess, ids):
-            messages.append(guess.replace(used=used, basis=speech.basis))
-        if messages:
-            await self.log_sources(used)
-        return messages
-
-    def _list_sources(self, selected: Sequence[ProfileEntry]) -> list[Source]:
-        """List what to speak from: entries as dated lines, oldest first, and then posts.
+    async def _write[Written](
+        self, write: Callable[[Sequence[Source]], Awaitable[Written]], selected: Sequence[ProfileEntry]
+    ) -> tuple[Written | None, list[str]]:
+        """Have the LLM `write` from entries and posts, if there are any. Return that, and the IDs of what it read.
 
         A twin does not repeat what its person has said in this very room.
         """
-        selected = self.policy.drop_said(selected, self.question.messages)
-        timezone = self.policy.profile.timezone
-        lines = [Source(id=entry.id, text=add_date(entry.wording, entry, timezone)) for entry in sort_by_date(selected)]
-        return lines + fit_sources(self.policy.posts, _MAX_POST_CHARS)
+
+        async def write_from(fitting: Sequence[ProfileEntry]) -> tuple[Written | None, list[str]]:
+            entries = sort_by_date(self.policy.drop_said(fitting, self.question.messages))
+            sources = [*map(self.policy.quote_entry, entries), *fit_sources(self.policy.posts, _MAX_POST_CHARS)]
+            return await write(sources) if sources else None, [source.id for source in sources]
+
+        return await ask_with_fitting(write_from, selected)
+
+    def _describe_words(
+        self, texts: Sequence[str], setting: Mapping[str, object], used: Sequence[str], searches: Sequence[str]
+    ) -> Utterances:
+        """Return what the sealed call gets of some words for the room."""
+        return Utterances(texts, setting, used, searches, self.question.period)
+
+    def _word(
+        self, kind: MessageKind, text: str, used: Sequence[str], read: Sequence[str], **more: object
+    ) -> Message | None:
+        """Return a message with the IDs of what was `read` and `used` for it, or None for an empty text."""
+        message = self._build_message(kind, text, read)
+        return message and message.replace(used=used, **more)
+
+    async def _log(self, note: Sequence[Source], *messages: Message | None) -> None:
+        """Log the entries and posts behind a note and some messages, before those leave the twin."""
+        cited = [id for message in messages if message for id in message.used]
+        await self.log_sources([*cited, *(source.id for source in note)])
+
+    def _list_notable(self) -> list[ProfileEntry]:
+        """List what the mediator may read, without what is dated outside the question's period."""
+        entries = [*self.policy.list_entries("mediator"), *self._entries]
+        return [entry for entry in entries if not lies_outside(entry, self.question)]
+
+    def _list_possible_limits(self) -> list[ProfileEntry]:
+        """List the hard limits that could bear on the question: no diet, in a choice without food or an outing."""
+        question = self.question
+        may_have_food = bool(question.topics) or not question.lists or any(listed.is_open for listed in question.lists)
+        limits = [entry for entry in self._list_notable() if entry.value.is_hard]
+        return [entry for entry in limits if may_have_food or entry.value.disclosure != "food"]
+
+    def _find_noted(self, ids: Sequence[str]) -> list[ProfileEntry]:
+        """Return the entries that the sealed call has picked, as far as the mediator may read them."""
+        notable = {entry.id: entry for entry in self._list_notable()}
+        return [notable[id] for id in ids if id in notable]
+
+    def _word_note(self, entries: Sequence[ProfileEntry]) -> tuple[Source, ...]:
+        """Word entries for the mediator, each once: all hard limits, and then the first of the others."""
+        limits = [entry for entry in entries if entry.value.is_hard]
+        others = [entry for entry in entries if not entry.value.is_hard][:MAX_NOTE_ENTRIES]
+        return tuple(dict.fromkeys(word_for_mediator(self.policy, entry) for entry in (*limits, *others)))
+
+    async def _select(self, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
+        """Keep as many entries as a prompt takes, preferring those nearest to the room's question."""
+        return await self.selector.select(entries, await self.selector.list_searches(self.question))
+
+    def _add_style(self, data: Mapping[str, object]) -> dict[str, object]:
+        """Return a prompt's data with how the person writes, if that is known."""
+        return {**data, "style": self.policy.style} if self.policy.style else dict(data)
 
     def _describe_question(self, **more: object) -> dict[str, object]:
         """Return a prompt's data with the listed options and `more`."""
@@ -256,3 +301,14 @@ class LlmSpeaker(Speaker):
             "person": question.get_name(self.policy.profile.person),
         }
         return {name: value for name, value in data.items() if value}
+
+
+def _list_used(numbers: Sequence[int], read: Sequence[str]) -> list[str]:
+    """Return the IDs of those of the entries and posts that were `read` which have these numbers."""
+    return [id for number, id in enumerate(read, 1) if number in numbers]
+
+
+def _list_needs(texts: Sequence[str]) -> list[str]:
+    """Return a search for each sentence of the others, since a need is lost among the rest of its message."""
+    sentences = [text[start:end] for text in texts for start, end in split_sentences(text, 0, len(text))]
+    return join_searches(sentences, _MAX_NEEDS)

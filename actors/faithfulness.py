@@ -41,6 +41,15 @@ class Miss(Value):
     text: str = Field(description="What the twin expected, and what the person did.")
 
 
+class CheckedGuess(Value):
+    """A guess that the person has confirmed or replaced."""
+
+    at: datetime
+    question: str
+    sure: int = Field(description="How sure the twin was, in percent.")
+    is_right: bool
+
+
 class Ratings(Value):
     """The number of rated answers, and their mean ratings from 1 to 5."""
 
@@ -55,6 +64,7 @@ class Faithfulness(Value):
     predictions: int = Field(description="The person's own answers about which the twin had an expectation.")
     hits: int = Field(description="How many of them it had expected.")
     misses: tuple[Miss, ...] = Field(description=f"The latest {_MAX_MISSES} of the others, newest first.")
+    guesses: tuple[CheckedGuess, ...] = Field(description=f"The latest {_MAX_MISSES} guesses of both, newest first.")
     is_drifting: bool = Field(description="It has lately been right less often, by more than chance.")
     ratings: Ratings
 
@@ -85,6 +95,7 @@ def measure_faithfulness(events: Sequence[StoredEvent]) -> Faithfulness:
         predictions=len(hits),
         hits=sum(hits),
         misses=tuple(misses[::-1][:_MAX_MISSES]),
+        guesses=tuple(_list_guesses(events)[::-1][:_MAX_MISSES]),
         is_drifting=_has_fallen(hits),
         ratings=Ratings(
             count=len(ratings),
@@ -92,6 +103,17 @@ def measure_faithfulness(events: Sequence[StoredEvent]) -> Faithfulness:
             voice=_mean(rating.voice for rating in ratings),
         ),
     )
+
+
+def _list_guesses(events: Sequence[StoredEvent]) -> list[CheckedGuess]:
+    """List the guesses that the person has confirmed or replaced, oldest first."""
+    guesses = []
+    for stored in select(events, PredictionChecked):
+        checked = stored.event
+        if checked.sure is not None:
+            at = stored.occurred_at
+            guesses.append(CheckedGuess(at=at, question=checked.question, sure=checked.sure, is_right=checked.is_right))
+    return guesses
 
 
 def _list_answers(events: Sequence[StoredEvent]) -> list[StoredEvent[ChoiceMade | PredictionChecked]]:

@@ -11,6 +11,7 @@ from actors.answering import LlmSpeaker
 from actors.brief import ANSWER_INQUIRY, BriefJobs, CitedReply
 from actors.comparison import COMPARE_VIEWS, Comparison, ComparisonRequest
 from actors.consolidation.consolidator import Consolidator, StepResult
+from actors.discretion import Discretion
 from actors.judging.judge import Judge
 from actors.judging.passages import LoadNamespace
 from actors.judging.request import MatchRequest, OptionMatcher
@@ -106,7 +107,8 @@ class LlmTwinJobs:
         self, policy: DisclosurePolicy, question: RoomQuestion, log_sources: LogSources, selector: EntrySelector
     ) -> Speaker:
         """Build a speaker that has the LLM write."""
-        return LlmSpeaker(policy, question, log_sources, selector, self.model)
+        discretion = Discretion(self.model, policy, selector, self.thresholds)
+        return LlmSpeaker(policy, question, log_sources, selector, self.model, discretion)
 
     async def write_searches(self, question: str, options: Sequence[str]) -> Sequence[str]:
         """Run `WRITE_SEARCHES`."""

@@ -76,7 +76,7 @@ class ChoiceLearner:
         """Build the event of a hit or a miss. A later answer on the same subject has the same key, and adds nothing."""
         room = lesson.question.room
         event = PredictionChecked(
-            room=room, question=lesson.question.text, answer=lesson.answer, is_right=lesson.is_right
+            room=room, question=lesson.question.text, answer=lesson.answer, is_right=lesson.is_right, sure=lesson.sure
         )
         key = f"prediction:{derive_id('prediction', room, lesson.subject).hex}"
         return NewEvent(stream=twin_address(lesson.person), key=key, occurred_at=self._clock.now(), event=event)

@@ -63,4 +63,4 @@ async def shortlist_entries(
 
 
 SHORTLIST = Job("debate", llm=shortlist_entries)
-"""Cuts a selection down to a note, a brief or a statement, whose reader must get only what bears on the question."""
+"""Cuts a selection down to a brief or a statement, whose reader must get only what bears on the question."""

@@ -1,15 +1,13 @@
-"""What a twin says in a room: a position, a guess and a confidential note or, in a poll, a statement and likes.
+"""What a twin says in a room: in a debate, see `actors.answering`, and in a poll a statement and likes.
 
-Other people read these words. So a prompt here holds nothing of the person but the wordings of their `group` entries
-and their own posts, and the note is a choice among wordings.
+Other people read these words. So a prompt that writes them holds nothing of the person but the wordings of their
+`group` entries and their own posts.
 """
 
 from abc import ABC, abstractmethod
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property, partial
-
-from pydantic import Field
 
 from actors.profile.disclosure import DisclosurePolicy
 from parley.description import capitalise, join_phrases
@@ -23,7 +21,7 @@ from parley.profile.entries import ProfileEntry
 from parley.profile.tastes import Preference
 from parley.records import Value
 from parley.rooms.config import Mode
-from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, MessageKind, Opening, Source
+from parley.rooms.debate import MAX_MESSAGE_LENGTH, Message, MessageKind, Opening, Rejoinder, Source
 from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
 from parley.text.words import collect_stems
@@ -39,30 +37,33 @@ _MAX_STATEMENT_CHARS = 2_000
 class Speech(Value):
     """What you say for the person, and the numbers of the entries behind it."""
 
-    text: str = Field(description="What they have said themselves")
-    guess: str = Field(default="", description="What you infer that they would say")
-    basis: str = Field(default="", description="What the guess rests on")
+    text: str
     used: tuple[int, ...] = ()
 
 
-def read_speech[S: Speech](speech: S, entries: Mapping[int, str]) -> S:
-    """Return a speech from these numbered entries, trimmed. Raises ValueError with what the LLM has to correct."""
-    require_numbers(speech.used, entries, "entry")
-    speech = speech.replace(text=speech.text.strip(), guess=speech.guess.strip(), basis=speech.basis.strip())
-    if (speech.text or speech.guess) and not speech.used:
+def check_speech(words: str, used: Sequence[int], entries: Mapping[int, str]) -> None:
+    """Raise ValueError with what the LLM has to correct, unless some words fit a message and cite these entries."""
+    require_numbers(used, entries, "entry")
+    if words.strip() and not used:
         raise ValueError("list the entries that you `used`, or say nothing")
-    if speech.guess and not speech.basis:
-        raise ValueError("give the `basis` of your guess")
-    if len(speech.text + speech.guess + speech.basis) > MAX_MESSAGE_LENGTH:
+    if len(words) > MAX_MESSAGE_LENGTH:
         raise ValueError("the text is too long")
-    return speech
+
+
+def number_sources(sources: Sequence[Source]) -> dict[int, str]:
+    """Return the dated texts of entries and posts, by their numbers in a prompt."""
+    return {number: source.dated_text for number, source in enumerate(sources, 1)}
 
 
 async def _write(model: ChatModel, prompt: str, data: Mapping[str, object], sources: Sequence[Source]) -> Speech:
     """Have the LLM write a message from numbered entries. The text is empty if it has nothing to say."""
-    numbered = {number: source.text for number, source in enumerate(sources, 1)}
-    read = partial(read_speech, entries=numbered)
-    return await ask_in_debate(model, prompt, {**data, "entries": numbered}, Speech, read)
+    entries = number_sources(sources)
+
+    def read(speech: Speech) -> Speech:
+        check_speech(speech.text, speech.used, entries)
+        return speech.replace(text=speech.text.strip())
+
+    return await ask_in_debate(model, prompt, {**data, "entries": entries}, Speech, read)
 
 
 async def ask_in_debate[S: Value, R](
@@ -74,7 +75,7 @@ async def ask_in_debate[S: Value, R](
     return await retry_without_passages(ask, compose_prompt(prompt, data), compose_prompt(prompt, bare))
 
 
-WRITE_POSITION = Job("debate", llm=_write)
+WRITE_OBJECTION = Job("debate", llm=_write, cached=False)
 WRITE_TURN = Job("debate", llm=_write, cached=False)
 
 
@@ -98,36 +99,24 @@ class Speaker(ABC):
         opening = Opening(person=self.policy.profile.person, mode=self.policy.mode)
         if not self._may_speak:
             return opening
-        if mode == "debate":
-            opening = opening.replace(note=await self._select_note())
-            await self.log_sources([source.id for source in opening.note])
-
-        write = self._argue if mode == "debate" else self._state_plainly
         try:
-            said = {message.kind: message for message in await write()}
+            if mode == "debate":
+                return await self._open_debate(opening)
+            return opening.replace(position=await self._state_plainly())
         except LlmError as error:
             return opening.replace(llm_failure=error.failure)
-        return opening.replace(position=said.get("position"), guess=said.get("guess"))
 
     @abstractmethod
-    async def answer_openly(self, asked: Sequence[Message]) -> list[Message]:
-        """Answer the mediator's posted questions."""
-
-    @abstractmethod
-    async def answer_privately(self, asked: Sequence[str]) -> list[Source]:
-        """Return the wordings that answer the mediator's private questions."""
+    async def write_reply(self) -> Rejoinder:
+        """Answer one of the others' messages in the question, and add to the note what they bring up."""
 
     @abstractmethod
     async def write_objection(self, proposal: Proposal, entry_ids: Sequence[str]) -> Message | None:
         """Object to a posted proposal from these entries."""
 
     @abstractmethod
-    async def _select_note(self) -> list[Source]:
-        """Choose the wordings that the mediator gets in confidence."""
-
-    @abstractmethod
-    async def _argue(self) -> list[Message]:
-        """Write a position for a debate, a guess, both or neither, and log their sources. Raises LlmError."""
+    async def _open_debate(self, opening: Opening) -> Opening:
+        """Fill in an empty opening with a position, a guess and a note, and log their sources."""
 
     @abstractmethod
     async def _list_bearing(self) -> list[ProfileEntry]:
@@ -137,7 +126,7 @@ class Speaker(ABC):
     async def _pick_likes(self, listed: OptionList, likes: Sequence[ProfileEntry]) -> list[ProfileEntry]:
         """Keep those of the `likes` whose liked thing is an answer to a list, best first. Raises LlmError."""
 
-    async def _state_plainly(self) -> list[Message]:
+    async def _state_plainly(self) -> Message | None:
         """Repeat the wordings that bear on the question, propose likes for its open lists, and log the sources."""
         proposed: dict[str, list[Option]] = {}
         liked: list[ProfileEntry] = []
@@ -155,7 +144,7 @@ class Speaker(ABC):
         sources = [source.id for source in (*said, *liked)]
         await self.log_sources(sources)
         message = self._build_message("position", " ".join(dict.fromkeys(sentences)), sources)
-        return [message.replace(proposed=proposed)] if message else []
+        return message and message.replace(proposed=proposed)
 
     async def _find_new_likes(self, listed: OptionList) -> list[ProfileEntry]:
         """Return the entries whose liked things the twin adds to a list: each thing once, and none that is listed."""
@@ -185,10 +174,10 @@ class Speaker(ABC):
         return self.policy.list_entries("group")
 
 
-def word_for_mediator(entry: ProfileEntry) -> Source:
-    """Return an entry of `DisclosurePolicy.list_entries` as a source, saying what the mediator may repeat of it."""
+def word_for_mediator(policy: DisclosurePolicy, entry: ProfileEntry) -> Source:
+    """Return an entry of `policy.list_entries` as a source, saying what the mediator may repeat of it."""
     is_safety_rule = entry.value.is_hard and entry.value.disclosure in ("food", "access")
-    return Source(id=entry.id, text=entry.wording, is_safety_rule=is_safety_rule, is_open=entry.audience == "group")
+    return policy.quote_entry(entry).replace(is_safety_rule=is_safety_rule, is_open=entry.audience == "group")
 
 
 def get_liked(entry: ProfileEntry) -> str:

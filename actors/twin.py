@@ -40,7 +40,7 @@ from parley.profile.entries import ProfileEntry
 from parley.profile.unread import ReadingStatus
 from parley.records import Evidence
 from parley.rooms.config import Mode
-from parley.rooms.debate import BRIEF_PREFIX, DisclosureRecord, Message, Opening, Source
+from parley.rooms.debate import BRIEF_PREFIX, DisclosureRecord, Message, Opening, Rejoinder, Source
 from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.recommendations import ConflictCause, ConflictQuery, RecommendationRecord, RecommendationRequest
@@ -333,17 +333,12 @@ class Twin:
             opening = await self._build_speaker(policy, question).write_position(mode)
         return opening.replace(importing=importing, limits_digest=digest)
 
-    async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
-        """Answer the mediator's posted questions, after journaling the answers' sources. Raises VoteError."""
+    async def write_reply(self, question: RoomQuestion) -> Rejoinder:
+        """Answer another member and add to the note, after journaling the sources of both. Raises VoteError."""
         async with self._enter_room(question) as policy:
-            topic = " ".join(message.text for message in asked)
+            topic = " ".join(message.text for message in question.messages if message.person != self.person)
             policy.posts = await self.memory.retrieval.shared.search_posts(policy, topic)
-            return await self._build_speaker(policy, question).answer_openly(asked)
-
-    async def answer_privately(self, question: RoomQuestion, asked: Sequence[str]) -> list[Source]:
-        """Return the wordings that answer private questions, after journaling their IDs alone. Raises VoteError."""
-        async with self._enter_room(question) as policy:
-            return await self._build_speaker(policy, question).answer_privately(asked)
+            return await self._build_speaker(policy, question).write_reply()
 
     async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
         """Judge a draft with all that the twin knows. The reasons and the entries used are journaled.

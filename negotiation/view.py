@@ -3,7 +3,6 @@
 from collections.abc import Collection, Iterator, Sequence
 from datetime import datetime
 from functools import cached_property
-from operator import itemgetter
 from typing import Literal
 from zoneinfo import ZoneInfo
 
@@ -129,7 +128,7 @@ class YourPart(_Shown):
     response: PersonResponse = Field(description="Your answer, if it still holds. Your twin gives none.")
     is_asked_again: bool = Field(description="You have answered before, but the proposal or the options have changed.")
     for_you: list[str] = Field(
-        description="What the result or what leads means for you: your share, tasks, time and price."
+        description="What the result or what leads means for you: your tasks, meetings and costs."
     )
     debate: OwnPart | None = Field(description="Null unless you take part, and the room has a debate.")
     is_guest: bool = Field(description="You may read this room, but nothing else of its project.")
@@ -277,8 +276,7 @@ class RoomView:
     def describe_for_reader(self, timezone: str | None = None, gone: Collection[str] = ()) -> list[str]:
         """Return what the decision, or what leads, asks of the reader: their hours, costs and tasks.
 
-        A debate's line on what they get and give comes first, until lines of the plan, by ID, are `gone`. Those ask
-        nothing.
+        The lines of the plan with the IDs `gone` ask nothing.
         """
         question = self.config.question
         person = self.reader.person
@@ -286,21 +284,18 @@ class RoomView:
             return []
 
         result = self._round.result
-        lines = []
         if self.config.has_debate:
             proposal = self._view_debate(timezone).proposal
             winner = proposal.resolution if proposal else None
-            if proposal and person in proposal.shares and not gone:
-                lines.append(proposal.shares[person])
         else:
             winner = self._show_winner(result) if result else None
+        if winner is None:
+            return []
 
-        if winner:
-            zone = ZoneInfo(timezone or question.timezone)
-            kept = drop_lines(question, result.adopted, gone) if result and gone else [winner]
-            holding = join_facts([option.facts for option in kept])
-            lines += describe_for_person(question, winner, result.absent if result else {}, person, zone, holding)
-        return lines
+        zone = ZoneInfo(timezone or question.timezone)
+        kept = drop_lines(question, result.adopted, gone) if result and gone else [winner]
+        holding = join_facts([option.facts for option in kept])
+        return describe_for_person(question, winner, result.absent if result else {}, person, zone, holding)
 
     def _show_winner(self, result: Result) -> Option | None:
         """Return a result's winner, unless the reader may not see a part of it."""
@@ -378,7 +373,8 @@ class RoomView:
         result = self._publish_result(self._round)
         votes = filter(shown.shows_author, history.get_submissions().select(Vote))
 
-        debate = self._view_debate(timezone).build_state() if latest.has_debate else None
+        debate_view = self._view_debate(timezone) if latest.has_debate else None
+        debate = debate_view.build_state() if debate_view else None
         response, is_asked_again = self._find_response(debate)
         return RoomState(
             room_id=question.room,
@@ -416,7 +412,7 @@ class RoomView:
                 response=response,
                 is_asked_again=is_asked_again,
                 for_you=self.describe_for_reader(timezone),
-                debate=shown.find_own_part(),
+                debate=debate_view.build_own_part() if debate_view else None,
                 is_guest=self.reader.is_guest,
             ),
         )
@@ -440,11 +436,11 @@ class RoomView:
         """
         observable = []
         for stored in self._events:
-            if posted := self._posted.get(stored.version):  # A held message comes where it was posted.
-                observable.append((posted.posted_at, "message", stored))
+            if stored.version in self._posted:
+                observable.append(("message", stored))
             elif self._is_observable(stored):
-                observable.append((stored.version, stored.event.kind, stored))
-        return [(name, stored) for _, name, stored in sorted(observable, key=itemgetter(0))]
+                observable.append((stored.event.kind, stored))
+        return observable
 
     def publish_event(self, stored: StoredEvent) -> Frame | ActionOut | None:
         """Return what the stream shows of an event, or None if it is hidden from the reader."""
@@ -499,8 +495,6 @@ class RoomView:
         posted = {}
         hidden_at: dict[str, int | None] = {}
         for message in self._history.conversation.messages:
-            if message.posted_at is None:
-                continue
             id = message.content.id
             was_hidden = hidden_at.get(id, 0)
             if was_hidden is not None and was_hidden < message.version:

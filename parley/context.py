@@ -86,7 +86,7 @@ class ProjectBriefing(Value):
         decisions: The part of its plan that bears on the question.
         ended: The IDs of the lines that the room names, and that another decision has ended meanwhile.
         done_tasks: Those that were finished last.
-        shares: Who got and gave what in its latest debates, newest first.
+        concessions: Who gave up what in its latest debates, newest first.
         sources: The journal IDs of all of these, by which an erasure finds the rooms that may repeat them.
     """
 
@@ -95,7 +95,7 @@ class ProjectBriefing(Value):
     decisions: tuple[BriefedDecision, ...] = ()
     ended: tuple[str, ...] = ()
     done_tasks: tuple[str, ...] = ()
-    shares: tuple[str, ...] = ()
+    concessions: tuple[str, ...] = ()
     sources: tuple[str, ...] = ()
 
     @property

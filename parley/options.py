@@ -122,6 +122,10 @@ class Facts(Value):
             tasks=[task for task in self.tasks if task.owner in (person, None)],
         )
 
+    def list_labels(self) -> list[str]:
+        """Return the label of each fact, with which its line in `describe` begins."""
+        return [fact.label for _, facts in self for fact in facts]
+
     def split(self) -> list["Facts"]:
         """Return each fact on its own, in the order of `describe`."""
         return [Facts.model_validate({kind: [fact]}) for kind, facts in self for fact in facts]

@@ -12,7 +12,7 @@ from parley.identity import derive_id
 from parley.journal import NewEvent, StoredEvent
 from parley.records import Authorship, Entity, Fact, Fence, Memory, Value
 from parley.rooms.config import Mode
-from parley.rooms.debate import Message, Opening, Source
+from parley.rooms.debate import Message, Opening, Rejoinder
 from parley.rooms.lessons import Lesson
 from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
@@ -372,11 +372,8 @@ class Participant(Protocol):
         In a poll there is no note, and code words the position. It proposes what the person likes for open lists.
         """
 
-    async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
-        """Answer those of the mediator's posted questions that the twin can. The room gives each answer its ID."""
-
-    async def answer_privately(self, question: RoomQuestion, asked: Sequence[str]) -> list[Source]:
-        """Return the wordings that answer the mediator's private questions. The twin stores none of the questions."""
+    async def write_reply(self, question: RoomQuestion) -> Rejoinder:
+        """Answer one of the others' messages if there is anything to say, and add to the note what they bring up."""
 
     async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
         """Give a verdict on each option of a draft, and strike the lines that misstate or expose the person."""

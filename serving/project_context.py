@@ -33,7 +33,7 @@ _NOTE_CHARS = 12_000
 _PASSAGE_CHARS = 8_000
 _CONVERSATION_CHARS = 8_000
 _DECISION_CHARS = 16_000
-_SHARE_CHARS = 6_000
+_CONCESSION_CHARS = 6_000
 
 
 class ProjectContextService:
@@ -66,7 +66,8 @@ class ProjectContextService:
         decisions = await self._brief_decisions(config, plan, topic)
         ended = {id for id, line in plan.lines.items() if line.state == "ended"}
         done = _list_done_tasks(plan)
-        shares = await self._load_shares(plan, asked.participants) if config.has_debate and not config.is_plan else []
+        has_mediator = config.has_debate and not config.is_plan
+        concessions = await self._load_concessions(plan, asked.participants) if has_mediator else []
         notes = await self.load_notes(asked.project, topic)
         conversation = await self._load_conversation(asked.project, topic)
         return ProjectBriefing(
@@ -75,8 +76,8 @@ class ProjectContextService:
             decisions=tuple(decisions.values()),
             ended=tuple(id for id in asked.project_context.ends if id in ended),
             done_tasks=tuple(task.quote for task in done),
-            shares=tuple(share.quote for share in shares),
-            sources=(*decisions, *(text.source for text in (*notes, *conversation, *done, *shares))),
+            concessions=tuple(given.quote for given in concessions),
+            sources=(*decisions, *(text.source for text in (*notes, *conversation, *done, *concessions))),
         )
 
     async def _brief_decisions(self, config: RoomConfig, plan: ProjectPlan, topic: str) -> dict[str, BriefedDecision]:
@@ -101,12 +102,12 @@ class ProjectContextService:
         others = take_fitting([id for id in ranked if id not in named], sizes.__getitem__, _DECISION_CHARS)
         return {id: briefed[id] for id in (*named, *others)}
 
-    async def _load_shares(self, plan: ProjectPlan, readers: Collection[str]) -> list[ContextCitation]:
-        """Return who got and gave what in each of the latest debates, unless that has been withdrawn.
+    async def _load_concessions(self, plan: ProjectPlan, readers: Collection[str]) -> list[ContextCitation]:
+        """Return who gave up what in each of the latest debates, unless that has been withdrawn.
 
         A debate among some members is left out unless all `readers` took part, since the mediator may repeat it.
         """
-        shares = []
+        concessions = []
         for decision in [decision for decision in plan.decisions if decision.is_debated][:_LATEST_DEBATES]:
             history = RoomHistory(await read_listed_room(self._adapters.journal, room_address(decision.room_id)))
             if history.opening is None or history.status != "closed":
@@ -114,11 +115,11 @@ class ProjectContextService:
 
             proposal = DebateView(Debate(history), Reader(insider=True)).proposal
             is_readable = history.get_config().open_to_members or set(readers) <= set(decision.makers)
-            if is_readable and proposal and proposal.shares:
+            if is_readable and proposal and proposal.concessions:
                 made = [stored for stored in select(history.events, ProposalMade) if stored.event.proposal == proposal]
-                text = "\n".join([_head(decision), *sorted(proposal.shares.values())])
-                shares.append(ContextCitation(source=str(made[-1].id), quote=text))
-        return _fit(shares, _SHARE_CHARS)
+                text = f"{_head(decision)}\n{proposal.concessions}"
+                concessions.append(ContextCitation(source=str(made[-1].id), quote=text))
+        return _fit(concessions, _CONCESSION_CHARS)
 
     async def load_notes(self, project: str, topic: str) -> list[ContextCitation]:
         """Return the project's description, its newest notes, and the shared passages that are nearest to a topic."""

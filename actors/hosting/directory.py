@@ -29,8 +29,7 @@ _BACKOFF = Backoff(retries=6, initial_s=0.125)
 _ROOM_METHODS = (
     Twin.ready,
     Twin.write_position,
-    Twin.answer_openly,
-    Twin.answer_privately,
+    Twin.write_reply,
     Twin.judge,
     Twin.write_objection,
     Twin.list_busy_times,
@@ -179,8 +178,7 @@ class TwinHandle:
 
     # Rooms and the projector take a handle in place of a twin or its memory.
     write_position = Forwarded(Twin.write_position)
-    answer_openly = Forwarded(Twin.answer_openly)
-    answer_privately = Forwarded(Twin.answer_privately)
+    write_reply = Forwarded(Twin.write_reply)
     judge = Forwarded(Twin.judge)
     write_objection = Forwarded(Twin.write_objection)
     list_busy_times = Forwarded(Twin.list_busy_times)

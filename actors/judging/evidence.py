@@ -228,14 +228,14 @@ def _present_choice(id: str, decision: OwnChoice, timezone: str) -> PromptEviden
 
 
 def _present_calendar(request: MatchRequest, times: Sequence[Interval]) -> Iterator[PromptEvidence]:
-    """Yield as evidence the appointments on the days of these times."""
+    """Yield as evidence the appointments on the days of these times, and those of which the mediator was told."""
     question = request.question
     zone = question.zone
     dates = {(time.start.astimezone(zone).date(), (time.end - _SECOND).astimezone(zone).date()) for time in times}
     days = [span_days(first, max(first, last), zone) for first, last in dates]
     for known in request.profile.busy:
         busy = known.busy
-        if any(busy.start < day.end and day.start < busy.end for day in days):
+        if known.evidence_id in question.cited or any(busy.start < day.end and day.start < busy.end for day in days):
             start = _format_time(busy.start, question.timezone)
             end = _format_time(busy.end, question.timezone)
             title = mask_text(busy.title)[:MAX_QUOTE_CHARS]

@@ -13,7 +13,7 @@ from actors.judging.passages import LoadNamespace, retrieve_passages
 from actors.judging.request import MatchRequest, MatchResult, OptionMatcher, Passage, cite_limit
 from actors.judging.verdict import settle_verdicts
 from actors.judging.workload import measure_workload
-from actors.profile.budget import select_entries, sort_by_ranking
+from actors.profile.budget import BUDGET_TOKENS, FOLLOW_UP_TOKENS, select_entries, sort_by_ranking
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.profile.visibility import hide_unused_words
@@ -140,7 +140,8 @@ class Judge:
     async def _select_evidence(self, request: MatchRequest, read: Sequence[str]) -> MatchRequest:
         """Add to a request the entries and choices nearest to its question, and to the other texts that are `read`.
 
-        First come the entries that the twin has cited in the room, and those that update a passage.
+        All that the twin has cited in the room is among them, since the mediator may repeat it. A proposal is
+        specific, so it needs fewer of the others.
         """
         if self.selector is None:
             return request
@@ -148,12 +149,13 @@ class Judge:
         question = request.question
         searches = await self.selector.list_searches(question)
         updates = [id for passage in request.passages for id in passage.updates]
-        ranking = [*question.cited, *updates, *await self.selector.rank([*searches, *join_searches(read)])]
+        ranking = [*updates, *await self.selector.rank([*searches, *join_searches(read)])]
 
         profile = request.profile
         entries = [*_list_superseded(profile, question.cited, updates), *restore_reasons(profile).current]
         choices = list(sort_by_ranking(profile.precedents, ranking))
-        return request.replace(entries=select_entries(entries, ranking), choices=choices)
+        budget = FOLLOW_UP_TOKENS if request.draft.is_proposal else BUDGET_TOKENS
+        return request.replace(entries=select_entries(entries, ranking, budget, question.cited), choices=choices)
 
 
 def _exclude_votes(profile: Profile, room: str) -> Profile:
@@ -173,7 +175,7 @@ def _select_for_mediator(policy: DisclosurePolicy, verdicts: Sequence[Verdict]) 
         return ()
 
     readable = [*policy.list_entries("group"), *policy.list_entries("mediator")]
-    return tuple(word_for_mediator(entry) for entry in readable if entry.id in cited)
+    return tuple(word_for_mediator(policy, entry) for entry in readable if entry.id in cited)
 
 
 def _list_superseded(profile: Profile, cited: Sequence[str], updates: Sequence[str]) -> list[ProfileEntry]:

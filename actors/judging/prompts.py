@@ -67,12 +67,13 @@ states a current one that no constraint covers, put the passage's number into `b
 applies. A dislike, an opinion or a refusal of what the group should do, however firm, is only a low rating.
 
 Always give `struck`, empty unless you `may_strike`. It has the lines, also of the `words`, that give them a view, \
-fact or promise that is not theirs, or reveal or hint at something private of theirs. Usually there is none. A \
-twin's guess is not their view, unless the line says that it is only a guess. Nothing is private that the question, \
-the debate, an `open_entry` or an `open_constraint` says. Never strike a line because they dislike it, or because it \
-gives them a task, says what the decision gives or costs them, quietly serves a private wish, or is a safety rule that \
-names nobody. But do strike a line that gives one of the option's `facts`, which are the lines that code books, \
-another weekday, date, time or price.
+fact or promise that is not theirs, reveal or hint at something private of theirs, or give away their fallback, a \
+confession or a remark on a colleague as theirs. Usually there is none. A twin's guess is not their view. Nothing is \
+private that the question or the debate says, and an `open_entry` or an `open_constraint` may be given as a reason \
+unless it lets anybody guess a confidence. Never strike a line because they dislike it, or because it gives them a \
+task, says what the decision gives or costs them, quietly serves a private wish, or is a safety rule that names \
+nobody. But do strike a line that disagrees with the option's `facts`, which are the lines that code books: it has \
+another day, time or price, or has this person attend or pay what the facts leave out.
 
 {DATA_ONLY}
 

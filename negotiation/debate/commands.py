@@ -2,18 +2,16 @@
 
 from dataclasses import dataclass
 from typing import override
-from uuid import UUID
 
 from negotiation.debate.count import DECLINE, TELL_THEM, find_response, list_own_vetoers
 from negotiation.debate.state import Debate
 from negotiation.shared.inputs import RoomCommand, RoomInput
 from negotiation.shared.limits import read_limit_answer
-from negotiation.shared.messages import compose_message, write_comment, write_confidence, write_position
+from negotiation.shared.messages import write_comment, write_confidence, write_position
 from negotiation.shared.seats import require_seat, require_speaker
 from negotiation.shared.state import RoomHistory
 from parley.errors import RequestError
-from parley.rooms.debate import Message
-from parley.rooms.outcomes import SAY_THIS, Question
+from parley.rooms.outcomes import Question
 from parley.rooms.proposals import PrivateQuestion, Proposal, announce
 from parley.rooms.submissions import (
     Agreed,
@@ -22,7 +20,6 @@ from parley.rooms.submissions import (
     Objected,
     PassRequested,
     QuestionAnswered,
-    RoomAnswer,
 )
 
 
@@ -31,6 +28,7 @@ class StatePosition(RoomCommand):
     """A participant's own answer to the room's question, before or after a proposal. Their twin learns from it.
 
     It replaces their twin's guess and, unless it `is_private` to the mediator, their earlier position.
+    The very words of that guess confirm it: they are posted as the person's own, and the twin's position stays.
     """
 
     person: str
@@ -38,7 +36,7 @@ class StatePosition(RoomCommand):
     is_private: bool = False
 
     @override
-    def read(self, history: RoomHistory) -> RoomInput:
+    def read(self, history: RoomHistory) -> RoomInput | None:
         config = history.get_config()
         require_speaker(config, self.person)
         if not config.has_debate:
@@ -49,9 +47,27 @@ class StatePosition(RoomCommand):
         if not text:
             raise RequestError("A position needs words.", 422, "Say what you want, and why.")
 
+        guess = history.conversation.find_open_guess(self.person)
+        is_right = guess is not None and guess.text == text
         if self.is_private:
-            return RoomInput(write_confidence(history, self.person, text, None))
-        return RoomInput(write_position(history, self.person, text))
+            words = write_confidence(history, self.person, text, None)
+        elif guess and is_right:
+            words = write_comment(history, self.person, text, key=guess.id)
+        elif _has_confirmed(history, self.person, text):  # This is a retry.
+            return None
+        else:
+            words = write_position(history, self.person, text)
+
+        if guess is None:
+            return RoomInput(words)
+        return RoomInput(GuessAnswered(person=self.person, question=guess.id, words=words.id, is_right=is_right), words)
+
+
+def _has_confirmed(history: RoomHistory, person: str, text: str) -> bool:
+    """Return whether these words stand as a person's confirmation of a guess."""
+    answers = history.get_submissions().select(GuessAnswered)
+    said = (history.conversation.find_message(answer.words) for answer in answers if answer.is_right)
+    return any(message and (message.person, message.text) == (person, text) for message in said)
 
 
 @dataclass(frozen=True)
@@ -163,35 +179,9 @@ def read_answer(history: RoomHistory, question: Question, answer: str, *, tell_g
     if not answer:
         raise RequestError("The answer is empty.", 422, f"Write it, or answer “{question.answers[-1]}”.")
 
-    if guess := history.conversation.find_message(question.id):
-        given = _read_correction(history, guess, answer, tell_group=tell_group)
-        own = history.get_submissions().get_own(guess.person).values()
-        answers = [earlier for earlier in own if isinstance(earlier, Agreed | Objected | RoomAnswer)]
-        if guess in history.conversation.list_held_guesses() or answers[-1:] == [given.submission]:  # or a retry
-            return given
-    elif asked := Debate(history).questions.get(question.id):
+    if asked := Debate(history).questions.get(question.id):
         return _read_words(history, asked, answer, tell_group=tell_group)
     raise RequestError("That question is settled or withdrawn.", 409, "Check your latest questions.")
-
-
-def _read_correction(history: RoomHistory, guess: Message, answer: str, *, tell_group: bool) -> RoomInput:
-    """Read the confirmation of a guess, or the words that replace it. To confirm an objection is to object."""
-    person = guess.person
-    is_said = answer.casefold() == SAY_THIS.casefold()
-    text = guess.text if is_said else answer
-    is_private = not (is_said or tell_group)
-
-    answered = history.conversation.find_message(guess.replies_to)
-    if text == guess.text and answered and answered.kind == "proposal":
-        is_veto = person in list_own_vetoers(Debate(history))  # They had no box to tick.
-        return Object(person, text, UUID(answered.id).hex, is_private, is_veto).read(history)
-
-    if is_private:
-        words = write_confidence(history, person, text, guess.replies_to)
-    else:
-        words = compose_message(history.get_config().question.room, person, text, guess.replies_to, guess.id, None)
-    reply = GuessAnswered(person=person, question=guess.id, words=words.id, is_right=text == guess.text)
-    return RoomInput(reply, comment=words)
 
 
 def _read_words(history: RoomHistory, asked: PrivateQuestion, answer: str, *, tell_group: bool) -> RoomInput:

@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator
 from typing import Literal
 
+from negotiation.debate.phases import Phase
 from negotiation.debate.state import Debate
 from negotiation.shared.deadline import is_closing
 from negotiation.shared.ending import count_expected
@@ -142,7 +143,7 @@ def count_debate(debate: Debate, members: Collection[str]) -> Result:
 
     outcome: Outcome = "decided"
     if debate.checked is None:
-        outcome = "incomplete" if debate.outcome != "done" else "no_options"
+        outcome = "no_options" if debate.phase is Phase.BLOCKED else "incomplete"
     elif debate.proposal is None or is_vetoed(debate):
         outcome = "all_vetoed"
     elif _is_outdated(debate, debate.proposal.resolution):
@@ -151,8 +152,6 @@ def count_debate(debate: Debate, members: Collection[str]) -> Result:
         outcome = "none_acceptable" if "against" in stances else "no_opinion"
 
     pending = tuple(_list_pending(debate)) if debate.proposal else ()
-    unsettled = [guess for guess in debate.list_guesses() if find_response(debate, guess.person) != "agreed"]
-    guesses = map(debate.history.conversation.present_guess, unsettled)
     asked = [*map(_present_question, debate.list_open_questions()), *_ask_about_limits(debate)]
     return Result(
         outcome=outcome,
@@ -160,10 +159,10 @@ def count_debate(debate: Debate, members: Collection[str]) -> Result:
         provisional=outcome == "decided" and bool(pending),
         is_best_guess=outcome == "decided" and lead <= stances.count("unknown"),
         pending=pending,
-        questions=(*_keep_first_of_each(guesses), *_keep_first_of_each(asked)),
+        questions=tuple(_keep_first_of_each(asked)),
         llm_failure=_find_llm_failure(debate),
-        is_reading=debate.outcome == "awaits_text",
-        awaits_text=debate.outcome == "awaits_text" and not is_closing(debate.history),
+        is_reading=debate.phase is Phase.READING,
+        awaits_text=debate.phase is Phase.READING and not is_closing(debate.history),
     )
 
 
@@ -198,12 +197,11 @@ def _find_llm_failure(debate: Debate) -> LlmFailure | None:
 
     A spent budget is waited out only while there is no proposal to decide on.
     """
-    failures = {debate.outcome, *(check.llm_failure for check in debate.list_checks())}
-    if "unavailable" in failures:
+    if debate.phase is Phase.OUTAGE or any(check.llm_failure == "unavailable" for check in debate.list_checks()):
         return "unavailable"
-    if debate.outcome == "over_budget" and debate.proposal is None:
+    if debate.phase is Phase.OVER_BUDGET and debate.proposal is None:
         return "over_budget"
-    return "failed" if debate.outcome == "failed" else None
+    return "failed" if debate.phase is Phase.FAILED else None
 
 
 def _keep_first_of_each(questions: Iterable[Question]) -> list[Question]:

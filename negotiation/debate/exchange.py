@@ -5,12 +5,6 @@ from negotiation.debate.state import Debate
 from parley.rooms.submissions import LimitAnswered
 
 
-def list_guessed(debate: Debate, person: str) -> list[str]:
-    """Return the guesses that a person has yet to confirm, each after what it answers and before what it rests on."""
-    own = [guess for guess in debate.drop_refused(debate.list_guesses()) if guess.person == person]
-    return [f"{_name_subject(debate, guess.replies_to)}: {guess.text} (Based on: {guess.basis})" for guess in own]
-
-
 def list_told(debate: Debate, person: str) -> list[str]:
     """Return a person's own note, confidences and noes to a doubt, for their twin to protect and to judge by."""
     lines = [source.text for source in debate.list_own_note(person)]

@@ -12,7 +12,9 @@ def check_prediction(history: RoomHistory, answer: Agreed | Objected | GuessAnsw
     question = history.get_config().question
     if isinstance(answer, GuessAnswered):
         reply = "confirmed" if answer.is_right else "corrected"
-        return PredictionLesson(answer.person, question, answer.question, reply, answer.is_right)
+        guess = history.conversation.find_message(answer.question)
+        sure = guess.sure if guess else None
+        return PredictionLesson(answer.person, question, answer.question, reply, answer.is_right, sure)
 
     side = predict_side(Debate(history).get_verdict(answer.person).expected_score)
     if not side:

@@ -12,21 +12,6 @@ from parley.rooms.proposals import PrivateQuestion, Proposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import PlanSubmitted
 
-MAX_QUESTIONS = 3
-"""How many questions the mediator may put to twins at a time."""
-
-
-@dataclass(frozen=True)
-class TwinQuestion:
-    """A question to the twins of these `people`, or to all if there are none."""
-
-    text: str
-    people: Sequence[str] = ()
-
-    def is_for(self, person: str) -> bool:
-        """Return whether this person's twin is asked."""
-        return not self.people or person in self.people
-
 
 @dataclass(frozen=True)
 class Setback:
@@ -53,11 +38,9 @@ class Briefing:
         question: Its `messages` are the debate.
         free_times: If the question involves time, when everybody or most are free within its period.
         notes: By person ID, what their twin has told the mediator. Only what `is_open` may be repeated.
-        guesses: By person ID, what their twin thinks that they would say. No other member has read it.
         confided: By person ID, what they wrote to the mediator alone, and what became of its questions to them.
         standing: The proposal that people have seen, if any.
         setback: Why its last text failed the check, or why the `standing` one is no longer possible.
-        asked_twins: Its private questions to twins, whose answers are among the `notes`.
         may_ask: The IDs of the people whom it may ask a private question.
         must_propose: It may ask people only beside a proposal.
         unchecked: The question's requirements on the result that code cannot check.
@@ -68,12 +51,9 @@ class Briefing:
     project: ProjectBriefing = field(default_factory=ProjectBriefing)
     free_times: Sequence[str] = ()
     notes: Mapping[str, Sequence[Source]] = field(default_factory=dict)
-    guesses: Mapping[str, Sequence[str]] = field(default_factory=dict)
     confided: Mapping[str, Sequence[str]] = field(default_factory=dict)
     standing: Proposal | None = None
     setback: Setback | None = None
-    asked_twins: Sequence[TwinQuestion] = ()
-    may_ask_twins: bool = False
     may_ask: Sequence[str] = ()
     must_propose: bool = True
     unchecked: Sequence[str] = ()
@@ -84,23 +64,19 @@ class Briefing:
 
     def has_secret_of(self, person: str) -> bool:
         """Return whether it holds something of a person's that the others have not read."""
-        return bool(self.notes.get(person) or self.confided.get(person) or self.guesses.get(person))
+        return bool(self.notes.get(person) or self.confided.get(person))
 
 
 @dataclass(frozen=True)
 class Move:
-    """The answer to a briefing: questions `to_twins`, or else a `proposal`, questions `to_people`, or both."""
+    """The answer to a briefing: a `proposal`, questions `to_people`, or both."""
 
     proposal: Proposal | None = None
     to_people: Sequence[PrivateQuestion] = ()
-    to_twins: Sequence[TwinQuestion] = ()
 
 
 class Mediator(Protocol):
     """Leads a debate. Every method may raise `LlmError`."""
-
-    async def ask_openly(self, question: RoomQuestion) -> Sequence[TwinQuestion]:
-        """Return up to `MAX_QUESTIONS` for twins to answer in public. It sees only the question and its messages."""
 
     async def propose(self, briefing: Briefing) -> Move:
         """Propose a decision, or ask what the briefing allows."""

@@ -7,9 +7,9 @@ from functools import partial
 
 from pydantic import Field
 
-from negotiation.debate.mediator import MAX_QUESTIONS, Briefing, Move, TwinQuestion
-from negotiation.debate.prompts import ASK_PROMPT, FACTS_PROMPT, PROBE_PROMPT, PROPOSE_PROMPT
-from negotiation.shared.written_facts import WrittenFacts, find_people, find_person, read_facts
+from negotiation.debate.mediator import Briefing, Move
+from negotiation.debate.prompts import FACTS_PROMPT, PROBE_PROMPT, compose_instructions
+from negotiation.shared.written_facts import WrittenFacts, find_person, read_facts
 from parley.context import BriefedDecision, ProjectBriefing
 from parley.errors import LlmRefusal
 from parley.identity import derive_id
@@ -29,19 +29,6 @@ _MAX_QUESTION_WORDS = 59  # a phone's screen
 _MAX_LINE_CHARS = 400
 
 
-class AskedTwins(Value):
-    """A question to the twins of these members, or of all."""
-
-    text: str = Field(min_length=1, max_length=_MAX_LINE_CHARS)
-    members: tuple[str, ...] = ()
-
-
-class OpenQuestions(Value):
-    """What you ask the twins in public, if anything."""
-
-    questions: tuple[AskedTwins, ...] = ()
-
-
 class AskedPerson(Value):
     """A private question to one member."""
 
@@ -50,38 +37,25 @@ class AskedPerson(Value):
     sentence: str = ""
 
 
-class MemberShare(Value):
-    """What one member gets and gives."""
-
-    member: str
-    line: str = Field(min_length=1)
-
-
 class MediatorText(Value):
     """A proposal, private questions, or both."""
 
-    ask_twins: tuple[AskedTwins, ...] = ()
     keeps_decision: bool = False
     ends: tuple[int, ...] = Field(default=(), description="The numbers of the lines of the `plan` that it ends")
     headline: str = Field(default="", max_length=_MAX_LINE_CHARS)
     decision: str = ""
-    shares: tuple[MemberShare, ...] = ()
     explanation: str = ""
+    concessions: str = ""
     dissent: str = ""
     facts: WrittenFacts = WrittenFacts()
     picks: tuple[str, ...] = Field(default=(), description="The labels of the listed options that it takes")
     ask_people: tuple[AskedPerson, ...] = ()
 
 
-async def _ask_openly(model: ChatModel, question: RoomQuestion) -> list[TwinQuestion]:
-    """Write the open questions in one call. Raises LlmError."""
-    messages = compose_prompt(ASK_PROMPT, _drop_empty(_present_question(question)))
-    return await ask_and_read(model, messages, OpenQuestions, lambda answer: _read_asked(question, answer.questions))
-
-
 async def _propose(model: ChatModel, briefing: Briefing) -> Move:
     """Write a proposal or private questions in one call. Raises LlmError."""
-    messages = compose_prompt(PROPOSE_PROMPT, _drop_empty(_present_briefing(briefing)))
+    data = _drop_empty(_present_briefing(briefing))
+    messages = compose_prompt(compose_instructions(data), data)
     return await ask_and_read(model, messages, MediatorText, partial(_read_move, briefing))
 
 
@@ -132,37 +106,29 @@ def _present_briefing(briefing: Briefing) -> dict[str, object]:
     for person in question.participants:
         note = briefing.notes.get(person, ())
         name = question.get_name(person)
-        told_openly[name] = [source.text for source in note if source.is_open]
-        in_confidence[name] = [source.text for source in note if not source.is_open]
+        told_openly[name] = [source.dated_text for source in note if source.is_open]
+        in_confidence[name] = [source.dated_text for source in note if not source.is_open]
         in_confidence[name] += briefing.confided.get(person, ())
 
-    context = {
-        "notes": project.notes,
-        "conversation": project.conversation,
-        "done_tasks": project.done_tasks,
-        "earlier_shares": project.shares,
-    }
     numbers = {id: number for number, id in enumerate(project.lines, 1)}
     standing_ends = briefing.standing.resolution.ends if briefing.standing else ()
     return _present_question(question) | {
         "today": _describe_day(question, briefing.now),
         "organiser": question.names.get(question.opened_by or ""),
-        "project": _drop_empty(context),
+        "project": _drop_empty({"notes": project.notes, "conversation": project.conversation}),
+        "earlier": _drop_empty({"concessions": project.concessions, "done_tasks": project.done_tasks}),
         "plan": [_present_decision(decision, numbers) for decision in project.decisions],
         "asked_to_change": [number for id, number in numbers.items() if id in question.project_context.ends],
         "most_hours": {question.get_name(person): hours for person, hours in question.hours.items()},
         "rules": question.rules.model_dump(exclude_defaults=True),
         "requirements": briefing.unchecked,
         "free_times": briefing.free_times,
-        "you_asked_twins": [asked.text for asked in briefing.asked_twins],
-        "guesses": _drop_empty({question.get_name(person): lines for person, lines in briefing.guesses.items()}),
         "told_openly": _drop_empty(told_openly),
         "in_confidence": _drop_empty(in_confidence),
         "standing_proposal": briefing.standing and briefing.standing.list_lines(question),
         "standing_proposal_ends": [number for id, number in numbers.items() if id in standing_ends],
         "plan_has_changed_since": not set(project.ended).isdisjoint(standing_ends),
         "setback": briefing.setback and _drop_empty(asdict(briefing.setback)),
-        "may_ask_twins": briefing.may_ask_twins,
         "may_ask": list(map(question.get_name, briefing.may_ask)),
         "may_wait_for_answers": bool(briefing.may_ask) and not briefing.must_propose,
     }
@@ -182,17 +148,8 @@ def _drop_empty(data: Mapping[str, object]) -> dict[str, object]:
     return {name: value for name, value in data.items() if value}
 
 
-def _read_asked(question: RoomQuestion, asked: Sequence[AskedTwins]) -> list[TwinQuestion]:
-    return [
-        TwinQuestion(item.text, find_people(_name_members(question), item.members)) for item in asked[:MAX_QUESTIONS]
-    ]
-
-
 def _read_move(briefing: Briefing, answer: MediatorText) -> Move:
     """Convert the model's answer. Raises ValueError with what it has to correct."""
-    if answer.ask_twins and briefing.may_ask_twins:
-        return Move(to_twins=_read_asked(briefing.question, answer.ask_twins))
-
     to_people = _read_private_questions(briefing, answer.ask_people)
     if answer.headline or answer.decision or answer.keeps_decision:
         return Move(_read_proposal(briefing, answer), to_people)
@@ -252,11 +209,10 @@ def _read_new_proposal(briefing: Briefing, answer: MediatorText) -> Proposal:
     if resolution.has_begun(briefing.now, question.zone):
         raise ValueError("give only meetings that have not begun")
 
-    members = _name_members(question)
     return Proposal(
         resolution=resolution,
-        shares={find_person(members, share.member): " ".join(share.line.split()) for share in answer.shares},
         explanation=answer.explanation.strip(),
+        concessions=answer.concessions.strip(),
         picks=tuple(picks),
     )
 
@@ -311,7 +267,6 @@ async def check_ability(model: ChatModel) -> list[str]:
     return [failure for failure, passed in cases.items() if not passed]
 
 
-ASK_TWINS = Job("debate", llm=_ask_openly, cached=False)
 PROPOSE = Job("debate", llm=_propose, test=check_ability, cached=False)
 PROBE_TEXT = Job("debate", llm=_probe, cached=False)
 READ_FACTS = Job("debate", llm=_read_plan, cached=False)
@@ -322,10 +277,6 @@ class LlmMediator:
     """A `Mediator` that makes one call of the `model` for each method."""
 
     model: ChatModel
-
-    async def ask_openly(self, question: RoomQuestion) -> Sequence[TwinQuestion]:
-        """Return the questions that twins are to answer in public."""
-        return await ASK_TWINS.run(self.model, question)
 
     async def propose(self, briefing: Briefing) -> Move:
         """Propose a decision, or ask what the briefing allows."""

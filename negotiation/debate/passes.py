@@ -1,22 +1,20 @@
 """One pass of a debate. `negotiation/debate/schedule.py` says when one is held.
 
-    positions -> open questions -> proposal -> check -> objections -> another proposal
+    positions -> replies -> proposal -> check -> objections -> another proposal
 
-Private questions to twins, and texts that fail the check, are never stored. An interrupted pass begins anew, with the
-positions that it had.
+A text that fails the check is never stored. An interrupted pass begins anew, with what the twins had said.
 """
 
 import logging
-from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
 
 from negotiation.debate.count import find_response, is_impossible
-from negotiation.debate.exchange import list_exchange, list_guessed
+from negotiation.debate.exchange import list_exchange
 from negotiation.debate.free_times import list_free_stretches
-from negotiation.debate.mediator import Briefing, Mediator, Move, TwinQuestion
+from negotiation.debate.mediator import Briefing, Mediator, Move
 from negotiation.debate.review import (
     Review,
     TwinsAbsent,
@@ -28,6 +26,7 @@ from negotiation.debate.review import (
 )
 from negotiation.debate.schedule import awaits_answers, find_halfway
 from negotiation.debate.state import Debate
+from negotiation.shared.conversation import Conversation
 from negotiation.shared.deadline import is_closing, may_propose
 from negotiation.shared.journal import RoomJournal, RoundSuperseded
 from negotiation.shared.panel import Panel
@@ -50,10 +49,10 @@ from parley.events.room import (
     PersonAsked,
     ProposalMade,
     RoomEvent,
+    StepStarted,
     VerdictsGiven,
     WordsRefused,
 )
-from parley.identity import derive_id
 from parley.llm.cause import charge_to
 from parley.rooms.debate import MEDIATOR, Message, Source
 from parley.rooms.proposals import Proposal, announce
@@ -99,7 +98,8 @@ class Pass:
         """The room's question, with the debate so far."""
         debate = self._debate
         said = debate.history.conversation.messages
-        unread = [posted.content.id for posted in said if posted.is_own and posted.version > debate.read_version]
+        read_version = debate.progress.read_version
+        unread = [posted.content.id for posted in said if posted.is_own and posted.version > read_version]
         return debate.config.question.replace(messages=list_heard(debate.history, unread), briefing=self.twins.briefing)
 
     async def hold(self) -> PassOutcome:
@@ -119,11 +119,9 @@ class Pass:
         await self._post_positions()
         if self._is_reading():
             return "awaits_text"
-        try:
-            await self._ask_openly()
-        except LlmError as error:  # The mediator can do without.
-            log.warning("open questions are skipped: %s", error.failure)
+        await self._post_replies()
 
+        await self.journal.write(StepStarted(step="proposal"))
         for number in range(self._debate.config.max_proposals):
             review = await self._propose()
             if review.setback and number:  # A revision that fails leaves the proposal that passed.
@@ -159,53 +157,35 @@ class Pass:
         seated = history.get_config().question.participants
         return not is_closing(history) and any(openings[person].importing for person in seated if person in openings)
 
-    # 2. Open questions
+    # 2. Replies
 
-    async def _ask_openly(self) -> None:
-        """Let the mediator question the twins, if somebody has said something since the last pass.
-
-        People see a question only with its first public answer.
-        """
+    async def _post_replies(self) -> None:
+        """Give each twin a turn to answer the others, unless it has had one since they last opened."""
         debate = self._debate
         speakers = list_speakers(debate.history, self.twins.list_present(debate.config.question.participants))
-        if not (speakers and debate.has_news):
-            return
+        turns = {person: partial(self._reply, person) for person in speakers if debate.has_to_reply(person)}
+        if turns:
+            await self._stop_if_obsolete()
+            await self.journal.write(StepStarted(step="replies"))
+            await self.team.speak([], turns)
 
-        conversation = debate.history.conversation
-        unanswered = [message for message in conversation.list_held() if message.kind == "question"]
-        question = self._question.replace(messages=[*list_heard(debate.history), *unanswered])
-        posts = []
-        asked: defaultdict[str, list[Message]] = defaultdict(list)
-        for item in await self.mediator.ask_openly(question):
-            post = self._word_question(item)
-            if conversation.find_message(post.id) is None:
-                posts.append(post)
-                for person in filter(item.is_for, speakers):
-                    asked[person].append(post)
+    async def _reply(self, person: str, heard: Sequence[Message]) -> list[Message]:
+        """Take a twin's turn: journal what it adds to its note, and post its reply to another member."""
+        debate = self._debate
+        question = self._question.replace(messages=heard, cited=debate.list_cited(person))
+        rejoinder = await self.twins.try_call(person, lambda twin: twin.write_reply(question))
+        if rejoinder is None:
+            return []
 
-        turns = {person: partial(self._answer, person, own) for person, own in asked.items()}
-        await self._stop_if_obsolete()
-        await self.journal.write(*(MessageWritten(message=post, is_held=True) for post in posts))
-        await self.team.speak(posts, turns)
+        known = {source.id for source in debate.get_note(person)}
+        added = tuple(source for source in rejoinder.note if source.id not in known)
+        if added and not debate.history.conversation.has_own_note(person):
+            await self.journal.write_answer(NoteExtended(person=person, entries=added))
 
-    def _word_question(self, asked: TwinQuestion) -> Message:
-        """Return an open question as a message, which begins with the names of those who are asked."""
-        config = self.journal.history.get_config()
-        twins = "twin" if len(asked.people) == 1 else "twins"  # or people would think that they have to answer
-        text = f"To the {twins} of {config.format_names(asked.people)}: {asked.text}" if asked.people else asked.text
-        id = str(derive_id("message", config.question.room, MEDIATOR, text))
-        return Message(kind="question", id=id, person=MEDIATOR, text=text, by_twin=True)
-
-    async def _answer(self, person: str, asked: Sequence[Message], heard: Sequence[Message]) -> list[Message]:
-        """Take a twin's turn: post its answers to the questions that it was asked."""
-        question = self._question.replace(messages=heard)
-        answers = await self.twins.try_call(person, lambda twin: twin.answer_openly(question, asked))
-        ids = {message.id for message in asked}
-        posted = []
-        for answer in answers or ():
-            if answer.replies_to in ids:
-                posted += await self.twins.post(answer, person, "reply")
-        return posted
+        others = {message.id for message in heard if message.person not in (person, MEDIATOR)}
+        if rejoinder.reply is None or rejoinder.reply.replies_to not in others:
+            return []
+        return await self.twins.post(rejoinder.reply, person, "reply")
 
     # 3. The proposal, and 4. the check
 
@@ -225,8 +205,7 @@ class Pass:
     def _list_probed(self) -> list[Source]:
         """Return all that people and their twins have put before the mediator."""
         debate = self._debate
-        said = [*self._question.messages, *debate.drop_refused(debate.list_guesses())]
-        texts = [Source(id=message.id, text=f"{message.text} {message.basis}") for message in said]
+        texts = [Source(id=message.id, text=message.text) for message in self._question.messages]
         for person in debate.config.question.participants:
             texts += [Source(id=words.id, text=words.text) for words in debate.list_confided(person)]
             texts += debate.get_note(person)
@@ -250,18 +229,12 @@ class Pass:
             LlmError: The mediator failed.
         """
         briefing = await self._brief()
-        move = await self.mediator.propose(briefing)
-        if move.to_twins:
-            await self._ask_twins(move.to_twins)
-            briefing = replace(await self._brief(), asked_twins=move.to_twins, may_ask_twins=False)
-            move = await self.mediator.propose(briefing)
-
-        review = await self._check(briefing, move)
+        review = await self._check(briefing, await self.mediator.propose(briefing))
         if review.setback is None:
             return review
 
         briefing = await self._brief()
-        briefing = replace(briefing, setback=review.setback, may_ask_twins=False, must_propose=True)
+        briefing = replace(briefing, setback=review.setback, must_propose=True)
         return await self._check(briefing, await self.mediator.propose(briefing))
 
     async def _check(self, briefing: Briefing, move: Move) -> Review:
@@ -296,23 +269,20 @@ class Pass:
 
         checking = [person for person in self.twins.list_present(seated) if person not in self.absent]
         noted = _list_noted(debate)
-        drawn = draw_heard(history)
         responses = debate.recall_responses().values()
         is_small = len(seated) <= MAX_SPEAKERS
         waits = debate.config.wait_for_people
         is_asked = {asked.person for asked in debate.list_open_questions()}
         halfway = find_halfway(debate)
         return Briefing(
-            question=self._question,
+            question=_drop_replaced_guesses(self._question, history.conversation),
             now=now,
             project=self.twins.briefing,
             free_times=await self._list_free_times(now),
             notes={person: debate.get_note(person) for person in checking if person in noted},
-            guesses={person: list_guessed(debate, person) for person in checking if person in drawn},
             confided={person: list_exchange(debate, person) for person in checking},
             standing=debate.proposal,
             setback=find_setback(debate, debate.proposal, responses, self.absent) if debate.proposal else None,
-            may_ask_twins=is_small,
             may_ask=[person for person in seated if waits and is_small and person not in is_asked],
             must_propose=bool(debate.proposal) or awaits_answers(debate) or halfway is None or now >= halfway,
             unchecked=debate.config.unused,
@@ -328,19 +298,6 @@ class Pass:
         busy = await self.twins.collect_busy_times(question.period, ends)
         return list_free_stretches(busy, question.period, now, question.zone)
 
-    async def _ask_twins(self, asked: Sequence[TwinQuestion]) -> None:
-        """Put private questions to twins. The entries with which they answer join their notes."""
-        question = self._question
-
-        async def ask(person: str) -> None:
-            texts = [item.text for item in asked if item.is_for(person)]
-            entries = texts and await self.twins.try_call(person, lambda twin: twin.answer_privately(question, texts))
-            if entries:
-                await self.journal.write_answer(NoteExtended(person=person, entries=tuple(entries)))
-
-        await self._stop_if_obsolete()
-        await run_together(map(ask, self.twins.list_present(question.participants)))
-
     async def _publish(self, review: Review) -> None:
         """Journal what has come through the check in place of the last proposal, and ask the people."""
         await self._stop_if_obsolete()
@@ -350,28 +307,31 @@ class Pass:
             events.append(ProposalMade(proposal=review.proposal, is_blocked=is_blocked))
             events += build_check_events(review.responses)
         if review.proposal and not is_blocked:
-            events.append(MessageWritten(message=announce(review.proposal)))
+            events += [MessageWritten(message=announce(review.proposal)), StepStarted(step="objections")]
         events += [PersonAsked(question=asked) for asked in review.questions]
         await self.journal.write(*events)
 
     # 5. Objections
 
     async def _hear_objections(self, responses: Mapping[str, Response]) -> bool:
-        """Post the proposal, and let each twin that is against it object, once. Return whether any was given a turn."""
+        """Post the proposal, and let each twin that is against it object, once. Return whether any has."""
         debate = self._debate
         if debate.proposal is None:  # A withdrawal has hidden it.
             raise RoundSuperseded
 
         post = announce(debate.proposal)
-        said = [*debate.history.conversation.list_messages(), *debate.list_guesses()]
-        has_objected = {message.person for message in said if message.replies_to == post.id}
+        has_objected = self._list_objectors(post)
         turns = {}
         for person in list_speakers(debate.history, responses.keys()):
             entries = [source for source in responses[person].entries if source.is_open]
             if entries and person not in has_objected and find_response(debate, person) != "agreed":
                 turns[person] = partial(self._object, person, debate.proposal, entries)
         await self.team.speak([post], turns)
-        return bool(turns)
+        return not self._list_objectors(post).isdisjoint(turns)
+
+    def _list_objectors(self, post: Message) -> set[str]:
+        """Return who has answered a proposal's message in public, in person or through their twin."""
+        return {said.person for said in self.journal.history.conversation.list_messages() if said.replies_to == post.id}
 
     async def _object(
         self, person: str, proposal: Proposal, entries: Sequence[Source], heard: Sequence[Message]
@@ -391,6 +351,7 @@ class Pass:
         debate = self._debate
         plan = debate.plan
         assert plan is not None, "A planner's room opens together with its text."
+        await self.journal.write(StepStarted(step="check"))
         proposal = debate.proposal
         if proposal is None or debate.is_revised_since(proposal.resolution):
             try:
@@ -420,6 +381,12 @@ class Pass:
         gone = set(began_with).difference(history.get_config().question.participants)
         if gone or history.conversation.has_hidden_since(history.current.input_version) or not may_propose(history):
             raise RoundSuperseded
+
+
+def _drop_replaced_guesses(question: RoomQuestion, conversation: Conversation) -> RoomQuestion:
+    """Return the debate without the guesses that people have replaced in confidence. The others still see those."""
+    kept = [said for said in question.messages if said.kind != "guess" or conversation.find_open_guess(said.person)]
+    return question.replace(messages=kept)
 
 
 def _keep_explanation(debate: Debate, proposal: Proposal) -> Proposal:

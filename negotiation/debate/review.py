@@ -63,6 +63,7 @@ async def ask_for_check(debate: Debate, twins: Panel, person: str, draft: Draft)
     unknown = Check(person=person, verdicts=[Verdict(option=option.id) for option in draft.options])
     # A line that the organiser asked to change still holds, with its bookings, unless the resolution ends it.
     question = debate.config.question.with_ends(id for option in draft.options for id in option.ends)
+    question = question.replace(cited=debate.list_cited(person))
     return await twins.judge(person, question, draft, before or unknown)
 
 
@@ -121,6 +122,8 @@ async def review_move(debate: Debate, twins: Panel, briefing: Briefing, move: Mo
     if move.proposal:
         prose = split_lines(f"{move.proposal.resolution.text}\n{move.proposal.explain()}")
         struck.update(_find_copied(debate, briefing, prose))
+        for label in _find_copied(debate, briefing, move.proposal.resolution.facts.list_labels()):
+            struck.update(line for line in resolution_lines if line.startswith(label))
     for asked in move.to_people:  # A person may be reminded of their own confidence.
         struck.update(_find_copied(debate, briefing, [_word_question(asked)], reader=asked.person))
 
@@ -131,8 +134,8 @@ async def review_move(debate: Debate, twins: Panel, briefing: Briefing, move: Mo
 
     is_struck = not struck.isdisjoint(resolution_lines)
     kept = move.proposal.replace(
-        shares={person: line for person, line in move.proposal.shares.items() if f"- {line}" not in struck},
         explanation=_remove_lines(move.proposal.explanation, struck),
+        concessions=_remove_lines(move.proposal.concessions, struck),
         dissent=_remove_lines(move.proposal.dissent, struck),
     )
     setback = find_setback(debate, move.proposal, responses.values(), absent)
@@ -188,13 +191,12 @@ def _remove_lines(markdown: str, struck: Collection[str]) -> str:
 def _find_copied(debate: Debate, briefing: Briefing, lines: Sequence[str], reader: str | None = None) -> list[str]:
     """Return the lines that copy words which are confidential, and which nothing public has.
 
-    The words of a safety rule or a held guess count only in a line that names its person.
-    Those of the `reader` do not count.
+    The words of a safety rule count only in a line that names its person. Those of the `reader` do not count.
     """
     question = briefing.question
     project = briefing.project
     known = [question.text, *question.list_labels(), *project.notes, *project.conversation]
-    known += [*(decision.describe() for decision in project.decisions), *project.done_tasks, *project.shares]
+    known += [*(decision.describe() for decision in project.decisions), *project.done_tasks, *project.concessions]
     known += [message.text for message in debate.history.conversation.list_messages()]
     known += [line for version in debate.versions for line in version.list_lines(question)]
 
@@ -207,8 +209,6 @@ def _find_copied(debate: Debate, briefing: Briefing, lines: Sequence[str], reade
                 known.append(said.text)
             else:
                 written.append(Source(id=said.id, text=said.text))
-        guesses = [guess for guess in debate.list_guesses() if guess.person == person]
-        written += [Source(id=guess.id, text=guess.text, is_safety_rule=True) for guess in guesses]
         sources += [source for source in written if len(split_words(source.text)) >= _COPIED_WORDS]
         for source in sources:
             if source.is_open:

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
+from negotiation.debate.phases import Phase
 from negotiation.debate.state import Debate
 from negotiation.shared.deadline import find_deadline, may_propose
 from parley.events.room import Submitted
@@ -47,12 +48,12 @@ def is_pass_due(debate: Debate) -> bool:
     """Return whether a pass is to be held now. A room that has to close counts the proposal that people have seen."""
     if not may_propose(debate.history):
         return False
-    if debate.outcome is None:
+    if debate.phase is Phase.NEW:
         return True
 
     pauses = [stored for stored in debate.history.submissions if isinstance(stored.event.submission, PauseEnded)]
     ended = pauses[-1].version if pauses else 0
-    if debate.outcome == "awaits_answers" and ended > debate.heard_version:
+    if debate.phase is Phase.ASKING and ended > debate.progress.heard_version:
         return True
     return any(cause.is_urgent or cause.stored.version < ended for cause in _list_causes(debate))
 
@@ -63,9 +64,9 @@ def find_payer(debate: Debate) -> str | None:
     None stands for whoever opened the room, who pays for the first.
     """
     causes = _list_causes(debate)
-    if debate.outcome is None or not causes:
+    if debate.phase is Phase.NEW or not causes:
         return None
-    return min(causes, key=lambda cause: (not cause.is_urgent, debate.passes_paid[cause.person])).person
+    return min(causes, key=lambda cause: (not cause.is_urgent, debate.progress.passes_paid[cause.person])).person
 
 
 def find_next_pass(debate: Debate) -> datetime | None:
@@ -77,8 +78,8 @@ def find_next_pass(debate: Debate) -> datetime | None:
 
     causes = _list_causes(debate)
     if not causes:
-        return debate.history.open_since if debate.outcome == "awaits_answers" else None  # Whoever was asked has left.
-    doublings = min(debate.passes_paid[find_payer(debate)], _MAX_DOUBLINGS)
+        return debate.history.open_since if debate.phase is Phase.ASKING else None  # Whoever was asked has left.
+    doublings = min(debate.progress.passes_paid[find_payer(debate)], _MAX_DOUBLINGS)
     return max(cause.stored.occurred_at for cause in causes) + PAUSE * 2**doublings
 
 
@@ -87,12 +88,12 @@ def has_failed(debate: Debate) -> bool:
     history = debate.history
     if history.status != "open" or history.waiting_for or is_pass_due(debate) or find_next_pass(debate):
         return False
-    return debate.outcome in ("failed", "over_budget") or (debate.outcome == "done" and debate.proposal is None)
+    return debate.phase in (Phase.FAILED, Phase.OVER_BUDGET, Phase.BLOCKED)
 
 
 def awaits_answers(debate: Debate) -> bool:
     """Return whether the mediator has asked people instead of proposing, and some have yet to answer."""
-    return debate.outcome == "awaits_answers" and bool(debate.list_open_questions())
+    return debate.phase is Phase.ASKING and bool(debate.list_open_questions())
 
 
 def find_halfway(debate: Debate) -> datetime | None:
@@ -123,8 +124,8 @@ def _list_causes(debate: Debate) -> list[_Cause]:
         if change := debate.find_change(person):
             causes.append(_Cause(change, person))
 
-    new = [cause for cause in causes if cause.stored.version > debate.heard_version]
-    return [cause for cause in new if cause.stored.version > debate.spent_at.get(cause.person, 0)]
+    new = [cause for cause in causes if cause.stored.version > debate.progress.heard_version]
+    return [cause for cause in new if cause.stored.version > debate.progress.spent_at.get(cause.person, 0)]
 
 
 def _list_other_causes(debate: Debate) -> Iterator[_Cause]:
@@ -146,9 +147,9 @@ def _list_other_causes(debate: Debate) -> Iterator[_Cause]:
                 yield _Cause(stored, is_urgent=True)
             case ContextChanged() if debate.proposal and find_broken_budget(question, debate.proposal.resolution):
                 yield _Cause(stored, is_urgent=True)
-            case CountRetried() if debate.outcome in ("unavailable", "over_budget"):
+            case CountRetried() if debate.phase in (Phase.OUTAGE, Phase.OVER_BUDGET):
                 yield _Cause(stored, is_urgent=True)
-            case ProfileChanged() if debate.outcome == "awaits_text":
+            case ProfileChanged() if debate.phase is Phase.READING:
                 yield _Cause(stored, is_urgent=True)
             case Reopened() if debate.checked is None:
                 yield _Cause(stored, is_urgent=True)

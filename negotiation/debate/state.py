@@ -1,17 +1,15 @@
 """Where a debate stands, as a pure function of its room's events. Hidden words are as if they had not been written."""
 
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass
 
+from negotiation.debate.phases import Phase, Progress
 from negotiation.shared.limits import correct_verdict
 from negotiation.shared.state import RoomHistory
 from parley.events.room import (
     MessageWritten,
     NoteExtended,
-    PassEnded,
-    PassOutcome,
-    PassStarted,
     PersonAsked,
     PositionWritten,
     ProposalMade,
@@ -21,7 +19,7 @@ from parley.events.room import (
 )
 from parley.journal import StoredEvent
 from parley.options import Option
-from parley.rooms.debate import Message, Source, Withdrawal
+from parley.rooms.debate import MEDIATOR, Source, Withdrawal
 from parley.rooms.proposals import PrivateQuestion, Proposal, make_resolution
 from parley.rooms.submissions import (
     Agreed,
@@ -66,13 +64,7 @@ class Debate:
         answers: The answer of each person that counts now. It may be about an earlier version.
         questions: What the mediator has asked people, by question ID.
         replies: People's answers to those, by question ID.
-        outcome: How the last pass ended. None until one has.
-        heard_version: The stream version at which that pass began.
-        read_version: The same for the last pass in which the mediator did not fail.
-        absent: The people without whose confidences it had to write in that pass.
-        has_news: A position or a comment has come since the mediator last proposed or asked people.
-        passes_paid: How many passes each person has paid for.
-        spent_at: The stream version at which a pass last began that was beyond a person's budget.
+        progress: How far its passes have come.
         turned: The event with which a twin, checking again, turned against the proposal.
         closed_on: The ID of the resolution that the organiser saw when they closed the room, or "" if there was none.
     """
@@ -86,17 +78,10 @@ class Debate:
         self.plan: PlanSubmitted | None = None
         self.questions: dict[str, PrivateQuestion] = {}
         self.replies: dict[str, QuestionAnswered] = {}
-        self.outcome: PassOutcome | None = None
-        self.heard_version = 0
-        self.read_version = 0
-        self.absent: tuple[str, ...] = ()
-        self.has_news = False
-        self.passes_paid = Counter[str | None]()
-        self.spent_at: dict[str | None, int] = {}
+        self.progress = Progress()
         self.turned: dict[str, StoredEvent] = {}
         self.closed_on: str | None = None
 
-        self._running: StoredEvent[PassStarted] | None = None
         self._input_version = 0
         self._changed: dict[str | None, int] = {}  # when a person's profile last changed, or under None all may have
         self._edited = 0
@@ -111,6 +96,12 @@ class Debate:
         for stored in history.events:
             self._record(stored, is_hidden=stored.version in hidden)
         self.answers = {person: answer for person in self._answers if (answer := self._select_answer(person))}
+
+    @property
+    def phase(self) -> Phase:
+        """Where the debate has been since its last pass ended. A withdrawal may have taken its proposal since."""
+        is_blocked = self.progress.phase is Phase.PROPOSED and self.proposal is None
+        return Phase.BLOCKED if is_blocked else self.progress.phase
 
     @property
     def resolution_id(self) -> str:
@@ -193,6 +184,22 @@ class Debate:
         opening = self.history.conversation.openings[person]
         return opening.is_absent or opening.importing or bool(opening.llm_failure) or self.has_outdated_note(person)
 
+    def has_to_reply(self, person: str) -> bool:
+        """Return whether another twin has newly opened since this one last had its turn to answer.
+
+        Before the first proposal, the words of any other member count.
+        """
+        conversation = self.history.conversation
+        first_posted = {posted.content.id: posted.version for posted in reversed(conversation.messages)}
+        had_turn = self.progress.briefed_version
+        news = 0
+        for said in conversation.list_messages():
+            if said.person == person and said.kind == "reply":
+                had_turn = max(had_turn, first_posted[said.id])
+            elif said.person != person and (self.phase is Phase.NEW or (said.by_twin and said.is_opening)):
+                news = max(news, first_posted[said.id]) if said.person != MEDIATOR else news
+        return news > had_turn
+
     def has_outdated_note(self, person: str) -> bool:
         """Return whether a twin has checked the proposal with other limits or views than the mediator was told of."""
         known = self._checks.get(person)
@@ -218,6 +225,11 @@ class Debate:
                 entries |= {source.id: source for source in known.content.entries}
         return self.drop_refused(entries.values())
 
+    def list_cited(self, person: str) -> list[str]:
+        """Return the IDs of the entries and posts behind all that the mediator has from a twin."""
+        posted = [said for said in self.history.conversation.list_messages() if said.person == person]
+        return [*(id for said in posted for id in said.used), *(source.id for source in self.get_note(person))]
+
     def has_missed_change(self, person: str) -> bool:
         """Return whether a person's last answer was to another version. One to this version may still count."""
         last = self._answers[person][-1] if self._answers.get(person) else None
@@ -234,13 +246,10 @@ class Debate:
         return self.drop_refused(said.content for said in confided if said.person == person and not said.hidden_at)
 
     def find_asked(self, said: WordsConfided) -> str:
-        """Return the mediator's private or open question that a confidence answers, or "" if it answers none."""
-        if said.replies_to in self.questions:
-            return self.questions[said.replies_to].text
-        answered = self.history.conversation.find_message(said.replies_to)
-        return answered.text if answered and answered.kind == "question" else ""
+        """Return the mediator's question that a confidence answers, or "" if it answers none."""
+        return self.questions[said.replies_to].text if said.replies_to in self.questions else ""
 
-    def drop_refused[Words: (Source, Message, WordsConfided)](self, words: Iterable[Words]) -> list[Words]:
+    def drop_refused[Words: (Source, WordsConfided)](self, words: Iterable[Words]) -> list[Words]:
         """Return the words that may enter a prompt, since the LLM's provider has not refused them."""
         return [each for each in words if each.id not in self.history.conversation.refused]
 
@@ -248,11 +257,6 @@ class Debate:
         """Return the mediator's questions that participants have yet to answer."""
         seated = self.config.question.participants
         return [asked for asked in self.questions.values() if asked.id not in self.replies and asked.person in seated]
-
-    def list_guesses(self) -> list[Message]:
-        """Return the guesses that participants have yet to confirm or correct."""
-        seated = self.config.question.participants
-        return [guess for guess in self.history.conversation.list_held_guesses() if guess.person in seated]
 
     def _select_answer(self, person: str) -> Answer | None:
         """Return which of a person's answers counts: the last, unless it agrees to a version that has gone again."""
@@ -269,20 +273,14 @@ class Debate:
 
     def _record(self, stored: StoredEvent, *, is_hidden: bool) -> None:
         """Advance by the next event of the room's stream."""
+        self.progress.record(stored)
         match stored.event:
             case Submitted(submission=submission):
                 self._record_submission(submission, stored.version)
             case RoundStarted(input_version=version):
                 self._input_version = version
-                self._running = None  # An interrupted pass counts for nothing, and begins anew.
-            case PassStarted():
-                self._running = stored.narrow(PassStarted)
-            case PassEnded() as ended if self._running:
-                self._record_end(self._running, ended)
-                self._running = None
             case PositionWritten(opening=opening):
                 self._positions[opening.person] = -1 if is_hidden else self._input_version
-                self.has_news = self.has_news or opening.position is not None
             case MessageWritten(message=guess) if is_hidden and guess.is_opening:
                 self._positions[guess.person] = -1
             case NoteExtended() as extension if not is_hidden:
@@ -293,34 +291,15 @@ class Debate:
                 self._record_check(check, stored)
             case PersonAsked(question=question) if question and not is_hidden:
                 self.questions[question.id] = question
-                self.has_news = False
-
-    def _record_end(self, started: StoredEvent[PassStarted], ended: PassEnded) -> None:
-        """Take in the end of a pass. One that its payer could not afford leaves the causes of the others."""
-        payer = started.event.payer
-        if ended.outcome == "over_budget":
-            self.spent_at[payer] = started.version
-            if payer is None:  # Only the opener's budget is the room's concern.
-                self.outcome = ended.outcome
-            return
-
-        self.outcome = ended.outcome
-        self.heard_version = started.version
-        if payer and ended.outcome != "unavailable":
-            self.passes_paid[payer] += 1
-        if ended.outcome in ("done", "awaits_answers"):
-            self.read_version = started.version
-            self.absent = ended.absent
 
     def _record_proposal(self, made: ProposalMade, stored: StoredEvent) -> None:
         """Put a proposal, or none, in the place of the last one. A twin's verdict on it holds until its next."""
         self.proposal = None if made.is_blocked else made.proposal
         self.blocked = made.proposal if made.is_blocked else None
         self._text = made.proposal.resolution.id if made.proposal else ""
-        if not self._running:  # It was blocked until now, so those who are against it have yet to object.
+        if self.progress.step is None:  # It was blocked until now, so those who are against it have yet to object.
             self.turned |= {person: stored for person in self._checks if self.get_verdict(person).is_against}
 
-        self.has_news = False
         if self.proposal:
             if self.versions and self.versions[-1].resolution.id == self.proposal.resolution.id:
                 self.versions.pop()
@@ -339,7 +318,7 @@ class Debate:
 
         after = self.get_verdict(check.person)
         has_turned = (after.is_against and not before.is_against) or (after.vetoes and not before.vetoes)
-        if has_turned and not self._running:
+        if has_turned and self.progress.step is None:
             self.turned[check.person] = stored
 
     def _record_submission(self, submission: Submission, version: int) -> None:
@@ -349,8 +328,6 @@ class Debate:
                 self._answers[submission.person].append(submission)
             case CloseRequested(proposal=seen) if self.config.wait_for_people and self.closed_on is None:
                 self.closed_on = self.resolution_id if seen is None else seen
-            case Message():
-                self.has_news = True
             case QuestionAnswered():
                 self.replies[submission.question] = submission
             case LimitAnswered():

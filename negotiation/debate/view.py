@@ -13,14 +13,15 @@ from negotiation.debate.count import (
     list_answered,
     list_own_vetoers,
 )
+from negotiation.debate.phases import Phase
 from negotiation.debate.schedule import has_failed, list_words
 from negotiation.debate.state import Debate
 from negotiation.shared.ending import count_expected
-from negotiation.shared.reader import Reader
+from negotiation.shared.reader import Reader, VisibleRoom
 from parley.options import Facts, Option, join_facts
 from parley.rooms.budgets import find_broken_budget
 from parley.rooms.proposals import Proposal, announce
-from parley.rooms.public import DecisionRecord
+from parley.rooms.public import DecisionRecord, OwnGuess, OwnPart
 from parley.rooms.public_debate import ENDS, EndedLine, ImpossibleLine, OwnAnswer, PublicDebate, ShownProposal, TwinView
 from parley.rooms.results import Result
 from parley.rooms.submissions import Agreed, Objected
@@ -85,12 +86,33 @@ class DebateView:
         is_planner = debate.config.is_plan and self._reader.insider
         return PublicDebate(
             proposal=self._publish(self.proposal) if self.proposal else None,
+            step=debate.progress.step if not self._history.is_settled else None,
             notice=self._write_notice(),
             has_failed=has_failed(debate),
             is_under_review=debate.history.is_under_review,
             impossible=tuple(self._list_impossible_lines()) if is_planner else (),
             agreed=agreed if self._reader.insider else 0,
             you=self._build_own_answer(self._reader.person) if self._reader.person in seated else None,
+        )
+
+    def build_own_part(self) -> OwnPart | None:
+        """Return the reader's position, guess and note, if they take part."""
+        person = self._reader.person
+        if person is None or person not in self._question.participants:
+            return None
+
+        said = self._history.conversation
+        own = [message for message in VisibleRoom(self._history, self._reader).list_messages() if message.is_yours]
+        positions = [message for message in own if message.kind == "position" and not message.is_withdrawn]
+        guess = said.find_open_guess(person)
+        note = self._debate.get_note(person)
+        return OwnPart(
+            mode=said.get_mode(person),
+            position=positions[-1] if positions else None,
+            guess=OwnGuess.pick(guess) if guess else None,
+            is_unheard=person in said.openings and not (own or self._debate.list_confided(person)),
+            note="\n".join(source.text for source in note if not source.is_open),
+            open_note="\n".join(source.text for source in note if source.is_open),
         )
 
     def complete_record(self, blank: DecisionRecord) -> DecisionRecord:
@@ -167,9 +189,9 @@ class DebateView:
         if self._history.waiting_for == "budget":
             return "The LLM budget for this room is spent. The debate goes on when it renews."
         if has_failed(debate) and debate.proposal is None:
-            is_done = debate.outcome == "done"
-            return _UNDECIDED[self._result.outcome] if is_done else "The mediator could not write a proposal."
-        if debate.outcome == "awaits_text":
+            is_blocked = debate.phase is Phase.BLOCKED
+            return _UNDECIDED[self._result.outcome] if is_blocked else "The mediator could not write a proposal."
+        if debate.phase is Phase.READING:
             return "A twin is still reading. The debate goes on when it has finished."
         if debate.proposal is None:
             return "No proposal is ready yet."
@@ -177,7 +199,7 @@ class DebateView:
             return "There is a proposal, which those who take part can read."
 
         failure = "The mediator could not revise the proposal." if has_failed(debate) else ""
-        if debate.outcome == "over_budget":
+        if debate.phase is Phase.OVER_BUDGET:
             failure = "The LLM budget for this room is spent, so the mediator has not revised the proposal."
         return f"{self._write_caveat()} {failure}".strip() or self._explain_waiting()
 
@@ -241,7 +263,7 @@ class DebateView:
         evidence = [breach.evidence_id for breach in verdict.vetoes]
         evidence += verdict.against if verdict.is_against else ()
         post = announce(debate.proposal).id if debate.proposal else None
-        said = [*self._history.conversation.list_messages(), *debate.list_guesses()]
+        said = self._history.conversation.list_messages()
         drafts = [message for message in said if message.person == person and message.by_twin]
         objections = [message.text for message in drafts if post and message.replies_to == post]
         waiting = self._result.questions if self._history.status == "open" else self._history.list_open_questions()
@@ -272,13 +294,13 @@ class DebateView:
             return ""
 
         version = own[-1].version
-        if version < debate.read_version:
-            return _UNREAD["absent"] if person in debate.absent else ""
+        if version < debate.progress.read_version:
+            return _UNREAD["absent"] if person in debate.progress.absent else ""
         if self._history.status not in ("draft", "open"):
             return _UNREAD["closed"]
-        if version < debate.spent_at.get(person, 0):
+        if version < debate.progress.spent_at.get(person, 0):
             return _UNREAD["budget"]
-        return _UNREAD["failed"] if version < debate.heard_version and has_failed(debate) else ""
+        return _UNREAD["failed"] if version < debate.progress.heard_version and has_failed(debate) else ""
 
 
 def describe_firmness(closing: Result) -> str:

@@ -42,14 +42,14 @@ def _copy_words(history: RoomHistory, said: Message | WordsConfided) -> WordsPos
 def _list_context(history: RoomHistory, comment: Message) -> tuple[str, ...]:
     """Return the IDs of the messages that lead up to a new comment. The last is the one that it answers or follows.
 
-    A position answers the room's question alone, as do the words that replace a guess at one. No guess is listed,
+    A position answers the room's question alone, as does the confirmation of a guess at one. No guess is listed,
     since a twin must not learn from one.
     """
-    guessed = [guess.person for guess in history.conversation.list_held_guesses() if guess.is_opening]
-    if comment.is_opening or (comment.replies_to is None and comment.person in guessed):
+    guess = history.conversation.find_open_guess(comment.person)
+    if comment.is_opening or (guess and guess.text == comment.text):
         return ()
     ids = [message.id for message in history.conversation.list_messages() if message.kind != "guess"]
-    answered = history.conversation.find_message(comment.replies_to)  # It may be a question that is still held.
+    answered = history.conversation.find_message(comment.replies_to)
     if answered and answered.kind != "guess":
         ids = [*takewhile(lambda id: id != answered.id, ids), answered.id]
     return tuple(ids[-CONTEXT_MESSAGES:])

@@ -3,7 +3,7 @@
 A withdrawal hides what it names, and all that an LLM wrote from the room's words after that. No words are traced.
 """
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -20,23 +20,8 @@ from parley.events.room import (
 from parley.journal import StoredEvent
 from parley.options import Option
 from parley.rooms.debate import MEDIATOR, Message, Opening, Source, SpeakingMode, Withdrawal
-from parley.rooms.outcomes import SAY_THIS, Question
 from parley.rooms.proposals import PrivateQuestion, Proposal
-from parley.rooms.submissions import (
-    Agreed,
-    GuessAnswered,
-    GuestsAdmitted,
-    Left,
-    LeftToTwin,
-    NoteCorrected,
-    Objected,
-    Removed,
-    Submission,
-    WordsConfided,
-)
-
-type _Subject = tuple[str, str | None]
-"""A person, and the ID of the message that a guess answers for them. None stands for the room's question."""
+from parley.rooms.submissions import GuestsAdmitted, NoteCorrected, Submission, WordsConfided
 
 
 @dataclass
@@ -48,7 +33,6 @@ class Contribution[Content]:
         ids: The message, entries and posts that take them along when they are withdrawn.
         is_own: The person chose the words.
         is_derived: An LLM wrote them after reading the room.
-        posted_at: For a message, the stream version since which the room can read it. None while it is held.
         withdrawal: The one that named them, if that is why they are hidden.
     """
 
@@ -58,7 +42,6 @@ class Contribution[Content]:
     ids: Collection[str] = ()
     is_own: bool = False
     is_derived: bool = False
-    posted_at: int | None = None
     hidden_at: int | None = None
     withdrawal: Withdrawal | None = None
 
@@ -89,7 +72,7 @@ class Conversation:
 
     Attributes:
         contributions: Those of all the other lists, and the entries that twins have added to their notes.
-        messages: Also those that are held: see `Contribution.posted_at`.
+        messages: What has been posted.
         confidences: What people have written to the mediator alone.
         texts: The mediator's proposals, and its questions to people.
         openings: Each twin's latest, by person.
@@ -108,11 +91,8 @@ class Conversation:
         self.refused: set[str] = set()
         self._turn_starts = [0]  # the stream versions of rounds, and of the mediator's messages
         self._withdrawn: set[str] = set()  # the IDs of messages
-        self._guesses: dict[_Subject, Contribution[Message]] = {}  # those that have not lapsed
-        self._settled: set[_Subject] = set()  # where people have answered for themselves
-        self._overtaken: set[str] = set()  # who has spoken for themselves in this round, unknown to their twin
-        self._proposal: str | None = None  # the ID of the latest proposal's message
-        self._delegated: set[str] = set()  # who has left the room to their twin
+        self._guesses: dict[str, str] = {}  # by person, the ID of the one that has not lapsed
+        self._spoken: set[str] = set()  # who has answered the question in person, or written to the mediator
         self._racing: list[tuple[int, Withdrawal | GuestsAdmitted]] = []  # unknown to writers who are still at work
 
     def list_messages(self, *, with_withdrawn: bool = False) -> list[Message]:
@@ -126,39 +106,20 @@ class Conversation:
         for posted in sorted(self.messages, key=self._place):
             message = posted.content
             is_replaced = message.kind == "position" and message.id != latest[message.person].id
-            if posted.posted_at is None or is_replaced or self._has_lapsed(message):
+            has_lapsed = message.kind == "guess" and message.id != self._guesses.get(message.person)
+            if is_replaced or has_lapsed:
                 continue
             if posted.hidden_at is None or (with_withdrawn and posted.withdrawal):
                 standing[message.id] = message
         return list(standing.values())
 
-    def list_held(self) -> list[Message]:
-        """Return the questions and guesses that stand, but are not posted."""
-        held = [written for written in self.messages if written.posted_at is None and written.hidden_at is None]
-        distinct = {written.content.id: written.content for written in held}
-        return [message for message in distinct.values() if not self._has_lapsed(message)]
-
-    def list_held_guesses(self) -> list[Message]:
-        """Return the guesses that only their people and the mediator may read."""
-        return [message for message in self.list_held() if message.kind == "guess"]
-
-    def present_guess(self, guess: Message) -> Question:
-        """Return a guess as a question to its person. It also takes a correction in their own words."""
-        answered = self.find_message(guess.replies_to)
-        if answered is None:
-            text = "Your twin has guessed how you would answer."
-        elif answered.kind == "proposal":
-            text = "Your twin has guessed that you would object to the proposal."
-        else:
-            text = f"The mediator asked: “{answered.text}” Your twin has guessed your answer."
-
-        text = f"{text}\nBased on: {guess.basis}"
-        return Question(
-            id=guess.id, person=guess.person, kind="guess", text=text, sentence=guess.text, answers=(SAY_THIS,)
-        )
+    def find_open_guess(self, person: str) -> Message | None:
+        """Return a twin's guess, unless it is hidden or its person has answered the question, even in confidence."""
+        has_replaced = any(said.person == person and said.content.replies_to is None for said in self.confidences)
+        return None if has_replaced else self.find_message(self._guesses.get(person))
 
     def find_message(self, id: str | None) -> Message | None:
-        """Return the message with this ID, whether it is posted, held or replaced. None if it is hidden."""
+        """Return the message with this ID, even if it is replaced. None if it is hidden."""
         kept = (written.content for written in reversed(self.messages) if written.hidden_at is None)
         return next((message for message in kept if message.id == id), None)
 
@@ -181,13 +142,6 @@ class Conversation:
         versions = [written.content for written in self.messages if message in written.ids]
         return {id for version in versions for id in version.cited}
 
-    def list_cited(self, person: str) -> list[str]:
-        """Return the IDs of the entries that a twin's position and note rest on."""
-        opening = self.openings.get(person)
-        if opening is None:
-            return []
-        return [*(opening.position.used if opening.position else ()), *(source.id for source in opening.note)]
-
     def has_hidden_since(self, version: int) -> bool:
         """Return whether any words were hidden after this stream version."""
         return any((contribution.hidden_at or 0) > version for contribution in self.contributions)
@@ -197,6 +151,10 @@ class Conversation:
         corrections = [note for note in self.notes if note.is_own]
         note = _find_latest(corrections, person) or _find_latest(self.notes, person)
         return note.content if note and note.hidden_at is None else ()
+
+    def has_own_note(self, person: str) -> bool:
+        """Return whether a person has replaced their twin's note."""
+        return any(note.is_own and note.person == person for note in self.notes)
 
     def get_mode(self, person: str) -> SpeakingMode | None:
         """Return how a twin took part when it last spoke, or None before that."""
@@ -237,19 +195,15 @@ class Conversation:
                 self._record_submission(submission, version)
             case RoundStarted():
                 self._racing.clear()
-                self._overtaken.clear()
                 self._turn_starts.append(version)
             case PositionWritten(opening=opening):
                 self._record_opening(opening, version)
-            case MessageWritten(message=Message(kind="guess") as guess, is_held=is_held):
-                self._record_guess(guess, version, is_held=is_held)
-            case MessageWritten(message=message, is_held=is_held):
-                self._add_message(self.messages, message, version, is_held=is_held)
+            case MessageWritten(message=Message(kind="guess") as guess):
+                self._record_guess(guess, version)
+            case MessageWritten(message=message):
+                self._add_message(self.messages, message, version)
                 if message.person == MEDIATOR:
                     self._turn_starts.append(version)
-                if message.kind == "proposal" and message.id != self._proposal:
-                    self._drop_held(lambda guess: not guess.is_opening and guess.replies_to == self._proposal)
-                    self._proposal = message.id
             case NoteExtended(person=person, entries=entries):
                 self._add([], Contribution(entries, version, person, [source.id for source in entries]))
             case ProposalMade(proposal=text) | PersonAsked(question=text) if text:
@@ -262,23 +216,13 @@ class Conversation:
         match submission:
             case Message():
                 self._add_message(self.messages, submission, version)
-                if submission.is_opening:
-                    self._settle(submission.person, None)
-                    self._guesses.pop((submission.person, None), None)  # also one that is posted
-            case WordsConfided(id=id, person=person, replies_to=replies_to):
+                guess = self.find_open_guess(submission.person)
+                if submission.is_opening or (guess and guess.text == submission.text):
+                    self._spoken.add(submission.person)
+                    self._guesses.pop(submission.person, None)
+            case WordsConfided(id=id, person=person):
                 self._add(self.confidences, Contribution(submission, version, person, [id], is_own=True))
-                if replies_to is None:
-                    self._settle(person, None)
-            case GuessAnswered(question=id, is_right=is_right) if guess := self.find_message(id):
-                self._settle(guess.person, guess.replies_to, keeps_others=is_right)
-            case LeftToTwin(person=person):
-                self._delegated.add(person)
-                self._post([guess.id for guess in self.list_held_guesses() if guess.person == person], version)
-            case Agreed(person=person) | Objected(person=person):
-                self._delegated.discard(person)
-                self._settle(person, self._proposal)
-            case Left(person=person) | Removed(person=person):
-                self._delegated.discard(person)
+                self._spoken.add(person)
             case NoteCorrected(id=id, person=person, text=text):
                 note = (Source(id=id, text=text),) if text else ()
                 self._add(self.notes, Contribution(note, version, person, [id], is_own=True))
@@ -288,33 +232,16 @@ class Conversation:
                 self._racing.append((version, submission))
                 self._hide(version, submission)
 
-    def _record_guess(self, guess: Message, version: int, *, is_held: bool) -> None:
-        """Let a guess replace the last one on its subject, unless its person has answered that themselves."""
-        subject = (guess.person, guess.replies_to)
-        if subject in self._settled or (is_held and guess.person in self._overtaken):
-            self._add_message([], guess, version, is_held=True)  # Nobody reads it, but an erasure has to find it.
-            return
+    def _record_guess(self, guess: Message, version: int) -> None:
+        """Let a guess replace its twin's last, unless its person has spoken.
 
-        was_posted = any(written.posted_at and written.content.id == guess.id for written in self.messages)
-        is_held = is_held and not was_posted and guess.person not in self._delegated
-        self._add_message(self.messages, guess, version, is_held=is_held)
-        self._guesses[subject] = self.messages[-1]
-
-    def _settle(self, person: str, replies_to: str | None, *, keeps_others: bool = False) -> None:
-        """Note that a person has answered for themselves, which ends the held guess at that, or all of theirs.
-
-        A posted guess stays, or the room would notice words that went to the mediator alone.
+        A guess stays as it is after words to the mediator alone, since a change would show that there were some.
         """
-        self._settled.add((person, replies_to))
-        if not keeps_others:
-            self._overtaken.add(person)
-        self._drop_held(lambda guess: guess.person == person and (guess.replies_to == replies_to or not keeps_others))
-
-    def _drop_held(self, is_over: Callable[[Message], bool]) -> None:
-        """Let those of the held guesses lapse that are over."""
-        for subject, written in list(self._guesses.items()):
-            if written.posted_at is None and is_over(written.content):
-                del self._guesses[subject]
+        if guess.person in self._spoken:
+            self._add_message([], guess, version)  # Nobody reads it, but an erasure has to find it.
+        else:
+            self._add_message(self.messages, guess, version)
+            self._guesses[guess.person] = guess.id
 
     def _record_opening(self, opening: Opening, version: int) -> None:
         """Take in a twin's position and note. The position is posted only if the twin speaks for its person.
@@ -331,17 +258,15 @@ class Conversation:
         self.openings[person] = opening
         if earlier and opening.llm_failure:
             self.openings[person] = opening.replace(position=earlier.position)
-        elif (person, None) not in self._settled:
-            self._guesses.pop((person, None), None)
+        elif person not in self._spoken:
+            self._guesses.pop(person, None)
 
         self._add(self.notes, Contribution(opening.note, version, person, [source.id for source in opening.note]))
         if opening.position:
             is_posted = opening.mode == "speak_for_me" and not self.has_taken_over(person)
             self._add_message(self.messages if is_posted else [], opening.position, version)
 
-    def _add_message(
-        self, to: list[Contribution[Message]], message: Message, version: int, *, is_held: bool = False
-    ) -> None:
+    def _add_message(self, to: list[Contribution[Message]], message: Message, version: int) -> None:
         """Add a message to one of the lists, with the IDs whose withdrawal will hide it."""
         if message.kind == "position":
             for earlier in self._list_positions(message.person):
@@ -352,15 +277,6 @@ class Conversation:
         is_derived = not (is_own or message.is_opening or message.proposed)  # Code words what is proposed.
         ids = [message.id, *message.cited]
         self._add(to, Contribution(message, version, message.person or None, ids, is_own, is_derived))
-        if not is_held:
-            self._post([message.id], version)
-
-    def _post(self, ids: Collection[str], version: int) -> None:
-        """Let the room read the messages with these IDs from now on, and the held questions that they answer."""
-        answered = {written.content.replies_to for written in self.messages if written.content.id in ids}
-        for written in self.messages:
-            if written.posted_at is None and (written.content.id in ids or written.content.id in answered):
-                written.posted_at = version
 
     def _add[Content](self, to: list[Contribution[Content]], contribution: Contribution[Content]) -> None:
         """Append a contribution to a list, and apply the withdrawals that came while it was being written."""
@@ -381,14 +297,6 @@ class Conversation:
             if is_named or (is_tainted and contribution.is_derived):
                 contribution.hidden_at = version
                 contribution.withdrawal = cause if is_named and isinstance(cause, Withdrawal) else None
-
-        standing = [posted.content for posted in self.messages if posted.hidden_at is None]
-        self._proposal = next((message.id for message in reversed(standing) if message.kind == "proposal"), None)
-
-    def _has_lapsed(self, message: Message) -> bool:
-        """Return whether it is a guess that was replaced or settled."""
-        current = self._guesses.get((message.person, message.replies_to))
-        return message.kind == "guess" and (current is None or current.content.id != message.id)
 
     def _place(self, posted: Contribution[Message]) -> tuple[int, int, str, bool]:
         """Return the sort key that gives a message its place in the conversation.

@@ -1,7 +1,7 @@
 """A `ChatTeam` in AutoGen: the mediator posts, and then the twins' agents take their turns, all at once.
 
-An agent knows the conversation only through the messages that the team delivers to it. Notes, ballots, checks and
-private questions are confidential, so they are never posted.
+An agent knows the conversation only through the messages that the team delivers to it. Notes, checks and questions to
+people are confidential, so they are never posted.
 """
 
 import asyncio

@@ -144,10 +144,10 @@ class Panel:
 
         stored = opening.replace(person=person, position=position, guess=None)
         await self._journal.write_answer(PositionWritten(opening=stored))
-        posted = [said for said in self._conversation.list_messages() if said == position]
-        if opening.guess and self._conversation.may_reply(person):
-            posted += await self.post(opening.guess.replace(replies_to=None), person, "guess")
-        return [said for said in posted if said not in heard]
+        if opening.guess and self._config.guessing and self._conversation.may_reply(person):
+            await self.post(opening.guess.replace(replies_to=None), person, "guess")
+        standing = [said for said in self._conversation.list_messages() if said.is_opening and said.person == person]
+        return [said for said in standing if said not in heard]
 
     async def _read_proposed(self, position: Message, question: RoomQuestion) -> dict[str, Sequence[Option]]:
         """Return what a twin adds to the open lists of a poll, by their names, with the facts that the parser reads."""
@@ -167,17 +167,9 @@ class Panel:
         return proposed
 
     async def post(self, message: Message, person: str, kind: MessageKind) -> list[Message]:
-        """Journal a message of this person's twin, and return it if it is posted. A guess keeps its own kind.
-
-        In a room that waits for people, a guess is held for its person.
-        """
-        is_guess = message.kind == "guess"
-        if is_guess and not self._config.guessing:
-            return []
-
-        signed = self._sign(message, person, "guess" if is_guess else kind)
-        is_held = is_guess and self._config.wait_for_people
-        await self._journal.write_answer(MessageWritten(message=signed, is_held=is_held))
+        """Journal a message of this person's twin, and return it unless a withdrawal has hidden it meanwhile."""
+        signed = self._sign(message, person, kind)
+        await self._journal.write_answer(MessageWritten(message=signed))
         return [signed] if signed in self._conversation.list_messages() else []
 
     def _sign(self, message: Message, person: str, kind: MessageKind) -> Message:
@@ -197,9 +189,7 @@ class Panel:
         Args:
             before: The verdicts that stand in that case. By default, the twin's latest.
         """
-        asked = question.replace(
-            messages=list_heard(self._history), briefing=self.briefing, cited=self._conversation.list_cited(person)
-        )
+        asked = question.replace(messages=list_heard(self._history), briefing=self.briefing)
         before = before or self._round.checks.get(person) or Check(person=person)
         response = await self.try_call(person, lambda twin: twin.judge(asked, draft))
         if response is None:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from negotiation.shared.state import RoomHistory
 from parley.options import Option
 from parley.rooms.debate import MEDIATOR, Message
-from parley.rooms.public import OwnPart, PublicMessage, publish_message
+from parley.rooms.public import PublicMessage, publish_message
 from parley.rooms.submissions import Submission, Vote, is_signed
 
 
@@ -66,20 +66,6 @@ class VisibleRoom:
             conversation.append(shown)
         return conversation
 
-    def find_own_part(self) -> OwnPart | None:
-        """Return the reader's position and note, if they take part in a debate."""
-        person = self.reader.person
-        if person is None or person not in self._config.question.participants or not self._config.has_debate:
-            return None
-
-        positions = (message for message in self._conversation.list_messages() if message.kind == "position")
-        position = next((message for message in positions if message.person == person), None)
-        return OwnPart(
-            mode=self._conversation.get_mode(person),
-            position=self._publish(position) if position else None,
-            note="\n".join(source.text for source in self._conversation.get_note(person)),
-        )
-
     def shows_author(self, submission: Submission) -> bool:
         """Return whether the reader may know whose submission this is.
 
@@ -106,4 +92,8 @@ class VisibleRoom:
             return publish_message(message, "", None).replace(voice=voice, label=f"The {voice}")
 
         name = self._config.format_names([message.person])
-        return publish_message(message, name, self.reader.person)
+        published = publish_message(message, name, self.reader.person)
+        answered = self._conversation.find_message(message.replies_to) if message.kind == "reply" else None
+        if answered and answered.person != MEDIATOR:
+            return published.replace(to=self._config.format_names([answered.person]))
+        return published

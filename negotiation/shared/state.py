@@ -32,6 +32,7 @@ from parley.events.room import (
     RoomSummarised,
     RoundFailed,
     RoundStarted,
+    StepStarted,
     Submitted,
     VerdictsGiven,
     WordsRefused,
@@ -310,9 +311,7 @@ class RoomHistory:
         return lost | self._lost_later
 
     def find_question(self, id: str) -> Question | None:
-        """Return the question with this ID as it was last asked, if it was. A guess is one before its round ends."""
-        if (guess := self.conversation.find_message(id)) and guess.kind == "guess":
-            return self.conversation.present_guess(guess)
+        """Return the question with this ID as it was last asked, if it was."""
         return next((round.questions[id] for round in reversed(self.rounds) if id in round.questions), None)
 
     def list_open_questions(self, person: str | None = None) -> list[Question]:
@@ -420,7 +419,7 @@ def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
         case VerdictsGiven(check=check):
             round.checks[check.person] = check
             round.judged_at[check.person] = round.input_version
-        case PassStarted() | NoteExtended() | ProposalMade() | PersonAsked() | PassEnded():
+        case PassStarted() | StepStarted() | NoteExtended() | ProposalMade() | PersonAsked() | PassEnded():
             pass  # `negotiation.debate.state` reads them
         case RoundFailed():
             round.failures += (event,)

@@ -69,7 +69,6 @@ def draw_heard(history: RoomHistory) -> list[str]:
     config = history.get_config(history.current)
     said = history.conversation
     posted = {message.person for message in said.list_messages() if message.is_opening}
-    posted.update(guess.person for guess in said.list_held_guesses())
     seated = config.question.participants
     people = [person for person in seated if person in posted or said.get_note(person)]
     people.sort(key=lambda person: derive_id("heard", config.seed, person))

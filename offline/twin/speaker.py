@@ -9,7 +9,7 @@ from offline.matching.matcher import find_likes, is_ruled_out, weigh_entries
 from offline.text.subjects import list_subjects
 from parley.options import OptionList
 from parley.profile.entries import ProfileEntry
-from parley.rooms.debate import Message, Source
+from parley.rooms.debate import Message, Opening, Rejoinder
 from parley.rooms.proposals import Proposal
 from parley.text.words import collect_stems, measure_overlap
 
@@ -17,27 +17,19 @@ _MIN_NAMING_OVERLAP = 0.6
 
 
 class OfflineSpeaker(Speaker):
-    """States a position and proposes likes. Without an LLM there is no mediator, so it has no note or answer."""
+    """States a position and proposes likes. Without an LLM there is no mediator, so it has no note or reply."""
 
     @override
-    async def answer_openly(self, asked: Sequence[Message]) -> list[Message]:
-        return []
-
-    @override
-    async def answer_privately(self, asked: Sequence[str]) -> list[Source]:
-        return []
+    async def write_reply(self) -> Rejoinder:
+        return Rejoinder()
 
     @override
     async def write_objection(self, proposal: Proposal, entry_ids: Sequence[str]) -> Message | None:
         return None
 
     @override
-    async def _select_note(self) -> list[Source]:
-        return []
-
-    @override
-    async def _argue(self) -> list[Message]:
-        return await self._state_plainly()
+    async def _open_debate(self, opening: Opening) -> Opening:
+        return opening.replace(position=await self._state_plainly())
 
     @override
     async def _list_bearing(self) -> list[ProfileEntry]:

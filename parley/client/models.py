@@ -316,6 +316,16 @@ class ChatSessionPreview(Model):
     at: datetime
 
 
+class CheckedGuess(Model):
+    """A guess that the person has confirmed or replaced."""
+
+    at: datetime
+    question: str
+    sure: int
+    """How sure the twin was, in percent."""
+    is_right: bool
+
+
 class ChoiceOut(Model):
     """A recorded choice. `matched` is true if it was the twin's top recommendation."""
 
@@ -678,6 +688,8 @@ class Faithfulness(Model):
     """How many of them it had expected."""
     misses: list[Miss]
     """The latest 20 of the others, newest first."""
+    guesses: list[CheckedGuess]
+    """The latest 20 guesses of both, newest first."""
     is_drifting: bool
     """It has lately been right less often, by more than chance."""
     ratings: Ratings
@@ -1267,7 +1279,7 @@ class OwnAnswer(Model):
     reasons: list[str]
     """Those entries in words."""
     objection: str
-    """Your twin's draft or guess of your objection, to edit and send."""
+    """Your twin's objection, to edit and send as your own."""
     questions: list[parley.rooms.outcomes.Question]
     """What you are asked in private."""
     notice: str
@@ -1285,15 +1297,33 @@ class OwnBallot(Model):
     """With `reasons`: the twin's, also in a debate."""
 
 
-class OwnPart(Model):
-    """The reader's position and confidential note.
+class OwnGuess(Model):
+    """A posted guess of the reader's twin. To confirm it, they send its `text` unchanged as their position.
 
-    Attributes:     mode: How their twin took part in its latest debate. None before its first.
+    Attributes:     id: That of its message.     sure: How sure the twin is, in percent. Null for a guess from
+    before 0.7.0.
+    """
+
+    id: str
+    text: str
+    sure: int | None
+
+
+class OwnPart(Model):
+    """The reader's position and note.
+
+    Attributes:     mode: How their twin took part in its latest debate. None before its first.     guess: The
+    one that they have yet to confirm or replace, if any.     is_unheard: Neither they nor their twin have said
+    what they think.     note: What the mediator is told in confidence.     open_note: What it is told beside
+    that, and may give as a reason.
     """
 
     mode: Literal["speak_for_me", "only_vote"] | None
     position: PublicMessage | None
+    guess: OwnGuess | None
+    is_unheard: bool
     note: str
+    open_note: str
 
 
 class OwnReason(Model):
@@ -1729,6 +1759,7 @@ class ProjectMessage(Model):
     voice: Literal["person", "twin", "mediator", "planner"]
     label: str
     kind: Literal["comment", "position", "reply", "question", "proposal", "objection", "guess"]
+    to: str
     text: str
     replies_to: str | None
     is_yours: bool
@@ -1871,6 +1902,8 @@ class PublicDebate(Model):
     """Where a debate stands."""
 
     proposal: ShownProposal | None
+    step: Literal["positions", "replies", "proposal", "check", "objections"] | None
+    """What the twins and the mediator are doing, while a pass runs."""
     notice: str
     """Why there is no proposal, or why it is not firm. Otherwise empty."""
     has_failed: bool
@@ -1889,10 +1922,11 @@ class PublicMessage(Model):
     """A position, reply, guess or comment.
 
     Attributes:     author: The ID of who speaks or is spoken for.     voice: Who chose the words.     label:
-    The speaker in words, such as "Ana", "Ana's twin" or "Ana's twin (a guess)".     text: That of a guess ends
-    with what it rests on.     is_yours: The reader or their twin said it, so they may withdraw it.
-    is_withdrawn: It has no text any more. Unless it `is_hidden`, its author took it back.     is_hidden: The
-    project's owner or the room's organiser took it out.
+    The speaker in words, such as "Ana", "Ana's twin" or "Ana's twin (a guess)".     to: For a twin's reply, the
+    name of the member whom it answers.     text: That of a guess ends with what it rests on.     is_yours: The
+    reader or their twin said it, so they may withdraw it.     is_withdrawn: It has no text any more. Unless it
+    `is_hidden`, its author took it back.     is_hidden: The project's owner or the room's organiser took it
+    out.
     """
 
     id: str
@@ -1900,6 +1934,7 @@ class PublicMessage(Model):
     voice: Literal["person", "twin", "mediator", "planner"]
     label: str
     kind: Literal["comment", "position", "reply", "question", "proposal", "objection", "guess"]
+    to: str
     text: str
     replies_to: str | None
     is_yours: bool
@@ -2450,7 +2485,7 @@ class ShownProposal(Model):
     decision: str
     """Markdown."""
     explanation: str
-    """Who gets and gives what, reasons, open points and dissent, in Markdown."""
+    """Reasons, who gives up what, dissent and open points, in Markdown."""
     facts: parley.options.Facts
     fact_lines: list[str]
     """The facts in words, with times in your zone."""
@@ -2850,7 +2885,7 @@ class YourPart(Model):
     is_asked_again: bool
     """You have answered before, but the proposal or the options have changed."""
     for_you: list[str]
-    """What the result or what leads means for you: your share, tasks, time and price."""
+    """What the result or what leads means for you: your tasks, meetings and costs."""
     debate: OwnPart | None
     """Null unless you take part, and the room has a debate."""
     is_guest: bool

@@ -903,7 +903,7 @@ class Operations:
         """Answer an open debate's question yourself, also before any proposal. Your twin learns from it.
 
         It replaces your twin's guess and, unless it is `private`, your position. A pass follows after a short
-        pause.
+        pause. To confirm the guess, send its text unchanged.
         """
 
     @operation("GET", "/rooms/{id}/record.md")

@@ -7,7 +7,7 @@ from parley.errors import LlmFailure
 from parley.events.base import Event
 from parley.options import Option
 from parley.rooms.config import CloseReason, RoomConfig
-from parley.rooms.debate import Message, Opening, Source
+from parley.rooms.debate import Message, Opening, Source, Step
 from parley.rooms.proposals import PrivateQuestion, Proposal
 from parley.rooms.results import Result
 from parley.rooms.submissions import Submission
@@ -47,6 +47,13 @@ class PassStarted(Event):
     read: tuple[str, ...] = ()
 
 
+class StepStarted(Event):
+    """A pass, which begins with the positions, goes on to another step."""
+
+    kind: Literal["step_started"] = "step_started"
+    step: Step
+
+
 class PositionWritten(Event):
     """A twin's position and note. Other people see only a position that is posted."""
 
@@ -55,19 +62,14 @@ class PositionWritten(Event):
 
 
 class MessageWritten(Event):
-    """The mediator has written a message, or a twin one other than its position.
-
-    Attributes:
-        is_held: It is not posted yet. A question waits for its first public answer, and a guess for its person.
-    """
+    """The mediator has posted a message, or a twin one other than its position."""
 
     kind: Literal["reply"] = "reply"
     message: Message
-    is_held: bool = False
 
 
 class NoteExtended(Event):
-    """A twin has added entries to its note, in answer to a private question or to a proposal. Never published."""
+    """A twin has added entries to its note, in answer to the others or to a proposal. Never published."""
 
     kind: Literal["note_extended"] = "note_extended"
     person: str
@@ -189,6 +191,7 @@ RoomEvent = (
     RoomOpened
     | ContextRead
     | PassStarted
+    | StepStarted
     | PositionWritten
     | MessageWritten
     | NoteExtended

@@ -117,6 +117,9 @@ class PredictionChecked(Event):
 
     It only counts as a hit or a miss, and teaches nothing. It has no word of the proposal or the guess, so it need not
     follow their withdrawal. A vote or a choice needs none: its `ChoiceMade` has what the twin expected.
+
+    Attributes:
+        sure: How sure the twin was of a guess, in percent.
     """
 
     kind: Literal["prediction_checked"] = "prediction_checked"
@@ -124,6 +127,7 @@ class PredictionChecked(Event):
     question: str
     answer: GivenAnswer
     is_right: bool
+    sure: int | None = None
 
 
 class Corrected(Event):

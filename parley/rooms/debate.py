@@ -15,9 +15,15 @@ from parley.records import Value
 MAX_MESSAGE_LENGTH = 4000
 
 MessageKind = Literal["comment", "position", "reply", "question", "proposal", "objection", "guess"]
-"""People write comments, and a `position` replaces its person's earlier one. The mediator posts a `question` or the
-headline of a `proposal`, and a twin a `reply` or an `objection` to those. A `guess` is what a twin thinks its person
-would say to either, or to the room's question. It is not their view until they confirm it."""
+"""People write comments, and a `position` replaces its person's earlier one. A twin may post a `reply` to another
+member. The mediator posts the headline of a `proposal`, and a twin an `objection` to that. A `guess` is what a twin
+thinks its person would answer to the room's question. It is not their view until they confirm it. Only rooms from
+before 0.7.0 have a `question` of the mediator."""
+
+Step = Literal["positions", "replies", "proposal", "check", "objections"]
+"""What a running pass is at. `proposal` includes the twins' check and any unseen revision, and `objections` all that
+follows, so that no step betrays a failed check or a private objection. Only a planner's text has a `check` of its own.
+"""
 
 MEDIATOR = ""
 """In place of a person's ID: the mediator, or the planner of a plan."""
@@ -71,6 +77,7 @@ class Message(Value):
         by_twin: The person's twin chose the words, or the mediator did.
         replies_to: The ID of the message that it answers.
         basis: What a guess rests on, in a sentence.
+        sure: For a guess, how sure the twin is of it, in percent. Only its person learns that.
         sources: The IDs of all entries and posts that its writer read. Never published.
         used: Those of them that its words rest on. Never published.
         proposed: The options that it adds to a poll, by the list's name.
@@ -83,6 +90,7 @@ class Message(Value):
     by_twin: bool = False
     replies_to: str | None = None
     basis: str = Field(default="", max_length=MAX_MESSAGE_LENGTH, exclude_if=lambda text: not text)
+    sure: int | None = Field(default=None, exclude_if=lambda sure: sure is None)
     sources: tuple[str, ...] = ()
     used: tuple[str, ...] = ()
     proposed: Mapping[str, tuple[Option, ...]] = Field(default_factory=dict)
@@ -95,7 +103,7 @@ class Message(Value):
     @property
     def is_opening(self) -> bool:
         """Whether it answers the room's question itself: it is a position, or a guess at one."""
-        return self.kind in ("position", "guess") and self.replies_to is None
+        return self.kind in ("position", "guess")
 
 
 class Withdrawal(Value):
@@ -123,11 +131,11 @@ class Opening(Value):
     """What a twin first brings to a room.
 
     Attributes:
-        position: Written from `group` entries alone. None if none bears on the question.
+        position: The sentences, written from `group` entries alone, of which the twin is sure. None if there are none.
         guess: The answer that they would most likely give, if they have given none. A room stores it on its own.
-        note: The `mediator` entries that bear on it. Only the mediator and the person read them.
+        note: The `group` and `mediator` entries that bear on it. Only the mediator and the person read them.
         importing: The twin is still reading a message or a few files.
-        llm_failure: Why there is no position.
+        llm_failure: Why there is no position, or why the note has only hard limits.
         is_absent: The twin was asked, and did not answer.
         limits_digest: A hash of the limits that the twin knew, but for those said in this room, or "" without any.
     """
@@ -141,6 +149,13 @@ class Opening(Value):
     llm_failure: LlmFailure | None = None
     is_absent: bool = False
     limits_digest: str = ""
+
+
+class Rejoinder(Value):
+    """What a twin brings once it has heard the others: any `reply` to one of them, and more entries for its `note`."""
+
+    reply: Message | None = None
+    note: tuple[Source, ...] = ()
 
 
 class Reach(IntEnum):

@@ -53,6 +53,7 @@ class PredictionLesson:
 
     Attributes:
         subject: The ID of the proposal or the guess, or "" for the twin's marks in a poll.
+        sure: How sure the twin was of a guess, in percent.
     """
 
     person: str
@@ -60,6 +61,7 @@ class PredictionLesson:
     subject: str
     answer: GivenAnswer
     is_right: bool
+    sure: int | None = None
 
 
 type Lesson = VoteLesson | LimitLesson | AgreementLesson | PredictionLesson

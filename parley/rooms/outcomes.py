@@ -64,26 +64,22 @@ class PendingCheck(Value):
 
 
 QuestionKind = Literal[
-    "ballot", "unknown", "private", "guess",
+    "ballot", "unknown", "private",
     "conflict", "seat", "attendance", "speaker", "replacement", "release", "limits", "changes",
 ]  # fmt: skip
-"""A room's count asks the first four. `serving/api/questions.py` adds the others."""
-
-SAY_THIS = "Say this"
-"""The answer that confirms a guess."""
+"""A room's count asks the first three. `serving/api/questions.py` adds the others."""
 
 
 class Question(Value):
-    """Whatever waits for a person. It takes one of its `answers` or, if it is `private` or a `guess`, their own words.
+    """Whatever waits for a person. It takes one of its `answers` or, if it is `private`, their own words.
 
     `ballot`: they are asked to mark the options in the `room`. Its only answer leaves that to their twin.
     `unknown`: whether the `option` with this ID is possible for them, despite the `limits` with these IDs.
-    `guess`: whether their twin's guess, the `sentence`, is what they would say. Their own words correct it.
     `changes`: to which of its `parts` they agree. It also takes their numbers, such as `1, 3`.
 
     Attributes:
         is_veto: Their twin holds that the option is impossible, and does not merely doubt it.
-        sentence: What the others would be told, if they confirm a guess, or give the mediator permission.
+        sentence: What the others would be told, if they give the mediator permission.
         title: The question of its `room`, or the name of its file.
         evidence: The person's own words that it quotes. No room stores them.
     """
@@ -110,7 +106,7 @@ class Question(Value):
     @property
     def takes_words(self) -> bool:
         """Whether the person may answer in their own words."""
-        return self.kind in ("private", "guess")
+        return self.kind == "private"
 
     def describe(self) -> str:
         """Return its text and, if it has a `sentence`, what the others would be told."""

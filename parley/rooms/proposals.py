@@ -1,9 +1,7 @@
 """What a debate decides on, and what the mediator asks a person."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Sequence
 from uuid import UUID
-
-from pydantic import Field
 
 from parley.identity import PersonId
 from parley.options import Facts, Option, make_option, split_lines
@@ -18,23 +16,21 @@ class Proposal(Value):
     Attributes:
         resolution: What people agree to, and all that remains of a closed debate's text after a withdrawal. Its label
             is the headline, and its details are the decision.
-        shares: By person ID, one line on where they stand, what they get and what they give up.
         explanation: Reasons and rejected alternatives, in Markdown.
-        dissent: What stands against it or is only guessed, in Markdown. Only this changes while the resolution stays.
+        concessions: Who gives up what, in Markdown. The mediators of the project's later debates read it.
+        dissent: What stands against it or is still open, in Markdown. Only this changes while the resolution stays.
         picks: The labels of the listed options that it takes. They are for programs, and for finding allergens.
     """
 
     resolution: Option
-    shares: Mapping[PersonId, str] = Field(default_factory=dict)
     explanation: str = ""
+    concessions: str = ""
     dissent: str = ""
     picks: tuple[str, ...] = ()
 
     def explain(self) -> str:
-        """Return the whole explanation in Markdown, which begins with who gets and gives what."""
-        shares = [f"- {line}" for line in sorted(self.shares.values())]
-        trade = "\n".join(["### Who gets and gives what", *shares]) if shares else ""
-        return "\n\n".join(filter(None, [trade, self.explanation, self.dissent]))
+        """Return the whole explanation in Markdown."""
+        return "\n\n".join(filter(None, [self.explanation, self.concessions, self.dissent]))
 
     def list_lines(self, question: RoomQuestion) -> list[str]:
         """Return all that a reader is shown: the lines of the resolution, and then those of the explanation."""

@@ -45,6 +45,7 @@ class PublicMessage(Public):
         author: The ID of who speaks or is spoken for.
         voice: Who chose the words.
         label: The speaker in words, such as "Ana", "Ana's twin" or "Ana's twin (a guess)".
+        to: For a twin's reply, the name of the member whom it answers.
         text: That of a guess ends with what it rests on.
         is_yours: The reader or their twin said it, so they may withdraw it.
         is_withdrawn: It has no text any more. Unless it `is_hidden`, its author took it back.
@@ -56,6 +57,7 @@ class PublicMessage(Public):
     voice: Literal["person", "twin", "mediator", "planner"]
     label: str
     kind: MessageKind
+    to: str = ""
     text: str = ""
     replies_to: str | None = None
     is_yours: bool = False
@@ -64,25 +66,46 @@ class PublicMessage(Public):
 
     def remove_text(self, *, is_hidden: bool) -> Self:
         """Return the placeholder that it leaves once it is withdrawn or hidden."""
-        return self.replace(text="", replies_to=None, is_withdrawn=True, is_hidden=is_hidden)
+        return self.replace(text="", to="", replies_to=None, is_withdrawn=True, is_hidden=is_hidden)
 
     def describe(self) -> str:
         """Return it as plain text. Further lines are indented, so that nobody's words can pose as another speaker."""
         placeholder = "(hidden)" if self.is_hidden else "(withdrawn)"
         lines = [placeholder] if self.is_withdrawn else self.text.splitlines()
-        return f"{self.label}: " + "\n    ".join(lines)
+        speaker = f"{self.label}, to {self.to}" if self.to else self.label
+        return f"{speaker}: " + "\n    ".join(lines)
+
+
+class OwnGuess(Public):
+    """A posted guess of the reader's twin. To confirm it, they send its `text` unchanged as their position.
+
+    Attributes:
+        id: That of its message.
+        sure: How sure the twin is, in percent. Null for a guess from before 0.7.0.
+    """
+
+    id: str
+    text: str
+    sure: int | None
 
 
 class OwnPart(Public):
-    """The reader's position and confidential note.
+    """The reader's position and note.
 
     Attributes:
         mode: How their twin took part in its latest debate. None before its first.
+        guess: The one that they have yet to confirm or replace, if any.
+        is_unheard: Neither they nor their twin have said what they think.
+        note: What the mediator is told in confidence.
+        open_note: What it is told beside that, and may give as a reason.
     """
 
     mode: SpeakingMode | None
     position: PublicMessage | None
+    guess: OwnGuess | None
+    is_unheard: bool
     note: str
+    open_note: str
 
 
 def publish_message(message: Message, name: str, reader: str | None) -> PublicMessage:

@@ -5,6 +5,7 @@ from typing import Literal
 from pydantic import Field
 
 from parley.options import Facts
+from parley.rooms.debate import Step
 from parley.rooms.outcomes import Question
 from parley.rooms.public import Public
 from parley.rooms.verdicts import LimitKind
@@ -39,7 +40,7 @@ class ShownProposal(Public):
     author: Literal["mediator", "planner"]
     headline: str
     decision: str = Field(description="Markdown.")
-    explanation: str = Field(description="Who gets and gives what, reasons, open points and dissent, in Markdown.")
+    explanation: str = Field(description="Reasons, who gives up what, dissent and open points, in Markdown.")
     facts: Facts
     fact_lines: tuple[str, ...] = Field(description="The facts in words, with times in your zone.")
     stated_facts: tuple[str, ...] = Field(description="Those `fact_lines` that only repeat a line of the `decision`.")
@@ -69,7 +70,7 @@ class OwnAnswer(Public):
     twin: TwinView = Field(description="What your twin makes of the proposal.")
     evidence: tuple[str, ...] = Field(description="The IDs of your entries that speak against it.")
     reasons: tuple[str, ...] = Field(default=(), description="Those entries in words.")
-    objection: str = Field(description="Your twin's draft or guess of your objection, to edit and send.")
+    objection: str = Field(description="Your twin's objection, to edit and send as your own.")
     questions: tuple[Question, ...] = Field(description="What you are asked in private.")
     notice: str = Field(default="", description="Why the mediator has not read your words, if so. Otherwise empty.")
 
@@ -78,6 +79,7 @@ class PublicDebate(Public):
     """Where a debate stands."""
 
     proposal: ShownProposal | None
+    step: Step | None = Field(description="What the twins and the mediator are doing, while a pass runs.")
     notice: str = Field(description="Why there is no proposal, or why it is not firm. Otherwise empty.")
     has_failed: bool = Field(description="No proposal came about. The organiser can try again.")
     is_under_review: bool = Field(description="It is a planner's proposal that has yet to be put to the people.")

@@ -38,7 +38,7 @@ class RoomQuestion(Value):
         optional: The participants who need not attend.
         admits_guests: People outside the project may read the room, so nothing is written from what only members know.
         messages: The part of the conversation that the twin is given, oldest first. Never stored.
-        cited: For a verdict, the IDs of the entries that the twin's position and note rest on. Never stored.
+        cited: For a reply or a verdict, the IDs of the entries that the twin's position and note rest on. Never stored.
         searches: What the LLM that read the question would look for in a large profile.
     """
 
@@ -141,13 +141,18 @@ class RoomQuestion(Value):
         return others + Facts(tasks=facts.tasks).describe(lambda uid: names.get(uid, "no owner"), self.zone)
 
     def list_heard(self) -> list[dict[str, str]]:
-        """Return the `messages` as an LLM gets them, each with who it is `from` and its `kind`."""
+        """Return the `messages` as an LLM gets them: who each is `from`, its `kind`, and whom a reply is `to`."""
+        speakers = {message.id: self._name_speaker(message) for message in self.messages}
         heard = []
         for message in self.messages:
-            name = self.get_name(message.person)
-            if message.person == MEDIATOR:
-                name = "the mediator"
-            elif message.by_twin:
-                name = f"{name}'s twin"
-            heard.append({"from": name, "kind": message.kind, "text": message.text})
+            fields = {"from": speakers[message.id], "kind": message.kind, "text": message.text}
+            if message.kind == "reply" and message.replies_to in speakers:
+                fields["to"] = speakers[message.replies_to]
+            heard.append(fields)
         return heard
+
+    def _name_speaker(self, message: Message) -> str:
+        if message.person == MEDIATOR:
+            return "the mediator"
+        name = self.get_name(message.person)
+        return f"{name}'s twin" if message.by_twin else name

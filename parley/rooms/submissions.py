@@ -114,7 +114,7 @@ class QuestionAnswered(RoomAnswer):
 
 
 class GuessAnswered(RoomAnswer):
-    """The person confirms or corrects the guess with the ID `question`, by the comment or confidence `words`."""
+    """The person confirms or replaces the guess with the ID `question`, by the message or confidence `words`."""
 
     about: Literal["guess"] = "guess"
     words: str

@@ -12,6 +12,7 @@ from negotiation.commands import AnswerQuestion, Command, PostComment
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.debate.commands import Object, RequestPass, StatePosition
 from negotiation.debate.mediator import Mediator
+from negotiation.debate.phases import Phase
 from negotiation.debate.schedule import awaits_answers, find_next_pass
 from negotiation.debate.state import Debate
 from negotiation.reopening import Role
@@ -151,7 +152,7 @@ class VolatileRoomHost:
             answers = await run_together(ask(question) for question in new)
             await self.submit(*filter(None, answers))
 
-        if Debate(await self.read_history()).outcome == "awaits_answers":
+        if Debate(await self.read_history()).phase is Phase.ASKING:
             await self.submit(RequestPass(None, is_organiser=True))
 
     async def list_questions(self, person: str | None = None) -> list[Question]:

@@ -9,7 +9,7 @@ from numpy.typing import NDArray
 from parley.identity import derive_id
 from parley.options import MAX_RATING, Option
 from parley.rooms.config import Mode
-from parley.rooms.debate import Message, Opening, Source
+from parley.rooms.debate import Message, Opening, Rejoinder
 from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Breach, Check, Draft, Response, Verdict
@@ -36,13 +36,9 @@ class Delegate:
         """Say nothing."""
         return Opening(person=self.person)
 
-    async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
+    async def write_reply(self, question: RoomQuestion) -> Rejoinder:
         """Say nothing."""
-        return []
-
-    async def answer_privately(self, question: RoomQuestion, asked: Sequence[str]) -> list[Source]:
-        """Tell nothing."""
-        return []
+        return Rejoinder()
 
     async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
         """Look up each option by its label."""

@@ -9,7 +9,7 @@ from parley.identity import derive_id
 from parley.options import MAX_RATING
 from parley.ports import Participant
 from parley.rooms.config import Mode
-from parley.rooms.debate import Message, Opening, Source
+from parley.rooms.debate import Message, Opening, Rejoinder
 from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Breach, Draft, Response, Verdict
@@ -41,13 +41,9 @@ class TwinPolicy:
         """Return the position and the confidential note."""
         return await self.twin.write_position(question, mode)
 
-    async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
-        """Answer the mediator's posted questions."""
-        return await self.twin.answer_openly(question, asked)
-
-    async def answer_privately(self, question: RoomQuestion, asked: Sequence[str]) -> list[Source]:
-        """Return the wordings that answer the mediator's private questions."""
-        return await self.twin.answer_privately(question, asked)
+    async def write_reply(self, question: RoomQuestion) -> Rejoinder:
+        """Answer another member, and add to the note."""
+        return await self.twin.write_reply(question)
 
     async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
         """Return the honest twin's response, with the verdicts on each list passed through `report`."""

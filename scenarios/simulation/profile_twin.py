@@ -23,7 +23,7 @@ from parley.journal import NewEvent, StoredEvent
 from parley.ports import ChatModel, Embedder, MemoryStore
 from parley.records import Memory
 from parley.rooms.config import Mode
-from parley.rooms.debate import Message, Opening, Source, SpeakingMode
+from parley.rooms.debate import Message, Opening, Rejoinder, SpeakingMode
 from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Draft, Response
@@ -105,13 +105,9 @@ class ProfileTwin:
         """Return the position and the confidential note."""
         return await self._build_speaker(question).write_position(mode)
 
-    async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
-        """Answer the mediator's posted questions."""
-        return await self._build_speaker(question).answer_openly(asked)
-
-    async def answer_privately(self, question: RoomQuestion, asked: Sequence[str]) -> list[Source]:
-        """Return the wordings that answer the mediator's private questions."""
-        return await self._build_speaker(question).answer_privately(asked)
+    async def write_reply(self, question: RoomQuestion) -> Rejoinder:
+        """Answer another member, and add to the note."""
+        return await self._build_speaker(question).write_reply()
 
     async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
         """Give a verdict on each option of a draft."""

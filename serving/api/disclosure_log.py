@@ -146,15 +146,12 @@ def collect_words(conversation: Conversation, person: str) -> DisclosedWords:
         own = [words for words in written if words.person == person and words.is_generated]
         return [words.content for words in own if bool(words.hidden_at) == is_hidden]
 
-    posted = [written for written in conversation.messages if written.posted_at]
-    held = [written for written in conversation.messages if not written.posted_at]
-    said = [message.text for message in select(posted)]
+    said = [message.text for message in select(conversation.messages)]
     noted = [source.text for note in select(conversation.notes) for source in note]
-    noted += [f"A guess: {guess.text}" for guess in select(held)]
     return DisclosedWords(
         said=_list_distinct(said),
         confided=_list_distinct(noted),
-        has_hidden=any(message.text not in said for message in select(posted, is_hidden=True)),
+        has_hidden=any(message.text not in said for message in select(conversation.messages, is_hidden=True)),
     )
 
 

@@ -375,6 +375,7 @@ async def state_position(services: Services, access: Access, id: Uid, uid: Uid, 
     """Answer an open debate's question yourself, also before any proposal. Your twin learns from it.
 
     It replaces your twin's guess and, unless it is `private`, your position. A pass follows after a short pause.
+    To confirm the guess, send its text unchanged.
     """
     await services.rooms.submit(id, StatePosition(uid, body.text, is_private=body.private))
 

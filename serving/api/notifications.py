@@ -166,7 +166,7 @@ async def load_inbox(services: Services, access: Access, uid: Uid, limit: int, o
         if content and room and notification.kind == "conflict":
             content = await _name_conflict(content, uid, room, services)
         if content and room and notification.kind == "question":  # E-mail leaves out what is asked.
-            asked = [question.describe() for question in room.list_questions(uid) if question.kind != "guess"]
+            asked = [question.describe() for question in room.list_questions(uid)]
             content = content.replace(text="\n".join([*asked, content.text]))
         if content:
             fields = notification.model_dump(include={"id", "kind", "project", "created_at", "read"})

@@ -31,6 +31,7 @@ from parley.journal import NewEvent, StoredEvent
 from parley.llm.cause import bind_cause, current_cause
 from parley.plan import ProjectPlan
 from parley.rooms.config import MAX_PARTICIPANTS, MAX_TITLE_CHARS, Mode, RoomConfig, RoomStatus, RoomTerms
+from parley.rooms.debate import Step
 from parley.rooms.outcomes import Outcome, Turnout
 from parley.rooms.public import RecordSection
 from parley.rooms.public_debate import ENDS, EndedLine, OwnAnswer, ShownProposal
@@ -71,6 +72,14 @@ _MAY_ASK = (
     & if_present(manages_room, "body.follows")
 )
 _TWIN_S = 5
+_STEPS: dict[Step | None, str] = {
+    None: "The twins are catching up",
+    "positions": "The twins are stating their positions",
+    "replies": "The twins are answering each other",
+    "proposal": "The mediator is writing a proposal, which the twins check",
+    "check": "The twins are checking the proposal",
+    "objections": "The twins can object, and the mediator may revise",
+}
 _PROGRESS = {"ballots": "The twins are voting", "debate": "The twins and the mediator are at work"}
 
 
@@ -464,7 +473,7 @@ async def get_room_details(
     if not view.is_settled:
         llm = await services.adapters.llm.read_state()
         ending = "; waiting for the LLM." if llm.status in ("limited", "down") else "."
-        activity = "The twins are debating" if state.debate else _PROGRESS.get(state.phase, "Counting")
+        activity = _STEPS[state.debate.step] if state.debate else _PROGRESS.get(state.phase, "Counting")
         state.progress.text = ("The room is closing" if view.is_closing else activity) + ending
     return state
 

@@ -1,8 +1,7 @@
 """The words of a notification, for the inbox and for e-mail.
 
-They hold the room's question, its headline, what that means for the reader, and their twin's guess. Third parties store
-e-mail, so only `list_notifications` adds private questions and conflicts, which can name limits, and comments and
-newcomers.
+They hold the room's question, its headline, and what that means for the reader. Third parties store e-mail, so only
+`list_notifications` adds private questions and conflicts, which can name limits, and comments and newcomers.
 """
 
 from collections.abc import Sequence
@@ -58,9 +57,6 @@ _ACCOUNT_WORDS = {
 }
 _ACCEPT = "No time suits everybody. You can accept the best attended one, or offer others."
 _WITHOUT_YOU = "It goes ahead without you, as you or your twin said no to it. Nothing is booked for you."
-_GUESS = (
-    "Your twin guesses that you would say: “{}” No other member has read that. Say this, or correct it, in the room."
-)
 _MAX_CHANGED_LINES = 5
 _MAX_QUESTION_CHARS = 300
 _FIXED_WORDS = {
@@ -155,7 +151,7 @@ def describe_debate(kind: str, person: str, history: RoomHistory, timezone: str)
     view = DebateView(Debate(history), Reader(person, insider=True), timezone)
     debate = view.build_state()
     questions = debate.you.questions if debate.you else ()
-    if kind == "question" and any(asked.kind != "guess" for asked in questions):
+    if kind == "question" and questions:
         return "Question for you", "Only you see this question. Your answer could change the proposal."
     if kind == "question":
         return ("No proposal", f"{debate.notice} You can try again, or hold a poll.") if debate.has_failed else None
@@ -170,9 +166,7 @@ def describe_debate(kind: str, person: str, history: RoomHistory, timezone: str)
         lines.append(f"It ends {len(ends)} of the lines of the project's plan.")
     question = history.get_config().question
     own = describe_for_person(question, view.proposal.resolution, {}, person, ZoneInfo(timezone))
-    share = view.proposal.shares.get(person)
-    lines += [f"For you: {line}" for line in (share, *own) if line]
-    lines += [_GUESS.format(asked.sentence) for asked in questions if asked.kind == "guess"]
+    lines += [f"For you: {line}" for line in own]
     lines.append(describe_wait(find_deadline(history), timezone))
     return "Changed since you answered" if debate.you.is_asked_again else "Proposal", "\n".join(lines)
 

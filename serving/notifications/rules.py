@@ -158,8 +158,7 @@ def _ask(events: Sequence[StoredEvent], history: RoomHistory, told: set[str]) ->
 
     A question dates from when it was first asked, so a recount that repeats it notifies nobody.
 
-    Whoever has voted, or is `told` what leads, is not called back to mark their ballot. A guess calls nobody back:
-    the notification of the proposal quotes it.
+    Whoever has voted, or is `told` what leads, is not called back to mark their ballot.
     """
     config = history.get_config()
     first_asked: dict[str, int] = {}
@@ -172,12 +171,12 @@ def _ask(events: Sequence[StoredEvent], history: RoomHistory, told: set[str]) ->
     latest = {
         question.person: first_asked[question.id]
         for question in history.list_open_questions()
-        if question.kind != "guess" and (question.kind != "ballot" or question.person not in spared)
+        if question.kind != "ballot" or question.person not in spared
     }
     if config.opened_by and history.status == "open" and list_offered_times(history):  # a closing says so itself
         latest[config.opened_by] = max(latest.get(config.opened_by, 0), _find_latest(history, Reopened))
     if config.opened_by and config.has_debate and has_failed(debate := Debate(history)):
-        latest[config.opened_by] = max(latest.get(config.opened_by, 0), debate.heard_version)
+        latest[config.opened_by] = max(latest.get(config.opened_by, 0), debate.progress.heard_version)
 
     for person, version in latest.items():
         yield NewNotification(person=person, kind="question", version=version)

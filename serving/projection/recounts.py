@@ -404,7 +404,7 @@ class RecountScheduler:
         question = history.build_question(history.current).replace(
             messages=list_heard(history),
             briefing=await load_briefing(self.project, config),
-            cited=history.conversation.list_cited(person),
+            cited=Debate(history).list_cited(person),
         )
         now = await self.twin(person).call(Twin.preview_verdicts, question)
         has_new_calendar = now.limits_version != before.limits_version and bool(history.current.days)

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 
 from negotiation.commands import Command
-from negotiation.debate.mediator import Briefing, Move, TwinQuestion
+from negotiation.debate.mediator import Briefing, Move
 from negotiation.debate.schedule import PAUSE
 from negotiation.reopening import Role
 from negotiation.room import Room
@@ -16,7 +16,7 @@ from negotiation.view import RoomState
 from parley.errors import LlmError, LlmFailure, LlmRefusal, VoteError
 from parley.options import Facts, Option
 from parley.rooms.config import Mode
-from parley.rooms.debate import Message, Opening, Source
+from parley.rooms.debate import MEDIATOR, Message, Opening, Rejoinder, Source
 from parley.rooms.proposals import Proposal, make_resolution
 from parley.rooms.public_debate import PublicDebate
 from parley.rooms.question import RoomQuestion
@@ -36,16 +36,10 @@ class ScriptedMediator:
     """Makes its `moves` in order, and then repeats the last. A proposal stands for a move with only that."""
 
     moves: list[Move | Proposal | LlmError]
-    asks: Sequence[TwinQuestion] = ()
     facts: Facts = field(default_factory=Facts)
     refuses: str = ""  # any request with these words
     while_writing: Callable[[], Awaitable[object]] | None = None  # happens once
     briefings: list[Briefing] = field(default_factory=list[Briefing])
-    seen_openly: list[RoomQuestion] = field(default_factory=list[RoomQuestion])
-
-    async def ask_openly(self, question: RoomQuestion) -> Sequence[TwinQuestion]:
-        self.seen_openly.append(question)
-        return self.asks
 
     async def propose(self, briefing: Briefing) -> Move:
         if self.refuses and self.refuses in repr(briefing):
@@ -72,9 +66,10 @@ class Debater:
 
     person: str
     says: str = ""
-    guesses: Mapping[str, str] = field(default_factory=dict[str, str])  # by step: position, answer or objection
+    guesses: str = ""
     note: str = ""
-    knows: str = ""  # its answer to any question, open or private
+    knows: str = ""  # its reply to the first message of another member
+    adds: str = ""  # what joins its note once it has heard the others
     rates: Mapping[str, float | None] = field(default_factory=dict[str, float | None])
     objects: str = ""  # an open entry against what it rates below 2
     confides: str = ""  # a confidential one
@@ -96,21 +91,19 @@ class Debater:
             person=self.person,
             mode="speak_for_me",
             position=self._say(self.says, "view"),
-            guess=self._guess("position"),
+            guess=self._guess(),
             note=tuple(note),
             importing=self.is_reading,
             limits_digest=",".join(self.limits),
         )
 
-    async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
-        self._enter("answer")
+    async def write_reply(self, question: RoomQuestion) -> Rejoinder:
+        self._enter("reply")
         self.heard = [message.text for message in question.messages]
-        answer = self._guess("answer") or self._say(self.knows, "fact")
-        return [answer.replace(replies_to=asked[0].id)] if answer else []
-
-    async def answer_privately(self, question: RoomQuestion, asked: Sequence[str]) -> list[Source]:
-        self._enter("private answer")
-        return [Source(id=f"{self.person}-fact", text=self.knows, is_open=True)] if self.knows else []
+        other = next(said for said in question.messages if said.person not in (self.person, MEDIATOR))
+        reply = self._say(self.knows, "fact")
+        note = [Source(id=f"{self.person}-addition", text=self.adds)] if self.adds else []
+        return Rejoinder(reply=reply and reply.replace(replies_to=other.id), note=note)
 
     async def judge(self, question: RoomQuestion, draft: Draft) -> Response:
         self._enter("check")
@@ -145,7 +138,7 @@ class Debater:
         self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
     ) -> Message | None:
         self._enter("objection")
-        return self._guess("objection") or self._say(self.objects, "objection")
+        return self._say(self.objects, "objection")
 
     async def list_busy_times(self, question: RoomQuestion, period: Period) -> list[Interval]:
         return list(self.busy)
@@ -157,9 +150,9 @@ class Debater:
         ids = (f"{self.person}-{entry}",)
         return Message(id="", person=self.person, text=text, sources=ids, used=ids) if text else None
 
-    def _guess(self, step: str) -> Message | None:
-        guess = self._say(self.guesses.get(step, ""), "principle")
-        return guess and guess.replace(kind="guess", basis="An old remark.")
+    def _guess(self) -> Message | None:
+        guess = self._say(self.guesses, "principle")
+        return guess and guess.replace(kind="guess", basis="An old remark.", sure=85)
 
     def _enter(self, step: str) -> None:
         self.asked.append(step)

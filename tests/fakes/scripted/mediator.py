@@ -13,10 +13,6 @@ _WEIGHTS = {r"allerg|never|cannot": -10, r"\bnot\b|n't|hate|dislike|avoid": -1, 
 _HOURS = re.compile(r"(\d+ \w+ \d{4}) (\d\d:\d\d)-(\d\d:\d\d)")
 
 
-def ask_openly(_: Call, scenario: Scenario) -> Json:
-    return {"questions": [{"text": text} for text in scenario.open_questions]}
-
-
 def link_facts(facts: Json) -> Json:
     """Let each fact quote its label, unless it has a `line`."""
     return {kind: [{"line": fact["label"]} | fact for fact in listed] for kind, listed in facts.items()}
@@ -26,8 +22,6 @@ def make_move(call: Call, scenario: Scenario) -> Json:
     data = call.data
     due = [move for move in scenario.moves if move.when in call.turns[0]]
     move = due[-1] if due else Move()
-    if move.ask_twins and data.get("may_ask_twins") and not data.get("you_asked_twins"):
-        return {"ask_twins": [{"text": text} for text in move.ask_twins]}
 
     questions = []
     for member, asked in move.ask_people.items():
@@ -38,7 +32,7 @@ def make_move(call: Call, scenario: Scenario) -> Json:
     if move.headline:
         text: Json = {"headline": move.headline, "decision": move.decision or move.headline}
         text["explanation"] = move.explanation
-        text["shares"] = [{"member": member, "line": line} for member, line in move.shares.items()]
+        text["concessions"] = move.concessions
         lines = {int(n): line for decision in data.get("plan", ()) for n, line in decision["lines"].items()}
         text["ends"] = [number for number, line in lines.items() if any(words in line for words in move.ends)]
         return text | {"facts": link_facts(move.facts), "picks": move.picks, "ask_people": questions}

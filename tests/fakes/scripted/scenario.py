@@ -42,10 +42,8 @@ class Move:
 
     Attributes:
         decision: By default the headline. Without either, the move only asks.
-        shares: By a member's name, what they get and give.
         ends: It ends each line of the briefing's plan that has any of these words.
         facts: As in `WrittenFacts`, with members by name. A fact without a `line` is stated where its label is.
-        ask_twins: Private questions to all twins. They come first, and then the rest of the move.
         ask_people: By a member's name, a private question, or a question and the sentence that it asks to tell.
     """
 
@@ -56,9 +54,8 @@ class Move:
     picks: Sequence[str] = ()
     ends: Sequence[str] = ()
     facts: Json = field(default_factory=dict)
-    ask_twins: Sequence[str] = ()
     ask_people: Mapping[str, str | tuple[str, str]] = field(default_factory=dict)
-    shares: Mapping[str, str] = field(default_factory=dict)
+    concessions: str = ""
 
 
 @dataclass(frozen=True)
@@ -69,7 +66,7 @@ class Scenario:
         question: Words of the question or planner's proposal that it is for. Prompts about another do not get it.
         sentences: What is extracted from each: an `entry`, or a list of any number.
         lists: The lists of the question, as in `QuestionOutput`.
-        open_questions: What the mediator asks all twins in public.
+        repliers: The names of the members whose twins answer the first message on which their entries bear, with those.
         guesses: By a member's name, what their twin guesses in place of a position, from all its entries.
         sure: How sure a twin is of a sentence that has these words, in percent. Of any other, it is 90.
         strikes: Twins strike each line that has any of these words.
@@ -81,7 +78,7 @@ class Scenario:
     question: str = ""
     sentences: Mapping[str, Json | list[Json]] = field(default_factory=dict)
     lists: Sequence[Json] = ()
-    open_questions: Sequence[str] = ()
+    repliers: Sequence[str] = ()
     guesses: Mapping[str, str] = field(default_factory=dict)
     moves: Sequence[Move] = ()
     sure: Mapping[str, int] = field(default_factory=dict)

@@ -113,16 +113,33 @@ def judge(call: Call, scenario: Scenario) -> Json:
     return {"judgements": judgements, "struck": struck}
 
 
-def speak(call: Call, scenario: Scenario) -> Json:
-    """Say the first entries in a position or an objection. In a conversation, say the next one at each turn."""
+def state_position(call: Call, scenario: Scenario) -> Json:
+    """Say the first entries, each as a sentence, or else guess from them."""
+    entries = call.data["entries"]
+    used = [int(number) for number in entries][:5]
+    if guess := scenario.guesses.get(call.data["person"]):
+        return {"sentences": [], "guess": guess, "basis": _say(entries, used), "used": used}
+    return {"sentences": [_say(entries, [number]) for number in used], "used": used}
+
+
+def reply(call: Call, scenario: Scenario) -> Json:
+    data = call.data
+    for number, said in data["debate"].items():
+        is_other = said["from"] not in (data["person"], f"{data['person']}'s twin", "the mediator")
+        used = _find_bearing(data["entries"], said["text"])
+        if used and is_other and data["person"] in scenario.repliers:
+            return {"to": int(number), "text": _say(data["entries"], used), "used": used}
+    return {"text": ""}
+
+
+def speak(call: Call, _: Scenario) -> Json:
+    """Say the first entries in an objection. In a conversation, say the next one at each turn."""
     data = call.data
     entries = data["entries"]
     used = [int(number) for number in entries][:5]
     if "conversation" in data:
         said = sum("is_yours" in line for line in data["conversation"])
         used = used[said : said + 1]
-    elif "proposal" not in data and (guess := scenario.guesses.get(data["person"])):
-        return {"text": "", "guess": guess, "basis": _say(entries, used), "used": used}
     opening = "I object. " if "proposal" in data else ""
     return {"text": opening + _say(entries, used), "used": used}
 
@@ -137,21 +154,8 @@ def rate_words(call: Call, scenario: Scenario) -> Json:
     return {"chances": chances, "note": [*map(int, data.get("confidential", ())), *map(int, data.get("open", ()))]}
 
 
-def answer_openly(call: Call, _: Scenario) -> Json:
-    entries = call.data["entries"]
-    answers = []
-    for number, question in call.data["asked"].items():
-        if used := _find_bearing(entries, question):
-            answers.append({"question": int(number), "text": _say(entries, used), "used": used})
-    return {"answers": answers}
-
-
 def shortlist(call: Call, _: Scenario) -> Json:
-    """Pick the entries that answer the mediator's private questions. For a note or a brief, pick all."""
-    data = call.data
-    if "asked" in data:
-        return {"bearing": _find_bearing(data["entries"], " ".join(data["asked"]))}
-    return {"bearing": list(data["entries"])}
+    return {"bearing": list(call.data["entries"])}
 
 
 def answer_inquiry(call: Call, _: Scenario) -> Json:
