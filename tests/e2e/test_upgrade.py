@@ -20,7 +20,7 @@ from memory.stored_format import LAST_OF_BASELINE
 from negotiation.shared.state import RoomHistory
 from parley.clock import FixedClock
 from parley.events.imports import DocumentImported, FilesLinked
-from parley.events.room import ResultReached
+from parley.events.room import ProposalMade, ResultReached
 from parley.events.twin import MessageUnread
 from parley.journal import select
 from parley.options import Option
@@ -91,6 +91,41 @@ async def test_text_that_a_version_before_0_5_0_may_have_misread_stays_in_doubt(
     assert isinstance(document, DocumentImported)
     assert (document.hides_limit, unread) == (True, MessageUnread())
     assert linked == FilesLinked(sha256="b" * 64, earlier="a" * 64)
+
+
+async def test_what_0_6_0_held_back_stays_unseen_and_its_lines_for_members_stay(postgres_folder: Path) -> None:
+    release = read_release(SAVED["0.6.0"])
+    samples = {event["kind"]: event for event in release.events}
+
+    def write(id: str, kind: str, person: str, replies_to: str | None = None, *, is_held: bool = False) -> Any:
+        message = {"kind": kind, "id": id, "person": person, "text": id, "by_twin": True, "replies_to": replies_to}
+        return {"kind": "reply", "message": message, "is_held": is_held}
+
+    guess = {"id": "held guess", "person": "ana", "kind": "guess", "text": "Would you say this?"}
+    result = samples["result"] | {"result": samples["result"]["result"] | {"questions": [guess]}}
+    proposal = samples["proposal"]["proposal"] | {"shares": {"ana": "Ana pays.", "ben": "Ben cooks."}}
+    events = [
+        samples["opened"],
+        write("posted guess", "guess", "ben"),
+        write("held guess", "guess", "ana", is_held=True),
+        write("answered", "question", "", is_held=True),
+        write("unanswered", "question", "", is_held=True),
+        write("answer", "reply", "ana", "answered"),
+        write("guessed answer", "guess", "ben", "unanswered", is_held=True),
+        samples["proposal"] | {"proposal": proposal},
+        result,
+    ]
+    server = embedded_postgres.start_or_join(postgres_folder)
+    with new_database(server) as database:
+        conninfo = database.build_conninfo(server)
+        store_old_events(conninfo, release.migrations, place_samples(events))
+        async with Postgres(conninfo) as postgres:
+            history = RoomHistory(await PostgresJournal(postgres, FixedClock(AT)).read("room/r1"))
+
+    assert [said.id for said in history.conversation.list_messages()] == ["posted guess", "answered", "answer"]
+    assert history.list_open_questions() == []
+    [made] = select(history.events, ProposalMade)
+    assert made.event.proposal.concessions == "### Who gets and gives what\n- Ana pays.\n- Ben cooks."
 
 
 @each_release
