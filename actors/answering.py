@@ -121,7 +121,9 @@ class LlmSpeaker(Speaker):
         except LlmError as error:
             opening = opening.replace(note=self._word_note(self._list_possible_limits()), llm_failure=error.failure)
 
-        opening = opening.replace(note=(*opening.note, *list_days_away(self.policy.profile, self.question)))
+        added = self._word_note(self._find_noted(self.question.cited))  # What the others brought up still counts.
+        note = dict.fromkeys([*opening.note, *added, *list_days_away(self.policy.profile, self.question)])
+        opening = opening.replace(note=tuple(note))
         await self._log(opening.note, opening.position, opening.guess)
         return opening
 
@@ -263,7 +265,7 @@ class LlmSpeaker(Speaker):
         return [entry for entry in limits if may_have_food or entry.value.disclosure != "food"]
 
     def _find_noted(self, ids: Sequence[str]) -> list[ProfileEntry]:
-        """Return the entries that the sealed call has picked, as far as the mediator may read them."""
+        """Return the entries with these IDs, as far as the mediator may read them."""
         notable = {entry.id: entry for entry in self._list_notable()}
         return [notable[id] for id in ids if id in notable]
 

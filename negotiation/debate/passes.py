@@ -146,7 +146,11 @@ class Pass:
         due = list(filter(debate.needs_position, self.twins.list_present(debate.config.question.participants)))
         heard = list_heard(debate.history)
         standing = [said for said in heard if not (said.is_opening and said.by_twin and said.person in due)]
-        await self.team.speak(standing, {person: partial(self.twins.write_position, person) for person in due})
+        turns = {}
+        for person in due:
+            question = debate.config.question.replace(cited=debate.list_added(person))
+            turns[person] = partial(self.twins.write_position, person, question=question)
+        await self.team.speak(standing, turns)
 
         require_llm(debate.history.conversation.openings[person].llm_failure for person in due)
 

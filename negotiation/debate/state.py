@@ -218,12 +218,22 @@ class Debate:
         return self._checks[person].stored if self.has_outdated_note(person) else self.turned.get(person)
 
     def get_note(self, person: str) -> list[Source]:
-        """Return what a twin has told the mediator: its note, and what it has added since its profile last changed."""
-        entries = {source.id: source for source in self.history.conversation.get_note(person)}
+        """Return what a twin has told the mediator: its note, and what it has added since its profile last changed.
+
+        The mediator could repeat an open entry, so one that is behind a withdrawn message is left out.
+        """
+        conversation = self.history.conversation
+        entries = {source.id: source for source in conversation.get_note(person)}
         for known in self._extensions:
             if known.content.person == person and self._is_current(person, known.as_of):
                 entries |= {source.id: source for source in known.content.entries}
-        return self.drop_refused(entries.values())
+        taken_back = conversation.collect_taken_back()
+        return self.drop_refused(source for id, source in entries.items() if not (source.is_open and id in taken_back))
+
+    def list_added(self, person: str) -> list[str]:
+        """Return the IDs of the entries that a twin has added to its note, also before its profile last changed."""
+        added = [known.content for known in self._extensions if known.content.person == person]
+        return [source.id for extension in added for source in extension.entries]
 
     def list_cited(self, person: str) -> list[str]:
         """Return the IDs of the entries and posts behind all that the mediator has from a twin."""
@@ -328,6 +338,8 @@ class Debate:
                 self._answers[submission.person].append(submission)
             case CloseRequested(proposal=seen) if self.config.wait_for_people and self.closed_on is None:
                 self.closed_on = self.resolution_id if seen is None else seen
+            case NoteCorrected(person=person):
+                self._extensions = [known for known in self._extensions if known.content.person != person]
             case QuestionAnswered():
                 self.replies[submission.question] = submission
             case LimitAnswered():

@@ -142,6 +142,10 @@ class Conversation:
         versions = [written.content for written in self.messages if message in written.ids]
         return {id for version in versions for id in version.cited}
 
+    def collect_taken_back(self) -> set[str]:
+        """Return the IDs of the entries and posts behind the messages that were withdrawn or hidden one by one."""
+        return {id for message in self._withdrawn for id in self.collect_used(message)}
+
     def has_hidden_since(self, version: int) -> bool:
         """Return whether any words were hidden after this stream version."""
         return any((contribution.hidden_at or 0) > version for contribution in self.contributions)

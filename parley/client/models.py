@@ -688,8 +688,8 @@ class Faithfulness(Model):
     """How many of them it had expected."""
     misses: list[Miss]
     """The latest 20 of the others, newest first."""
-    guesses: list[CheckedGuess]
-    """The latest 20 guesses of both, newest first."""
+    guesses: list[CheckedGuess] = Field(default_factory=list)
+    """The latest guesses of both, newest first."""
     is_drifting: bool
     """It has lately been right less often, by more than chance."""
     ratings: Ratings

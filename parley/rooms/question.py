@@ -38,7 +38,8 @@ class RoomQuestion(Value):
         optional: The participants who need not attend.
         admits_guests: People outside the project may read the room, so nothing is written from what only members know.
         messages: The part of the conversation that the twin is given, oldest first. Never stored.
-        cited: For a reply or a verdict, the IDs of the entries that the twin's position and note rest on. Never stored.
+        cited: The IDs of the entries behind the twin's messages and note or, for a new position, of those that it has
+            added to its note in this room. Never stored.
         searches: What the LLM that read the question would look for in a large profile.
     """
 
