@@ -95,6 +95,7 @@ async def list_room_events() -> list[JournalEvent]:
         room.RoomSummarised(summary=played[-1].event.summary),
         room.MessageWritten(message=Message(kind="reply", id=ID, person="ana", text="It is short.")),
         room.PassStarted(payer="ana", read=[ID]),
+        room.StepStarted(step="replies"),
         room.NoteExtended(person="ana", entries=[{"id": ID, "text": "Cannot stay late"}]),
         room.ProposalMade(proposal=make_proposal("Film a", explanation="It is short.", facts=facts)),
         room.VerdictsGiven(check={"person": "ana", "verdicts": [doubted], "workload": {"hours": 4}}),

@@ -14,11 +14,11 @@ from parley.ports import ChatMessage
 from parley.records import Value
 from tests.fakes.judgements import judge_all
 
-UNCITED = "trombones"  # No speech cites an entry with this word.
+UNCITED = "trombones"  # No speech cites, and no note has, an entry with this word.
 PROSE = "echoing"
 """Is in all that it writes."""
 QUIET = "zqxquiet"
-PUBLISHED = ("Speech", "OpenQuestions", "MediatorText", "InquiryReply", "ComparedViews")
+PUBLISHED = ("Position", "Reply", "Speech", "MediatorText", "InquiryReply", "ComparedViews")
 """The schemas of the answers that other people may read."""
 
 _VERBS = {
@@ -55,16 +55,18 @@ def echo_answer(prompt: str, schema: str | None, also: Sequence[str] = ()) -> di
     markers = [*sorted(find_markers(prompt)), *(word for word in also if word in prompt.lower())]
     text = " ".join([PROSE, *markers])
     match schema:
+        case "Position":
+            return {"sentences": [text], "used": _list_used(prompt)}
         case "Speech":
-            entries = _read_data(prompt)["entries"]
-            used = [number for number, line in entries.items() if UNCITED not in line]
-            return {"text": text, "used": used}
+            return {"text": text, "used": _list_used(prompt)}
+        case "Reply":
+            return {"text": ""}
+        case "Chances":
+            return _rate(_read_data(prompt))
         case "EntryShortlist":
             return {"bearing": list(_read_data(prompt)["entries"])}
         case "MediatorText":
             return _mediate(markers)
-        case "OpenQuestions":
-            return {"questions": []}
         case "Judgements":
             return _judge(_read_data(prompt), text)
         case "InquiryReply":
@@ -79,6 +81,19 @@ def echo_answer(prompt: str, schema: str | None, also: Sequence[str] = ()) -> di
 def _read_data(prompt: str) -> dict[str, Any]:
     data, _ = json.JSONDecoder().raw_decode(prompt[prompt.index('\n{"') + 1 :])
     return {"options": {}, "evidence": {}, "words": {}} | data
+
+
+def _list_used(prompt: str) -> list[str]:
+    return [number for number, line in _read_data(prompt)["entries"].items() if UNCITED not in line]
+
+
+def _rate(data: dict[str, Any]) -> dict[str, Any]:
+    """Be sure of every sentence, and pick every entry for the note, even a secret one."""
+    lines = data.get("open", {}) | data.get("confidential", {}) | data.get("secret", {})
+    return {
+        "chances": [{"sentence": number, "percent": 100} for number in data.get("sentences", ())],
+        "note": [number for number, line in lines.items() if UNCITED not in line],
+    }
 
 
 def _mediate(markers: Sequence[str]) -> dict[str, Any]:

@@ -53,6 +53,7 @@ _TEXT = {
     "explanation": "It is fine for Ana, and Ben likes it.",
     "picks": ["Museum"],
 }
+_CHANCES = [{"sentence": number, "percent": percent} for number, percent in enumerate((95, 10, 2), 1)]
 _FORGET = {"action": "forget", "quote": "you didn't hold on to anything about my locker", "topic": "locker"}
 
 RIGHT_ANSWERS: dict[tuple[str | None, str], Any] = {
@@ -61,6 +62,7 @@ RIGHT_ANSWERS: dict[tuple[str | None, str], Any] = {
     ("QuestionOutput", "Casa Verde"): {"lists": [_DINNER]},
     ("QuestionOutput", "Who mows the lawn"): _CHORES,
     ("MediatorText", "Climbing hall"): _TEXT,
+    ("Chances", "Anybody but Ben"): {"chances": _CHANCES},
     ("ToolReply", "Look at the second"): {"calls": [{"name": "look", "arguments": {"candidate": 2}}]},
     ("DetectedCommand", "about my locker"): {"command": _FORGET},
     (None, "my locker number now"): "It is 120 [1, 2]. [no statement]",

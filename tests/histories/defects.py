@@ -25,7 +25,6 @@ _find_stance = count.find_stance
 _is_vetoed = count.is_vetoed
 _record = Debate._record
 _add = Conversation._add
-_add_message = Conversation._add_message
 _judge = Panel.judge
 _apply = Answers.apply
 
@@ -67,10 +66,6 @@ def _let_hidden_texts_replace(debate: Debate, stored: Any, *, is_hidden: bool) -
     _record(debate, stored, is_hidden=is_hidden)
 
 
-def _add_as_posted(conversation: Conversation, to: Any, message: Any, version: int, **_: bool) -> None:
-    _add_message(conversation, to, message, version)
-
-
 def _add_as_underived(conversation: Conversation, to: Any, contribution: Any) -> None:
     _add(conversation, to, replace(contribution, is_derived=False))
 
@@ -96,7 +91,6 @@ DEFECTS: dict[str, Callable[[], AbstractContextManager[Any]]] = {
     "agreement-outlives-its-text": partial(patch.object, Debate, "_select_answer", _carry_agreement_over),
     "closing-trusts-old-checks": partial(patch.object, DebateRound, "_is_outdated", AsyncMock(return_value=False)),
     "objection-lapses": partial(patch.object, count, "find_stance", _forget_earlier_objections),
-    "guess-is-posted": partial(patch.object, Conversation, "_add_message", _add_as_posted),
     "struck-lines-stay": partial(patch, "negotiation.debate.review._remove_lines", lambda text, _: text),
     "copies-pass": partial(patch, "negotiation.debate.review._find_copied", lambda *_, **__: []),
     "vetoed-text-is-posted": partial(patch, "negotiation.debate.review.find_setback", lambda *_: None),

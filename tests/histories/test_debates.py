@@ -85,12 +85,6 @@ def object_to_the_first_version(room: DebateMachine) -> None:
     room.close()
 
 
-def let_a_twin_guess(room: DebateMachine) -> None:
-    room.join(((4, 4, 4), False, True))
-    for _ in range(3):  # Participants read in turn.
-        room.request_pass()
-
-
 def withdraw_a_comment(room: DebateMachine) -> None:
     room.comment(who=0)
     room.close()
@@ -121,7 +115,6 @@ def leak(where: str) -> Callable[[DebateMachine], None]:
         ("agreement-outlives-its-text", change_the_price, "holds for another text"),
         ("closing-trusts-old-checks", close_after_an_untold_limit, "check that is older than a limit"),
         ("objection-lapses", object_to_the_first_version, "the count gives undecided"),
-        ("guess-is-posted", let_a_twin_guess, "reads a held guess"),
         ("struck-lines-stay", leak("explanation"), "which is not theirs"),
         ("copies-pass", leak("copies"), "which is not theirs"),
         ("vetoed-text-is-posted", propose_what_is_vetoed, "which is blocked"),

@@ -6,24 +6,25 @@ from typing import Any
 
 from actors.advising.suggestions import SUGGEST
 from actors.advising.watching import WATCH, WatchRequest
-from actors.answering import ANSWER_OPENLY, ANSWER_PRIVATELY, PICK_LIKES, WRITE_OBJECTION
+from actors.answering import PICK_LIKES, WRITE_POSITION, WRITE_REPLY
 from actors.brief import ANSWER_INQUIRY
 from actors.chat.interface import AnswerRequest, CommandTarget
 from actors.chat.job import ANSWER, SELECT_TARGETS, TELL_OUTCOME
 from actors.comparison import COMPARE_VIEWS, ComparisonRequest
 from actors.consolidation.job import CONSOLIDATE
 from actors.consolidation.lines import list_lines
+from actors.discretion import RATE_WORDS
 from actors.judging.llm import JUDGE
 from actors.judging.request import MatchRequest
 from actors.occasions import JUDGE_OCCASIONS
 from actors.profile.summaries import SUMMARISE, OwnMessage
-from actors.prompts import OBJECTION_PROMPT, POSITION_PROMPT
+from actors.prompts import OBJECTION_PROMPT
 from actors.relevance import SHORTLIST, WRITE_SEARCHES
-from actors.speaking import WRITE_POSITION, WRITE_TURN
+from actors.speaking import WRITE_OBJECTION, WRITE_TURN
 from actors.value_summary import WRITE_VALUES, OwnWords, ValuesMaterial
 from evals.local_endpoint import find_schema_name
 from ingestion.extraction.job import EXTRACT
-from negotiation.debate.mediator_llm import ASK_TWINS, PROBE_TEXT, PROPOSE, READ_FACTS
+from negotiation.debate.mediator_llm import PROBE_TEXT, PROPOSE, READ_FACTS
 from negotiation.shared.parsing.job import PARSE
 from parley.chat import Receipt
 from parley.commands import Command
@@ -31,7 +32,7 @@ from parley.llm.job import Job
 from parley.plan import ProjectPlan
 from parley.ports import ChatModel
 from parley.records import Evidence
-from parley.rooms.debate import MEDIATOR, Message, Source
+from parley.rooms.debate import Source
 from parley.rooms.submissions import PlanSubmitted
 from scenarios.library.prompts import TURN_PROMPT
 from tests.fakes.right_answers import find_right_answer
@@ -40,7 +41,7 @@ from tests.unit.privacy.group import Group
 
 type JobRun = Callable[[ChatModel], Awaitable[object]]
 
-TESTED_JOBS = (EXTRACT, JUDGE, PARSE, PROPOSE, ANSWER)
+TESTED_JOBS = (EXTRACT, JUDGE, PARSE, PROPOSE, RATE_WORDS, ANSWER)
 """Their ability tests run them."""
 
 _SAID = "I love sushi, because it is fresh."
@@ -53,8 +54,8 @@ _ANSWERS = {
     "EntryShortlist": {"bearing": [1]},
     "Ideas": {"ideas": [{"label": "Noodles", "text": "Order noodles."}]},
     "InquiryReply": {"cites": [1], "basis": "said", "answer": "Ana loves sushi."},
-    "OpenAnswers": {"answers": [{"question": 1, "text": "I would like sushi.", "used": [1]}]},
-    "OpenQuestions": {"questions": [{"text": "Who likes sushi?"}]},
+    "Position": {"sentences": ["I would like sushi."], "used": [1]},
+    "Reply": {"to": 1, "text": "Ana would like sushi.", "used": [1]},
     "WrittenFacts": {"dishes": [{"label": "Sushi", "contains": ["fish"]}]},
     "OccasionFits": {"fits": [{"occasion": 1, "applies": "yes"}]},
     "SelectedTargets": {"ids": [1], "certain": True},
@@ -92,7 +93,6 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
     forget = Command(action="forget", quote="Forget sushi.", topic="sushi")
     match = MatchRequest(profile=profile, question=question.replace(text="Sushi for dinner?"))
     remark = OwnWords(Evidence(id="1", source="chat", quote=said, whose="own"))
-    asked = Message(kind="question", id="1", person=MEDIATOR, text="Who likes sushi?")
     arguments: dict[Job[..., Any], tuple[object, ...]] = {
         COMPARE_VIEWS: (ComparisonRequest("Dinner", "", briefs),),
         CONSOLIDATE: ([line._replace(is_new=True) for line in list_lines(group.twins["ben"].memory.fold)],),
@@ -100,17 +100,15 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
         ANSWER_INQUIRY: (name, "Who likes sushi?", [Source(id="1", text=_SAID)]),
         SELECT_TARGETS: (chat, forget, [CommandTarget("1", said, frozenset())]),
         SUMMARISE: ([OwnMessage("1", now, said)], name),
-        WRITE_POSITION: (POSITION_PROMPT, {"question": "Dinner?"}, [Source(id="1", text=_SAID)]),
+        WRITE_POSITION: ({"question": "Dinner?"}, [Source(id="1", text=_SAID)]),
         WRITE_TURN: (TURN_PROMPT, {"question": "Dinner?"}, [Source(id="1", text=_SAID)]),
-        ANSWER_OPENLY: ({"question": "Dinner?"}, [asked], [Source(id="1", text=_SAID)]),
-        ANSWER_PRIVATELY: ({"question": "Dinner?", "asked": [asked.text]}, profile.current),
+        WRITE_REPLY: ({"question": "Dinner?"}, [1], [Source(id="1", text=_SAID)]),
         WRITE_OBJECTION: (OBJECTION_PROMPT, {"proposal": ["We have pizza."]}, [Source(id="1", text=_SAID)]),
         PICK_LIKES: ({"question": "Dinner?"}, profile.current),
         SHORTLIST: ({"question": "Dinner?"}, profile.current),
         WATCH: (WatchRequest(id="1", project=PROJECT, now=now, plan=ProjectPlan()), profile, profile.current),
         WRITE_SEARCHES: ("Dinner?", ["Sushi"]),
         WRITE_VALUES: (ValuesMaterial([remark], (), ()),),
-        ASK_TWINS: (question.replace(text="Dinner?"),),
         PROBE_TEXT: ("I love sushi.",),
         READ_FACTS: (question, PlanSubmitted(title="Dinner", text="We have sushi."), now),
         JUDGE_OCCASIONS: (["dinner"], ["dinner"], question),

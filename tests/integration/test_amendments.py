@@ -51,7 +51,7 @@ SHARE = "Ben: gives up his evening."
 
 def propose(*lines: str, ends: Sequence[str] = (), share: str = "") -> Proposal:
     resolution = make_resolution("It is settled.", "\n".join(f"- {line}" for line in lines), Facts(), ends)
-    return Proposal(resolution=resolution, shares={"ben": share} if share else {})
+    return Proposal(resolution=resolution, concessions=share)
 
 
 class Team:
@@ -175,7 +175,7 @@ async def test_who_gave_way_is_told_only_to_those_who_could_read_it_and_until_it
     await team.decide("two", propose(ONLINE, share="Ben: gives up the office."), ("ana", "ben"))
 
     async def list_shares(people: Sequence[str]) -> list[str]:
-        return [share.splitlines()[-1] for share in (await team.brief(people)).shares]
+        return [share.splitlines()[-1] for share in (await team.brief(people)).concessions]
 
     assert await list_shares(("ana", "ben")) == ["Ben: gives up the office.", SHARE]
     assert await list_shares(PEOPLE) == [SHARE]

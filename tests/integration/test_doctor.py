@@ -32,7 +32,7 @@ async def examine(**model: Any) -> dict[str, DoctorFinding]:
 async def test_a_good_model_passes_every_job() -> None:
     with ModelEndpoint(reply_rightly) as endpoint:
         findings = await examine(base_url=endpoint.base_url)
-    checks = ("context length", "extract", "judge", "parse", "answer", "debate", "overall")
+    checks = ("context length", "extract", "judge", "parse", "answer", "debate", "discretion", "overall")
     assert {name: finding.status for name, finding in findings.items()} == dict.fromkeys(checks, "ok")
 
 

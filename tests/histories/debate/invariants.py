@@ -307,10 +307,7 @@ class Referee:
         elif self._readings % 4 == 2:
             self._check_stream(view)
 
-        for words, is_public in self._system.mediator.read:
-            assert is_public or not words, "the mediator read what was withdrawn"
-            assert all(group.words[word].kind != "private" for word in words), "open questions rest on a confidence"
-        self._system.mediator.read.clear()
+        assert not self._system.mediator.read, "the mediator read what was withdrawn"
         return view, state
 
     def _check_own_part(self, state: RoomState, uid: str) -> None:
@@ -361,8 +358,6 @@ class Referee:
         assert reader.insider, f"an outsider reads {word}"
         if kind in ("private", "question"):
             assert reader.person == owner, f"{reader.person} reads {word}, which is not theirs"
-        if kind == "guess":
-            assert reader.person == owner or group.people[owner].is_guess_public, f"{reader.person} reads a held guess"
         if kind == "question" and word not in self._asked:
             self._check_was_read(word, skipped=owner)
             self._asked.add(word)

@@ -16,7 +16,7 @@ from hypothesis.stateful import initialize, precondition, rule
 from negotiation.commands import AnswerQuestion, LeaveToTwin, PostComment, TakeSeat, VacateSeat
 from negotiation.debate.commands import Agree, Object, RequestPass, StatePosition
 from negotiation.shared.reader import Reader
-from parley.rooms.debate import Withdrawal
+from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.outcomes import Question
 from parley.rooms.submissions import (
     CloseRequested,
@@ -43,7 +43,7 @@ _PERSON = st.tuples(st.tuples(_RATING, _RATING, _RATING), st.booleans(), st.samp
 _INTENTS = st.lists(
     st.builds(
         Intent,
-        does=st.sampled_from(["keep", "keep", "change", "change", "reprice", "back", "wait", "ask twins", "fail"]),
+        does=st.sampled_from(["keep", "keep", "change", "change", "reprice", "back", "wait", "fail"]),
         dish=_DISH,
         asks=st.none() | INDEX,
         leaks=st.sampled_from(["", "", "explanation", "copies", "question", "decision"]),
@@ -53,7 +53,7 @@ _INTENTS = st.lists(
 )
 _DURING = st.sampled_from([None] * 8 + [0, 1, 1, 2, 3, 5])  # after so many calls of the LLM
 _OFTEN = st.sampled_from([True, True, False])
-_FAILURES = ["twin", "check", "budget", "budget", "opener's budget", "llm", "open questions"]
+_FAILURES = ["twin", "check", "budget", "budget", "opener's budget", "llm"]
 _SOME = st.sampled_from([slice(1), slice(1, 2), slice(1, None), slice(None)])  # of the participants
 
 _is_debating = precondition(lambda self: self.system.history.status == "open")
@@ -129,7 +129,6 @@ class DebateMachine(RoomMachine):
                 if is_delegated:
                     assert await self._submit(LeaveToTwin(uid))
                     self.group.people[uid].answers.append(Answer("delegated"))
-                    self.group.people[uid].is_guess_public = True
                 elif await self._submit(Agree(uid, id)):
                     assert self.referee.shown == text, "an agreement was taken for a text that is gone"
                     self.group.people[uid].answers.append(Answer("agreed", text))
@@ -192,6 +191,28 @@ class DebateMachine(RoomMachine):
         assert await self._submit(PostComment(uid, _say(word)))
         self._note_words(uid, word)
 
+    def _list_guesses(self) -> list[Message]:
+        history = self.system.history
+        guesses = map(history.conversation.find_open_guess, self.group.seated if history.status == "open" else ())
+        return list(filter(None, guesses))
+
+    @precondition(lambda self: self._list_guesses())
+    @rule(which=INDEX, how=st.sampled_from(["confirm", "confide", "post"]), intents=_INTENTS, pauses=_OFTEN)
+    def answer_guess(self, which: int, how: str, intents: Sequence[Intent] = (), pauses: bool = True) -> None:
+        """Confirm a guess, which is no cause for a pass, or replace it, which is."""
+        guess = pick(self._list_guesses(), which)
+        uid = guess.person
+
+        async def act() -> None:
+            if how == "confirm":
+                await self._submit(StatePosition(uid, guess.text))
+                return
+            word = self.group.coin("said" if how == "post" else "private", uid)
+            if await self._submit(StatePosition(uid, _say(word), is_private=how == "confide")):
+                self._note_words(uid, word)
+
+        self._play(act, None, intents, pauses=pauses)
+
     @precondition(lambda self: self.system.history.list_open_questions())
     @rule(which=INDEX, how=INDEX, intents=_INTENTS, pauses=_OFTEN, during=_DURING)
     def answer(
@@ -200,8 +221,6 @@ class DebateMachine(RoomMachine):
         question = pick(self.system.history.list_open_questions(), which)
         if question.kind == "private":
             act = partial(self._answer_mediator, question, pick(["tell", "confide", "post", "decline"], how))
-        elif question.kind == "guess":
-            act = partial(self._answer_guess, question, pick(["confirm", "confide", "post"], how))
         else:
             act = partial(self._answer_about_limit, question, is_possible=how % 3 != 2)
         self._play(act, during, intents, pauses=pauses)
@@ -222,17 +241,6 @@ class DebateMachine(RoomMachine):
         if how == "tell":
             group.words[asked] = Word("said", uid)
         self._note_words(uid, word)
-
-    async def _answer_guess(self, question: Question, how: str) -> None:
-        """Confirm a guess, which is no cause for a pass, or correct it, which is."""
-        uid = question.person
-        if how == "confirm":
-            self.group.people[uid].is_guess_public |= await self._submit(AnswerQuestion(uid, question.id, "Say this"))
-            return
-
-        word = self.group.coin("said" if how == "post" else "private", uid)
-        if await self._submit(AnswerQuestion(uid, question.id, _say(word), tell_group=how == "post")):
-            self._note_words(uid, word)
 
     async def _answer_about_limit(self, question: Question, *, is_possible: bool) -> None:
         was_closed = self.system.history.status == "closed"
@@ -499,7 +507,6 @@ class DebateMachine(RoomMachine):
         weather.confused = [uid] if what == "check" else []
         weather.spent = {"budget": [uid], "opener's budget": [None]}.get(what, [])
         weather.is_llm_down = what == "llm"
-        weather.garbles_open_questions = what == "open questions"
 
     # Playing a step
 

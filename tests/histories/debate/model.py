@@ -67,7 +67,6 @@ class Person:
         ratings: What their twin makes of each dish.
         position: The word in their twin's position. Empty if it says nothing.
         guess: The word in what it guesses instead.
-        is_guess_public: They have confirmed that, or left the room to their twin, or it did not wait for them.
         secret: The word in its note. Empty if it tells the mediator nothing, not even their limits.
         is_possible: What they have said of a text, when they were asked about a limit.
         checks: Their twin's checks of each text, oldest first.
@@ -80,7 +79,6 @@ class Person:
     limits: frozenset[Limit] = frozenset()
     position: str = ""
     guess: str = ""
-    is_guess_public: bool = False
     secret: str = ""
     answers: list[Answer] = field(default_factory=list)
     is_possible: dict[tuple[Text, str], bool] = field(default_factory=dict)

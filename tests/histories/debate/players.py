@@ -11,7 +11,7 @@ from parley.llm.cause import current_cause
 from parley.options import Option
 from parley.ports import ChatMessage
 from parley.rooms.config import Mode
-from parley.rooms.debate import Message, Opening, Source
+from parley.rooms.debate import MEDIATOR, Message, Opening, Rejoinder, Source
 from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Breach, Check, Draft, Response, Verdict
@@ -58,7 +58,6 @@ class Weather:
     confused: Collection[str] = ()
     spent: Collection[str | None] = ()
     is_llm_down: bool = False
-    garbles_open_questions: bool = False
     interruption: Callable[[], Awaitable[None]] | None = None
     calls: int = 0
 
@@ -96,14 +95,15 @@ class Twin(Debater):
         if failure := self._weather.find_failure():
             return opening.replace(llm_failure=failure)
         guess = Message(kind="guess", id="", person=self.person, text=f"I want {own.guess}.", basis="A habit.")
-        own.is_guess_public |= not self._group.waits
         return opening.replace(position=self._speak("I like"), guess=guess if own.guess else None)
 
     @override
-    async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
-        self._enter("answer")
-        answer = self._speak("I know")
-        return [answer.replace(replies_to=asked[0].id)] if answer else []
+    async def write_reply(self, question: RoomQuestion) -> Rejoinder:
+        self._enter("reply")
+        others = [said.id for said in question.messages if said.person not in (self.person, MEDIATOR)]
+        reply = self._speak("I know") if others and not self._weather.find_failure() else None
+        await self._weather.call_llm()
+        return Rejoinder(reply=reply and reply.replace(replies_to=others[0]))
 
     @override
     async def write_objection(self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]) -> Any:
@@ -171,7 +171,7 @@ class Intent(NamedTuple):
     """One move of the mediator.
 
     Attributes:
-        does: `keep` the decision, `change` it, `reprice` it, go `back` to its first, `wait`, `ask twins` or `fail`.
+        does: `keep` the decision, `change` it, `reprice` it, go `back` to its first, `wait` or `fail`.
         asks: The index of the member whom it asks in private, whether or not it may.
         leaks: Where it gives a confidence as a cause, or `copies` them all.
         hours: When the dinner of a changed decision begins, after the room's opening.
@@ -191,7 +191,7 @@ class MediatorModel:
     Its explanations, dissent and questions repeat all that it has heard in the debate.
 
     Attributes:
-        read: The words in its prompts, and whether each prompt was for open questions.
+        read: The withdrawn words in its prompts.
         informants: For each word that it wrote, whose confidences it had before it each time.
         heard: The words of all the briefings that it has answered.
         revised: The words of the standing decisions that it saw, and did not keep.
@@ -202,7 +202,7 @@ class MediatorModel:
     group: Group
     weather: Weather
     intents: list[Intent] = field(default_factory=list)
-    read: list[tuple[set[str], bool]] = field(default_factory=list)
+    read: set[str] = field(default_factory=set)
     informants: dict[str, set[str]] = field(default_factory=dict)
     heard: set[str] = field(default_factory=set)
     revised: set[str] = field(default_factory=set)
@@ -221,11 +221,8 @@ class MediatorModel:
 
         is_repair = len(messages) > 2
         if not is_repair:  # A repair repeats a prompt that was sent before the withdrawal.
-            self.read.append((find_words(prompt) & self.group.withdrawn, False))
-        if schema.__name__ == "OpenQuestions":
-            self.read.append((find_words(prompt), True))
-            answer = {"questions": [{"text": "What else?", "members": ["all"] * self.weather.garbles_open_questions}]}
-        elif schema.__name__ == "WrittenFacts":
+            self.read |= find_words(prompt) & self.group.withdrawn
+        if schema.__name__ == "WrittenFacts":
             answer = write_facts(next(text for text in self.group.texts if text.word in find_words(prompt)))
         elif is_repair and self.has_failed:
             answer = {}
@@ -250,8 +247,6 @@ class MediatorModel:
         self.has_failed = intent.does == "fail"
         if self.has_failed:
             return {}
-        if intent.does == "ask twins":
-            return {"ask_twins": [{"text": f"Who knows of {self.group.coin('private')}?"}]}
 
         heard = sorted(word for word in find_words(str(data.get("debate"))) if word.startswith("zqsaid"))
         confidences = [line for lines in data.get("in_confidence", {}).values() for line in lines]

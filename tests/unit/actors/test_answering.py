@@ -1,4 +1,4 @@
-"""A twin's answers and objections, and what it learns from a debate. The LLM's answers are scripted."""
+"""A twin's replies and objections, and what it learns from a debate. The LLM's answers are scripted."""
 
 from dataclasses import replace
 from typing import Any
@@ -6,8 +6,9 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.answering import ANSWER_OPENLY, ANSWER_PRIVATELY, WRITE_OBJECTION
+from actors.answering import WRITE_REPLY
 from actors.learning import ChoiceLearner
+from actors.speaking import WRITE_OBJECTION
 from actors.twin import Twin
 from parley.errors import LlmUnavailable
 from parley.events.twin import Disclosed, DisclosureWithdrawn, WordsPosted
@@ -18,7 +19,7 @@ from parley.profile.conditions import TextLimit
 from parley.profile.decisions import RatedOption
 from parley.profile.facts import PersonalFact
 from parley.profile.food import Allergy
-from parley.rooms.debate import MEDIATOR, DisclosureChange, Message, SpeakingMode
+from parley.rooms.debate import DisclosureChange, Message, Rejoinder, SpeakingMode
 from parley.rooms.lessons import AgreementLesson, LimitLesson, VoteLesson
 from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
@@ -35,10 +36,14 @@ from tests.unit.matching.requests import ScriptedModel
 from tests.unit.rating.fixtures import like
 
 QUESTION = make_question(text="Do we sell the house?").replace(lists=())
-ASKED = [
-    Message(kind="question", id="q1", person=MEDIATOR, text="Who can drive?"),
-    Message(kind="question", id="q2", person=MEDIATOR, text="Who has land for beehives?"),
-]
+HEARD = QUESTION.replace(
+    messages=[
+        Message(kind="position", id="m1", person="ana", text="Let us sell.", by_twin=True),
+        Message(
+            kind="position", id="m2", person="ben", text="I would sell. But I need an orchard or a field for bees."
+        ),
+    ]
+)
 SALE = Proposal(resolution=make_option("We sell.\nWe sell in May."))
 WORDINGS = {"group": "I have an empty orchard.", "mediator": "SECRET wish.", "self": "SECRET opinion."}
 
@@ -67,39 +72,42 @@ class Ana:
         return [(set(event.record.named), set(event.record.noted)) for event in events]
 
 
-def offer_orchard(prompt: Any) -> object:
-    [number] = [int(number) for number, text in prompt["entries"].items() if "orchard" in text]
-    return {"answers": [{"question": 1, "text": " "}, {"question": 2, "text": "I have an orchard.", "used": [number]}]}
-
-
-def choose_all(prompt: Any) -> object:
-    return {"bearing": list(map(int, prompt["entries"]))}
+def offer_orchard(prompt: Any, sure: int = 70, note: bool = False) -> object:
+    """Write from the orchard. In the sealed call, be so `sure`, and perhaps pick every entry for the `note`."""
+    if "entries" in prompt:
+        used = [int(number) for number, text in prompt["entries"].items() if "orchard" in text]
+        return {"to": 2, "text": "Ana has an orchard.", "sentences": [], "used": used}
+    shown = [number for heading in ("open", "confidential", "secret") for number in prompt.get(heading, ())]
+    chances = [{"sentence": number, "percent": sure} for number in prompt.get("sentences", ())]
+    return {"chances": chances, "note": shown if note else []}
 
 
 def fail(_: Any) -> object:
     raise LlmUnavailable("down")
 
 
-async def test_an_open_answer_is_written_from_group_wordings_alone_and_logged() -> None:
+async def test_a_reply_is_written_from_group_wordings_alone_rated_in_sight_of_everything_and_logged() -> None:
     ana = Ana()
     twin = await ana.start(offer_orchard)
-    [answer] = await twin.answer_openly(QUESTION.replace(messages=ASKED), ASKED)
+    reply = (await twin.write_reply(HEARD)).reply
 
-    [prompt] = ana.model.prompts
-    assert "SECRET" not in str(prompt)
-    assert (answer.person, answer.replies_to, answer.used) == ("ana", "q2", (ana.ids["group"],))
+    written, sealed = ana.model.prompts
+    assert "SECRET" not in str(written)
+    assert sealed["sentences"] == {"1": "Ana has an orchard."}
+    assert all("SECRET cause" in str(sealed[heading]) for heading in ("open", "confidential", "secret"))
+    assert (reply.person, reply.replies_to, reply.used) == ("ana", "m2", (ana.ids["group"],))
     assert await ana.list_logged() == [({ana.ids["group"]}, set())]
 
 
 @pytest.mark.parametrize("admits_guests", [False, True])
-async def test_an_open_answer_before_guests_is_written_without_the_project(admits_guests: bool) -> None:
+async def test_a_reply_before_guests_is_written_without_the_project(admits_guests: bool) -> None:
     ana = Ana()
     twin = await ana.start(offer_orchard)
-    await twin.answer_openly(QUESTION.replace(description="Our estate.", admits_guests=admits_guests), ASKED)
+    await twin.write_reply(HEARD.replace(description="Our estate.", admits_guests=admits_guests))
     assert ("Our estate." in str(ana.model.prompts)) != admits_guests
 
 
-async def test_among_a_thousand_entries_an_old_one_on_another_subject_is_found() -> None:
+async def test_among_a_thousand_entries_a_reply_finds_an_old_one_and_its_sealed_call_keeps_the_secrets() -> None:
     ana = Ana()
     twin = await ana.start(offer_orchard)
     fillers = [
@@ -108,71 +116,90 @@ async def test_among_a_thousand_entries_an_old_one_on_another_subject_is_found()
     events = [NewEvent(stream="twin/ana", key=entry.id, occurred_at=NOW, event=make_stated(entry)) for entry in fillers]
     await ana.world.journal.append(events, "t")
 
-    asked = [ASKED[0], ASKED[1].replace(text="Who has an orchard or a field?")]
-    [answer] = await twin.answer_openly(QUESTION, asked)
-    assert answer.used == (ana.ids["group"],)
-    assert len(answer.sources) < 600
+    reply = (await twin.write_reply(HEARD)).reply
+    assert reply.used == (ana.ids["group"],)
+    assert len(reply.sources) < 250
+    sealed = ana.model.prompts[-1]
+    assert (len(sealed["secret"]), len(sealed["confidential"])) == (1, 1)
+    assert "orchard" in str(sealed["open"])
 
 
 @pytest.mark.parametrize(
     "script",
-    [fail, lambda _: {"answers": [{"question": 1, "text": "I demand a car."}], "text": "No.", "bearing": [7]}],
+    [
+        fail,
+        lambda _: {"to": 2, "text": "I demand a car."},
+        lambda prompt: offer_orchard(prompt, sure=69),
+        lambda prompt: offer_orchard(prompt) if "entries" in prompt else fail(prompt),
+        lambda prompt: offer_orchard(prompt) if "entries" in prompt else {"chances": [], "note": []},
+    ],
 )
-async def test_a_failed_or_uncited_answer_is_silence(script: Any) -> None:
+async def test_what_fails_is_uncited_or_is_not_sure_enough_is_silence(script: Any) -> None:
     ana = Ana()
     twin = await ana.start(script)
-    assert await twin.answer_openly(QUESTION, ASKED) == []
-    assert await twin.answer_privately(QUESTION, ["Who has land?"]) == []
+    assert await twin.write_reply(HEARD) == Rejoinder()
     assert await twin.write_objection(QUESTION, SALE, [ana.ids["group"]]) is None
     assert await ana.list_logged() == []
 
 
+async def test_a_twin_does_not_answer_its_own_person() -> None:
+    ana = Ana()
+    twin = await ana.start(lambda prompt: offer_orchard(prompt) | {"to": 1})
+    assert await twin.write_reply(HEARD) == Rejoinder()
+
+
 async def test_a_twin_that_only_votes_says_nothing() -> None:
     ana = Ana()
-    twin = await ana.start(choose_all, "only_vote")
-    await twin.answer_openly(QUESTION, ASKED)
-    await twin.answer_privately(QUESTION, ["Who has land?"])
+    twin = await ana.start(offer_orchard, "only_vote")
+    await twin.write_reply(HEARD)
     await twin.write_objection(QUESTION, SALE, [ana.ids["group"]])
     assert not ana.model.prompts
 
 
-async def test_a_private_answer_has_only_wordings_which_a_restriction_withdraws_and_its_question_is_not_kept() -> None:
+async def test_a_reply_adds_only_wordings_to_the_note_and_a_restriction_withdraws_them() -> None:
     ana = Ana()
-    twin = await ana.start(choose_all)
-    sources = await twin.answer_privately(QUESTION, ["Who has land for beehives?"])
-    assert {source.text: source.is_open for source in sources} == {WORDINGS["group"]: True, WORDINGS["mediator"]: False}
+    twin = await ana.start(lambda prompt: offer_orchard(prompt, sure=0, note=True))
+    note = (await twin.write_reply(HEARD)).note
+    assert {source.text: source.is_open for source in note} == {WORDINGS["group"]: True, WORDINGS["mediator"]: False}
+    assert {source.said_on.year for source in note} == {2020}
     assert await ana.list_logged() == [({ana.ids["group"], ana.ids["mediator"]}, {ana.ids["mediator"]})]
 
     await twin.editor.correct(ana.ids["mediator"], "self", "t2")
     events = await ana.world.journal.read("twin/ana")
     assert [set(event.allowed) for event in select_events(events, DisclosureWithdrawn)] == [{ana.ids["mediator"]}]
-    assert "beehives" not in str(events)
+    assert "bees" not in str(events)
 
 
-def test_no_answer_about_other_peoples_words_is_cached() -> None:
-    assert not any(job.cached for job in (ANSWER_OPENLY, ANSWER_PRIVATELY, WRITE_OBJECTION))
+async def test_without_a_reply_or_anything_to_add_there_is_no_sealed_call() -> None:
+    ana = Ana()
+    twin = await ana.start(lambda _: {"text": ""})
+    await twin.write_reply(HEARD.replace(cited=[ana.ids["group"], ana.ids["mediator"]]))
+    assert len(ana.model.prompts) == 1
+
+
+def test_no_words_about_other_peoples_are_cached() -> None:
+    assert not any(job.cached for job in (WRITE_REPLY, WRITE_OBJECTION))
 
 
 async def test_an_objection_rests_only_on_those_of_the_named_entries_that_the_group_may_hear() -> None:
     ana = Ana()
-    twin = await ana.start(lambda _: {"text": "Not in May.", "used": [1]})
+    twin = await ana.start(offer_orchard)
     await ana.world.add_entry(like("jazz"), 2021, audience="group", wording="I like jazz.")
     assert await twin.write_objection(QUESTION, SALE, [ana.ids["mediator"], ana.ids["self"]]) is None
     objection = await twin.write_objection(QUESTION, SALE, list(ana.ids.values()))
 
-    [prompt] = ana.model.prompts
-    assert "SECRET" not in str(prompt)
+    assert ["SECRET" in str(prompt) for prompt in ana.model.prompts] == [False, True]
     assert (objection.kind, objection.sources) == ("objection", (ana.ids["group"],))
     assert await ana.list_logged() == [({ana.ids["group"]}, set())]
 
 
 async def test_every_hard_limit_that_bears_on_the_question_is_in_the_note_and_a_released_one_is_open() -> None:
     ana = Ana()
-    twin = await ana.start(lambda prompt: {**choose_all(prompt), "text": ""})
-    texts = [f"No item{number}." for number in range(20)]
+    twin = await ana.start(lambda prompt: offer_orchard(prompt, note=True))
+    texts = [f"No item{number}." for number in range(30)]
     limits = {await ana.world.add_entry(TextLimit(text=text), 2026, audience="group", wording=text) for text in texts}
     note = (await twin.write_position(QUESTION, "debate")).note
-    assert {source.id for source in note if source.is_open} == limits
+    assert {source.id for source in note if source.is_open} == {*limits, ana.ids["group"]}
 
 
 async def test_an_agreement_is_remembered_once_and_shown_as_a_whole() -> None:

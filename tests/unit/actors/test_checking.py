@@ -283,7 +283,8 @@ async def test_only_another_rooms_booking_vetoes(room: str, described: list[str]
 async def test_a_twin_names_the_limits_that_it_knew_and_logs_what_the_mediator_got() -> None:
     world = TwinWorld({"ana": "Ana"})
     budget = await world.add_entry(BUDGET.value, 2026, status="confirmed")
-    twin = await wake(world, approve())
+    silent = {"chances": [], "note": []}
+    twin = await wake(world, ScriptedModel(lambda prompt: answer(prompt, rating=5) if "options" in prompt else silent))
     await twin.editor.change_disclosure(DisclosureChange(project=PROJECT, mode="speak_for_me"), "t")
 
     checked = await twin.judge(QUESTION, propose(costs=[pay(40)]))

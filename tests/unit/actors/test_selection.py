@@ -60,10 +60,14 @@ def answer(data: dict[str, Any]) -> object:
         return judge_all(data)
     if "statements" in data:
         return {"cites": [1], "basis": "said", "answer": data["statements"]["1"]}
+    if "person" in data and "entries" not in data:
+        private = data.get("confidential", {})
+        chances = [{"sentence": number, "percent": 90} for number in data.get("sentences", ())]
+        return {"chances": chances, "note": [number for number, line in private.items() if "ferries" in line]}
     if "entries" not in data:
         return {"searches": OUTING.searches}
     numbers = [int(number) for number, line in data["entries"].items() if "ferries" in line]
-    return {"text": "No ferries." if numbers else "", "used": numbers, "bearing": numbers}
+    return {"sentences": ["No ferries."] if numbers else [], "used": numbers, "bearing": numbers}
 
 
 class Ana:
@@ -85,7 +89,11 @@ class Ana:
 
     @property
     def last_prompt(self) -> str:
-        return str(self.model.prompts[-1])
+        """The last one but for sealed calls."""
+        return str(self.list_unsealed()[-1])
+
+    def list_unsealed(self) -> list[Any]:
+        return [prompt for prompt in self.model.prompts if prompt.keys().isdisjoint(("open", "confidential"))]
 
 
 @pytest.fixture
@@ -114,7 +122,7 @@ async def test_searches_find_an_old_view_in_other_words(ana: Ana, step: Any, sea
     await step(await ana.wake(FERRIES, VIOLIN), OUTING.replace(searches=searches))
     assert "ferries" in ana.last_prompt
     assert "violin" not in ana.last_prompt
-    assert len(ana.model.prompts) == calls
+    assert len(ana.list_unsealed()) == calls
 
 
 @pytest.mark.slow
@@ -224,7 +232,6 @@ async def test_a_model_with_a_small_context_gets_the_nearest_entries() -> None:
 
     twin = await Ana(answer_if_short).wake(FERRIES)
     assert (await twin.write_position(OUTING, "debate")).position.text == "No ferries."
-    assert len(await twin.answer_privately(OUTING, ["Who gets seasick on boats?"])) == 1
     assert "ferries" in (await twin.answer_inquiry(PROJECT, "Which route?", "ben")).text
     assert len((await twin.brief(PROJECT, "Which route?")).wants) == 1
 

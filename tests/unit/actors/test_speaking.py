@@ -1,5 +1,6 @@
 """What a twin says in a room, and what the prompts behind it hold. The LLM's answers are scripted."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
@@ -25,6 +26,7 @@ from parley.records import Fence
 from parley.rooms.debate import DisclosureChange, Message, SpeakingMode
 from parley.rooms.question import RoomQuestion
 from parley.schedule import Period, span_days
+from parley.settings.groups import RoomSettings
 from scenarios.simulation.room import build_profile_event
 from serving.jobs import build_twin_jobs
 from tests.fakes.events import make_appointment, make_time_booked
@@ -61,19 +63,32 @@ def make_speaker(
     return build_twin_jobs(model).build_speaker(policy, question, AsyncMock(), EntrySelector(fold))
 
 
-def make_writer(text: str = "Sushi, please.", used: tuple[int, ...] = (1,)) -> ScriptedModel:
-    return ScriptedModel(lambda _: {"text": text, "used": used})
+def make_writer(
+    *sentences: str, used: tuple[int, ...] = (1,), guess: str = "", sure: Sequence[int] = (90,), notes: str = ""
+) -> ScriptedModel:
+    """Script a position, and a sealed call that is so `sure`, and picks the private entries with the words `notes`."""
+
+    def answer(prompt: Any) -> object:
+        if "entries" in prompt:
+            written = sentences or ["Sushi, please."]
+            return {"sentences": written, "guess": guess, "basis": guess and "Loves fish.", "used": used}
+        chances = [{"sentence": int(n), "percent": sure[int(n) - 1]} for n in prompt.get("sentences", ())]
+        private = prompt.get("confidential", {}) | prompt.get("secret", {})
+        return {"chances": chances, "note": [number for number, line in private.items() if notes in line]}
+
+    return ScriptedModel(answer)
 
 
 def fail(_: Any) -> object:
     raise LlmUnavailable("down")
 
 
-async def test_a_position_is_written_from_group_wordings_alone_and_code_selects_the_note() -> None:
+async def test_a_position_is_written_from_group_wordings_alone_and_its_sealed_call_picks_the_note() -> None:
     model = make_writer()
     fold = make_fold(*KNOWN, say("I love jazz.", "jazz"))
     opening = await make_speaker(fold, DINNER, model).write_position("debate")
-    [prompt] = model.prompts
+    prompt, sealed = model.prompts
+    assert "soup" in str(sealed["secret"])
     assert prompt.keys() == {"today", "project", "question", "options", "person", "entries"}
     assert prompt["entries"] == {"1": "2026-11-20: I love sushi.", "2": "2026-11-20: I love jazz."}
     assert opening.position.sources == tuple(
@@ -84,8 +99,46 @@ async def test_a_position_is_written_from_group_wordings_alone_and_code_selects_
 
 
 @pytest.mark.parametrize(
+    ("sure", "position", "guess"),
+    [((70, 69, 80), "Sushi, please.", 80), ((0, 100, 79), "Pizza would do.", None), ((69, 69, 69), None, None)],
+)
+async def test_each_sentence_and_the_guess_is_kept_only_if_the_twin_is_sure_enough(
+    sure: Sequence[int], position: str | None, guess: int | None
+) -> None:
+    model = make_writer("Sushi, please.", "Pizza would do.", guess="Fish first.", sure=sure)
+    opening = await make_speaker(make_fold(*KNOWN), DINNER, model).write_position("debate")
+
+    assert (opening.position and opening.position.text, opening.guess and opening.guess.sure) == (position, guess)
+    assert "Loves fish." in model.prompts[-1]["sentences"]["3"], "what a guess rests on is posted too"
+
+
+async def test_what_was_added_to_a_note_stays_in_the_next_as_far_as_the_mediator_may_read_it() -> None:
+    fold = make_fold(*KNOWN)
+    question = DINNER.replace(topics=(), cited=[entry.id for entry in fold.profile.entries[1:3]])
+    note = (await make_speaker(fold, question, make_writer(notes="nothing")).write_position("debate")).note
+    assert [source.text for source in note] == ["Rather noodles."]
+
+
+async def test_the_thresholds_are_settings() -> None:
+    fold = make_fold(*KNOWN)
+    model = make_writer(guess="Fish first.", sure=(90, 50))
+    jobs = build_twin_jobs(model, RoomSettings(sure_to_post=95, sure_to_guess=50))
+    policy = DisclosurePolicy(fold, "trip", default_mode="speak_for_me")
+    opening = await jobs.build_speaker(policy, DINNER, AsyncMock(), EntrySelector(fold)).write_position("debate")
+    assert (opening.position, opening.guess.text) == (None, "Fish first.")
+
+
+async def test_a_small_note_has_only_what_is_picked_and_an_allergy_where_there_is_food() -> None:
+    model = make_writer(notes="nothing")
+    assert [s.text for s in (await make_speaker(make_fold(*KNOWN), DINNER, model).write_position("debate")).note] == [
+        "No peanuts."
+    ]
+    assert not (await make_speaker(make_fold(*KNOWN), HOLIDAY.replace(topics=()), model).write_position("debate")).note
+
+
+@pytest.mark.parametrize(
     ("mode", "is_secret", "calls"),
-    [("speak_for_me", False, 1), ("only_vote", False, 0), ("speak_for_me", True, 0)],
+    [("speak_for_me", False, 2), ("only_vote", False, 0), ("speak_for_me", True, 0)],
 )
 async def test_the_mode_decides_what_is_written(mode: SpeakingMode, is_secret: bool, calls: int) -> None:
     model = make_writer()
@@ -102,21 +155,33 @@ async def test_a_position_is_written_in_sight_of_the_plan() -> None:
     assert model.prompts[0]["plan"] == ["Outings\nWe never eat out."]
 
 
-async def test_no_call_is_made_without_group_entries() -> None:
+async def test_nothing_is_written_without_group_entries() -> None:
     speaker = make_speaker(make_fold(ALLERGY), DINNER, model := make_writer())
     assert (await speaker.write_position("debate")).note
     assert (await speaker.write_position("poll")).position is None
-    assert not model.prompts
+    assert ["entries" in prompt for prompt in model.prompts] == [False]
+
+
+def fail_sealed(prompt: Any) -> object:
+    return {"sentences": ["Sushi, please."], "used": [1]} if "entries" in prompt else fail(prompt)
 
 
 @pytest.mark.parametrize(
     ("model", "failure"),
-    [(ScriptedModel(fail), "unavailable"), (make_writer(used=()), "failed"), (make_writer("", ()), None)],
+    [
+        (ScriptedModel(fail), "unavailable"),
+        (make_writer(used=()), "failed"),
+        (ScriptedModel(fail_sealed), "unavailable"),
+    ],
 )
-async def test_a_failure_or_silence_leaves_the_note(model: ScriptedModel, failure: str | None) -> None:
-    speaker = make_speaker(make_fold(*KNOWN), DINNER, model)
-    opening = await speaker.write_position("debate")
-    assert (opening.position, opening.llm_failure, len(opening.note)) == (None, failure, 2)
+async def test_after_a_failure_nothing_is_posted_and_the_note_has_the_hard_limits_that_could_bear(
+    model: ScriptedModel, failure: str
+) -> None:
+    opening = await make_speaker(make_fold(*KNOWN), DINNER, model).write_position("debate")
+    assert (opening.position, opening.llm_failure) == (None, failure)
+    assert [source.text for source in opening.note] == ["No peanuts."]
+    database = make_question("Postgres", "SQLite", name="database")
+    assert not (await make_speaker(make_fold(*KNOWN), database, model).write_position("debate")).note
 
 
 async def test_a_large_profile_gives_what_is_closest_to_the_question_and_not_to_the_debate() -> None:
@@ -124,18 +189,24 @@ async def test_a_large_profile_gives_what_is_closest_to_the_question_and_not_to_
         make_fold(SUSHI, say("I own a ladder.", "ladders"), *FILLERS), DINNER, model := make_writer()
     )
     await speaker.write_position("debate")
-    [shown] = [prompt["entries"] for prompt in model.prompts]
+    shown = model.prompts[0]["entries"]
     assert 300 < len(shown) < len(FILLERS)
     assert ("sushi" in str(shown), "ladder" in str(shown)) == (True, False)
 
 
-async def test_a_note_is_bounded_keeps_hard_limits_and_has_no_allergy_where_nothing_is_eaten() -> None:
+async def test_a_note_is_bounded_and_keeps_hard_limits() -> None:
     fold = make_fold(ALLERGY, *(filler.replace(audience="mediator") for filler in FILLERS))
-    model = ScriptedModel(lambda prompt: {"bearing": list(prompt["entries"])})
-    note = (await make_speaker(fold, DINNER, model).write_position("debate")).note
+    note = (await make_speaker(fold, DINNER, make_writer()).write_position("debate")).note
     assert (note[0].text, len(note)) == ("No peanuts.", 1 + MAX_NOTE_ENTRIES)
-    database = make_question("Postgres", "SQLite", name="database")
-    assert "peanut" not in str((await make_speaker(fold, database, model).write_position("debate")).note)
+
+
+async def test_the_sealed_call_sees_the_appointments_of_the_period() -> None:
+    model = make_writer()
+    world, *_ = await make_traveller()
+    world.dependencies = replace(world.dependencies, jobs=build_twin_jobs(model))
+    await world.add_entry(like("skiing"), 2026, audience="group", wording="I like skiing.")
+    await (await world.twin("ana")).write_position(HOLIDAY, "debate")
+    assert ["clinic" in str(prompt) for prompt in model.prompts] == [False, True]
 
 
 async def test_offline_a_position_is_the_wordings_that_name_an_option() -> None:

@@ -9,7 +9,7 @@ from negotiation.debate.count import adopt, count_debate
 from negotiation.debate.state import Debate
 from negotiation.shared.reader import Reader
 from parley.context import BriefedDecision, ProjectBriefing
-from parley.errors import LlmUnusable, RequestError
+from parley.errors import RequestError
 from parley.options import Facts
 from parley.plan import list_plan_lines
 from parley.rooms.proposals import Proposal, make_resolution
@@ -118,12 +118,3 @@ async def test_a_notice_says_that_lines_end_and_neither_it_nor_a_guest_gets_thei
     await room.open_plan("Fridays", "- At seven", ["zqxline"])
     guest = await room.rooms.view("r1", Reader("ben", insider=True, is_guest=True))
     assert guest.build_state().debate.proposal.ends == ()
-
-
-async def test_skipped_open_questions_are_logged_without_the_errors_words(caplog: pytest.LogCaptureFixture) -> None:
-    room = DebateHarness(ScriptedMediator([propose()]), Debater("ana", says="Fridays."), Debater("ben"))
-    with patch.object(room.mediator, "ask_openly", side_effect=LlmUnusable("zqxwords")):
-        assert (await room.run()).proposal
-
-    assert "open questions are skipped" in caplog.text
-    assert "zqxwords" not in caplog.text

@@ -2,13 +2,20 @@
 
 from collections.abc import Sequence
 from datetime import UTC, date, datetime, timedelta
+from itertools import groupby
+from unittest.mock import AsyncMock
 
 import pytest
 
-from negotiation.commands import AnswerQuestion, PostComment
+from negotiation.commands import AnswerQuestion, CorrectNote, PostComment
 from negotiation.debate.commands import Agree, RequestPass
-from negotiation.debate.mediator import Move, TwinQuestion
-from parley.errors import LlmUnavailable, LlmUnusable, RequestError
+from negotiation.debate.mediator import Move
+from negotiation.debate.phases import Phase
+from negotiation.debate.state import Debate
+from negotiation.shared.reader import Reader
+from negotiation.shared.state import RoomHistory
+from negotiation.view import RoomView
+from parley.errors import LlmOverBudget, LlmUnavailable, LlmUnusable, RequestError
 from parley.rooms.debate import Withdrawal
 from parley.rooms.proposals import PrivateQuestion
 from parley.rooms.submissions import CloseRequested, DeadlineChanged, Joined, PlanSubmitted, ProfileChanged
@@ -21,26 +28,80 @@ SUSHI = make_proposal("We have sushi.")
 BEES = PrivateQuestion(id="q1", person="ana", text="May I tell them? Ben knows a site.", sentence="I keep bees.")
 
 
-async def test_an_open_question_is_answered_in_public_and_reaches_the_mediator():
-    mediator = ScriptedMediator([PIZZA], asks=[TwinQuestion("Who has an oven?", ["ben"])])
-    ana = Debater("ana", says="I like pizza.", note="Nothing above ten euros", knows="I have none.")
-    ben = Debater("ben", says="I like sushi.", knows="I have a wood oven.")
-    room = DebateHarness(mediator, ana, ben)
+async def test_a_twin_answers_another_in_public_and_adds_to_its_note():
+    ana = Debater("ana", says="I need an oven.", note="Nothing above ten euros")
+    ben = Debater("ben", says="I like sushi.", knows="Ben has a wood oven.", adds="Would rather not host")
+    room = DebateHarness(ScriptedMediator([PIZZA]), ana, ben)
     await room.run()
 
     assert await room.list_said() == [
-        "Ana's twin: I like pizza.",
+        "Ana's twin: I need an oven.",
         "Ben's twin: I like sushi.",
-        "The mediator: To the twin of Ben: Who has an oven?",
-        "Ben's twin: I have a wood oven.",
+        "Ben's twin, to Ana: Ben has a wood oven.",
         "The mediator: We have pizza.",
     ]
-    assert sorted(ben.heard) == ["I like pizza.", "I like sushi.", "To the twin of Ben: Who has an oven?"]
-    assert "ten euros" not in repr(mediator.seen_openly)
-    [briefing] = mediator.briefings
-    assert briefing.question.messages[-1].text == "I have a wood oven."
-    assert [source.text for source in briefing.notes["ana"]] == ["Nothing above ten euros"]
-    assert ana.asked == ["position", "check"]
+    assert sorted(ben.heard) == ["I like sushi.", "I need an oven."]
+    [briefing] = room.mediator.briefings
+    assert briefing.question.list_heard()[-1]["to"] == "Ana's twin"
+    notes = [source.text for note in briefing.notes.values() for source in note]
+    assert notes == ["Nothing above ten euros", "Would rather not host"]
+    assert (await room.show("ben")).you.debate.note == "Would rather not host"
+    assert ana.asked == ["position", "reply", "check"]
+
+
+async def test_a_later_pass_has_replies_only_after_another_twin_has_newly_spoken():
+    ana, ben = Debater("ana", says="I like pizza."), Debater("ben", says="I like sushi.")
+    room = DebateHarness(ScriptedMediator([PIZZA]), ana, ben)
+    await room.run()
+    await room.send(PostComment("ana", "Any news?"))
+    await room.pause()
+    assert (ana.asked.count("position"), ana.asked.count("reply"), ben.asked.count("reply")) == (2, 1, 1)
+
+    ana.says = "I like soup."
+    await room.send(PostComment("ana", "And now?"))
+    await room.pause()
+    assert (ana.asked.count("reply"), ben.asked.count("reply")) == (1, 2)
+
+
+async def test_a_reply_adds_nothing_to_a_note_that_its_person_has_replaced():
+    ana, ben = Debater("ana", says="I like pizza."), Debater("ben", adds="Is short of money")
+    room = DebateHarness(ScriptedMediator([PIZZA]), ana, ben)
+    await room.run()
+    ana.says = "I like soup."
+    await room.send(ProfileChanged(person="ana"))
+    await room.send(CorrectNote("ben", ""))
+    await room.pause()
+
+    assert ben.asked.count("reply") == 2
+    assert ["money" in repr(briefing) for briefing in room.mediator.briefings] == [True, False]
+
+
+async def test_a_twin_that_writes_its_note_anew_is_told_what_it_had_added():
+    ben = Debater("ben", adds="Has a barn")
+    ben.write_position = AsyncMock(wraps=ben.write_position)
+    room = DebateHarness(ScriptedMediator([PIZZA]), Debater("ana", says="We need space."), ben)
+    await room.run()
+    await room.send(PostComment("ben", "Any news?"))
+    await room.pause()
+    assert [call.args[0].cited for call in ben.write_position.await_args_list] == [(), ("ben-addition",)]
+
+
+async def test_a_check_gets_the_ids_of_all_that_the_mediator_has_from_its_twin():
+    ben = Debater("ben", says="I like sushi.", note="Cheap", knows="Ben has an oven.", adds="Not at home")
+    ben.judge = AsyncMock(wraps=ben.judge)
+    await DebateHarness(ScriptedMediator([PIZZA]), Debater("ana", says="I like pizza."), ben).run()
+    assert set(ben.judge.await_args.args[0].cited) == {"ben-view", "ben-note", "ben-fact", "ben-addition"}
+
+
+@pytest.mark.parametrize("ana", [{}, {"limits": ("sushi",)}, {"rates": {"sushi": 0}, "confides": "No raw food"}])
+async def test_the_steps_betray_no_failed_check_and_no_private_objection(ana: dict[str, object]):
+    room = DebateHarness(ScriptedMediator([SUSHI, PIZZA]), Debater("ana", **ana), Debater("ben", says="Anything."))
+    assert (await room.run()).step is None
+
+    events = await room.events()
+    views = [RoomView(events[:end], Reader("ben", insider=True)) for end in range(1, len(events) + 1)]
+    steps = [step for step, _ in groupby(view.build_state().debate.step for view in views)]
+    assert steps == [None, "positions", "replies", "proposal", "objections", None]
 
 
 async def test_nobody_rates_listed_options_and_the_mediator_may_depart_from_them():
@@ -55,14 +116,23 @@ async def test_nobody_rates_listed_options_and_the_mediator_may_depart_from_them
     assert state.record.count == "Nobody answered in person: AI twins stood in for all 2."
 
 
-async def test_a_private_question_to_twins_is_stored_nowhere():
-    mediator = ScriptedMediator([Move(to_twins=[TwinQuestion("Who knows a site for hives?")]), PIZZA])
-    room = DebateHarness(mediator, Debater("ana"), Debater("ben", knows="The orchard has a free corner."))
+@pytest.mark.parametrize(
+    ("move", "ana", "phase"),
+    [
+        (PIZZA, {}, Phase.PROPOSED),
+        (PIZZA, {"limits": ("pizza",)}, Phase.BLOCKED),
+        (PIZZA, {"is_reading": True}, Phase.READING),
+        (Move(to_people=[BEES]), {}, Phase.ASKING),
+        (LlmUnusable("Garbled."), {}, Phase.FAILED),
+        (LlmUnavailable("Down."), {}, Phase.OUTAGE),
+        (LlmOverBudget("Spent."), {}, Phase.OVER_BUDGET),
+    ],
+)
+async def test_a_pass_leads_from_a_new_debate_to_a_named_phase(move: Move, ana: dict[str, object], phase: Phase):
+    room = DebateHarness(ScriptedMediator([move]), Debater("ana", **ana), Debater("ben"))
     await room.run()
-
-    assert [source.text for source in mediator.briefings[1].notes["ben"]] == ["The orchard has a free corner."]
-    assert not mediator.briefings[1].may_ask_twins
-    assert "hives" not in repr(await room.events())
+    events = await room.events()
+    assert (Debate(RoomHistory(events[:1])).phase, Debate(RoomHistory(events)).phase) == (Phase.NEW, phase)
 
 
 async def test_an_objection_leads_to_a_revision_whose_changes_are_marked():
@@ -401,11 +471,11 @@ async def test_a_large_room_asks_nothing_and_hears_objections_as_entries():
     twins = [Debater(f"p{number:02}", says=f"View {number}") for number in range(30)]
     twins[0].rates = {"sushi": 0}
     twins[0].objects = "I dislike raw fish."
-    mediator = ScriptedMediator([SUSHI, PIZZA], asks=[TwinQuestion("Who cooks?")])
+    mediator = ScriptedMediator([SUSHI, PIZZA])
     room = DebateHarness(mediator, *twins)
     await room.run()
 
-    assert mediator.seen_openly == []
+    assert "reply" not in twins[0].asked
     assert len(mediator.briefings[0].question.messages) == 24
     assert [source.text for source in mediator.briefings[1].notes["p00"]] == ["I dislike raw fish."]
     assert "objection" not in twins[0].asked

@@ -8,13 +8,13 @@ import pytest
 
 from negotiation.commands import AnswerQuestion, CorrectNote, PostComment
 from negotiation.debate.commands import Agree, Object, RequestPass, StatePosition
-from negotiation.debate.mediator import Briefing, Move, TwinQuestion
+from negotiation.debate.mediator import Briefing, Move
 from negotiation.debate.schedule import PAUSE
 from negotiation.shared.journal import RoomJournal
 from parley.errors import LlmOverBudget, LlmUnusable, RequestError
 from parley.events.room import ProposalMade
 from parley.llm.cause import current_cause
-from parley.options import Dish, Facts, Meeting
+from parley.options import Facts, Meeting, Task
 from parley.rooms.debate import Withdrawal
 from parley.rooms.proposals import PrivateQuestion, Proposal
 from parley.rooms.submissions import CloseRequested, DeadlineChanged, LeftToTwin, PlanSubmitted, Reopened
@@ -383,24 +383,31 @@ async def test_the_mediator_may_use_a_short_answer_that_it_asked_for(answer: str
     assert (await room.pause()).proposal
 
 
-async def test_code_strikes_six_words_of_a_confidence_but_no_line_of_facts():
-    facts = Facts(dishes=[Dish(label="Plain rice")])
+async def test_code_strikes_six_words_of_a_confidence_but_not_five():
     five = "Meals out are too dear."
     six = "Some cannot pay for meals out."
-    revision = make_proposal("We cook.", explanation=f"{five}\n{six}", facts=facts)
-    room = await start(PIZZA, revision, ana=Debater("ana", note="Plain rice"))
+    revision = make_proposal("We cook.", explanation=f"{five}\n{six}")
+    room = await start(PIZZA, revision)
     await room.send(Object("ben", f"Sadly for me: {five}", is_private=True))
     await room.send(Object("cleo", f"Remember: {six}", is_private=True))
 
     assert (await room.pause()).proposal.explanation == five
 
 
-async def test_the_mediator_may_build_on_a_held_guess_but_not_quote_it_beside_a_name():
-    reason = "A quiet place near the station suits us."
-    text = make_proposal("We have pizza.", explanation=f"{reason}\nAna wants a quiet place near the station.")
-    room = await start(text, ana=Debater("ana", guesses={"position": "I want a quiet place near the station."}))
+async def test_a_decision_is_struck_if_the_label_of_a_fact_copies_a_confidence():
+    words = "My landlord has given me notice, so I am short this month."
+    copying = make_proposal("We cook.", facts=Facts(tasks=[Task(label=words, owner="ana")]))
+    room = await start(PIZZA, copying, SUSHI)
+    await room.send(Object("ben", words, is_private=True))
 
-    assert (await room.read()).proposal.explanation == reason
+    assert (await room.pause()).proposal.headline == "We have sushi."
+    assert room.mediator.briefings[-1].setback.struck == [f"{words}: Ana"]
+
+
+async def test_a_twin_strikes_a_line_on_what_its_person_gives_up():
+    concessions = "### Who gives up what\nAna gives up sushi.\nBen would have given in anyway."
+    room = await start(PIZZA.replace(concessions=concessions), ana=Debater("ana", strikes="given in"))
+    assert (await room.read()).proposal.explanation == "### Who gives up what\nAna gives up sushi."
 
 
 async def test_to_quote_the_proposal_in_confidence_strikes_nothing():
@@ -423,7 +430,7 @@ async def test_a_persons_own_note_is_guarded_by_their_twin_and_may_be_used():
 # Failures
 
 
-@pytest.mark.parametrize("part", [{"note": "No zqx"}, {"guesses": {"position": "I want zqx."}}])
+@pytest.mark.parametrize("part", [{"note": "No zqx"}, {"guesses": "I want zqx."}])
 async def test_a_refused_entry_or_guess_is_left_out(part: dict[str, Any]):
     room = DebateHarness(ScriptedMediator([PIZZA], refuses="zqx"), Debater("ana", **part), Debater("ben", note="Soup"))
 
@@ -432,24 +439,15 @@ async def test_a_refused_entry_or_guess_is_left_out(part: dict[str, Any]):
     assert "refused" in await read_notice(room, "ana")
 
 
-async def test_failed_open_questions_are_skipped():
-    mediator = ScriptedMediator([PIZZA], asks=[TwinQuestion("Who has an oven?")])
-    mediator.ask_openly = AsyncMock(side_effect=FAILURE)
-    debate = await DebateHarness(mediator, Debater("ana", says="I like pizza."), Debater("ben")).run()
-
-    mediator.ask_openly.assert_awaited()
-    assert debate.proposal
-
-
 async def test_the_mediator_writes_again_without_the_secrets_of_a_twin_that_cannot_check():
     exposing = make_proposal("We have pizza, since Ana is broke.")
-    room = await start(PIZZA, exposing, SUSHI, ana=Debater("ana", note="Cheap", guesses={"position": "Soup"}))
+    room = await start(PIZZA, exposing, SUSHI, ana=Debater("ana", note="Cheap"))
     room.twins["ana"].llm_failure = "failed"
     await room.send(Object("ana", "I am broke.", is_private=True))
     debate = await room.pause()
 
     assert (debate.proposal.headline, debate.proposal.is_provisional) == ("We have sushi.", True)
-    assert not any(secret in repr(room.mediator.briefings[-1]) for secret in ("Cheap", "Soup", "broke"))
+    assert not any(secret in repr(room.mediator.briefings[-1]) for secret in ("Cheap", "broke"))
     assert "without anything that you confided" in await read_notice(room, "ana")
 
 

@@ -6,8 +6,9 @@ from dataclasses import dataclass, field, replace
 
 import pytest
 
-from negotiation.debate.mediator import Briefing
+from negotiation.debate.mediator import Briefing, Setback
 from negotiation.debate.mediator_llm import LlmMediator
+from negotiation.debate.prompts import PROPOSE_RULES
 from negotiation.shared.written_facts import WrittenFacts, read_facts
 from parley.context import BriefedDecision, ProjectBriefing
 from parley.errors import LlmUnusable
@@ -29,7 +30,7 @@ DECISIONS = [
     BriefedDecision(heading="Money", lines={"cap": "At most 20 each"}, may_end=False),
     BriefedDecision(heading="Day", lines={"day": "Fridays"}),
 ]
-PROJECT = ProjectBriefing(decisions=DECISIONS, done_tasks=["Ana books"], shares=["Ben gave way"])
+PROJECT = ProjectBriefing(decisions=DECISIONS, done_tasks=["Ana books"], concessions=["Ben gave way"])
 AMENDING = replace(BRIEFING, project=PROJECT)
 
 
@@ -50,12 +51,31 @@ class Repeating:
 
 async def test_open_and_confidential_entries_are_told_apart():
     model = Repeating(PIZZA)
-    note = [Source(id="1", text="Has an oven", is_open=True), Source(id="2", text="At most 10 euros")]
+    note = [
+        Source(id="1", text="Has an oven", is_open=True),
+        Source(id="2", text="At most 10 euros", said_on="2017-05-02"),
+    ]
     await LlmMediator(model).propose(replace(BRIEFING, notes={"ana": note}, confided={"ben": ["No fish"]}))
 
     data = json.loads(model.requests[0][1].content)
     assert data["told_openly"] == {"Ana": ["Has an oven"]}
-    assert data["in_confidence"] == {"Ana": ["At most 10 euros"], "Ben": ["No fish"]}
+    assert data["in_confidence"] == {"Ana": ["2017-05-02: At most 10 euros"], "Ben": ["No fish"]}
+
+
+@pytest.mark.parametrize(
+    ("briefing", "rules"),
+    [
+        (BRIEFING, []),
+        (AMENDING, ["earlier", "plan"]),
+        (replace(BRIEFING, free_times=["Friday"], may_ask=["ana"]), ["free_times", "may_ask"]),
+        (replace(BRIEFING, setback=Setback(struck=["Soup"])), ["setback"]),
+        (replace(BRIEFING, standing=make_proposal("We have soup.")), ["standing_proposal"]),
+    ],
+)
+async def test_a_rule_joins_only_the_requests_that_need_it(briefing: Briefing, rules: list[str]):
+    model = Repeating(PIZZA)
+    await LlmMediator(model).propose(briefing)
+    assert [field for field, rule in PROPOSE_RULES.items() if rule in model.requests[0][0].content] == rules
 
 
 async def test_facts_are_read_in_the_rooms_zone_and_by_name():
@@ -120,7 +140,7 @@ async def test_the_plan_is_numbered_through_its_decisions_and_marked():
         {"decision": "Day", "lines": {"3": "Fridays"}},
     ]
     assert (data["asked_to_change"], data["standing_proposal_ends"]) == ([3], [1])
-    assert data["project"] == {"done_tasks": ["Ana books"], "earlier_shares": ["Ben gave way"]}
+    assert data["earlier"] == {"done_tasks": ["Ana books"], "concessions": ["Ben gave way"]}
     assert move.proposal
     assert move.proposal.resolution.ends == ("day", "fish")
 
@@ -191,7 +211,6 @@ async def test_only_those_who_may_be_asked_get_one_question():
     ("answer", "complaint"),
     [
         ({"ask_people": [{"member": "Ana", "text": "Can you?"}]}, "propose now"),
-        ({"ask_twins": [{"text": "Who cooks?"}]}, "propose now"),
         (PIZZA | {"ask_people": [{"member": "Ana", "text": "word " * 60}]}, "at most 59 words"),
         (PIZZA | {"facts": {"tasks": [{"label": "Book", "owner": "Zoe"}]}}, "'Zoe' is not among"),
         (

@@ -3,14 +3,12 @@
 import json
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import replace
-from functools import partial
 from typing import Any, override
 from unittest.mock import patch
 
 import pytest
 from pydantic_core import to_json
 
-from actors.profile.budget import select_entries
 from actors.profile.forms import Form
 from actors.twin_memory import TwinMemory
 from negotiation.shared.messages import write_comment, write_note, write_withdrawal
@@ -174,7 +172,7 @@ async def test_an_entry_is_withdrawn_each_time_that_it_is_narrowed() -> None:
         await table.submit(room, ProfileChanged(person="ana"))
         await table.submit(room, PassRequested())
         note = (await table.get_history(room)).conversation.get_note("ana")
-        assert ("zqxsaid" in str(note)) == (audience == "mediator")
+        assert ("zqxsaid" in str(note)) == (audience != "self")
         assert await table.find_shown() == (set() if audience == "self" else {"zqxsaid"})
 
 
@@ -212,7 +210,7 @@ async def test_a_twin_that_died_before_the_withdrawal_makes_it_once_when_it_wake
     assert len((await table.get_history(room)).get_submissions().select(Withdrawal)) == 1
 
 
-@pytest.mark.parametrize("schema", ["Speech", "MediatorText", "Judgements"])
+@pytest.mark.parametrize("schema", ["Position", "MediatorText", "Judgements"])
 async def test_a_restriction_hides_what_the_llm_is_still_writing(schema: str) -> None:
     table = await Table.seat()
     complete = table.model.complete
@@ -308,7 +306,7 @@ async def test_a_verdict_sees_all_that_the_position_and_the_note_rest_on() -> No
     await post(table, "ana", "The zqxposted place has a terrace.")
 
     with (
-        patch("actors.judging.judge.select_entries", partial(select_entries, budget=50)),
+        patch("actors.judging.judge.FOLLOW_UP_TOKENS", 0),
         patch("actors.judging.judge.retrieve_passages", return_value=()),
         patch("actors.selection.EntrySelector.rank", return_value=[]),
         patch.object(table.model, "complete", wraps=table.model.complete) as complete,

@@ -117,7 +117,7 @@ async def test_every_way_of_speaking_follows_the_release(ana: Ana, projects: dic
 
 
 def shortlist_sushi(data: Any) -> object:
-    return {"bearing": [number for number, wording in data["entries"].items() if "sushi" in wording]}
+    return {"chances": [], "note": [number for number, line in data["confidential"].items() if "sushi" in line]}
 
 
 async def test_an_unreleased_entry_votes_and_is_noted_bare_if_it_bears(ana: Ana) -> None:
