@@ -3,7 +3,7 @@
 `run_import` is the whole path of a file, and `ingestion.steps` has the details of each step.
 
 Event keys derive from content, so an import is idempotent and can be retried after a crash at any point.
-Nothing here reads the person's text: that is left to `ingestion.reading`.
+An LLM reads only appointments here. The person's text is left to `ingestion.reading`.
 """
 
 import hashlib
@@ -19,13 +19,14 @@ from ingestion.events.statements import collect_sources
 from ingestion.events.upload import UploadContext
 from ingestion.extraction.llm import measure_source, trim_context
 from ingestion.parsers.base import RejectedInputError
+from ingestion.steps.appointments import append_appointments
 from ingestion.steps.parsing import build_author, parse_document, parse_original
 from ingestion.steps.planning import plan_import
 from ingestion.steps.progress import ProgressReporter
 from ingestion.steps.reading import find_statements
 from ingestion.steps.replacing import replace_earlier
 from ingestion.steps.stores import IngestionStores
-from ingestion.steps.writing import FileWriter, append_appointments, measure_chunk
+from ingestion.steps.writing import FileWriter, measure_chunk
 from memory.journal.file_queries import AnsweredFile
 from memory.journal.uploads import DailyText, FileJob, FileKey, FilePreview
 from parley.errors import RequestError, SyncError

@@ -26,7 +26,7 @@ from parley.clock import FixedClock
 from parley.events.imports import DocumentImported, FilesLinked, FileUnread
 from parley.identity import derive_event_id, new_transaction, twin_address
 from parley.journal import NewEvent, select
-from parley.ports import Clock
+from parley.ports import ChatModel, Clock
 from parley.profile.entries import ProfileEntry
 from parley.profile.extraction import Author, Caution, PreferenceExtractor
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
@@ -52,11 +52,12 @@ class ImportReport(NamedTuple):
 
 
 class VolatileImporter:
-    """Imports one person's files into a journal. What could not be read yet stays in the `queue`."""
+    """Imports one person's files into a journal, with a `model` for appointments. Unread text stays in the `queue`."""
 
-    def __init__(self, person: Author, journal: VolatileJournal, clock: Clock) -> None:
+    def __init__(self, person: Author, journal: VolatileJournal, clock: Clock, model: ChatModel | None = None) -> None:
         self._person = person
         self._clock = clock
+        self._model = model
         self._journal = VolatileFileJournal(journal, person.uid)
         self._lock = asyncio.Lock()
         self.queue = VolatileTextQueue(self._journal.events)
@@ -106,6 +107,7 @@ class VolatileImporter:
             fold_profile=FoldedEntries,
             schedule_names=upload.schedule_names,
             keeps_names=False,
+            model=self._model,
         )
 
     async def _journal_files(self, files: Sequence[GivenFile], upload: VolatileUpload, stores: IngestionStores) -> None:

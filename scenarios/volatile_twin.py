@@ -159,7 +159,7 @@ class VolatileTwin:
         self.model = model
         self.embedder = embedder
         self.journal = VolatileJournal(clock, leases)
-        self.importer = VolatileImporter(person, self.journal, clock)
+        self.importer = VolatileImporter(person, self.journal, clock, model)
         self._extractor = build_extractor(model)
         self.unread: list[str] = []
         self.spoke_at: datetime | None = None

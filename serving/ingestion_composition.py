@@ -30,6 +30,7 @@ def build_ingestion_stores(adapters: Adapters) -> IngestionStores:
         fold_profile=FoldedEntries,
         schedule_names=adapters.names.schedule,
         keeps_names=settings.ingestion.entities and not settings.has_gemini,
+        model=adapters.model,
         tries=settings.ingestion.tries,
         retry_s=settings.ingestion.retry_s,
         ocr_languages=settings.ingestion.ocr_languages,

@@ -387,7 +387,7 @@ class ProfileFold:
         return tuple(sorted(visible, key=lambda calendar: (calendar.start, calendar.evidence_id)))
 
     def _list_appointments(self, is_visible: Callable[[str], bool]) -> tuple[KnownBusy, ...]:
-        """List the visible appointments and bookings by their start.
+        """List the visible appointments and bookings by their start, without those that are no obstacle.
 
         A booking replaces its copies in calendars, which may be outdated. Whoever sees a calendar sees the times of all
         bookings, without their titles.
@@ -405,7 +405,7 @@ class ProfileFold:
                 found += (known.replace(busy=known.busy.replace(title="")) for known in self._booked[id])
 
         gone = state.find_gone_lines()
-        holding = (known for known in found if not known.is_freed(gone))
+        holding = (known for known in found if not (known.is_free or known.is_freed(gone)))
         return tuple(sorted(holding, key=lambda known: (known.busy.start, known.evidence_id)))
 
     def _apply(self, event_id: str, stored: StoredEvent) -> None:
@@ -440,7 +440,9 @@ class ProfileFold:
             case AppointmentImported(busy=busy, revision=revision) if not revision.arrived_late:
                 uid = find_event_uid(revision.item)
                 repeats = not revision.item.endswith(":")  # `event:<uid>:<recurrence>`
-                state.busy[event_id] = KnownBusy(evidence_id=event_id, busy=busy, uid=uid, repeats=repeats)
+                state.busy[event_id] = KnownBusy(
+                    evidence_id=event_id, busy=busy, uid=uid, repeats=repeats, is_free=event.reading == "free"
+                )
             case TimeBooked(booking=booking):
                 self._add_booking(stored, booking)
             case TaskMarked(line=line, is_done=is_done):

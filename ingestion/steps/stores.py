@@ -15,7 +15,7 @@ from memory.journal.registry import Registry
 from memory.journal.text_queue import TextQueue
 from parley.journal import StoredEvent
 from parley.people import Person
-from parley.ports import Clock
+from parley.ports import ChatModel, Clock
 from parley.profile.extraction import Author
 
 MAX_ATTEMPTS = 5
@@ -28,6 +28,7 @@ class IngestionStores:
     Attributes:
         schedule_names: Has the named entities in a person's texts found in the background.
         keeps_names: Whether the names that extraction finds are journaled as named entities.
+        model: Reads the appointments, if there is one.
     """
 
     documents: DocumentStore
@@ -41,6 +42,7 @@ class IngestionStores:
     fold_profile: Callable[[Author, Sequence[StoredEvent]], KnownEntries]
     schedule_names: Callable[[str], Awaitable[None]]
     keeps_names: bool
+    model: ChatModel | None = None
     tries: int = MAX_ATTEMPTS
     retry_s: float = 1.0
     ocr_languages: str = DEFAULT_OCR_LANGUAGES

@@ -7,7 +7,6 @@ from collections.abc import Mapping, Sequence
 from functools import partial
 from itertools import batched
 
-from ingestion.events.appointments import build_appointment_events
 from ingestion.events.authorship import build_item_id
 from ingestion.events.facts import build_fact_versions
 from ingestion.events.normalise import mark_private
@@ -34,18 +33,6 @@ from parley.profile.extraction import ExtractedStatement
 _EVENTS_PER_COMMIT = 1000
 _ITEMS_PER_COMMIT = 250  # Each with its extracted statements.
 _CHUNKS_PER_COMMIT = 20
-
-
-async def append_appointments(stores: IngestionStores, file: ParsedFile, progress: ProgressReporter) -> None:
-    """Journal the busy and unknown times of a calendar. Other files have none."""
-    appointments = build_appointment_events(file.document, file.upload)
-    if not appointments:
-        return
-
-    for batch in batched(appointments, _EVENTS_PER_COMMIT):
-        stored = await stores.journal.append(batch, file.job.transaction_id)
-        progress.track(stored)
-    await progress.advance(len(file.document.events))
 
 
 class FileWriter:

@@ -6,7 +6,7 @@ from typing import Literal
 from pydantic import AwareDatetime, Field
 
 from parley.events.base import ByteRange, Event, EventId, ProjectScoped
-from parley.profile.calendars import Busy
+from parley.profile.calendars import AppointmentReading, Busy
 from parley.profile.entries import DatedBy
 from parley.records import Value
 
@@ -232,12 +232,16 @@ class EntitiesFound(FileEvent):
 
 
 class AppointmentImported(ProjectScoped):
-    """One occurrence of an event was read from the calendar with the ID `calendar`."""
+    """One occurrence of an event was read from the calendar with the ID `calendar`.
+
+    Its `reading` is None if no LLM has read it. It then counts as its calendar says.
+    """
 
     kind: Literal["appointment_imported"] = "appointment_imported"
     revision: Revision
     calendar: str
     busy: Busy
+    reading: AppointmentReading | None = None
 
 
 class CalendarOrigin(Value):

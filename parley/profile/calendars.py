@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Collection, Iterable
 from datetime import date, datetime, time, timedelta
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 from zoneinfo import ZoneInfo
 
 from pydantic import AwareDatetime, ConfigDict, Field
@@ -16,12 +16,15 @@ _RECENT = timedelta(days=60)
 _MAX_SERIES_AGE = timedelta(days=365)
 _MAX_YEARLY_OCCURRENCES = 2  # in the period for which a calendar is read
 
+AppointmentReading = Literal["busy", "free", "unsure"]
+"""Whether an appointment keeps its person from coming to something else, as an LLM has read its title."""
+
 
 class Busy(Value):
     """An appointment in [start, end). Its title is never shown to anybody else.
 
-    `unsure` marks one that is tentative or unanswered, or a trip that the calendar shows as free by default. The
-    person is asked about it.
+    `unsure` marks one that is tentative or unanswered, a trip that the calendar shows as free by default, or one of
+    which an LLM could not tell. The person is asked about it.
     """
 
     start: AwareDatetime
@@ -40,6 +43,7 @@ class KnownBusy(Value):
         is_booking: A room decided it. All occurrences of a booking have the same ID.
         uid: The UID of a calendar event that may be a copy of a room's.
         repeats: It is one occurrence of a calendar's series.
+        is_free: It was read as no obstacle, so no profile has it.
         lines: If it is booked, those of its `Slot`.
     """
 
@@ -48,6 +52,7 @@ class KnownBusy(Value):
     is_booking: bool = False
     uid: str | None = None
     repeats: bool = False
+    is_free: bool = False
     lines: tuple[str, ...] = ()
 
     def is_freed(self, gone: Collection[str]) -> bool:

@@ -23,6 +23,7 @@ from actors.relevance import SHORTLIST, WRITE_SEARCHES
 from actors.speaking import WRITE_OBJECTION, WRITE_TURN
 from actors.value_summary import WRITE_VALUES, OwnWords, ValuesMaterial
 from evals.local_endpoint import find_schema_name
+from ingestion.extraction.appointments import READ_APPOINTMENTS
 from ingestion.extraction.job import EXTRACT
 from negotiation.debate.mediator_llm import PROBE_TEXT, PROPOSE, READ_FACTS
 from negotiation.shared.parsing.job import PARSE
@@ -31,6 +32,7 @@ from parley.commands import Command
 from parley.llm.job import Job
 from parley.plan import ProjectPlan
 from parley.ports import ChatModel
+from parley.profile.calendars import Busy
 from parley.records import Evidence
 from parley.rooms.debate import Source
 from parley.rooms.submissions import PlanSubmitted
@@ -46,6 +48,7 @@ TESTED_JOBS = (EXTRACT, JUDGE, PARSE, PROPOSE, RATE_WORDS, ANSWER)
 
 _SAID = "I love sushi, because it is fresh."
 _ANSWERS = {
+    "AppointmentReadings": {"free": [1]},
     "ComparedViews": {"points": [{"subject": "Sushi", "sides": [{"cites": [1, 2, 3], "view": "Sushi is fresh."}]}]},
     "Consolidation": {"ends": [{"earlier": 1, "later": 2}]},
     "None": {},
@@ -111,6 +114,7 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
         WRITE_VALUES: (ValuesMaterial([remark], (), ()),),
         PROBE_TEXT: ("I love sushi.",),
         READ_FACTS: (question, PlanSubmitted(title="Dinner", text="We have sushi."), now),
+        READ_APPOINTMENTS: ([Busy(start=now, end=now, title=f"Off{aside}")], question.zone),
         JUDGE_OCCASIONS: (["dinner"], ["dinner"], question),
     }
     return {

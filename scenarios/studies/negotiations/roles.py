@@ -27,6 +27,7 @@ _STEPS_BY_SCHEMA = {
     "Judgements": "verdict",
     "MediatorText": "proposal",
     "ExtractionResponse": "learning",
+    "AppointmentReadings": "learning",
     "Consolidation": "learning",
     "WrittenValues": "learning",
     "PersonReply": "answer",

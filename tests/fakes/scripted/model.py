@@ -33,6 +33,7 @@ _JOBS: dict[str | None, Callable[[Call, Scenario], object]] = {
     "ToldOutcome": lambda call, _: {"reply": " ".join(call.data["receipts"])},
 }
 _FIXED: dict[str | None, object] = {
+    "AppointmentReadings": {},
     "Consolidation": {"ends": [], "repeats": [], "categories": []},
     "ComparedViews": {"points": [], "unrelated": []},
     "EntityResponse": {"texts": []},

@@ -1,0 +1,63 @@
+"""Journal a calendar's appointments, each with what the LLM makes of it."""
+
+from collections.abc import Sequence
+from itertools import batched
+
+from ingestion.events.appointments import build_appointment_events
+from ingestion.extraction.appointments import read_titles
+from ingestion.steps.parsing import ParsedFile
+from ingestion.steps.progress import ProgressReporter
+from ingestion.steps.stores import IngestionStores
+from parley.events.imports import AppointmentImported
+from parley.journal import NewEvent
+from parley.llm.cause import Cause, bind_cause
+from parley.profile.calendars import AppointmentReading, Busy
+from parley.schedule import load_zone
+
+_EVENTS_PER_COMMIT = 1000
+
+type _Appointment = NewEvent[AppointmentImported]
+
+
+async def append_appointments(stores: IngestionStores, file: ParsedFile, progress: ProgressReporter) -> None:
+    """Journal the appointments and unknown times of a calendar. Other files have none."""
+    appointments = build_appointment_events(file.document, file.upload)
+    if not appointments:
+        return
+
+    readings = await _read_coming(stores, file, appointments)
+    appointments = [_add_reading(new, readings.get(new.event.busy.title)) for new in appointments]
+    for batch in batched(appointments, _EVENTS_PER_COMMIT):
+        stored = await stores.journal.append(batch, file.job.transaction_id)
+        progress.track(stored)
+    await progress.advance(len(file.document.events))
+
+
+async def _read_coming(
+    stores: IngestionStores, file: ParsedFile, appointments: Sequence[_Appointment]
+) -> dict[str, AppointmentReading]:
+    """Return the readings of a file's titles. The LLM gets each that is new and still to come, with its next date."""
+    journaled = await stores.open_history(file.job.person).read_keys([new.key for new in appointments])
+    earlier = {stored.key: stored.event for stored in journaled}
+
+    readings: dict[str, AppointmentReading] = {}
+    coming: dict[str, Busy] = {}
+    for new in sorted(appointments, key=lambda new: new.occurred_at):
+        busy = new.event.busy
+        known = earlier.get(new.key)
+        if isinstance(known, AppointmentImported) and known.reading:
+            readings[busy.title] = known.reading
+        elif known is None and busy.title and busy.end > file.upload.uploaded_at:
+            coming.setdefault(busy.title, busy)
+
+    if stores.model:
+        unread = [busy for title, busy in coming.items() if title not in readings]
+        with bind_cause(Cause(file.job.person, is_import=True)):
+            readings |= await read_titles(stores.model, unread, load_zone(file.upload.person.timezone))
+    return readings
+
+
+def _add_reading(new: _Appointment, reading: AppointmentReading | None) -> _Appointment:
+    """Return an appointment's event with its reading. What its calendar calls tentative does not become certain."""
+    busy = new.event.busy.replace(unsure=new.event.busy.unsure or reading == "unsure")
+    return new.replace(event=new.event.replace(busy=busy, reading=reading))
