@@ -4,6 +4,7 @@ from collections.abc import Iterable
 
 from actors.profile.obstacles import may_cause_conflict
 from parley.identity import derive_id
+from parley.profile.agenda import list_outranking
 from parley.profile.entries import Profile
 from parley.rooms.verdicts import Verdict
 
@@ -19,12 +20,13 @@ def digest_limits(profile: Profile) -> str:
 def digest_stated_limits(profile: Profile, forgotten_answers: frozenset[str]) -> str:
     """Hash the person's hard limits, strong dislikes, knowledge and answers that may conflict with a decision.
 
-    Appointments are left out. Return "" if there is nothing to hash.
+    Appointments are left out, but not the words that lift one. Return "" if there is nothing to hash.
     """
     limits = [entry for entry in profile.current if may_cause_conflict(entry.value)]
     exceptions = {entry.id: entry for entry in profile.current if entry.is_narrow}
     stand_ins = {exception.id for limit in limits for exception in limit.find_exceptions(exceptions)}
     limits += [entry for entry in profile.current if entry.id in stand_ins]
+    limits += list_outranking(profile)
     entries = [
         (limit.id, limit.status, limit.unused, limit.valid_until and limit.valid_until.timestamp()) for limit in limits
     ]

@@ -441,7 +441,12 @@ class ProfileFold:
                 uid = find_event_uid(revision.item)
                 repeats = not revision.item.endswith(":")  # `event:<uid>:<recurrence>`
                 state.busy[event_id] = KnownBusy(
-                    evidence_id=event_id, busy=busy, uid=uid, repeats=repeats, is_free=event.reading == "free"
+                    evidence_id=event_id,
+                    busy=busy,
+                    uid=uid,
+                    repeats=repeats,
+                    added_at=revision.read_at,
+                    is_free=event.reading == "free",
                 )
             case TimeBooked(booking=booking):
                 self._add_booking(stored, booking)

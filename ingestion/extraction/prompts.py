@@ -21,11 +21,11 @@ would go.
 - No other anecdotes, nor moods, figures of speech, hypotheticals, requests or unticked boxes. An empty \
 list is fine.
 
-quote: 2 to 5 consecutive words, copied exactly, unique to its sentence. Else add the text's `n`.
+quote: 2-5 consecutive words, copied exactly, unique to its sentence. Else add the text's `n`.
 object, detail: short, in English, without a reason.
 audience, judged by content and <source>:
 - group: they would readily tell those concerned, even from a diary: most views, dissent, offers \
-and facts, and ordinary limits such as a shift or a trip.
+and facts, and ordinary limits such as a shift or trip.
 - mediator: limits of health, money or faith, other secret limits, wishes they keep to \
 themselves, and what they would share if asked first (say so).
 - self: the causes of those, other intimate matters, opinions of people, all else they ask to keep secret.
@@ -53,7 +53,7 @@ and a fact for self."""
 SYSTEM_PROMPT = f"{_RULES}\n{_NAMES}\n\n{_EXAMPLE}"
 """The instructions of `extract` for files. Code checks the answer, and stores it as the author's entries."""
 
-MESSAGE_PROMPT = f"{_RULES}\n\n{_EXAMPLE}"
+MESSAGE_PROMPT = f"{_RULES}\nList dates on which they say they are free, as `available`.\n\n{_EXAMPLE}"
 """The same for what is written in Parley itself. It asks for no names, since only those in files are stored."""
 
 KNOWN_ENTRIES_NOTE = (

@@ -71,7 +71,7 @@ class FreeTime:
         self.entries = [(entry, entry.value) for entry in diary.entries if isinstance(entry.value, Availability)]
 
     def list_appointments(self) -> Iterator[TimeBlock]:
-        """Yield the time that each event of a calendar and each booked meeting takes."""
+        """Yield the time that each event of a calendar and each booked meeting takes, less what is lifted."""
         titles = Counter(known.busy.title for known in self._busy if known.busy.all_day)
         for known in self._busy:
             busy = known.busy
@@ -79,8 +79,10 @@ class FreeTime:
             if span[0] < self._span[1] and span[1] > self._span[0]:
                 # A single day whose title repeats is a reminder, such as bin day.
                 is_absence = busy.all_day and (titles[busy.title] == 1 or busy.end - busy.start > timedelta(hours=25))
-                spans = intersect([self._span], [span])
-                yield TimeBlock(known.evidence_id, spans, "absence" if is_absence else "appointment", not busy.unsure)
+                kind = "absence" if is_absence else "appointment"
+                lifted = (self.list_times(entry, value) for entry, value in self.entries if outranks(entry, known))
+                if spans := subtract(intersect([self._span], [span]), chain(*lifted)):
+                    yield TimeBlock(known.evidence_id, spans, kind, not busy.unsure)
 
     def list_blocks(self, entry: ProfileEntry, value: Availability) -> Iterator[TimeBlock]:
         """Yield the time that an entry rules out for certain, and all that it may rule out if that is more."""
@@ -129,6 +131,24 @@ class FreeTime:
             if same_sentence or ((certain or _is_trusted(other, entry)) and _is_exception(other, times, entry, value)):
                 taken = subtract(taken, self.list_times(other, times, widen=certain))
         return taken
+
+
+def outranks(entry: ProfileEntry, known: KnownBusy) -> bool:
+    """Return whether an entry says "I am free" of dates that an appointment takes, and was said after its import.
+
+    A habit lifts nothing, and nothing lifts a booking.
+    """
+    times = entry.value
+    if not isinstance(times, Availability) or times.state != "available" or times.recurrences or entry.doubt:
+        return False
+    is_later = known.added_at is not None and entry.is_dated and known.added_at <= entry.stated_at
+    return is_later and any(free.start < known.busy.end and known.busy.start < free.end for free in times.intervals)
+
+
+def list_outranking(profile: Profile) -> list[ProfileEntry]:
+    """Return the current entries that lift some of an appointment."""
+    timed = [entry for entry in profile.current if isinstance(entry.value, Availability)]
+    return [entry for entry in timed if any(outranks(entry, known) for known in profile.busy)]
 
 
 def _is_trusted(free: ProfileEntry, rule: ProfileEntry) -> bool:

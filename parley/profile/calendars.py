@@ -43,6 +43,7 @@ class KnownBusy(Value):
         is_booking: A room decided it. All occurrences of a booking have the same ID.
         uid: The UID of a calendar event that may be a copy of a room's.
         repeats: It is one occurrence of a calendar's series.
+        added_at: When it was imported. None for a booking.
         is_free: It was read as no obstacle, so no profile has it.
         lines: If it is booked, those of its `Slot`.
     """
@@ -52,6 +53,7 @@ class KnownBusy(Value):
     is_booking: bool = False
     uid: str | None = None
     repeats: bool = False
+    added_at: AwareDatetime | None = None
     is_free: bool = False
     lines: tuple[str, ...] = ()
 
