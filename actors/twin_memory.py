@@ -36,10 +36,12 @@ from parley.identity import derive_id, is_sample, new_transaction, person_group,
 from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.llm.cause import Cause, Priority, bind_cause, wait_for_llm
 from parley.profile.caching import cache_per_profile
+from parley.profile.calendars import Busy
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.extraction import ProfileUpdate
 from parley.profile.history import find_linked_ends
 from parley.profile.scope import Scope
+from parley.profile.time import Availability
 from parley.profile.unread import ReadingStatus, UnreadCause
 from parley.profile.value_summary import describe_value_summary
 from parley.profile.withheld import remove_withheld
@@ -655,6 +657,20 @@ class TwinMemory:
         """Return the part of the profile that files touch, without and with the `new` ones. Both are SHA-256 hashes."""
         await self.refresh()
         return self.fold.build_file_profile(files, without=new), self.fold.build_file_profile(files)
+
+    async def list_free_appointments(self, files: Collection[str]) -> list[Busy]:
+        """Return the coming appointments of these files that were read as no obstacle, earliest first.
+
+        Left out are those whose very time the person has since entered as unavailable.
+        """
+        await self.catch_up()
+        limits = [entry.value for entry in self.fold.profile.limits if isinstance(entry.value, Availability)]
+        taken = {(time.start, time.end) for limit in limits if limit.state == "unavailable" for time in limit.intervals}
+
+        now = self._dependencies.clock.now()
+        free = [known.busy for known in self.fold.state.busy.values() if known.is_free and known.busy.end > now]
+        listed = [busy for busy in free if busy.span and busy.span.document in files]
+        return sorted((busy for busy in listed if (busy.start, busy.end) not in taken), key=lambda busy: busy.start)
 
     async def list_adjusted_entries(self) -> list[ProfileEntry]:
         """Return the current secrets and soft limits, so that code keeps their repetitions in an import the same."""

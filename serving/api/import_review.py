@@ -6,6 +6,7 @@ What its files have in common is said once.
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence, Set
 from dataclasses import dataclass
+from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
@@ -16,18 +17,20 @@ from ingestion.events.versions import collect_retracted_ids
 from ingestion.replacements.files import ImportedFile, group_by_file
 from memory.journal.file_queries import ALL_MINE, SELF, UNNAMED, FileAuthors, FileQueries
 from memory.journal.uploads import FileRecord, StoredUpload
-from parley.description import join_phrases
+from parley.description import describe_interval, join_phrases
 from parley.events.imports import ChunkImported, FilesLinked, ItemImported
 from parley.events.twin import EntriesLinked, PreferenceStated, Retracted
 from parley.identity import PersonId, twin_address
 from parley.iterables import take_turns
 from parley.journal import StoredEvent, select, select_events
 from parley.profile.access import AccessNeed
+from parley.profile.calendars import Busy
 from parley.profile.categories import describe_counts
 from parley.profile.claims import identify_view
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Allergy, Diet
 from parley.rooms.outcomes import Question
+from parley.schedule import Interval, load_zone
 from serving.api.profile_view import ProfileEntryOut, present_entry
 from serving.api.releases import load_topics
 from serving.api.schema import Schema
@@ -80,6 +83,16 @@ class SpeakerGroup(FileAuthorship):
     description: str
 
 
+class FreeAppointment(Schema):
+    """An appointment or a series that the LLM took for no obstacle.
+
+    If it is one after all, add an `availability` entry with these `intervals`.
+    """
+
+    description: str
+    intervals: list[Interval]
+
+
 class UploadReview(Schema):
     """What an upload means for the twin now. Until it is `done`, this covers only its finished files."""
 
@@ -89,6 +102,7 @@ class UploadReview(Schema):
     authorship: list[SpeakerGroup] = Field(description="Whose words were read. Open questions come first.")
     questions: list[Question] = Field(description="Whether its notes replace earlier ones. Until then, both count.")
     learned: list[ProfileEntryOut] = Field(description="The most important entries, hard limits first.")
+    taken_for_free: list[FreeAppointment] = Field(description="The coming appointments that block no time.")
     release: SourceRelease | None = Field(description="What could be said from it, and where. Null if it is shared.")
     asks_for_limits: bool = Field(description="Some text was not understood. Answer your question of kind `limits`.")
     notice: str = Field(description="What reading without an LLM leaves out. Empty if an LLM read all files.")
@@ -133,7 +147,8 @@ async def build_review(services: Services, upload: StoredUpload, *, is_all_read:
     reading = await twin.call(TwinMemory.check_reading)
     entries = _list_file_entries(profile, new)
     difference = compare_profiles(before, profile, new)
-    spans = [*(entry.span for entry in entries), *(appointment.busy.span for appointment in profile.busy)]
+    free = await twin.call(TwinMemory.list_free_appointments, set(files))
+    spans = [found.span for found in (*entries, *free, *(known.busy for known in profile.busy))]
     is_offline = services.adapters.llm.model is None
     quoted = {span.document for span in spans if span}
     topics = await load_topics(services, person)
@@ -145,6 +160,7 @@ async def build_review(services: Services, upload: StoredUpload, *, is_all_read:
         authorship=group_speakers(authored),
         questions=questions,
         learned=[present_entry(entry, profile) for entry in difference.learned],
+        taken_for_free=_present_free(free, load_zone(profile.timezone)),
         release=None if upload.project else await twin.call(ProfileEditor.get_release, upload.source, topics),
         asks_for_limits=any(source.id == upload.source and source.cause != "awaited" for source in reading.unread),
         notice=_READ_OFFLINE if is_offline and files else "",
@@ -154,6 +170,21 @@ async def build_review(services: Services, upload: StoredUpload, *, is_all_read:
         failed=merge_notes((file.name, _explain_failure(file)) for file in upload.files if file.state == "failed"),
         skipped=[*merge_notes(_list_skipped(list(files.values()))), *upload.left_out],
     )
+
+
+def _present_free(appointments: Sequence[Busy], zone: ZoneInfo) -> list[FreeAppointment]:
+    """Group appointments by their title, as the LLM has read them."""
+    series: defaultdict[str, list[Interval]] = defaultdict(list)
+    for busy in appointments:
+        if busy.start < busy.end:
+            series[busy.title].append(Interval(start=busy.start, end=busy.end))
+
+    presented = []
+    for title, times in series.items():
+        more = f", and {len(times) - 1:,} more" if times[1:] else ""
+        description = f"{title}: {describe_interval(times[0], zone)}{more}"
+        presented.append(FreeAppointment(description=description, intervals=times))
+    return presented
 
 
 async def describe_replaced(services: Services, person: str, files: Set[str]) -> dict[str, list[str]]:

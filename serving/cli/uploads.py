@@ -297,6 +297,7 @@ def _describe_review(review: models.UploadReview) -> Iterator[str]:
         "Whose words were read": _truncate(speakers),
         "Hard limits": [_quote(entry) for entry in review.learned if entry.hard],
         "Learned": [*(_quote(entry) for entry in review.learned if not entry.hard), *review.totals],
+        "Taken for free": _truncate([free.description for free in review.taken_for_free]),
         "What your twin could say": _describe_release(review.release),
         "What may be missing": _describe_unread(review),
         "No longer holds": _truncate([_quote(entry) for entry in review.ended]),

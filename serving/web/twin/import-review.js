@@ -1,13 +1,26 @@
 // The review of an import: its questions, whose words were read, and what was learned, removed or skipped.
 
-import { patch } from "../lib/api.js";
+import { patch, post } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { formatEnd } from "../lib/format.js";
-import { actions, button, checkbox, field, fold, form, openDialog, quietButton, select } from "../lib/widgets.js";
-import { renderQuestion } from "../notifications/questions.js";
+import {
+  actions,
+  button,
+  checkbox,
+  field,
+  fold,
+  form,
+  openDialog,
+  quietButton,
+  select,
+  toast,
+} from "../lib/widgets.js";
+import { renderQuestion, showConflicts } from "../notifications/questions.js";
 import { renderPrivacyTag } from "../privacy/audiences.js";
 import { WHERE, renderReleaseForm } from "../privacy/releases.js";
 import { renderQuote } from "./evidence.js";
+
+const MAX_INTERVALS = 100; // of one entry
 
 /** @param {Session} me @param {Api.UploadReview} review @param {Api.ProjectSummary[]} projects @param {Action} reload */
 export function renderReview(me, review, projects, reload) {
@@ -30,6 +43,10 @@ export function renderReview(me, review, projects, reload) {
     renderPart("Whose words were read", speakers),
     renderPart("Limits", learned.filter(({ hard }) => hard).map(renderEntry), Infinity),
     renderPart("Learned", [...learned.filter(({ hard }) => !hard).map(renderEntry), ...renderLines(totals)], Infinity),
+    renderPart(
+      "Taken for free",
+      review.taken_for_free.map((free) => renderFree(me, free, reload)),
+    ),
     renderPart("No longer holds", ended.map(renderEntry)),
     renderPart("Earlier versions", renderLines(replaced)),
     renderPart("Skipped", renderLines(skipped)),
@@ -43,6 +60,21 @@ const renderLines = (lines, tone = "") => lines.map((line) => h("p", { class: to
 /** @param {string} title @param {Child[]} items */
 const renderPart = (title, items, visible = 5) =>
   items.length > 0 && h(".part", { role: "group", "aria-label": title }, h("h3.kicker", title), fold(items, visible));
+
+/** @param {Session} me @param {Api.FreeAppointment} free @param {Action} reload */
+function renderFree(me, { description, intervals }, reload) {
+  const markBusy = async () => {
+    /** @type {Api.EntryIn[]} */
+    const entries = [];
+    for (let first = 0; first < intervals.length; first += MAX_INTERVALS)
+      entries.push({ value: { type: "availability", intervals: intervals.slice(first, first + MAX_INTERVALS) } });
+    const { conflicts } = await post("/twin/{uid}/profile/entries", { uid: me.uid, body: { entries } });
+    toast("Saved as a limit.");
+    await reload();
+    showConflicts(conflicts);
+  };
+  return h(".stack", h("p", description), actions(button("Mark as busy", markBusy)));
+}
 
 /** @param {Session} me @param {Api.SpeakerGroup} group @param {Action} reload */
 function renderSpeakers(me, group, reload) {

@@ -1,6 +1,7 @@
 """The review of an import, in a real browser."""
 
 from contextlib import nullcontext
+from datetime import datetime
 from pathlib import Path
 
 import pytest
@@ -8,7 +9,9 @@ from playwright.sync_api import expect
 
 from tests.cli import run_cli
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import ApiClient, RunningServer
+from tests.e2e.server import JUNE, ApiClient, RunningServer
+from tests.fakes.scripted import Scenario, ScriptedEndpoint
+from tests.whole_days import write_days
 
 CHAT = (
     "13/03/2026, 10:00 - Skipper: I am allergic to celery. I love sailing.\n"
@@ -73,3 +76,23 @@ def test_the_terminal_asks_too(
     monkeypatch.setattr("serving.cli.uploads.prompt", lambda *_, **__: "1")
     assert run_cli(["import", "--person", uid, str(tmp_path / "me.md")]) == 0
     assert client.list_preferences(uid) == ["like chess"]
+
+
+def test_an_appointment_that_was_taken_for_free_is_busy_after_all(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    llm.play(Scenario(answers={"AppointmentReadings": {"free": [1, 2]}}))
+    uid = client.create_person("olga-review")
+    today = datetime.fromisoformat(JUNE).date()
+    client.upload(uid, {"work.ics": write_days(today, {2: "Off", 3: "Audit (OLD DATE)", 4: "Shift", 9: "Off"})})
+    tab.open_as(uid, f"{server.url}/#/profile/sources")
+    free = tab.page.get_by_role("group", name="Taken for free")
+    expect(free).to_contain_text("and 1 more")
+    expect(free).not_to_contain_text("Shift")
+    tab.check_layout("import-free")
+
+    free.get_by_role("button", name="Mark as busy").first.click()
+    expect(free).not_to_contain_text("Off")
+    expect(free).to_contain_text("Audit (OLD DATE)")
+    (limit,) = client.profile(uid)["entries"]
+    assert (limit["value"]["state"], len(limit["value"]["intervals"])) == ("unavailable", 2)
