@@ -14,6 +14,7 @@ from itertools import batched
 from actors.advising.choices import clean_labels
 from actors.dependencies import TwinDependencies
 from actors.judging.judge import Judge
+from actors.occasions import JudgedOccasions
 from actors.profile.fold import drop_credential_entries
 from actors.profile.selection import select_for_question
 from actors.twin_memory import TwinMemory
@@ -44,7 +45,7 @@ class Adviser:
         profile = await self._load_profile()
         (request, options), occasions, _ = await asyncio.gather(
             self._propose_options(given) if given.options is None else self._read_options(given, plain),
-            self._jobs.judge_occasions(profile, self._build_question(given, plain)),
+            self._jobs.judge_occasions(profile, self._build_question(given, plain), JudgedOccasions()),
             self._memory.read_ahead_of_queue(),
         )
 

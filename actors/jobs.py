@@ -15,7 +15,7 @@ from actors.discretion import Discretion
 from actors.judging.judge import Judge
 from actors.judging.passages import LoadNamespace
 from actors.judging.request import MatchRequest, OptionMatcher
-from actors.occasions import judge_occasions
+from actors.occasions import JudgedOccasions, judge_occasions
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.relevance import SHORTLIST, WRITE_SEARCHES, ask_with_fitting
@@ -62,7 +62,7 @@ class TwinJobs(BriefJobs, Protocol):
     async def write_searches(self, question: str, options: Sequence[str]) -> Sequence[str]:
         """Return what to search a large profile for."""
 
-    async def judge_occasions(self, profile: Profile, question: RoomQuestion) -> Fits:
+    async def judge_occasions(self, profile: Profile, question: RoomQuestion, judged: JudgedOccasions) -> Fits:
         """Say whether a question is about each occasion, such as "lunch", to which an entry is restricted."""
 
     async def suggest(self, known: MatchRequest) -> Suggestions:
@@ -114,9 +114,9 @@ class LlmTwinJobs:
         """Run `WRITE_SEARCHES`."""
         return await WRITE_SEARCHES.run(self.model, question, options)
 
-    async def judge_occasions(self, profile: Profile, question: RoomQuestion) -> Fits:
-        """Run `JUDGE_OCCASIONS`, if code needs its answer."""
-        return await judge_occasions(profile, question, self.model)
+    async def judge_occasions(self, profile: Profile, question: RoomQuestion, judged: JudgedOccasions) -> Fits:
+        """Run `JUDGE_OCCASIONS`, if code needs an answer that is not `judged` yet."""
+        return await judge_occasions(profile, question, self.model, judged)
 
     async def suggest(self, known: MatchRequest) -> Suggestions:
         """Run `SUGGEST`."""

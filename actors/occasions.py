@@ -1,6 +1,10 @@
 """Have an LLM judge whether a question is about the occasions for which a person has entries."""
 
-from collections.abc import Collection, Sequence
+import asyncio
+from collections.abc import Callable, Collection, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field
+from functools import lru_cache
 from typing import Literal
 
 from pydantic import Field
@@ -17,6 +21,7 @@ from parley.records import Value
 from parley.rooms.question import RoomQuestion
 
 _MAX_OPTION_CHARS = 1_000
+_REMEMBERED_QUESTIONS = 64
 _MAX_UNJUDGED = 12  # The wishes for more occasions would crowd a prompt.
 
 
@@ -34,11 +39,29 @@ class OccasionFits(Value):
     fits: tuple[OccasionFit, ...]
 
 
-async def judge_occasions(profile: Profile, question: RoomQuestion, model: ChatModel) -> Fits:
+@dataclass
+class JudgedOccasions:
+    """What the LLM has said so far about one question, by occasion. A twin's parallel calls wait for each other."""
+
+    fits: dict[str, Mapping[str, Fit]] = field(default_factory=dict)
+    lock: asyncio.Lock = field(default_factory=asyncio.Lock)
+
+
+def remember_occasions() -> Callable[..., JudgedOccasions]:
+    """Return one twin's memory: a function that gives the same record for the same key, of the latest questions."""
+
+    @lru_cache(_REMEMBERED_QUESTIONS)
+    def recall(*_key: str) -> JudgedOccasions:
+        return JudgedOccasions()
+
+    return recall
+
+
+async def judge_occasions(profile: Profile, question: RoomQuestion, model: ChatModel, judged: JudgedOccasions) -> Fits:
     """Ask the LLM whether a question is about each occasion, such as "lunch", to which an entry is restricted.
 
-    The result is empty if there are no such entries, or if the LLM fails. A person can have hundreds of occasions, so
-    one that the LLM leaves out does not apply. It must answer for those of hard limits.
+    It gets only those that are not `judged` yet, and its answers are added there. If it fails, the result lacks them.
+    A person can have hundreds of occasions, so one that it leaves out does not apply. It must answer for hard limits.
 
     Nothing is asked if code needs no answer: the LLM that speaks or rates reads a wish together with its occasion.
     """
@@ -52,10 +75,11 @@ async def judge_occasions(profile: Profile, question: RoomQuestion, model: ChatM
     if len(occasions) <= _MAX_UNJUDGED and not _bear_on_limits(entries, profile):
         return {occasion: {QUESTION: "unclear"} for occasion in occasions}
 
-    try:
-        return await JUDGE_OCCASIONS.run(model, sorted(occasions), of_limits, question)
-    except LlmError:  # The call for the verdicts reports an outage.
-        return {}
+    async with judged.lock:
+        if new := sorted(occasions - judged.fits.keys()):
+            with suppress(LlmError):  # The call for the verdicts reports an outage.
+                judged.fits.update(await JUDGE_OCCASIONS.run(model, new, of_limits, question))
+        return dict(judged.fits)
 
 
 def _bear_on_limits(entries: Sequence[ProfileEntry], profile: Profile) -> bool:

@@ -6,6 +6,8 @@ from datetime import datetime
 
 from actors.dependencies import TwinDependencies
 from actors.judging.conflicts import may_conflict_on_occasion
+from actors.judging.judge import frame_question
+from actors.occasions import remember_occasions
 from actors.profile.corrections import (
     build_correction,
     build_link_answer,
@@ -43,6 +45,7 @@ from parley.profile.withheld import fingerprint_sentence, fingerprint_texts
 from parley.rooms.debate import DisclosureChange, Source
 from parley.rooms.outcomes import Question
 from parley.rooms.question import RoomQuestion
+from parley.rooms.verdicts import Draft
 from parley.text.credentials import has_credentials
 
 
@@ -57,6 +60,7 @@ class ProfileEditor:
         self._stream = twin_address(memory.principal.uid)
         self._edit_lock = asyncio.Lock()
         self._values_lock = asyncio.Lock()
+        self._recall_occasions = remember_occasions()
 
     async def correct(self, entry: str, change: Change, transaction: str) -> Profile:
         """Apply a correction once, and return its `Profile.excerpt`. Raises RequestError (404, 422).
@@ -276,18 +280,27 @@ class ProfileEditor:
             await self._memory.commit(events, transaction)
 
     async def load_policy(
-        self, project: str, question: RoomQuestion | None = None, *, for_conflicts: bool = False
+        self,
+        project: str,
+        question: RoomQuestion | None = None,
+        draft: Draft | None = None,
+        *,
+        for_conflicts: bool = False,
     ) -> DisclosurePolicy:
         """Return what the twin may use and say in a project or, given a room's question, in that room.
 
-        For a question, the LLM may be asked which of the person's occasions it is about. If the policy is only
-        `for_conflicts`, mere wishes are no reason to ask.
+        The LLM may be asked which of the person's occasions a question is about. Its answer holds for every `draft`,
+        and until the question or its listed options change. If the policy is only `for_conflicts`, mere wishes are no
+        reason to ask.
         """
         is_guest = project not in await self._dependencies.people.get_memberships(self._uid)
         occasions = None
         if question and (not for_conflicts or may_conflict_on_occasion(self._fold.profile)):
             shown = question.replace(context=(), description="") if is_guest else question
-            occasions = await self._dependencies.jobs.judge_occasions(self._fold.profile, shown)
+            judged = self._recall_occasions(question.room, question.text, *(option.id for option in question.options))
+            occasions = await self._dependencies.jobs.judge_occasions(self._fold.profile, shown, judged)
+        if question and draft:
+            question = frame_question(question, draft)
         return self._build_policy(project, question, occasions, is_guest=is_guest)
 
     def _build_policy(

@@ -18,7 +18,6 @@ from actors.dependencies import Principal, TwinDependencies
 from actors.faithfulness import replay_votes
 from actors.judging.conflicts import check_unused, describe_evidence, drop_plain_views, find_conflicts, list_binding
 from actors.judging.fingerprints import digest_limits, digest_stated_limits
-from actors.judging.judge import frame_question
 from actors.judging.times import list_busy_times
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.golden import GoldenFact, GoldenFactResult
@@ -347,7 +346,7 @@ class Twin:
         """
         version = await self.digest_limits()  # It comes first, so that it never covers a limit that the check lacks.
         reading = await self.memory.check_reading()
-        async with self._enter_room(frame_question(question, draft)) as policy:
+        async with self._enter_room(question, draft) as policy:
             digest = self._digest_unsaid_limits(policy, question)
             response = await self._give_verdicts(policy, question, draft, reading)
             verdicts = response.check.verdicts
@@ -396,7 +395,7 @@ class Twin:
     ) -> Message | None:
         """Object to a proposal from these entries alone, after journaling those that it cites. Raises VoteError."""
         draft = Draft(options=(proposal.resolution,))
-        async with self._enter_room(frame_question(question, draft)) as policy:  # as for its verdict
+        async with self._enter_room(question, draft) as policy:  # as for its verdict
             return await self._build_speaker(policy, question).write_objection(proposal, entry_ids)
 
     async def describe_evidence(self, ids: Sequence[str]) -> list[str]:
@@ -417,8 +416,7 @@ class Twin:
 
     async def find_conflicts(self, query: ConflictQuery) -> list[ConflictCause]:
         """List what has come to speak against a decision, for the person's eyes only. Raises VoteError."""
-        question = frame_question(query.question, Draft(options=query.options))
-        async with self._enter_room(question, for_conflicts=True) as policy:
+        async with self._enter_room(query.question, Draft(options=query.options), for_conflicts=True) as policy:
             policy.whole = drop_plain_views(policy.whole)
             options = list_binding(query, self._fold.state.find_gone_lines())
             return await find_conflicts(self._judge, policy.profile, query.replace(options=options)) if options else []
@@ -448,7 +446,7 @@ class Twin:
 
     async def check_unused(self, question: RoomQuestion, winner: Option) -> list[ProfileEntry]:
         """Return the hard limits that the person has switched off, and that a room's winner breaks or may break."""
-        async with self._enter_room(frame_question(question, Draft(options=(winner,)))) as policy:
+        async with self._enter_room(question, Draft(options=(winner,))) as policy:
             return await check_unused(self._judge, policy, question, winner)
 
     async def load_explanations(self, room: str, hidden: Collection[str] = ()) -> dict[str, str]:
@@ -467,7 +465,7 @@ class Twin:
 
     @asynccontextmanager
     async def _enter_room(
-        self, question: RoomQuestion, *, for_conflicts: bool = False
+        self, question: RoomQuestion, draft: Draft | None = None, *, for_conflicts: bool = False
     ) -> AsyncGenerator[DisclosurePolicy]:
         """Catch up with the journal, and yield what the twin may use and say in a room: see `load_policy`.
 
@@ -476,7 +474,7 @@ class Twin:
         try:
             await self.memory.refresh()
             with bind_scope(room=question.room):
-                yield await self.editor.load_policy(question.project, question, for_conflicts=for_conflicts)
+                yield await self.editor.load_policy(question.project, question, draft, for_conflicts=for_conflicts)
         except (LlmError, VoteError):
             raise
         except ServerError as error:

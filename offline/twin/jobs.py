@@ -10,6 +10,7 @@ from actors.jobs import Upkeep
 from actors.judging.judge import Judge
 from actors.judging.passages import LoadNamespace
 from actors.judging.request import MatchRequest, OptionMatcher
+from actors.occasions import JudgedOccasions
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.selection import EntrySelector
@@ -62,7 +63,7 @@ class OfflineTwinJobs:
         """Return none."""
         return ()
 
-    async def judge_occasions(self, profile: Profile, question: RoomQuestion) -> Fits:
+    async def judge_occasions(self, profile: Profile, question: RoomQuestion, judged: JudgedOccasions) -> Fits:
         """Apply an occasion where the question or an option names it.
 
         Elsewhere a wish does not apply if another occasion is named. Words never lift a limit, so that is asked about.

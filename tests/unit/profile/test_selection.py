@@ -8,6 +8,7 @@ from unittest.mock import AsyncMock
 
 import pytest
 
+from actors.occasions import JudgedOccasions
 from actors.profile.selection import select_for_question
 from actors.profile.validity import resolve_entries
 from offline.matching.matcher import OfflineMatcher
@@ -60,7 +61,8 @@ async def check(
     terms = {"project": "choir", "text": text, "topics": ["food"] if "eat" in text else []}
     question = make_question(*lists, **terms)
     stated = make_profile(*resolve_entries({str(number): entry for number, entry in enumerate(entries)}, NOW))
-    selected = select_for_question(stated, question, await build_twin_jobs(model).judge_occasions(stated, question))
+    fits = await build_twin_jobs(model).judge_occasions(stated, question, JudgedOccasions())
+    selected = select_for_question(stated, question, fits)
     verdicts = await judge_options(selected, *lists, matcher=OfflineMatcher(), **terms)
     return list(map(get_status, verdicts[: len(options)]))
 

@@ -1,0 +1,47 @@
+"""A twin asks once in a room whether an occasion applies."""
+
+from datetime import timedelta
+
+from negotiation.commands import PostComment
+from negotiation.rooms import Rooms
+from parley.attributes import Price
+from parley.options import Expense, Facts
+from parley.profile.money import PriceLimit
+from parley.profile.scope import Scope
+from parley.rooms.requests import OptionRequest
+from tests.fakes.scripted import Move, Scenario
+from tests.profiles import make_entry
+from tests.unit.privacy.group import Group, list_ruled_out
+
+LUNCH = make_entry(PriceLimit(amount=15), scope=Scope(occasion="lunch"))
+
+
+async def test_one_answer_serves_all_passes_and_only_a_new_occasion_is_asked_about() -> None:
+    group = await Group.create(ana=[LUNCH], ben="")
+    llm = group.world.llm
+    llm.play(Scenario(moves=[Move(headline="Soup"), Move(headline="Salad", when="greener")]))
+    room = await group.decide(question="Where is our lunch?", mode="debate", wait_for_people=True)
+
+    await group.world.add_entries("ana", [make_entry(PriceLimit(amount=60), scope=Scope(occasion="dinner"))])
+    await Rooms(group.world.journal, group.world.clock).submit(room, PostComment("ben", "Something greener?"))
+    group.world.clock.advance(timedelta(hours=1))
+    await group.submit(room)
+
+    assert llm.list_prompts("Judgements", "Salad")
+    asked = [list(call.data["occasions"].values()) for call in llm.calls if call.schema == "OccasionFits"]
+    assert asked == [["lunch"], ["dinner"]]
+
+
+async def test_an_occasion_applies_only_to_its_options_in_every_count_of_a_poll() -> None:
+    group = await Group.create(ana=[LUNCH], ben="")
+    llm = group.world.llm
+    llm.play(Scenario(answers={"OccasionFits": {"fits": [{"occasion": 1, "applies": "yes", "only_to": [1]}]}}))
+    facts = Facts(costs=[Expense(label="Meal", price=Price(amount=40, per="person"))])
+    options = [OptionRequest(text=text, facts=facts) for text in ("Lunch", "Dinner")]
+    room = await group.decide(*options, question="How do we celebrate?", wait_for_people=True)
+    question = (await group.get_history(room)).get_config().question
+
+    again = await group.twins["ana"].preview_verdicts(question)
+    assert list_ruled_out(await group.read(room, "ben")) == ["Lunch"]
+    assert [bool(verdict.limits) for verdict in again.verdicts] == [True, False]
+    assert len(llm.list_prompts("OccasionFits")) == 1
