@@ -32,8 +32,8 @@ Topic = Literal["food", "place"]
 TOPICS: tuple[Topic, ...] = ("food", "place")
 
 
-PriceUnit = Literal["person", "group", "night", "day", "hour", "week", "month", "year"]
-"""What an amount pays for. `person` and `group` are for the whole occasion; the periods are per person."""
+PriceUnit = Literal["person", "household", "group", "night", "day", "hour", "week", "month", "year"]
+"""What an amount pays for. `person`, `household` and `group` are for the whole occasion; the periods are per person."""
 
 DietName = Literal["vegetarian", "vegan", "pescatarian", "halal", "kosher", "gluten_free", "dairy_free", "alcohol_free"]
 

@@ -34,7 +34,7 @@ class WrittenCost(_WrittenFact):
     label: str
     amount: float
     currency: str | None = Field(default=None, description="ISO 4217")
-    per: PriceUnit = Field(description="`person` and `group` are paid once. A period is per person")
+    per: PriceUnit = Field(description="`person`, `household` and `group` are paid once. A period is per person")
     members: tuple[str, ...] = ()
 
 

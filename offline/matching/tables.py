@@ -314,7 +314,9 @@ class LimitChecker:
 
         currencies = {limit.currency, *(cost.price.currency for cost in self._costs if cost.price.amount)} - {None}
         is_exceeded = exceeds_budget(limit, self._subject.option, self._question, self._profile.person)
-        named = [price.amount for price in parse_prices(self._text) if price.per in (None, "person", limit.per)]
+        named = [
+            price.amount for price in parse_prices(self._text) if price.per in (None, "person", "household", limit.per)
+        ]
         if not is_exceeded and len(currencies) < 2 and max(named, default=0) <= limit.amount:
             return "met"
         if is_covered:

@@ -34,6 +34,7 @@ _UNITS: dict[PriceUnit, str] = {  # periods come first: "per person per night" i
     "week": rf"{_PER}(?:week|woche)|weekly",
     "month": rf"{_PER}(?:month|mo|monat)|monthly|pcm",
     "year": rf"{_PER}(?:year|yr|annum|jahr)|yearly|annually",
+    "household": rf"{_PER}household",
     "person": rf"{_PER}(?:person|head|guest|ticket|kopf)|each|apiece|\bp[./]? ?p",
     "group": r"total|altogether|insgesamt|between us|(?:for|per) (?:all|everyone|everybody|(?:the )?(?:whole )?group)",
 }

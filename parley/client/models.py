@@ -757,6 +757,16 @@ class FollowUp(Model):
     """
 
 
+class FreeAppointment(Model):
+    """An appointment or a series that the LLM took for no obstacle.
+
+    If it is one after all, add an `availability` entry with these `intervals`.
+    """
+
+    description: str
+    intervals: list[parley.schedule.Interval]
+
+
 class GoldenFact(Model):
     """A test case: given only `question`, the twin must find the person's words in `said`."""
 
@@ -1606,7 +1616,7 @@ class PriceLimitInput(Model):
     type: Literal["price_limit"] = "price_limit"
     amount: float | str
     currency: str | None = None
-    per: Literal["person", "group", "night", "day", "hour", "week", "month", "year"] = "person"
+    per: Literal["person", "household", "group", "night", "day", "hour", "week", "month", "year"] = "person"
     category: (
         Literal["food", "drink", "activity", "place", "travel", "lodging", "task", "time", "item", "other"] | None
     ) = None
@@ -1619,7 +1629,7 @@ class PriceLimitOutput(Model):
     type: Literal["price_limit"] = "price_limit"
     amount: str
     currency: str | None = None
-    per: Literal["person", "group", "night", "day", "hour", "week", "month", "year"] = "person"
+    per: Literal["person", "household", "group", "night", "day", "hour", "week", "month", "year"] = "person"
     category: (
         Literal["food", "drink", "activity", "place", "travel", "lodging", "task", "time", "item", "other"] | None
     ) = None
@@ -2720,6 +2730,8 @@ class UploadReview(Model):
     """Whether its notes replace earlier ones. Until then, both count."""
     learned: list[ProfileEntryOut]
     """The most important entries, hard limits first."""
+    taken_for_free: list[FreeAppointment]
+    """The coming appointments that block no time."""
     release: SourceRelease | None
     """What could be said from it, and where. Null if it is shared."""
     asks_for_limits: bool

@@ -64,6 +64,7 @@ class MaxPrice(ExtractedClaim):
         return PriceLimit(amount=amount, currency=currency, per=self.per, category=self.category, soft=self.more.soft)
 
 
+_PAID_ONCE = ("person", "household", "group")
 _UNIT_DAYS: dict[PriceUnit | None, int] = {"night": 1, "day": 1, "week": 7, "month": 30, "year": 365}
 _WHOLE_DAY = timedelta(hours=20)
 
@@ -75,9 +76,11 @@ def find_least_amount(price: Price, unit: PriceUnit, meetings: Sequence[Meeting]
         meetings: Those of its option. If there is one, its length converts a price per unit of time.
         people: How many share a price for the group, at least 1.
     """
-    wants_total = unit in ("person", "group")
+    wants_total = unit in _PAID_ONCE
     if price.per == unit or not price.amount or (price.per is None and wants_total):
         return price.amount
+    if price.per == "household":  # Nobody has said how many households there are, or who shares the price in each.
+        return price.amount if unit == "group" else Decimal(0)
 
     amount = price.amount * (people if unit == "group" else 1) / (people if price.per == "group" else 1)
     paid = _count_units(price.per, meetings, price.nights)
@@ -91,7 +94,7 @@ def find_least_amount(price: Price, unit: PriceUnit, meetings: Sequence[Meeting]
 
 def _count_units(unit: PriceUnit | None, meetings: Sequence[Meeting], nights: int | None) -> Decimal | None:
     """Count how often a price per `unit` is paid, or return None if neither a meeting nor the stated `nights` tell."""
-    if unit in ("person", "group", None):
+    if unit is None or unit in _PAID_ONCE:
         return Decimal(1)
     if unit == "night" and nights:
         return Decimal(nights)

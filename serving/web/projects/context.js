@@ -14,7 +14,13 @@ import {
 } from "../lib/widgets.js";
 import { CURRENCIES } from "../lib/schema-form.js";
 
-const UNITS = { group: "In total", person: "Per person", night: "Per person and night", day: "Per person and day" };
+const UNITS = {
+  group: "In total",
+  person: "Per person",
+  household: "Per household",
+  night: "Per person and night",
+  day: "Per person and day",
+};
 
 /** @typedef {(body: Api.ContextIn) => unknown} Save */
 
