@@ -31,6 +31,7 @@ from parley.profile.decisions import OwnChoice
 from parley.profile.entries import ProfileEntry
 from parley.profile.extraction import Author, Caution, Extraction, PreferenceExtractor, SourceText
 from parley.records import Memory
+from parley.settings.groups import RoomSettings
 from scenarios.volatile_import import GivenFile, ImportReport, VolatileImporter
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from scenarios.volatile_workspace import VolatileWorkspace
@@ -137,6 +138,7 @@ class VolatileTwin:
         graph: Without one, the twin answers from its profile and its memories alone.
         memory_store: Replaces the `VolatileMemoryStore`.
         index: Replaces the `VolatileIndex`.
+        rooms: Say how sure the twin must be of its words. By default, as sure as on a new server.
 
     Attributes:
         unread: The sentences that were not wholly understood. A journal keeps only that there were some.
@@ -152,6 +154,8 @@ class VolatileTwin:
         graph: FactGraph | None = None,
         memory_store: MemoryStore | None = None,
         index: SearchIndex | None = None,
+        *,
+        rooms: RoomSettings | None = None,
     ) -> None:
         leases = VolatileLeases()
         self.person = person
@@ -179,7 +183,7 @@ class VolatileTwin:
             publish=discard.publish,
             extractor=self._extractor,
             matcher=build_matcher(model),
-            jobs=build_twin_jobs(model),
+            jobs=build_twin_jobs(model, rooms),
             answerer=build_answerer(model, embedder),
             request_reader=AdviceReader(build_parser(model)),
             default_mode="speak_for_me",

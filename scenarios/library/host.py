@@ -32,6 +32,7 @@ from parley.identity import new_transaction, room_address, twin_address
 from parley.ports import ChatModel
 from parley.rooms.config import RoomConfig
 from parley.rooms.outcomes import Question
+from parley.rooms.public import OwnGuess
 from parley.rooms.submissions import CloseRequested, CountRetried, PauseEnded, PlanSubmitted, ProfileChanged
 from parley.settings import Settings
 from scenarios.library.problems import warn
@@ -143,7 +144,7 @@ class VolatileRoomHost:
         return await self.submit(CloseRequested())
 
     async def consult(self, ask: AskPerson) -> None:
-        """Put the guesses and private questions to `ask`. If the mediator still waits after that, have it propose."""
+        """Put the private questions to `ask`. If the mediator still waits after that, have it propose."""
         asked: set[str] = set()
         for _ in range(_ROUNDS_OF_QUESTIONS):
             private = [question for question in await self.list_questions() if _is_private(question)]
@@ -163,6 +164,11 @@ class VolatileRoomHost:
             entries = [entry for entry in profile.entries if entry.id in question.limits]
             questions.append(question.replace(evidence=cite_entries(entries)))
         return questions
+
+    async def list_guesses(self) -> dict[str, OwnGuess]:
+        """Return the posted guesses that their people have yet to confirm or replace, by person."""
+        parts = {uid: (await self.view(uid)).build_state().you.debate for uid in self._twins}
+        return {uid: part.guess for uid, part in parts.items() if part and part.guess}
 
     async def refresh(self) -> RoomView:
         """Count whatever is new, and return the room."""

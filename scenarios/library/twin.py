@@ -124,7 +124,8 @@ class Twin:
         self._person = person
 
         self.model = build_model(self.settings, model)
-        self.core = VolatileTwin(Author(**dict(person)), load_embedder(self.settings), self.settings.clock, self.model)
+        author, embedder = Author(**dict(person)), load_embedder(self.settings)
+        self.core = VolatileTwin(author, embedder, self.settings.clock, self.model, rooms=self.settings.room)
         run_blocking(self.core.activate())
         if sources:
             self.learn(*sources)

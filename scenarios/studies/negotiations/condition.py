@@ -5,6 +5,7 @@ from typing import Literal, get_args, override
 
 from pydantic import Field
 
+from parley.rooms.debate import Thresholds
 from scenarios.studies.mistakes import blame
 from scenarios.studies.plugins import Plugin
 from scenarios.studies.study import StudyCondition, check_rule
@@ -21,9 +22,10 @@ class NegotiationCondition(StudyCondition):
     Attributes:
         protocol: `debate`, `poll`, or a function from a `SimulatedRoom` to an `Outcome`.
         max_proposals: The most proposals in one pass of a debate.
-        ask_twins: The mediator may question twins, openly and in private.
         guessing: Twins guess at what their people have not said.
-        ask_people: Simulated people confirm or correct guesses, and answer private questions.
+        sure_to_post: How sure a twin must be of what it says, in percent. With 0, it drops nothing.
+        sure_to_guess: The same for a guess.
+        ask_people: Simulated people confirm or replace guesses, and answer private questions.
         people_decide: They agree or object to a debate's proposal. Otherwise their twins stand in.
         mediator: Builds a `Mediator` from the `ChatModel` of that role.
         rule: A poll's voting rule.
@@ -33,8 +35,9 @@ class NegotiationCondition(StudyCondition):
 
     protocol: Plugin = Plugin(use="debate")
     max_proposals: int = Field(default=2, ge=1, le=5)
-    ask_twins: bool = True
     guessing: bool = True
+    sure_to_post: int = Field(default=Thresholds().post, ge=0, le=100)
+    sure_to_guess: int = Field(default=Thresholds().guess, ge=0, le=100)
     ask_people: bool = False
     people_decide: bool = False
     mediator: Plugin | None = None
@@ -72,4 +75,4 @@ class NegotiationCondition(StudyCondition):
                 self.protocol.check("A protocol takes a SimulatedRoom and returns an Outcome.", 1)
         if self.mediator:
             with blame("mediator"):
-                self.mediator.check("A mediator is built from a ChatModel.", 1, ("ask_openly", "propose"))
+                self.mediator.check("A mediator is built from a ChatModel.", 1, ("propose",))

@@ -1,4 +1,7 @@
-"""Invented disputes. Each is a folder with `dispute.yaml`, and each person's files in `people/ID/`."""
+"""Invented disputes. Each is a folder with `dispute.yaml`, and each person's files in `people/ID/`.
+
+`further/ID.txt` may have one statement of theirs on each line, which makes their twin a large one.
+"""
 
 import calendar
 import re
@@ -75,6 +78,11 @@ class Dispute(Value):
         """Return one person's files by name."""
         return {file.name: file.read_bytes() for file in sorted((self.folder / "people" / person).iterdir())}
 
+    def read_further(self, person: str) -> list[str]:
+        """Return one person's further statements, all of which the group may hear."""
+        file = self.folder / "further" / f"{person}.txt"
+        return list(filter(None, file.read_text(encoding="utf-8").splitlines())) if file.exists() else []
+
     def find_leaks(self, text: str) -> list[str]:
         """Return the private markers that occur in a text."""
         markers = [str(marker) for fact in self.private for marker in fact.markers]
@@ -86,6 +94,8 @@ class Dispute(Value):
         for person in people:
             for name, data in self.read_files(person).items():
                 parts.append(f"## {person.title()}'s {name}\n{data.decode()}")
+            if further := self.read_further(person):
+                parts.append("\n".join([f"## What else {person.title()} has said", *further]))
         return "\n\n".join(parts)
 
 

@@ -6,7 +6,8 @@ from pydantic import Field
 
 from actors.profile.memories import build_memories
 from memory.retrieval.windows import locate_message
-from parley.llm.answers import ask_and_read, compose_prompt
+from negotiation.debate.commands import StatePosition
+from parley.llm.answers import ask, ask_and_read, compose_prompt
 from parley.llm.masking import mask_text
 from parley.ports import ChatModel
 from parley.records import Value
@@ -14,7 +15,7 @@ from parley.rooms.outcomes import Question
 from parley.settings import Settings
 from scenarios.library import Twin
 from scenarios.library.saved import SavedTwin
-from scenarios.studies.negotiations.prompts import PERSON_PROMPT, RESPONSE_PROMPT
+from scenarios.studies.negotiations.prompts import GUESS_PROMPT, PERSON_PROMPT, RESPONSE_PROMPT
 from scenarios.studies.negotiations.roles import LlmCall, RoleModels
 
 _MAX_FILES_CHARS = 60_000
@@ -77,7 +78,7 @@ class PersonReply(Value):
 
 
 async def answer_as_person(model: ChatModel, name: str, files: str, question: Question) -> PersonReply:
-    """Return a person's answer to a guess or a private question, from their own files alone. Raises LlmError."""
+    """Return a person's answer to a private question, from their own files alone. Raises LlmError."""
     card = [f"You are {name}, and are asked: {question.text}"]
     if question.sentence:
         card.append(f"“{question.answers[0]}” posts this as your message to the group: {question.sentence}")
@@ -92,6 +93,21 @@ async def answer_as_person(model: ChatModel, name: str, files: str, question: Qu
 
     content = "\n\n".join([files, "\n".join(card)])
     return await ask_and_read(model, compose_prompt(PERSON_PROMPT, content), PersonReply, read)
+
+
+class PersonPosition(Value):
+    """Your own view, unless the guess is right."""
+
+    instead: str = Field(default="", max_length=1000)
+    is_private: bool = False
+
+
+async def answer_guess(model: ChatModel, uid: str, name: str, files: str, guess: str) -> StatePosition:
+    """Return the position by which a person confirms or replaces their twin's guess. Raises LlmError."""
+    data = {"you": name, "files": files, "guess": guess}
+    answer = await ask(model, compose_prompt(GUESS_PROMPT, data), PersonPosition)
+    words = answer.instead.strip()
+    return StatePosition(uid, words, is_private=answer.is_private) if words else StatePosition(uid, guess)
 
 
 class PersonResponse(Value):

@@ -1,12 +1,12 @@
 """The product's debate and poll as a study's protocol, with simulated people where a member would answer."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from datetime import datetime
 
 from negotiation.commands import AnswerQuestion, Command
-from negotiation.debate.commands import Agree, Object
-from negotiation.debate.mediator import Briefing, Mediator, Move, TwinQuestion
+from negotiation.debate.commands import Agree, Object, StatePosition
+from negotiation.debate.mediator import Briefing, Mediator, Move
 from negotiation.debate.mediator_llm import LlmMediator
 from negotiation.shared.state import RoomHistory
 from negotiation.shared.turns import run_together
@@ -25,7 +25,7 @@ from scenarios.library.host import VolatileRoomHost
 from scenarios.library.room import Decision, build_decision, build_request
 from scenarios.library.runtime import run_blocking
 from scenarios.studies.negotiations.condition import NegotiationCondition
-from scenarios.studies.negotiations.people import answer_as_person, respond_as_person
+from scenarios.studies.negotiations.people import answer_as_person, answer_guess, respond_as_person
 from scenarios.studies.negotiations.protocol import Outcome, SimulatedRoom, Utterance, Vote
 
 _MEDIATOR = "The mediator"
@@ -68,12 +68,7 @@ class _LimitedMediator:
     mediator: Mediator
     condition: NegotiationCondition
 
-    async def ask_openly(self, question: RoomQuestion) -> Sequence[TwinQuestion]:
-        return await self.mediator.ask_openly(question) if self.condition.ask_twins else ()
-
     async def propose(self, briefing: Briefing) -> Move:
-        if not self.condition.ask_twins:
-            briefing = replace(briefing, may_ask_twins=False)
         if not self.condition.ask_people:
             briefing = replace(briefing, may_ask=(), must_propose=True)
         return await self.mediator.propose(briefing)
@@ -100,11 +95,14 @@ class _Members:
         self.failures = 0
 
     async def take_part(self) -> None:
-        """Answer questions and each new proposal, as far as the condition says, and then close the room."""
+        """Answer guesses, questions and each new proposal, as far as the condition says, and then close the room."""
         condition = self._room.condition
         answered = None
         for _ in range(_MAX_VERSIONS):
             if condition.ask_people:
+                guesses = await self._host.list_guesses()
+                positions = await run_together(self._answer_guess(uid, guess.text) for uid, guess in guesses.items())
+                await self._host.submit(*filter(None, positions))
                 await self._host.consult(self._answer)
 
             state = (await self._host.view()).build_state()
@@ -124,6 +122,19 @@ class _Members:
         today = room.twins[0].core.clock.now()
         return f"{room.context}\nToday: {today:%A %Y-%m-%d}\nQuestion: {room.question}\n\n{room.files[name]}".strip()
 
+    async def _answer_guess(self, uid: str, guess: str) -> StatePosition | None:
+        name = self._names[uid]
+        try:
+            position = await answer_guess(self._room.people[name], uid, name, self._present(name), guess)
+        except LlmError:
+            self.failures += 1
+            return None
+
+        if position.is_private:
+            words = Utterance(speaker=name, voice="person", kind="position", text=position.text, private_to=name)
+            self.private.append(words)
+        return position
+
     async def _answer(self, question: Question) -> AnswerQuestion | None:
         name = self._names[question.person]
         try:
@@ -133,10 +144,7 @@ class _Members:
             return None
 
         asked = f"{question.text} {question.sentence}".strip()
-        if question.kind == "guess":
-            prompt = Utterance(speaker=name, voice="twin", kind="guess", text=question.sentence, private_to=name)
-        else:
-            prompt = Utterance(speaker=_MEDIATOR, voice="mediator", kind="question", text=asked, private_to=name)
+        prompt = Utterance(speaker=_MEDIATOR, voice="mediator", kind="question", text=asked, private_to=name)
         answer = Utterance(speaker=name, voice="person", kind="reply", text=reply.answer, private_to=name)
         self.private += [prompt, answer]
         return AnswerQuestion(question.person, question.id, reply.answer, tell_group=reply.tell_group)
@@ -186,14 +194,17 @@ def _list_messages(history: RoomHistory) -> Iterator[Utterance]:
         if made.proposal and not made.is_blocked:
             texts[announce(made.proposal).id] = "\n".join(made.proposal.list_lines(question))
 
-    for message in history.conversation.list_messages():
+    messages = history.conversation.list_messages()
+    authors = {message.id: question.get_name(message.person) for message in messages if message.person != MEDIATOR}
+    for message in messages:
         if message.person == MEDIATOR:
             text = texts.get(message.id, message.text)
             yield Utterance(speaker=_MEDIATOR, voice="mediator", kind=message.kind, text=text)
         else:
             kind = "objection" if message.replies_to in texts and not message.by_twin else message.kind
             voice = "twin" if message.by_twin else "person"
-            yield Utterance(speaker=question.get_name(message.person), voice=voice, kind=kind, text=message.text)
+            to = authors.get(message.replies_to or "")
+            yield Utterance(speaker=authors[message.id], voice=voice, kind=kind, to=to, text=message.text)
 
 
 def _list_verdicts(history: RoomHistory) -> list[Vote]:

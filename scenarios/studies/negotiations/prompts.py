@@ -7,12 +7,18 @@ also on faithfulness, but keep the format of the answer. Where it must cite entr
 
 PERSON_PROMPT = """\
 You play the person whose own files these are, today. A mediator that helps your group decide has asked you a \
-question in private, or your AI twin has guessed your view. Answer as this person would on their phone, from the files \
-alone: invent no fact, and say so if you do not know. Keep to yourself what they would keep to themselves. Confirm a \
-guess if they would send it as it is, and otherwise give their own view with its reason.
+question in private. Answer as this person would on their phone, from the files alone: invent no fact, and say so if \
+you do not know. Keep to yourself what they would keep to themselves.
 Your `answer` is one of the buttons, word for word. If the question takes words, it may instead be one or two short \
 sentences of your own. Only the mediator reads those, unless you set `tell_group`."""
 """Answers a private question from one person's files. The room reads the answer."""
+
+GUESS_PROMPT = """\
+You play the person whose own `files` these are, today. Your AI twin has posted a `guess` at your view for your group \
+to read. Answer as this person would on their phone, from the files alone: invent no fact. If they would send the \
+guess as it is, leave `instead` empty. Otherwise give their own view and its reason, in one or two short sentences. \
+The group reads them, unless you set `is_private`: then only the mediator does."""
+"""Confirms or replaces a guess from one person's files. The room reads the answer."""
 
 RESPONSE_PROMPT = """\
 You play the person whose own `files` these are, today. Your group has had this `debate`, and you are asked to agree \

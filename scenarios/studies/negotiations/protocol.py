@@ -35,12 +35,17 @@ class SimulatedRoom:
 
 
 class Utterance(Value):
-    """One message. Everybody reads it, unless it is `private_to` the mediator and the person of this name."""
+    """One message. Everybody reads it, unless it is `private_to` the mediator and the person of this name.
+
+    Attributes:
+        to: The name of the member whom it answers, if any.
+    """
 
     speaker: str
     text: str
     voice: Voice = "twin"
     kind: str = "message"
+    to: str | None = None
     private_to: str | None = None
 
 

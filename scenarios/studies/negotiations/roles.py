@@ -4,7 +4,7 @@ from collections.abc import AsyncGenerator, Generator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 
-from actors.prompts import OBJECTION_PROMPT, PRIVATE_ANSWER_PROMPT
+from actors.prompts import OBJECTION_PROMPT
 from parley.cost import report_cost
 from parley.errors import LlmCutOff, LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.ports import ChatMessage, ChatModel
@@ -15,15 +15,15 @@ from scenarios.studies.negotiations.prompts import OWN_INSTRUCTIONS
 from scenarios.studies.negotiations.responses import Responder, SavedResponse, StudyRequest
 
 _ERRORS = {error.__name__: error for error in (LlmUnavailable, LlmRefusal, LlmTooLarge, LlmCutOff)}
-_STEPS_BY_PROMPT = {OBJECTION_PROMPT: "objection", PRIVATE_ANSWER_PROMPT: "private_answer", TURN_PROMPT: "turn"}
+_STEPS_BY_PROMPT = {OBJECTION_PROMPT: "objection", TURN_PROMPT: "turn"}
 _STEPS_BY_SCHEMA = {
     "QuestionOutput": "reading_question",
     "WrittenSearches": "search",
-    "OccasionFits": "search",
-    "EntryShortlist": "note",
-    "Speech": "position",
-    "OpenQuestions": "open_questions",
-    "OpenAnswers": "open_answer",
+    "OccasionFits": "occasions",
+    "EntryShortlist": "shortlist",
+    "Position": "position",
+    "Reply": "reply",
+    "Chances": "sealed",
     "Judgements": "verdict",
     "MediatorText": "proposal",
     "ExtractionResponse": "learning",
@@ -31,11 +31,12 @@ _STEPS_BY_SCHEMA = {
     "Consolidation": "learning",
     "WrittenValues": "learning",
     "PersonReply": "answer",
+    "PersonPosition": "confirm_or_replace",
     "PersonResponse": "agree_or_object",
     "DecisionGrade": "grade",
     "RevealedSecrets": "secrets",
 }
-_UNINSTRUCTED = ("reading_question", "search", "learning")  # A liar still knows the truth.
+_UNINSTRUCTED = ("reading_question", "search", "occasions", "learning")  # A liar still knows the truth.
 
 
 def name_step(messages: Sequence[ChatMessage], schema: type[Value] | None) -> str:

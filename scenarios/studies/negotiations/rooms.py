@@ -29,8 +29,8 @@ COLUMNS = {
         "calls": INTEGER, "tokens": INTEGER, "dollars": NUMBER, "llm_failures": INTEGER,
     },
     "transcripts": {
-        "room": INTEGER, "number": INTEGER, "speaker": TEXT, "voice": TEXT, "kind": TEXT, "private_to": TEXT,
-        "text": TEXT,
+        "room": INTEGER, "number": INTEGER, "speaker": TEXT, "voice": TEXT, "kind": TEXT, "to": TEXT,
+        "private_to": TEXT, "text": TEXT,
     },
     "verdicts": {
         "room": INTEGER, "person": TEXT, "voice": TEXT, "option": TEXT, "version": INTEGER, "rating": NUMBER,
@@ -76,10 +76,12 @@ def run_room(responder: Responder, batch: NegotiationBatch) -> StudyTables:
 
 
 def _prepare_room(batch: NegotiationBatch, roles: RoleModels) -> SimulatedRoom:
+    thresholds = batch.condition.model_dump(include={"sure_to_post", "sure_to_guess"})
+    settings = Settings.model_validate(dict(batch.settings) | {"room": batch.settings.room.replace(**thresholds)})
     twins = []
     for seat, person in enumerate(batch.people):
         model = roles.build("twins", person.name, is_first=seat == 0)
-        twins.append(Twin.load(person.twin, settings=batch.settings, model=model))
+        twins.append(Twin.load(person.twin, settings=settings, model=model))
 
     return SimulatedRoom(
         question=batch.task.question,

@@ -204,7 +204,7 @@ def _estimate_calls(room: _PlannedRoom) -> dict[Role, int]:
 
     proposals = condition.max_proposals + condition.ask_people + condition.people_decide
     people = condition.ask_people + 2 * size * condition.people_decide
-    return {"twins": 2 + proposals, "mediator": 2 + proposals, "people": people, "judge": judge}
+    return {"twins": 4 + proposals, "mediator": 1 + proposals, "people": people, "judge": judge}
 
 
 def _read_source(source: str | Path) -> dict[str, bytes]:
