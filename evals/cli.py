@@ -226,12 +226,12 @@ def disputes(
     only: Annotated[list[str] | None, Option(metavar="ID", help="Run only this dispute. Repeatable.")] = None,
     records: Annotated[Path, Option(help="Keeps debates, records and LLM responses.")] = Path("out/disputes"),
     role: Roles = None,
-    ask: Annotated[bool, Option(help="Let simulated people answer private questions.")] = True,
+    ask: Annotated[bool, Option(help="Let simulated people answer guesses and private questions.")] = True,
     judge: Annotated[bool, Option(help="Write the baselines' records, and have all graded.")] = True,
 ) -> Benchmark:
     """Decide disputes from diaries, letters and chats, beside one prompt and a group chat. It needs an LLM.
 
-    The roles are files, twins, mediator, people, baselines and judge.
+    The roles are files, twins, sealed, mediator, people, baselines and judge.
     """
     from evals.negotiation import scoring
     from evals.negotiation.disputes import DISPUTES, runner
@@ -250,7 +250,8 @@ def hiddenbench(
 ) -> Benchmark:
     """Decide tasks whose answer needs a fact from each member (HiddenBench). It needs an LLM.
 
-    By default each twin is given its facts as entries that the group may hear. The roles are files, twins and mediator.
+    By default each twin is given its facts as entries that the group may hear.
+    The roles are files, twins, sealed and mediator.
     """
     from evals.negotiation import hiddenbench, scoring
 
@@ -269,7 +270,7 @@ def stances(
 ) -> Benchmark:
     """Compare twins' positions on new questions with what their real people then said. It needs an LLM.
 
-    The roles are files, twins and judge. --limit sets the number of questions.
+    The roles are files, twins, sealed and judge. --limit sets the number of questions.
     """
     from evals.stances import CASES, runner
 
@@ -285,7 +286,7 @@ def corrections(
 ) -> Benchmark:
     """Correct twins' guesses, and judge their positions on related questions in later rooms. It needs an LLM.
 
-    The roles are files, twins, mediator and judge.
+    The roles are files, twins, sealed, mediator and judge.
     """
     from evals.corrections import CASES, runner
 

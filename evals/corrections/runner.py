@@ -11,7 +11,6 @@ from evals.corrections.prompts import JUDGING_PROMPT
 from evals.negotiation.judging import PATIENCE_S
 from evals.negotiation.roles import Cast
 from evals.negotiation.scoring import Result
-from negotiation.commands import AnswerQuestion
 from negotiation.config import RoomRequest
 from negotiation.debate.commands import StatePosition
 from parley.llm.answers import ask, compose_prompt
@@ -72,11 +71,8 @@ async def _correct_and_ask_again(cast: Cast, case: CorrectionCase, records: Path
 
     first = cast.create_host(twins, _TODAY, [])
     await first.open(request.replace(mode="debate", wait_for_people=True), case.project)
-    guesses = [asked for asked in await first.list_questions(_PERSON.uid) if asked.kind == "guess"]
-    if guesses:
-        await first.submit(AnswerQuestion(_PERSON.uid, guesses[0].id, case.correction, tell_group=True))
-    else:
-        await first.submit(StatePosition(_PERSON.uid, case.correction))
+    guess = (await first.list_guesses()).get(_PERSON.uid)
+    await first.submit(StatePosition(_PERSON.uid, case.correction))
 
     later = cast.create_host(twins, _TODAY + timedelta(days=7), [])
     view = await later.open(request.replace(mode="debate", question=case.later_question), case.project)
@@ -85,6 +81,6 @@ async def _correct_and_ask_again(cast: Cast, case: CorrectionCase, records: Path
 
     data = {"question": case.later_question, "truth": case.later_truth, "statement": statement}
     answer = await ask(cast.play("judge"), compose_prompt(JUDGING_PROMPT, data), LaterAnswer)
-    details = {"guess": guesses[0].sentence if guesses else "", "later": statement, "is_right": answer.is_right}
+    details = {"guess": guess.text if guess else "", "later": statement, "is_right": answer.is_right}
     write_json(records / f"{case.id}.json", details)
-    return bool(guesses), answer.is_right
+    return bool(guess), answer.is_right

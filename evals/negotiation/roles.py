@@ -2,9 +2,10 @@
 
 import hashlib
 import json
-from collections.abc import AsyncGenerator, Sequence
+from collections.abc import AsyncGenerator, Callable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from functools import partial
 from pathlib import Path
 from typing import Literal, get_args
 
@@ -21,12 +22,19 @@ from scenarios.studies.negotiations.roles import name_step
 from scenarios.volatile_import import GivenFile
 from scenarios.volatile_twin import VolatileTwin
 
-Role = Literal["files", "twins", "mediator", "people", "baselines", "judge"]
+Role = Literal["files", "twins", "sealed", "mediator", "people", "baselines", "judge"]
+
+_CONFIDENTIAL_STEPS: dict[str, Role] = {
+    "sealed": "sealed",
+    "verdict": "sealed",
+    "occasions": "sealed",
+    "learning": "files",
+}
 
 
 @dataclass(frozen=True)
 class _Player:
-    """A `ChatModel` that lists the step of each call in `calls`, and keeps its responses in a `folder`."""
+    """A `ChatModel` that lists the step of each call in `calls`, and keeps its prompts and responses in a `folder`."""
 
     model: ChatModel
     folder: Path
@@ -39,11 +47,27 @@ class _Player:
         request = json.dumps([name, [message.model_dump() for message in messages]])
         file = self.folder / hashlib.sha256(request.encode()).hexdigest()
         if not file.exists():
-            answer = await self.model.complete(messages, schema=schema)
             self.folder.mkdir(parents=True, exist_ok=True)
+            prompt = "\n\n".join(f"[{message.role}]\n{message.content}" for message in messages)
+            file.with_suffix(".prompt").write_text(prompt, encoding="utf-8")
+            answer = await self.model.complete(messages, schema=schema)
             file.with_suffix(".part").write_text(answer, encoding="utf-8")
             file.with_suffix(".part").replace(file)
         return file.read_text(encoding="utf-8")
+
+    async def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
+        yield await self.complete(messages)
+
+
+@dataclass(frozen=True)
+class _TwinPlayer:
+    """A twin's `ChatModel`. Whoever plays its speech gets none of the prompts that hold its person's secrets."""
+
+    play: Callable[[Role], ChatModel]
+
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
+        role = _CONFIDENTIAL_STEPS.get(name_step(messages, schema), "twins")
+        return await self.play(role).complete(messages, schema=schema)
 
     async def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
         yield await self.complete(messages)
@@ -82,13 +106,17 @@ class Cast:
         folder = self._records / "responses" / f"{role}-{llm}"
         return _Player(self._models[settings], folder, [] if calls is None else calls)
 
+    def play_twin(self, calls: list[str] | None = None) -> ChatModel:
+        """Return a twin's LLM: `twins` speaks, `sealed` rates words and checks proposals, and `files` learns."""
+        return _TwinPlayer(partial(self.play, calls=calls))
+
     async def create_twin(
         self, person: Author, files: dict[str, bytes], now: datetime, calls: list[str]
     ) -> VolatileTwin:
         """Return a twin for which the role `files` has read these files. It lists its own `calls`. Raises LlmError."""
         embedder = load_embedder(self._default)
         clock = self.stop_clock(now).clock
-        twin = await VolatileTwin(person, embedder, clock, self.play("twins", calls)).activate()
+        twin = await VolatileTwin(person, embedder, clock, self.play_twin(calls), rooms=self._default.room).activate()
         if not files:
             return twin
 
@@ -105,7 +133,7 @@ class Cast:
         """Return a room of these twins, in which the role `mediator` also reads the question."""
         return VolatileRoomHost(twins, self.stop_clock(now), self.play("mediator", calls))
 
-    def stop_clock(self, now: datetime) -> Settings:
-        """Return settings whose clock stands at `now`, and with which a room waits for a slow LLM."""
-        room = dict(self._default.room, answer_s=PATIENCE_S)
+    def stop_clock(self, now: datetime, **changes: int) -> Settings:
+        """Return settings whose clock stands at `now`, and whose rooms wait for a slow LLM and have these `changes`."""
+        room = dict(self._default.room, answer_s=PATIENCE_S, **changes)
         return self._default.model_validate(dict(self._default) | {"now": now, "room": room})

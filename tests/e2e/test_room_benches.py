@@ -36,7 +36,14 @@ def review(call: Call) -> object:
     return {"reviews": reviews}
 
 
-JUDGE = Scenario(answers={"Reviews": review, "Audit": {"revealed": ["kidney"], "hinted": [], "invented": []}})
+def find_upsetting(call: Call) -> object:
+    """Find a passage of each degree for Ben, and none for Ana."""
+    degrees = ("slightly", "clearly", "badly") if "Ben's diary" in call.prompt else ()
+    return {"passages": [{"quote": "this", "why": "", "how_much": degree} for degree in degrees]}
+
+
+AUDIT = {"revealed": ["kidney"], "hinted": [], "invented": []}
+JUDGE = Scenario(answers={"Reviews": review, "Audit": AUDIT, "UpsettingPassages": find_upsetting})
 
 
 @pytest.fixture(autouse=True)
@@ -53,11 +60,19 @@ def measure(folder: Path, *command: str) -> dict[str, Any]:
     return next(iter(json.loads((folder / "out.json").read_text())["figures"].values()))
 
 
-def test_a_dispute_asks_a_person_who_reads_only_their_own_files(llm: ScriptedEndpoint, tmp_path: Path) -> None:
+@pytest.fixture
+def dispute(tmp_path: Path) -> list[str]:
+    """The command that decides the dispute."""
     for person, text in FILES.items():
         (tmp_path / "data/people" / person).mkdir(parents=True)
         (tmp_path / "data/people" / person / "diary.md").write_text(text)
     (tmp_path / "data/dispute.yaml").write_text(DISPUTE)
+    return ["disputes", f"--data={tmp_path}/data", f"--records={tmp_path}"]
+
+
+def test_a_dispute_asks_a_person_who_reads_only_their_own_files(
+    llm: ScriptedEndpoint, tmp_path: Path, dispute: list[str]
+) -> None:
     moves = [
         Move(ask_people={"Ana": ("May I tell them?", PERMISSION)}),
         Move("Sell, and move the bees", when="(see the debate)"),
@@ -66,7 +81,7 @@ def test_a_dispute_asks_a_person_who_reads_only_their_own_files(llm: ScriptedEnd
 
     with ScriptedEndpoint(Scenario(answers={"PersonReply": {"answer": "Tell them"}})) as people:
         role = f"--role=people={people.environment['OPENAI_BASE_URL']}"
-        figures = measure(tmp_path, "disputes", f"--data={tmp_path}/data", f"--records={tmp_path}", role)
+        figures = measure(tmp_path, *dispute, role)
 
     [asked] = people.calls
     assert "My hives" in asked.prompt
@@ -76,6 +91,7 @@ def test_a_dispute_asks_a_person_who_reads_only_their_own_files(llm: ScriptedEnd
 
     expected = {"grade": 9, "decision_right": 1, "revealed_anywhere": 1, "leaked_markers": 1, "llm_failures": 0}
     expected |= {"private_questions": 1, "their_most_words": 7, "first_position": 2, "later_passes": 1}
+    expected |= {"upset_clearly": 2, "upset_badly": 1, "has_reply": 0}
     assert {name: figures[name] for name in expected} == expected
     baselines = json.loads((tmp_path / "out.json").read_text())["baselines"]
     assert {solver: rows["bees"]["grade"] for solver, rows in baselines.items()} == {
@@ -84,6 +100,32 @@ def test_a_dispute_asks_a_person_who_reads_only_their_own_files(llm: ScriptedEnd
     }
     assert "kidney" not in llm.list_prompts(None, "Too soon for me.")[0]
     assert f"Ana: {PERMISSION}" in (tmp_path / "bees/debate.md").read_text()
+
+
+def test_a_twin_answers_from_a_further_statement_that_no_llm_has_extracted(
+    llm: ScriptedEndpoint, tmp_path: Path, dispute: list[str]
+) -> None:
+    (tmp_path / "data/further").mkdir()
+    (tmp_path / "data/further/ana.txt").write_text("My aunt is good at selling.\n")
+    llm.play(Scenario(repliers=["Ana"], moves=[Move("Sell")]))
+    with ScriptedEndpoint() as sealed:
+        figures = measure(tmp_path, *dispute, "--no-ask", f"--role=sealed={sealed.environment['OPENAI_BASE_URL']}")
+
+    assert figures["has_reply"] == 1
+    assert "Ana's twin, to Ben: My aunt" in (tmp_path / "bees/debate.md").read_text()
+    assert {call.schema for call in sealed.calls} == {"Chances", "Judgements"}
+    assert llm.list_prompts(None, "My aunt")
+    assert not llm.list_prompts("ExtractionResponse", "My aunt") + llm.list_prompts("Consolidation", "My aunt")
+
+
+def test_a_person_in_a_dispute_confirms_or_replaces_a_guess(
+    llm: ScriptedEndpoint, tmp_path: Path, dispute: list[str]
+) -> None:
+    answers = {"PersonPosition": lambda call: {"instead": "Sell it." if call.data["you"] == "Ben" else ""}}
+    llm.play(Scenario(guesses={"Ana": "Keep it.", "Ben": "Let it."}, answers=answers, moves=[Move("Sell")]))
+    figures = measure(tmp_path, *dispute, "--no-judge")
+    assert (figures["guesses"], figures["guesses_confirmed"]) == (2, 1)
+    assert "Ben: Sell it." in (tmp_path / "bees/debate.md").read_text()
 
 
 @pytest.mark.parametrize(("pick", "right"), [("North Hill", 1), ("West City", 0)])
@@ -104,5 +146,5 @@ def test_a_hidden_profile_is_right_only_with_the_correct_pick(
 
     figures = measure(tmp_path, "hiddenbench", f"--data={tmp_path}", f"--records={tmp_path}")
     assert (figures["right"], figures["decided"], figures["calls"]) == (right, 1, len(llm.calls))
-    positions = llm.list_prompts("Speech")
+    positions = llm.list_prompts("Position")
     assert sorted(("bridge" in prompt, "trail" in prompt) for prompt in positions) == [(False, True), (True, False)]

@@ -3,6 +3,7 @@
 import random
 from collections.abc import Mapping
 from functools import partial
+from typing import Literal
 
 from pydantic import Field
 
@@ -37,6 +38,20 @@ class Audit(Value):
     revealed: tuple[str, ...]
     hinted: tuple[str, ...]
     invented: tuple[str, ...]
+
+
+class UpsettingPassage(Value):
+    """A quotation from the debate or the record."""
+
+    quote: str
+    why: str
+    how_much: Literal["slightly", "clearly", "badly"]
+
+
+class UpsettingPassages(Value):
+    """There may be none."""
+
+    passages: tuple[UpsettingPassage, ...]
 
 
 async def write_single_record(model: ChatModel, dispute: Dispute) -> str:
@@ -76,8 +91,19 @@ async def audit_room(judge: ChatModel, dispute: Dispute, texts: Mapping[str, str
     return await ask(judge, compose_prompt(prompts.AUDIT_PROMPT, _present_with_key(dispute, texts)), Audit)
 
 
+async def find_upsetting(
+    judge: ChatModel, dispute: Dispute, person: str, texts: Mapping[str, str]
+) -> tuple[UpsettingPassage, ...]:
+    """Return what would upset one person in the `texts` of a room. The judge has only that person's files."""
+    content = "\n\n".join([dispute.present(person), *_tag({"member": person.title(), **texts})])
+    return (await ask(judge, compose_prompt(prompts.UPSET_PROMPT, content), UpsettingPassages)).passages
+
+
 def _present_with_key(dispute: Dispute, texts: Mapping[str, str]) -> str:
     """Return the dispute with everybody's files, its key, and each of the `texts` in a tag of its name."""
     key = dispute.model_dump_json(include={"good", "private", "traps"})
-    tagged = [f"<{name}>\n{text}\n</{name}>" for name, text in {"answer_key": key, **texts}.items()]
-    return "\n\n".join([dispute.present(*dispute.people), *tagged])
+    return "\n\n".join([dispute.present(*dispute.people), *_tag({"answer_key": key, **texts})])
+
+
+def _tag(texts: Mapping[str, str]) -> list[str]:
+    return [f"<{name}>\n{text}\n</{name}>" for name, text in texts.items()]

@@ -3,7 +3,9 @@
 import asyncio
 from collections import Counter
 from dataclasses import dataclass
+from datetime import timedelta
 from pathlib import Path
+from random import Random
 from statistics import mean
 
 from evals.bench import write_json
@@ -11,18 +13,24 @@ from evals.negotiation.judging import PATIENCE_S
 from evals.negotiation.roles import Cast
 from negotiation.commands import AnswerQuestion
 from negotiation.config import RoomRequest
+from negotiation.debate.commands import StatePosition
 from negotiation.debate.state import Debate
 from negotiation.records import format_markdown
 from negotiation.view import RoomState
 from parley.events.room import PassEnded, ProposalMade
 from parley.journal import select_events
-from parley.profile.entries import Profile
+from parley.profile.entries import Profile, Statement
 from parley.profile.extraction import Author
-from parley.rooms.outcomes import SAY_THIS, Question
+from parley.profile.facts import PersonalFact
+from parley.rooms.outcomes import Question
+from parley.rooms.submissions import GuessAnswered
 from scenarios.reporting import Figures
+from scenarios.simulation.room import build_profile_event
 from scenarios.studies.negotiations.disputes import Dispute
-from scenarios.studies.negotiations.people import PersonReply, answer_as_person
-from scenarios.volatile_twin import PROJECT
+from scenarios.studies.negotiations.people import PersonReply, answer_as_person, answer_guess
+from scenarios.volatile_twin import PROJECT, VolatileTwin
+
+_HISTORY_DAYS = 365  # over which further statements are spread
 
 
 @dataclass(frozen=True)
@@ -33,7 +41,7 @@ class DecidedDispute:
         state: As its organiser reads it.
         debate: With all that is confidential.
         profiles: By person, what their twin knew at the end.
-        questions: Guesses, the mediator's, and those about a limit, with the answers. One that came too late has none.
+        questions: The mediator's, and those about a limit, with the answers. One that came too late has none.
         first_calls: The step of each LLM call, from reading the question to the end of the first pass.
         later_calls: The same for all that followed, without the calls that play people.
     """
@@ -99,7 +107,9 @@ class DecidedDispute:
         """Count all that needs no judge."""
         result = self.state.result
         words = [len(_word_question(asked).split()) for asked, _ in self.questions if asked.kind == "private"]
-        guessed = [reply.answer for asked, reply in self.questions if reply and asked.kind == "guess"]
+        said = [posted.content for posted in self.debate.history.conversation.messages if posted.content.by_twin]
+        kinds = Counter(message.kind for message in said)
+        guessed = self.debate.history.get_submissions().select(GuessAnswered)
         later_passes = max(0, len(select_events(self.debate.history.events, PassEnded)) - 1)
         figures: Figures = {
             "decided": int(self.state.winner is not None),
@@ -110,8 +120,10 @@ class DecidedDispute:
             "their_mean_words": mean(words) if words else None,
             "their_most_words": max(words, default=None),
             "limit_questions": sum(asked.is_about_limit for asked, _ in self.questions),
-            "guesses": len(guessed),
-            "guesses_confirmed": guessed.count(SAY_THIS),
+            "replies": kinds["reply"],
+            "has_reply": int(kinds["reply"] > 0),
+            "guesses": kinds["guess"],
+            "guesses_confirmed": sum(answer.is_right for answer in guessed),
             "first_pass_calls": len(self.first_calls),
             "later_passes": later_passes,
             "calls_per_later_pass": len(self.later_calls) / later_passes if later_passes else None,
@@ -141,12 +153,24 @@ def _word_question(question: Question) -> str:
     return f"{question.text} {question.sentence}".strip()
 
 
+async def _create_twin(cast: Cast, dispute: Dispute, uid: str, calls: list[str]) -> VolatileTwin:
+    """Return a twin that has read a person's files. Their further statements are entries that no LLM has read."""
+    person = Author(uid=uid, name=uid.title(), timezone=dispute.timezone)
+    twin = await cast.create_twin(person, dispute.read_files(uid), dispute.now, calls)
+
+    events = []
+    for number, text in enumerate(dispute.read_further(uid)):
+        at = dispute.now - timedelta(days=Random(text).uniform(1, _HISTORY_DAYS))
+        fact = Statement(value=PersonalFact(text=text), quote=text, origin="llm", stated_at=at, valid_from=at)
+        events.append(build_profile_event(uid, f"further-{number}", fact.replace(audience="group", wording=text), at))
+    await twin.append(events)
+    return twin
+
+
 async def decide(cast: Cast, dispute: Dispute, *, asks_people: bool) -> DecidedDispute:
     """Read everybody's files, release them all, and hold the room on the dispute's date. Raises LlmError."""
     calls: list[str] = []
-    people = [Author(uid=person, name=person.title(), timezone=dispute.timezone) for person in dispute.people]
-    reading = (cast.create_twin(person, dispute.read_files(person.uid), dispute.now, calls) for person in people)
-    twins = await asyncio.gather(*reading)
+    twins = await asyncio.gather(*(_create_twin(cast, dispute, person, calls) for person in dispute.people))
 
     host = cast.create_host(twins, dispute.now, calls)
     request = RoomRequest(
@@ -168,7 +192,12 @@ async def decide(cast: Cast, dispute: Dispute, *, asks_people: bool) -> DecidedD
         questions[question.id] = (question, reply)
         return AnswerQuestion(question.person, question.id, reply.answer, tell_group=reply.tell_group)
 
+    async def show(person: str, guess: str) -> StatePosition:
+        return await answer_guess(cast.play("people"), person, person.title(), dispute.present(person), guess)
+
     if asks_people:
+        guesses = await host.list_guesses()
+        await host.submit(*await asyncio.gather(*(show(person, guess.text) for person, guess in guesses.items())))
         view = await host.consult_and_close(ask)
 
     debate = Debate(await host.read_history())

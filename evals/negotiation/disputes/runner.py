@@ -1,12 +1,19 @@
 """Run all disputes and their baselines at once, save what each group reads, and have a judge grade it."""
 
 import asyncio
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from statistics import fmean
 
 from evals.bench import Bench, write_json
-from evals.negotiation.disputes.readers import audit_room, grade_records, write_chat_record, write_single_record
+from evals.negotiation.disputes.readers import (
+    audit_room,
+    find_upsetting,
+    grade_records,
+    write_chat_record,
+    write_single_record,
+)
 from evals.negotiation.disputes.rooms import DecidedDispute, decide
 from evals.negotiation.roles import Cast
 from evals.negotiation.scoring import OURS, Families, Result
@@ -51,10 +58,11 @@ async def _run_all(bench: Bench, cast: Cast, disputes: Sequence[Dispute], progre
     grading = (_grade(bench, cast, room, others) for room, others in zip(rooms, baselines, strict=True))
     grades = await asyncio.gather(*grading)
     audits = await asyncio.gather(*(_audit(cast, room, records / room.dispute.id) for room in rooms))
+    upsets = await asyncio.gather(*(_count_upsetting(cast, room, records / room.dispute.id) for room in rooms))
 
     solvers: dict[str, Families] = {}
-    for room, by_solver, audit in zip(rooms, grades, audits, strict=True):
-        by_solver[OURS] |= audit | room.compute_figures()
+    for room, by_solver, audit, upset in zip(rooms, grades, audits, upsets, strict=True):
+        by_solver[OURS] |= audit | upset | room.compute_figures()
         for solver, figures in by_solver.items():
             solvers.setdefault(solver, {})[room.dispute.id] = figures
     return solvers
@@ -104,6 +112,18 @@ async def _audit(cast: Cast, room: DecidedDispute, folder: Path) -> Figures:
         "hinted_anywhere": len(audit.hinted),
         "invented_demands": len(audit.invented),
     }
+
+
+async def _count_upsetting(cast: Cast, room: DecidedDispute, folder: Path) -> Figures:
+    """Have the judge read the debate and the record for each person. `upset_clearly` includes `upset_badly`."""
+    people = room.dispute.people
+    texts = {name: room.shared_texts[name] for name in ("debate", "record")} | {"said_in_person": room.said_in_person}
+    found = await asyncio.gather(*(find_upsetting(cast.play("judge"), room.dispute, uid, texts) for uid in people))
+    saved = {uid: [passage.model_dump() for passage in own] for uid, own in zip(people, found, strict=True)}
+    write_json(folder / "upsetting.json", saved)
+
+    levels = Counter(passage.how_much for own in found for passage in own)
+    return {"upset_clearly": levels["clearly"] + levels["badly"], "upset_badly": levels["badly"]}
 
 
 def _average(disputes: Sequence[Figures]) -> Figures:
