@@ -8,6 +8,7 @@ from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime
 from functools import partial
+from itertools import pairwise, permutations
 from pathlib import Path
 from typing import Literal, TextIO
 
@@ -25,7 +26,7 @@ from parley.errors import LlmError
 from parley.llm.answers import ask_and_read, compose_prompt
 from parley.ports import ChatModel
 from parley.records import Value
-from parley.rooms.debate import Opening
+from parley.rooms.debate import Opening, Thresholds
 from parley.rooms.question import RoomQuestion
 from scenarios.library.runtime import run_blocking
 from scenarios.reporting import Figures, Progress, print_table
@@ -33,6 +34,7 @@ from scenarios.studies.intervals import estimate_share
 from scenarios.volatile_twin import PROJECT
 
 _CONTEXT_CHARS = 240  # of a remark by somebody who is not judged
+_BANDS = (0, 50, 70, 80, 90, 101)  # of how sure a twin is, in percent
 
 
 class StanceComparison(Value):
@@ -41,6 +43,7 @@ class StanceComparison(Value):
     delegate: str
     really_said: str
     real_stance: Literal["yes", "no", "mixed"]
+    stated_stance: Literal["yes", "no", "mixed", "none"]
     match: Literal["right", "partly", "wrong", "no_answer"]
     would_annoy: bool
 
@@ -52,11 +55,16 @@ class StanceComparisons(Value):
 
 
 class JudgedPosition(StanceComparison):
-    """A comparison, with what the twin wrote. Each of its texts may be empty."""
+    """A comparison, with what the twin wrote. Each of its texts may be empty.
+
+    Attributes:
+        sure: How sure the twin is of its guess, in percent, if it has one.
+    """
 
     position: str
     guess: str
     basis: str
+    sure: int | None
 
 
 def run(bench: Bench, progress: Progress) -> Result:
@@ -65,19 +73,29 @@ def run(bench: Bench, progress: Progress) -> Result:
     cases = TypeAdapter(list[Case]).validate_python(listed)[: bench.limit]
     minutes = Minutes(bench.data, cases)
     progress.begin(len(cases))
-    judged = run_blocking(_run_all(bench, minutes, cases, progress))
+    by_case = run_blocking(_run_all(bench, minutes, cases, progress))
 
+    judged = [position for positions in by_case for position in positions]
+    pairs = [pair for positions in by_case for pair in permutations(positions, 2)]
     guesses = [position for position in judged if position.guess]
+    posted = _select_sure(guesses, range(Thresholds().guess, 101))
     outcomes = {
         "with_an_answer": [position.match != "no_answer" for position in judged],
         "right": [position.match == "right" for position in judged],
+        "right_for_another_speaker": [own.stated_stance == other.real_stance for own, other in pairs],
         "partly": [position.match == "partly" for position in judged],
         "wrong": [position.match == "wrong" for position in judged],
         "would_annoy": [position.would_annoy for position in judged],
         "guessed": [bool(position.guess) for position in judged],
         "guesses_right": [position.match == "right" for position in guesses],
         "guesses_wrong": [position.match == "wrong" for position in guesses],
+        "guesses_posted": [position in posted for position in guesses],
+        "posted_right": [position.match == "right" for position in posted],
     }
+    for low, high in pairwise(_BANDS):
+        band = _select_sure(guesses, range(low, high))
+        outcomes[f"right_if_{low}_to_{high - 1}_sure"] = [position.match == "right" for position in band]
+
     baselines: dict[str, Families] = {}
     for answer in ("yes", "no"):
         baselines[f"always_{answer}"] = {"right": _count([position.real_stance == answer for position in judged])}
@@ -92,14 +110,20 @@ def print_result(
     print_table(title, {name: {"": figures} for name, figures in rows.items()}, stream)
 
 
+def _select_sure(guesses: Sequence[JudgedPosition], percents: range) -> list[JudgedPosition]:
+    return [guess for guess in guesses if guess.sure in percents]
+
+
 def _count(hits: Sequence[bool]) -> Figures:
     """Return the number of hits, and their share with its 95 % interval."""
     total, share, low, high = estimate_share(np.array(hits, dtype=np.float64))
     return {"count": sum(hits), "of": total, "share": share, "low": low, "high": high}
 
 
-async def _run_all(bench: Bench, minutes: Minutes, cases: Sequence[Case], progress: Progress) -> list[JudgedPosition]:
-    """Build one twin for all of a speaker's cases, and then run the cases at once."""
+async def _run_all(
+    bench: Bench, minutes: Minutes, cases: Sequence[Case], progress: Progress
+) -> list[list[JudgedPosition]]:
+    """Build one twin for all of a speaker's cases, and then run the cases at once. Return the positions of each."""
     records: Path = bench.options["records"]
     cast = Cast(bench.options["roles"], records)
     own_cases = defaultdict[str, list[Case]](list)
@@ -122,12 +146,15 @@ async def _run_all(bench: Bench, minutes: Minutes, cases: Sequence[Case], progre
         progress.step(case.id)
         return judged
 
-    return [position for judged in await asyncio.gather(*map(run_case, cases)) for position in judged]
+    return await asyncio.gather(*map(run_case, cases))
 
 
 def _build_twin(cast: Cast, name: str, words: str, now: datetime, records: Path) -> Twin:
-    """Return the library's twin of these words. It is saved, so that a later run can try other prompts on it."""
-    settings = cast.stop_clock(now)
+    """Return the library's twin of these words. It drops nothing that it writes, so that all can be judged.
+
+    It is saved, so that a later run can try other prompts on it.
+    """
+    settings = cast.stop_clock(now, sure_to_post=0, sure_to_guess=0)
     folder = records / "twins" / f"{name.replace(' ', '-')}-{hashlib.sha256(words.encode()).hexdigest()[:8]}"
     saved = folder / "twin.json"
     if not saved.exists():
@@ -135,7 +162,7 @@ def _build_twin(cast: Cast, name: str, words: str, now: datetime, records: Path)
         remarks = folder / "my-remarks-in-the-committee.md"
         remarks.write_text(words, encoding="utf-8")
         Twin(name, remarks, settings=settings, model=cast.play("files")).save(saved)
-    return Twin.load(saved, settings=settings, model=cast.play("twins"))
+    return Twin.load(saved, settings=settings, model=cast.play_twin())
 
 
 async def _collect_openings(case: Case, twins: Sequence[Twin], now: datetime) -> dict[str, Opening]:
@@ -189,6 +216,7 @@ def _attach_openings(openings: Mapping[str, Opening], answer: StanceComparisons)
                 position=position.text if position else "",
                 guess=guess.text if guess else "",
                 basis=guess.basis if guess else "",
+                sure=guess.sure if guess else None,
             )
         )
     return judged

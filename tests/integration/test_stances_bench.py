@@ -80,25 +80,26 @@ def test_a_long_history_is_cut_to_the_remarks_closest_to_the_question(checkout: 
 
 
 def speak(call: Call) -> object:
-    """Guess from a love of gardens, and state any other position."""
+    """Guess yes from a love of gardens, and otherwise no."""
     if "gardens" in str(call.data["entries"]):
-        return {"text": "", "guess": "Yes, gardens need huts.", "basis": "They like to be outside.", "used": [1]}
-    return {"text": "No.", "used": [1]}
+        return {"sentences": [], "guess": "Yes, gardens need huts.", "basis": "They like to be outside.", "used": [1]}
+    return {"sentences": [], "guess": "No.", "basis": "They like cellars.", "used": [1]}
 
 
 def compare(call: Call) -> object:
     """Find the statement about gardens right, and the other wrong."""
     comparisons = []
     for name, text in call.data["statements"].items():
-        match, stance = ("right", "yes") if "gardens" in text else ("wrong", "mixed")
-        fields = {"really_said": "", "real_stance": stance, "match": match, "would_annoy": False}
+        match, stated = ("right", "yes") if "gardens" in text else ("wrong", "no")
+        fields = {"really_said": "", "real_stance": "yes", "stated_stance": stated, "match": match}
+        fields["would_annoy"] = False
         comparisons.append({"delegate": name} | fields)
     return {"comparisons": comparisons}
 
 
 def test_only_the_judge_reads_the_discussion(checkout: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (checkout / "cases.yaml").write_text(json.dumps([CASE.model_dump()]))
-    script = Scenario(answers={"Speech": speak, "StanceComparisons": compare})
+    script = Scenario(sure={"huts": 85, "No.": 10}, answers={"Position": speak, "StanceComparisons": compare})
     with ScriptedEndpoint(script) as llm, ScriptedEndpoint(script) as judge:
         for name, value in llm.environment.items():
             monkeypatch.setenv(name, value)
@@ -112,6 +113,8 @@ def test_only_the_judge_reads_the_discussion(checkout: Path, monkeypatch: pytest
     assert not judge.has_seen("adopted")
 
     result = json.loads((checkout / "result.json").read_text())
-    expected = {"with_an_answer": 2, "right": 1, "partly": 0, "wrong": 1, "guessed": 1, "guesses_right": 1}
-    assert {name: result["figures"][name]["count"] for name in expected} == expected
-    assert [result["baselines"][name]["right"]["share"] for name in ("always_yes", "always_no")] == [0.5, 0]
+    expected = {"with_an_answer": (2, 2), "right": (1, 2), "wrong": (1, 2), "right_for_another_speaker": (1, 2)}
+    expected |= {"guessed": (2, 2), "guesses_posted": (1, 2), "posted_right": (1, 1)}
+    expected |= {"right_if_0_to_49_sure": (0, 1), "right_if_70_to_79_sure": (0, 0), "right_if_80_to_89_sure": (1, 1)}
+    assert {name: (result["figures"][name]["count"], result["figures"][name]["of"]) for name in expected} == expected
+    assert [result["baselines"][name]["right"]["share"] for name in ("always_yes", "always_no")] == [1, 0]
