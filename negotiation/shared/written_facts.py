@@ -15,11 +15,13 @@ from parley.text.points import find_point
 
 
 class _WrittenFact(Value):
-    line: str = Field(default="", description="Only in a proposal: the first words of the line that states it")
+    line: str = Field(
+        default="", description="Only in a proposal: the first words of its line, enough to tell that from all others"
+    )
 
 
 class WrittenMeeting(_WrittenFact):
-    """Hours that members must attend."""
+    """Hours that members must attend, and no deadline or opening hours."""
 
     label: str
     start: str = Field(description="Local time, as 2027-06-12T14:00")
@@ -29,7 +31,7 @@ class WrittenMeeting(_WrittenFact):
 
 
 class WrittenCost(_WrittenFact):
-    """What members pay themselves."""
+    """What members pay themselves, and no shared fund or income."""
 
     label: str
     amount: float
