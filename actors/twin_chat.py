@@ -10,7 +10,7 @@ from datetime import datetime
 from functools import partial
 from uuid import UUID
 
-from actors.chat.commands import CommandRunner, find_picked, make_copy_key
+from actors.chat.commands import CommandRunner, find_approved, find_picked, make_copy_key
 from actors.chat.confirmation import (
     IMPORT_RUNNING,
     LIMITS_LINK,
@@ -34,7 +34,7 @@ from actors.chat.stopwatch import Stopwatch
 from actors.chat.tasks import TASK_ACTIONS
 from actors.chat.tool_calls import parse_call
 from actors.chat.toolbox import Toolbox
-from actors.chat.workspace import SearchMemory
+from actors.chat.workspace import SearchMemory, join_results
 from actors.dependencies import Principal, TwinDependencies
 from actors.profile.citations import cite_entries
 from actors.profile.fold import ProfileFold
@@ -43,10 +43,10 @@ from actors.profile.memories import as_stored, build_for_mem0, cite_memory
 from actors.profile.unread import build_unread_event
 from actors.selection import join_searches
 from actors.twin_memory import TwinMemory
-from parley.chat import Answer, ChatToken, PageLink, Receipt, ReceiptKind
+from parley.chat import Answer, ChatToken, GroupQuestion, PageLink, Receipt, ReceiptKind
 from parley.commands import Command
 from parley.cost import Cost, collect_costs
-from parley.errors import LlmOverBudget, LlmUnavailable, RetrievalError
+from parley.errors import LlmOverBudget, LlmUnavailable, RequestError, RetrievalError
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.twin import Forgotten
 from parley.identity import derive_event_id, make_chat_key, make_message_key, new_transaction, parse_planner_projects
@@ -201,9 +201,24 @@ class TwinChat:
             return Reply(kind="profile")
         if picked := find_picked(exchange.found.turns, message):
             return Reply(kind="command", command=picked.command, states_nothing=True)
+        if approved := find_approved(exchange.found.turns, message):
+            return await self._ask_team(message.event, approved)
 
         await self._announce(message.event, "Thinking")
         return await self._write_until_stopped(exchange)
+
+    async def _ask_team(self, sent: MessageSent, approved: GroupQuestion) -> Reply:
+        """Send the question that the owner has read and approved, and reply with the twins' answers as receipts."""
+        await self._announce(sent, "Asking the others' twins")
+        workspace = await self._dependencies.open_workspace()
+        try:
+            found = join_results("profile", await workspace.send_inquiry(sent.sender, approved))
+        except RequestError as error:
+            found = Answer(text=str(error))
+
+        receipts = (Receipt(kind="result", text=found.text), *found.receipts)
+        read = tuple(cited.id for cited in found.evidence)
+        return Reply(kind="profile", receipts=receipts, evidence=found.evidence, read=read, states_nothing=True)
 
     async def _write_until_stopped(self, exchange: _Exchange) -> Reply:
         """Return the generator's reply. A stopped one keeps no words, because erasure could not trace their sources."""

@@ -18,8 +18,8 @@ from actors.chat.workspace import (
     ToolTarget,
 )
 from negotiation.view import RoomState, RoomView
-from parley.chat import Answer, GroupQuestion, OptionCard, PageLink, PickList
-from parley.description import format_day
+from parley.chat import SEND, Answer, GroupQuestion, OptionCard, PageLink, PickList
+from parley.description import format_day, join_phrases
 from parley.errors import RequestError
 from parley.identity import derive_event_id, room_address, twin_address
 from parley.plan import Decision, PlanLine
@@ -47,7 +47,6 @@ _MAX_ROOMS = 20
 _MAX_CURRENT_ROOMS = 100
 _MAX_PARTICIPANTS = 24
 _MAX_REASONS = 24
-_MAX_QUESTION_CHARS = 500
 _UNQUOTED = {"seat": "Somebody wants to take part.", "guess": "Please confirm or correct your twin's guess."}
 _MAX_NOTIFICATIONS = 50
 _RESPONSES = {
@@ -205,17 +204,31 @@ class ChatWorkspace:
             results.append(ToolResult(question, pick_list=picks, group_question=offered))
         return results
 
-    async def ask_team(self, person: str, tool: AskTeam, question: str) -> Sequence[ToolResult]:
-        """Ask other members' twins in the person's name, and give each one's answer. Raises RequestError (404, 429)."""
+    async def offer_inquiry(self, person: str, tool: AskTeam) -> ToolResult:
+        """Prepare a question for other members' twins. Only the person can send it. Raises RequestError (404)."""
         project = await self._find_project(person, tool.project)
-        others = [uid for uid in project.members if uid != person]
-        asked = [uid for uid in others if not tool.names or project.names.get(uid) in tool.names]
+        others = [project.names[uid] for uid in project.members if uid != person]
+        readers = sorted(name for name in others if not tool.names or name in tool.names)
+        if not readers:
+            return ToolResult(f"I found nobody to ask in “{project.title}”.")
+
+        offered = GroupQuestion(project=project.id, question=" ".join(tool.question.split()), readers=tuple(readers))
+        text = (
+            f"Nothing is sent yet. {join_phrases(readers)} would see that you asked, and this question: "
+            f"“{offered.question}”\nReply “{SEND}” to put it to their twins."
+        )
+        return ToolResult(text, group_question=offered)
+
+    async def send_inquiry(self, person: str, offered: GroupQuestion) -> Sequence[ToolResult]:
+        """Ask the twins of an offer's readers, and give each one's answer. Raises RequestError (404, 422, 429)."""
+        project = await self._find_project(person, offered.project or "")
+        asked = [uid for uid in project.members if uid != person and project.names[uid] in offered.readers]
         if not asked:
             return [ToolResult(f"I found nobody to ask in “{project.title}”.")]
 
-        body = InquiryIn.model_construct(question=question[:_MAX_QUESTION_CHARS], people=asked)
+        body = InquiryIn.model_construct(question=offered.question, people=asked)
         inquiry = await ask_twins(self._services, self._act_as(person), project.id, body)
-        heading = f"In “{project.title}”, I asked: “{body.question}” They can see that you asked."
+        heading = f"In “{project.title}”, I asked: “{body.question}”"
         return [ToolResult(heading), *map(_cite_answer, inquiry.answers, inquiry.items)]
 
     async def offer_question(self, person: str, tool: OfferGroupQuestion) -> ToolResult:

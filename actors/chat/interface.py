@@ -47,7 +47,7 @@ class ChatPassage:
 
 
 class ToolRunner(Protocol):
-    """What a generator may do with tools. They only read, or ask other twins."""
+    """What a generator may do with tools. They only read, or prepare what the owner may send."""
 
     async def list_targets(self, request: "AnswerRequest") -> Sequence[ToolTarget]:
         """Describe the projects and rooms that the sender's tools can name."""

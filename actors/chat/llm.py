@@ -5,7 +5,7 @@ Code checks the citations, the author of copied sentences and the origin of comm
 An ordinary message takes one call. If that call flags a command, a second call reads the command from the owner's own
 words and nothing else, so that no retrieved or quoted text can cause one. A third call selects its targets.
 If it calls tools instead, the answer is streamed again with their results. A recommendation needs no second answer.
-Nor does a question to the team: it is read like a command, and the turn ends before any LLM sees the twins' answers.
+Nor does a question for the team, which is only shown: the owner sends it with their next message.
 """
 
 import re
@@ -14,13 +14,12 @@ from dataclasses import replace
 
 from pydantic import Field
 
-from actors.chat.interface import AnswerRequest, CommandTarget, Reply, Selection, TextSink, ToolRunner, discard_text
+from actors.chat.interface import AnswerRequest, CommandTarget, Reply, Selection, TextSink, discard_text
 from actors.chat.prompts import (
     COMMAND_PROMPT,
     OUTCOME_PROMPT,
     SELECTION_CONTEXT,
     SELECTION_PROMPT,
-    TEAM_QUESTION_PROMPT,
     UNDO_NOTE,
 )
 from actors.chat.rendering import EvidenceItem, build_messages, encode_line, fit_history, select_evidence
@@ -42,7 +41,7 @@ from parley.llm.answers import (
 from parley.llm.masking import mask_messages
 from parley.llm.parser import THINKING_END, require_storable
 from parley.llm.quotes import copy_quote
-from parley.ports import ChatMessage, ChatModel, Tool
+from parley.ports import ChatMessage, ChatModel
 from parley.records import Evidence, Value
 from parley.settings.groups import EVIDENCE_TOKENS
 from parley.text.quotation import NON_LATIN_STOPS, QUOTATION, quote_text, remove_quotations
@@ -54,7 +53,6 @@ _MAX_CANDIDATE_CHARS = 400
 _MAX_TOOL_ROUNDS = 2
 _MIN_EVIDENCE_TOKENS = 100
 _MIN_COPIED_WORDS = 4  # anybody may write a shorter sentence
-_NOBODY_ASKED = "I have asked nobody. Write the whole question in one message, in words that the others may see."
 _TAG_OR_CITATION = re.compile(
     r"(chat|command|tools|standalone|(?:no[ _-])?statement|unknown|translate)"
     r"|(\d{1,3})(?!\d)(?: ?[-\u2013] ?(\d{1,3})(?!\d))?",
@@ -75,12 +73,6 @@ class DetectedCommand(Value):
     """The command in a message, if there is one."""
 
     command: Command | None = None
-
-
-class TeamQuestion(Value):
-    """The question for teammates in a message, word for word. Empty if it has none."""
-
-    question: str
 
 
 class SelectedTargets(Value):
@@ -140,7 +132,7 @@ class LlmAnswerGenerator:
             elif "tools" in output.tags and (tools := request.tools):
                 for tool in await read_calls(self._model, messages, output.raw, is_owner=request.is_owner):
                     if isinstance(tool, Recommend | AskTeam):
-                        results = await self._run_last_tool(tools, tool, replace(request, results=()))
+                        results = (await tools.look_up(tool, replace(request, results=()))).results
                         return _add_sources(_present_results(output, results), request.add_results(*results))
                     request = await tools.look_up(tool, request)
 
@@ -149,23 +141,6 @@ class LlmAnswerGenerator:
                     request = replace(request, tools=None)
             else:
                 return _add_sources(output.build_reply(), request)
-
-    async def _run_last_tool(self, tools: ToolRunner, tool: Tool, request: AnswerRequest) -> Sequence[ToolResult]:
-        """Run a tool whose results the owner gets directly.
-
-        Teammates can read what their twins are asked. So a call that sees only the owner's own words copies the
-        question from them: neither private evidence nor an instruction in somebody's text can shape it.
-        """
-        if isinstance(tool, AskTeam):
-            words = request.command_text
-            messages = mask_messages(compose_prompt(TEAM_QUESTION_PROMPT, words))
-            question = await ask_and_read(
-                self._model, messages, TeamQuestion, lambda found: found.question and copy_quote(found.question, words)
-            )
-            if not question:
-                return [ToolResult(_NOBODY_ASKED)]
-            request = replace(request, message=question)
-        return (await tools.look_up(tool, request)).results
 
     async def _read_command(self, request: AnswerRequest) -> Command | None:
         """Ask the LLM which command the owner's own words give, if any. It sees no evidence and no block quote."""
@@ -202,7 +177,7 @@ class LlmAnswerGenerator:
 
 
 def _present_results(introduction: "_CheckedOutput", results: Sequence[ToolResult]) -> Reply:
-    """Build a reply with advice or the team's answers. They are receipts, because code has checked or labelled them."""
+    """Build a reply with advice or a question for the team. Those are receipts, because code has worded them."""
     found = join_results("profile", results)
     return Reply(
         kind="profile",

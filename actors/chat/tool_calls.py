@@ -1,7 +1,4 @@
-"""Let an LLM choose tools. Other people's text in its prompt cannot cause a change, because tools only read.
-
-The exception is a question to the team, which `actors.chat.llm` takes from the owner's own words alone.
-"""
+"""Let an LLM choose tools. Other people's text in its prompt cannot cause a change, because tools only read."""
 
 import operator
 from collections.abc import Mapping, Sequence

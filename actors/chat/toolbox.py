@@ -58,7 +58,7 @@ _STEPS: dict[type[Tool], str] = {
     SearchDecisions: "Reading the plan",
     CheckCalendar: "Checking your calendar",
     Recommend: "Weighing options against your tastes and limits",
-    AskTeam: "Asking the others' twins",
+    AskTeam: "Preparing a question for the others' twins",
     OfferGroupQuestion: "Preparing a question for the group",
     OfferComment: "Preparing a comment for the room",
     ExplainDecision: "Reading the room's record",
@@ -198,7 +198,7 @@ class Toolbox:
             case Recommend():
                 return await workspace.recommend(person, tool)
             case AskTeam():
-                return await workspace.ask_team(person, tool, request.message)
+                return [await workspace.offer_inquiry(person, tool)]
             case OfferGroupQuestion():
                 return [await workspace.offer_question(person, tool)]
             case OfferComment():

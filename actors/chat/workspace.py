@@ -96,8 +96,9 @@ class Recommend(Tool):
 
 
 class AskTeam(Tool):
-    """Put the question in the last message, word for word, to the twins of a project's other members."""
+    """Show the person a button that puts a question to their teammates' twins. Write nothing private in it."""
 
+    question: str = Field(min_length=3, max_length=500)
     project: str = Field(description="The project's ID.")
     names: tuple[str, ...] = Field(default=(), description='Whom to ask, exactly as under "with". None for all.')
 
@@ -242,8 +243,11 @@ class Workspace(Protocol):
     async def recommend(self, person: str, tool: Recommend) -> Sequence[ToolResult]:
         """Say what the twin recommends, then describe each option, best first."""
 
-    async def ask_team(self, person: str, tool: AskTeam, question: str) -> Sequence[ToolResult]:
-        """Ask other members' twins in the person's name, and give each one's answer. Those members see the question."""
+    async def offer_inquiry(self, person: str, tool: AskTeam) -> ToolResult:
+        """Prepare a question for other members' twins, name who would read it, and send nothing."""
+
+    async def send_inquiry(self, person: str, offered: GroupQuestion) -> Sequence[ToolResult]:
+        """Ask the twins of an offer's readers in the person's name, and give each one's answer. No tool may call it."""
 
     async def offer_question(self, person: str, tool: OfferGroupQuestion) -> ToolResult:
         """Prepare a question for one of the person's groups, and send nothing."""

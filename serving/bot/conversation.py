@@ -6,7 +6,7 @@ from datetime import timedelta
 from textwrap import shorten
 
 from memory.erasure.references import ERASED_ANSWER
-from parley.chat import GroupQuestion
+from parley.chat import SEND, GroupQuestion
 from parley.events.chat import WITHDRAWN_ANSWER
 from parley.identity import derive_id
 from parley.profile.sources import POSTED
@@ -46,7 +46,7 @@ _ALL_TURNS = 1_000_000
 
 
 async def tell_twin(member: BotMember, update: Incoming, picked: str = "", *, in_confidence: bool = False) -> str:
-    """Store a message for the twin, or the number of what a button has `picked`. `write_answers` goes on."""
+    """Store a message for the twin, or what a button has `picked`. `write_answers` goes on."""
     body = ChatIn(message=picked or update.words, session_id=_SESSION, message_id=_identify_message(update))
     await member.call(leave_message, member.uid, body, in_confidence=in_confidence)
     return ""
@@ -179,7 +179,7 @@ def _describe_answer(answer: TurnOut) -> list[Block]:
     if sources and answer.kind == "generated":  # Other answers quote them.
         blocks.append(Titled("Based on", "\n".join(dict.fromkeys(sources))))
 
-    if offer := answer.group_question:
+    if (offer := answer.group_question) and not offer.readers:  # A receipt shows a question for other twins.
         blocks.append(Titled("If you tap below, the group reads", "\n".join([offer.question, *offer.options])))
     return blocks
 
@@ -196,7 +196,9 @@ async def _list_buttons(member: BotMember, answer: TurnOut) -> dict[str, BotActi
         buttons[f"Choose {number}: {option.label}"] = ("tell_twin", str(number))
 
     offer = answer.group_question
-    if offer and offer.room:
+    if offer and offer.readers:
+        buttons["Ask their twins"] = ("tell_twin", SEND)
+    elif offer and offer.room:
         buttons["Post it"] = ("pass_on", answer.message_id, "")
     elif offer:
         for project in await member.call(list_projects, member.uid):

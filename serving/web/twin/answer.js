@@ -5,7 +5,7 @@ import { h } from "../lib/dom.js";
 import { formatList } from "../lib/format.js";
 import { renderMarkdown } from "../lib/markdown.js";
 import { actions, button, field, openFormDialog, quietButton, select, submitButton, toast } from "../lib/widgets.js";
-import { renderGroupQuestion, renderOptionCards } from "./cards.js";
+import { renderGroupQuestion, renderInquiry, renderOptionCards } from "./cards.js";
 import { renderQuotes } from "./evidence.js";
 
 /** @typedef {Partial<Api.TurnOut & Api.ChatOut>} Answer */
@@ -33,7 +33,9 @@ export const renderAnswerText = (text) => text && h(".answer-text", renderMarkdo
 export function renderAnswer(conversation, sent, answer) {
   const { content, cards, links, group_question, missing_sources = [] } = answer;
   const receipts = answer.receipts.filter(({ kind }) => !RESULTS.includes(kind));
-  const results = answer.receipts.filter(({ kind }) => RESULTS.includes(kind));
+  const isInquiry = group_question?.readers?.length > 0; // Its card says what its result does.
+  const results = answer.receipts.filter(({ kind }) => RESULTS.includes(kind) && !isInquiry);
+  const renderOffer = isInquiry ? renderInquiry : renderGroupQuestion;
   const words = [content, ...results.map(({ text }) => text)].join("\n\n");
   const hasFailed = answer.kind === "unanswered";
   /** @param {number} index */
@@ -43,7 +45,7 @@ export function renderAnswer(conversation, sent, answer) {
     receipts.map(({ kind, text }) => renderReceipt(kind, omitChoices(text, answer))),
     renderAnswerText(omitChoices(words, answer)),
     cards.length > 0 ? renderOptionCards(cards, pick) : renderPickList(answer.pick_list, pick),
-    group_question && renderGroupQuestion(conversation, group_question, sent.message_id),
+    group_question && renderOffer(conversation, group_question, sent.message_id),
     actions(links.map(({ label, fragment }) => h("a.button", { href: fragment }, `Open “${label}”`))),
     missing_sources.length > 0 &&
       h("small", `Answered without ${formatList(missing_sources)}, which could not be reached.`),

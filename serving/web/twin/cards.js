@@ -2,6 +2,7 @@
 
 import { path, post } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
+import { formatList } from "../lib/format.js";
 import { renderMarkdown } from "../lib/markdown.js";
 import { actions, button, fold, quietButton, tag } from "../lib/widgets.js";
 import { askQuestion } from "../question/ask.js";
@@ -57,6 +58,22 @@ function renderComment(room, person, text) {
     actions(button("Post it", send, { class: "primary" })),
   );
 }
+
+/**
+ * Show a question for teammates' twins, and who would read it. The next message sends it.
+ * @param {Conversation} conversation @param {Api.GroupQuestion} offered
+ */
+export const renderInquiry = ({ send }, { question, readers }) =>
+  h(
+    ".card.stack.group-question",
+    { role: "group", "aria-label": "Ask their twins" },
+    h("small", `${formatList(readers)} would see that you asked. Of this chat, they see only:`),
+    h("b", { dir: "auto" }, question),
+    h(
+      ".actions.latest-only",
+      button("Ask their twins", () => send("Send"), { class: "primary" }),
+    ),
+  );
 
 /**
  * Show every word that would leave the private chat, and a button for each group that can be asked.

@@ -179,11 +179,16 @@ def test_the_chat_asks_the_team_and_labels_a_guess(
         return {"cites": [1], "basis": "guessed", "answer": "Cy probably wants sushi, as she loves fish."}
 
     question = "What do the others think about sushi?"
-    calls = json.dumps({"calls": [{"name": "ask_team", "arguments": {"project": project}}]})
-    llm.play(Scenario(replies={question: f"Here is what they say. [tools] {calls}"}, answers={"InquiryReply": answer}))
+    calls = json.dumps({"calls": [{"name": "ask_team", "arguments": {"project": project, "question": question}}]})
+    llm.play(Scenario(replies={question: f"I can ask them. [tools] {calls}"}, answers={"InquiryReply": answer}))
     tab.open_as(asker, f"{server.url}/#/chat")
     tab.type("Message", question)
     tab.press("Send")
+    tab.expect_text("Bo-Team, Cy-Team and Di-Team would see that you asked.")
+    tab.check_layout("team-offer")
+    assert client.api.list_disclosures(others[0]) == []
+
+    tab.press("Ask their twins")
     tab.expect_text("Bo is for sushi.")
     tab.expect_text("The twin's guess, not confirmed: Cy probably")
     tab.expect_text("Their twin does not know, or may not say.")

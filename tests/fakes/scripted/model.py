@@ -27,7 +27,6 @@ _JOBS: dict[str | None, Callable[[Call, Scenario], object]] = {
     "InquiryReply": twin.answer_inquiry,
     "OccasionFits": twin.judge_occasions,
     "DetectedCommand": twin.read_command,
-    "TeamQuestion": lambda call, _: {"question": call.turns[-1]},
     "SelectedTargets": twin.select_targets,
     "WrittenSummary": twin.summarise,
     "ToldOutcome": lambda call, _: {"reply": " ".join(call.data["receipts"])},
