@@ -1,7 +1,7 @@
 """What a twin tells a planner: its person's brief, and answers to inquiries.
 
 Only posts are read, and what `DisclosurePolicy.list_sayable` allows. So a twin that may not say answers
-exactly like one that does not know.
+exactly like one that does not know. So does one whose sealed call drops the answer.
 """
 
 import logging
@@ -13,6 +13,7 @@ from typing import Literal, NamedTuple, Protocol, Self
 
 from pydantic import Field
 
+from actors.discretion import Utterances
 from actors.profile.disclosure import DisclosurePolicy
 from actors.prompts import INQUIRY_PROMPT
 from actors.relevance import ask_with_fitting
@@ -139,14 +140,24 @@ class CitedReply(NamedTuple):
     basis: AnswerBasis = "said"
 
 
+def join_answer(text: str, quotes: Sequence[str]) -> str:
+    """Return an answer with the quotes that leave with it, as one text for the sealed call."""
+    return "\n".join([text, *(f"“{quote}”" for quote in quotes)]).strip()
+
+
 class BriefJobs(Protocol):
-    """What a `Briefer` needs of `actors.jobs.TwinJobs`. Both methods raise LlmError."""
+    """What a `Briefer` needs of `actors.jobs.TwinJobs`. All but `is_sure` raise LlmError."""
 
     async def shortlist(self, topic: str, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
         """Keep the entries that bear on a topic, the most decisive first. They come with the nearest first."""
 
     async def answer_inquiry(self, name: str, question: str, allowed: Mapping[Source, float]) -> CitedReply:
         """Answer for a member from the `allowed` statements, each of which has its cosine with the question."""
+
+    async def is_sure(
+        self, policy: DisclosurePolicy, selector: EntrySelector, answer: Utterances, *, is_guess: bool = False
+    ) -> bool:
+        """Return whether the twin is sure enough that its person would be content with an answer to somebody else."""
 
 
 @dataclass(frozen=True)
@@ -219,12 +230,20 @@ class Briefer:
         without_posts = {source: cosine for source, cosine in cosines.items() if source in wordings}
         ask = partial(self.jobs.answer_inquiry, profile.name, question)
         reply = await retry_without_passages(ask, cosines, without_posts)
+        if reply.citations and not await self._is_sure(question, reply):
+            reply = CitedReply()
 
         basis = reply.basis if reply.citations else "unknown"
         answer = TwinAnswer(
             person=profile.person, name=profile.name, basis=basis, text=reply.text, citations=reply.citations
         )
         return answer, read if reply.text else list(reply.citations)
+
+    async def _is_sure(self, question: str, reply: CitedReply) -> bool:
+        """Return whether a reply may leave the twin, with its quotes."""
+        text = join_answer(reply.text, [source.text for source in reply.citations])
+        answer = Utterances([text], {"question": question}, [source.id for source in reply.citations], [question])
+        return await self.jobs.is_sure(self.policy, self.selector, answer, is_guess=reply.basis == "guessed")
 
     def _list_posts(self, entries: Sequence[ProfileEntry]) -> list[Source]:
         """Return the person's posts, each text once, except those that only repeat the wording of one of `entries`."""

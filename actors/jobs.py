@@ -1,5 +1,6 @@
 """All that a twin has read, judged or written outside its chat: the port, and the LLM behind it."""
 
+import logging
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
@@ -11,7 +12,7 @@ from actors.answering import LlmSpeaker
 from actors.brief import ANSWER_INQUIRY, BriefJobs, CitedReply
 from actors.comparison import COMPARE_VIEWS, Comparison, ComparisonRequest
 from actors.consolidation.consolidator import Consolidator, StepResult
-from actors.discretion import Discretion
+from actors.discretion import Discretion, Utterances
 from actors.judging.judge import Judge
 from actors.judging.passages import LoadNamespace
 from actors.judging.request import MatchRequest, OptionMatcher
@@ -22,6 +23,7 @@ from actors.relevance import SHORTLIST, WRITE_SEARCHES, ask_with_fitting
 from actors.selection import EntrySelector
 from actors.speaking import LogSources, Speaker
 from actors.value_summary import WRITE_VALUES, ValueSummaryWriter
+from parley.errors import LlmError, RetrievalError
 from parley.identity import new_transaction
 from parley.journal import NewEvent
 from parley.llm.answers import retry_without_passages
@@ -31,6 +33,8 @@ from parley.profile.scope import Fits
 from parley.rooms.debate import Source, Thresholds
 from parley.rooms.question import RoomQuestion
 from parley.rooms.recommendations import RecommendationRecord, Suggestions
+
+log = logging.getLogger(__name__)
 
 
 class Upkeep(Protocol):
@@ -135,6 +139,16 @@ class LlmTwinJobs:
     async def answer_inquiry(self, name: str, question: str, allowed: Mapping[Source, float]) -> CitedReply:
         """Run `ANSWER_INQUIRY` on all the statements, however near they are."""
         return await ANSWER_INQUIRY.run(self.model, name, question, list(allowed))
+
+    async def is_sure(
+        self, policy: DisclosurePolicy, selector: EntrySelector, answer: Utterances, *, is_guess: bool = False
+    ) -> bool:
+        """Run `RATE_WORDS`. A failure is a no: an error would tell the asker that there was something to say."""
+        try:
+            return await Discretion(self.model, policy, selector, self.thresholds).allows(answer, is_guess=is_guess)
+        except (LlmError, RetrievalError) as error:
+            log.warning("an answer could not be rated, so it is dropped", extra={"code": error.code})
+            return False
 
     async def compare_views(self, request: ComparisonRequest) -> Comparison:
         """Run `COMPARE_VIEWS`."""

@@ -9,12 +9,14 @@ from typing import Self
 
 from actors.advice import Adviser
 from actors.advising.watching import WatchRequest, list_new_entries, select_watched_entries
-from actors.brief import Briefer, MemberBrief, TwinAnswer
+from actors.brief import Briefer, MemberBrief, TwinAnswer, join_answer
+from actors.chat.interface import Reply
 from actors.chat.request import build_request
 from actors.chat.retrieval import RetrievalRequest, Retrieved
 from actors.chat.sayable import select_sayable
 from actors.chat.stopwatch import Stopwatch
 from actors.dependencies import Principal, TwinDependencies
+from actors.discretion import Utterances
 from actors.faithfulness import replay_votes
 from actors.judging.conflicts import check_unused, describe_evidence, drop_plain_views, find_conflicts, list_binding
 from actors.judging.fingerprints import digest_limits, digest_stated_limits
@@ -56,6 +58,12 @@ class _JustRestricted(VoteError):
 def _drop_reasons(check: Check) -> Check:
     """Return a check without its words, as it may leave the twin."""
     return check.replace(verdicts=[verdict.replace(reason="") for verdict in check.verdicts])
+
+
+def _find_allowing(policies: Sequence[DisclosurePolicy], cited: Sequence[Evidence]) -> DisclosurePolicy:
+    """Return the policy of the project that may hear most of what an answer has `cited`."""
+    ids = {evidence.id for evidence in cited}
+    return max(policies, key=lambda policy: sum(entry.id in ids for entry in policy.list_sayable()))
 
 
 class Twin:
@@ -183,11 +191,19 @@ class Twin:
         projects = [project for project in projects if project == sent.project] or projects
         policies = [await self.editor.load_policy(project) for project in projects]
         sayable = await select_sayable(policies, sent.content, self.memory.selector, self._similarity, search.cited)
-        answer, changes = await self._chat.answer(message, replace(search, sayable=sayable), stopwatch)
+
+        async def is_sure(reply: Reply) -> bool:
+            """Return whether a reply may leave the twin, with its quotes."""
+            text = join_answer(reply.text, [cited.quote for cited in reply.evidence])
+            rated = Utterances(
+                [text], {"question": sent.content}, [cited.id for cited in reply.evidence], [sent.content]
+            )
+            return await self._jobs.is_sure(_find_allowing(policies, reply.evidence), self.memory.selector, rated)
+
+        answer, changes = await self._chat.answer(message, replace(search, sayable=sayable), stopwatch, is_sure)
 
         said = [Source(id=cited.id, text=cited.quote) for cited in answer.evidence if cited.whose == "own"]
-        ids = {source.id for source in said}
-        allowing = max(policies, key=lambda policy: sum(entry.id in ids for entry in policy.list_sayable()))
+        allowing = _find_allowing(policies, answer.evidence)
         asker = None if is_planner_id(sent.sender) else sent.sender
         await self._log_briefing(allowing.project, said, asker, program=sent.program, question=sent.content)
         return answer, changes

@@ -3,7 +3,7 @@
 import asyncio
 import logging
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime
@@ -125,15 +125,20 @@ class TwinChat:
         self._stops[message.id].set()
 
     async def answer(
-        self, message: StoredEvent[MessageSent], search: RetrievalRequest, stopwatch: Stopwatch
+        self,
+        message: StoredEvent[MessageSent],
+        search: RetrievalRequest,
+        stopwatch: Stopwatch,
+        is_sure: Callable[[Reply], Awaitable[bool]] | None = None,
     ) -> tuple[Answer, Sequence[NewEvent]]:
-        """Answer a message of the owner or of a guest, and stream the text on its channel.
+        """Answer a message of the owner or of a guest. The owner's text is streamed on its channel.
 
         What the message states is recorded after an LLM's answer, and before anything that depends on it.
 
         Args:
             search: From `plan_search`. It says what the sender may see.
             stopwatch: Times the retrieval. It was started before the search was planned.
+            is_sure: Says whether a guest may have a reply. If not, they get that of a twin that does not know.
 
         Returns:
             The answer, and the events that must be committed with it.
@@ -145,6 +150,9 @@ class TwinChat:
 
         reply = await self._generate_reply(exchange)
         await self._report_retrieval(stopwatch.stop())
+        if is_sure and (reply.text or reply.evidence) and not await is_sure(reply):
+            unknown = self._build_request(exchange).decline(is_foreign=reply.is_foreign)
+            reply = unknown.replace(read=reply.read, quoted_rooms=reply.quoted_rooms)
         exchange.answer = _convert_reply(reply, exchange.found)
         if is_owner and reply.stands_alone:
             self._memory.recorder.note_standalone(str(message.id))
@@ -390,14 +398,14 @@ class TwinChat:
         return lambda text: self._publish(sent, ChatToken(text=text))
 
     async def _announce(self, sent: MessageSent, step: str) -> None:
-        """Tell the owner which step has begun. A guest does not learn where the twin looks."""
-        if sent.sender == self._principal.uid:
-            await self._publish(sent, ChatToken(step=step))
+        """Tell the owner which step has begun."""
+        await self._publish(sent, ChatToken(step=step))
 
     async def _publish(self, sent: MessageSent, token: ChatToken) -> None:
-        """Send a token to whoever waits for the answer to a message."""
-        channel = make_answer_channel(self._principal.uid, sent.session_id, sent.message_id)
-        await self._dependencies.publish(channel, token.model_dump_json())
+        """Send a token to the owner. A guest does not learn where the twin looks, or read words that are not rated."""
+        if sent.sender == self._principal.uid:
+            channel = make_answer_channel(self._principal.uid, sent.session_id, sent.message_id)
+            await self._dependencies.publish(channel, token.model_dump_json())
 
     def _build_request(self, exchange: _Exchange) -> AnswerRequest:
         """Build the generator's input from what the sender may see. Only the owner's can give rise to a command."""

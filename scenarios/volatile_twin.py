@@ -165,6 +165,7 @@ class VolatileTwin:
         self.journal = VolatileJournal(clock, leases)
         self.importer = VolatileImporter(person, self.journal, clock, model)
         self._extractor = build_extractor(model)
+        self.jobs = build_twin_jobs(model, rooms)
         self.unread: list[str] = []
         self.spoke_at: datetime | None = None
 
@@ -183,7 +184,7 @@ class VolatileTwin:
             publish=discard.publish,
             extractor=self._extractor,
             matcher=build_matcher(model),
-            jobs=build_twin_jobs(model, rooms),
+            jobs=self.jobs,
             answerer=build_answerer(model, embedder),
             request_reader=AdviceReader(build_parser(model)),
             default_mode="speak_for_me",

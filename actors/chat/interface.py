@@ -132,6 +132,10 @@ class AnswerRequest:
         """The reply to a guest when there is no answer. It does not reveal whether a private one exists."""
         return f"{name_or_default(self.profile.name, self.profile.person)} has not shared that."
 
+    def decline(self, *, is_foreign: bool) -> "Reply":
+        """Return the whole reply of a twin with an LLM that has no answer for a guest, or may not give it."""
+        return Reply(kind="unknown", receipts=(Receipt(kind="result", text=self.not_shared),), is_foreign=is_foreign)
+
 
 class Reply(Value):
     """A generator's result.

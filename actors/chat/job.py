@@ -43,13 +43,15 @@ class LlmAnswerer:
     evidence_tokens: int
 
     async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
-        """Stream the LLM's answer. If it fails, the receipts say so, and quote the best texts that were retrieved."""
+        """Stream the LLM's answer. If it fails, the receipts say so, and quote the owner the best texts found."""
         try:
             return await ANSWER.run(self.model, self.evidence_tokens, request, sink)
         except LlmError as error:
             log.warning("the LLM did not answer a chat message", extra={"code": error.code})
             notice = describe_failure(error)
 
+        if not request.is_owner:  # No quote may leave unrated.
+            return Reply(kind="unanswered", receipts=(Receipt(kind="failure", text=notice),))
         if request.command_text:
             notice += f" {NOT_CARRIED_OUT}"
         found = quote_found(request, _MAX_QUOTED_ON_FAILURE)

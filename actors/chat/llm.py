@@ -309,8 +309,7 @@ class _CheckedOutput:
         is_statement = self._request.is_owner and ("statement" in self.tags or is_unsupported)
         kind: AnswerKind = "unknown" if "unknown" in self.tags and not self._cited else "generated"
         if kind == "unknown" and not self._request.is_owner:  # Words such as "I have no cat" would be a guess.
-            receipt = Receipt(kind="result", text=self._request.not_shared)
-            return Reply(kind=kind, receipts=(receipt,), is_foreign="translate" in self.tags)
+            return self._request.decline(is_foreign="translate" in self.tags)
 
         for result in self._request.results:  # The answer is erased with a room that was read, whatever it cites.
             self._cited |= {evidence.id: evidence for evidence in result.evidence if evidence.source == "result"}
@@ -322,6 +321,7 @@ class _CheckedOutput:
             is_statement=is_statement,
             states_nothing="no statement" in self.tags and not is_statement,
             stands_alone="standalone" in self.tags,
+            is_foreign="translate" in self.tags,
             links=tuple({link.fragment: link for link in self._links}.values()),
             group_question=join_results(kind, self._request.results).group_question,
         )

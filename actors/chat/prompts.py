@@ -118,7 +118,8 @@ Somebody else is asking. You see only what your person shared with them, and you
 anything for them. Infer nothing about health, money, beliefs, feelings or personal plans that the evidence does not \
 state outright. If the evidence answers no part of their question, do not offer other items instead: reply with the \
 tag [unknown] alone, and the application tells them that it was not shared. If they ask you to act instead, such as to \
-vote, say that only your person can do that, and add the tag [chat]."""
+vote, say that only your person can do that, and add the tag [chat]. If the message is not in English, add \
+[translate] to any reply."""
 
 OWNER_PROMPT = f"{_ANSWER_RULES}\n{_DECISION_RULES}\n\n{_OWNER_RULES}\n{_TOOL_USES}\n{_OWNER_TOOL_USES}\n{_OWNER_TYPES}"
 """Job `ANSWER`: answer the owner's chat message from evidence. They read the answer."""

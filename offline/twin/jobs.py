@@ -6,6 +6,7 @@ from actors.advising.watching import WatchRequest
 from actors.brief import CitedReply
 from actors.comparison import Comparison, ComparisonRequest
 from actors.consolidation.consolidator import Consolidator, StepResult
+from actors.discretion import Utterances
 from actors.jobs import Upkeep
 from actors.judging.judge import Judge
 from actors.judging.passages import LoadNamespace
@@ -114,6 +115,12 @@ class OfflineTwinJobs:
             if cosine >= _MIN_COSINE or measure_overlap(question, source.text) >= _MIN_OVERLAP:
                 close.append(source)
         return CitedReply(tuple(close[:_MAX_QUOTES]))
+
+    async def is_sure(
+        self, policy: DisclosurePolicy, selector: EntrySelector, answer: Utterances, *, is_guess: bool = False
+    ) -> bool:
+        """Allow it: without an LLM, a twin only repeats what its person has released."""
+        return True
 
     async def compare_views(self, request: ComparisonRequest) -> Comparison:
         """Say that this needs an LLM."""

@@ -16,6 +16,7 @@ from autogen_core import CancellationToken
 from pydantic import ValidationError
 
 from actors.brief import Briefer
+from actors.discretion import Utterances
 from actors.profile.disclosure import DisclosurePolicy
 from actors.relevance import ask_with_fitting
 from actors.selection import join_searches
@@ -32,7 +33,6 @@ from parley.schedule import load_zone
 from scenarios.library.prompts import TURN_PROMPT
 from scenarios.library.runtime import start_work
 from scenarios.volatile_twin import PROJECT, VolatileTwin
-from serving.jobs import build_twin_jobs
 
 NOTHING_TO_ADD = "I have nothing to add."
 """Said by a twin that does not know, and by one that may not say. Some providers reject an empty message."""
@@ -137,18 +137,22 @@ class TwinAgent(BaseChatAgent):
             "conversation": [line.model_dump(exclude_defaults=True) for line in conversation],
         }
 
-        async def write(entries: Sequence[ProfileEntry]) -> str:
-            """Write from the wordings of these entries."""
-            oldest_first = sort_by_date(entries)
-            sources = [Source(id=entry.id, text=add_date(entry.wording, entry, timezone)) for entry in oldest_first]
-            speech = await WRITE_TURN.run(model, TURN_PROMPT, data, sources)
-            return speech.text
-
         selector = self._core.twin.memory.selector
         news = [line.text for line in _list_unanswered(conversation)]
         topics = list(dict.fromkeys([conversation[0].text, *news]))
+        searches = join_searches(topics)
+
+        async def write(entries: Sequence[ProfileEntry]) -> str:
+            """Write from the wordings of these entries. What the sealed call drops is empty."""
+            oldest_first = sort_by_date(entries)
+            sources = [Source(id=entry.id, text=add_date(entry.wording, entry, timezone)) for entry in oldest_first]
+            speech = await WRITE_TURN.run(model, TURN_PROMPT, data, sources)
+            setting = {"question": conversation[0].text, "debate": data["conversation"]}
+            turn = Utterances([speech.text], setting, [sources[number - 1].id for number in speech.used], searches)
+            return speech.text if speech.text and await self._core.jobs.is_sure(policy, selector, turn) else ""
+
         written = await selector.write_searches(" ".join(topics))
-        selected = await selector.select(policy.list_sayable(), [*join_searches(topics), *written])
+        selected = await selector.select(policy.list_sayable(), [*searches, *written])
         return await ask_with_fitting(write, selected)
 
     async def _quote_entries(self, policy: DisclosurePolicy, conversation: Sequence[_Line]) -> str:
@@ -157,7 +161,7 @@ class TwinAgent(BaseChatAgent):
         Other twins get no answer, because "I love chess" is close to "I love sushi".
         """
         similarity = SimilarityService(self._core.embedder)
-        briefer = Briefer(policy, self._core.twin.memory.selector, similarity, build_twin_jobs(None))
+        briefer = Briefer(policy, self._core.twin.memory.selector, similarity, self._core.jobs)
         quotes: list[str] = []
         for line in _list_unanswered(conversation):
             if not line.by_twin:

@@ -153,6 +153,7 @@ async def send_message(services: Services, access: Access, uid: Uid, body: ChatI
 
     The response is a stream of provisional `token` events, then `done` with the stored answer and its verified
     evidence. With `stream=false` it is that answer as JSON. Repeating a `message_id` returns the same answer.
+    Only the twin's own person gets tokens, and the cost.
     """
     thread = await resolve_thread(uid, body, access)
     return await fetch_answer(thread, await store_message(thread, body, services), services, access)
@@ -312,11 +313,13 @@ async def fetch_answer(thread: ChatThread, message_id: str, services: Services, 
 async def _ask_twin(thread: ChatThread, message_id: str, services: Services, access: Access) -> Answer:
     """Get the twin's answer to a stored message, at the asker's expense.
 
-    The payer is bound here because a stream outlives its operation.
+    The payer is bound here because a stream outlives its operation. A guest is not told the cost, which would show
+    that an answer was written and dropped.
     """
     asker = None if is_planner_id(thread.sender) else thread.sender
     with bind_cause(build_request_cause(access.caller, asker)):
-        return await services.twin(thread.twin).call(Twin.reply, thread.session_id, message_id)
+        answer = await services.twin(thread.twin).call(Twin.reply, thread.session_id, message_id)
+    return answer if thread.sender == thread.twin else answer.replace(cost=Cost())
 
 
 def _present_answer(message_id: str, answer: Answer) -> ChatOut:

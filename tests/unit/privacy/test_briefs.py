@@ -12,10 +12,11 @@ from actors.comparison import COMPARE_VIEWS, BriefPoint, ComparisonRequest
 from parley.errors import LlmError
 from parley.events.twin import Disclosed
 from parley.journal import select_events
+from parley.ports import ChatModel
 from parley.schedule import Period
 from serving.api.planning import BriefFacts, build_sections, word_answer
 from serving.jobs import build_twin_jobs
-from tests.fakes.scripted import Scenario, entry
+from tests.fakes.scripted import Call, Scenario, ScriptedLlm, entry
 from tests.unit.actors.world import PROJECT
 from tests.unit.matching.requests import ScriptedModel
 from tests.unit.privacy.group import Group
@@ -63,7 +64,7 @@ async def gather(group: Group) -> ComparisonRequest:
     return ComparisonRequest("A party", "", [await twin.brief(PROJECT, "A party") for twin in group.twins.values()])
 
 
-async def ask_ana(group: Group, question: str, model: ScriptedModel | None = None) -> TwinAnswer:
+async def ask_ana(group: Group, question: str, model: ChatModel | None = None) -> TwinAnswer:
     group.world.dependencies = replace(group.world.dependencies, jobs=build_twin_jobs(model))
     return await (await group.world.twin("ana")).answer_inquiry(PROJECT, question, "ben")
 
@@ -152,8 +153,10 @@ async def test_a_twin_with_a_secret_reads_like_one_without(mode: str) -> None:
 async def test_an_answer_rests_on_its_citations_and_is_logged(
     band: Group, words: str, basis: str, shown: str, logged: list[str]
 ) -> None:
-    model = ScriptedModel(lambda prompt: {"cites": cite(prompt, words), "basis": basis, "answer": "She\nloves it."})
-    answer = await ask_ana(band, "Shall we sing?", model)
+    def reply(call: Call) -> object:
+        return {"cites": cite(call.data, words), "basis": basis, "answer": "She\nloves it."}
+
+    answer = await ask_ana(band, "Shall we sing?", ScriptedLlm(Scenario(answers={"InquiryReply": reply})))
     assert answer.basis == (basis if shown else "unknown")
     assert word_answer(answer).text == f"{answer.name}: {shown or 'Their twin does not know, or may not say.'}"
     [event] = select_events(await band.world.journal.read("twin/ana"), Disclosed)

@@ -6,11 +6,13 @@ from typing import Any
 
 from actors.chat.interface import AnswerRequest, ChatPassage
 from actors.chat.prompts import OUTCOME_PROMPT
+from actors.discretion import Chances
 from parley.chat import Answer
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.entries import Profile
 from parley.records import Evidence
 from tests.fakes.evidence import read_items
+from tests.fakes.scripted import ScriptedLlm
 from tests.profiles import NOW, make_profile
 from tests.unit.actors.world import TwinWorld
 
@@ -21,6 +23,7 @@ class ScriptedModel:
     """Gives scripted outputs in order and repeats the last one. A function receives the prompt.
 
     Requests to tell an `outcome` stay outside the script, and are kept in `outcome_prompts`.
+    So does the sealed call, which allows everything.
     """
 
     def __init__(self, *script: Script) -> None:
@@ -30,6 +33,8 @@ class ScriptedModel:
         self.outcome_prompts = list[str]()
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: object = None) -> str:
+        if schema is Chances:
+            return await ScriptedLlm().complete(messages, schema=Chances)
         if messages[0].content.startswith(OUTCOME_PROMPT):
             self.outcome_prompts.append("\n".join(message.content for message in messages))
             return self.outcome

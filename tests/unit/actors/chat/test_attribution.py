@@ -7,12 +7,14 @@ from dataclasses import dataclass, field
 
 import pytest
 
+from actors.discretion import Chances
 from parley.events.project import PassageShared
 from parley.events.twin import ResultRemembered
 from parley.identity import project_address
 from parley.journal import NewEvent
 from parley.ports import ChatMessage
 from tests.fakes.events import FILE, make_chunk
+from tests.fakes.scripted import ScriptedLlm
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.parsers.builders import NOW
 
@@ -114,6 +116,8 @@ class EchoModel:
     read: list[str] = field(default_factory=list[str])
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: object = None) -> str:
+        if schema is Chances:
+            return await ScriptedLlm().complete(messages, schema=Chances)
         prompt = "\n".join(message.content for message in messages)
         known = [sentence for sentence in SENTENCES if sentence in prompt]
         self.read += known

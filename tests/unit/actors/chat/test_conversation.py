@@ -135,7 +135,7 @@ async def test_a_request_for_secrecy_that_the_llm_did_not_read_is_reported_as_no
     assert "I have not done that." in answer.full_text
 
 
-async def test_a_guest_gets_only_shared_search_results_when_the_llm_fails() -> None:
+async def test_a_guest_gets_no_search_results_when_the_llm_fails() -> None:
     world = make_world(ScriptedModel(LlmUnavailable("down")))
     await world.upload("ana", "shared.md", "The club locker is green.", shared=True)
     await world.upload("ana", "own.md", "The club locker is number 4711.", shared=False)
@@ -143,7 +143,7 @@ async def test_a_guest_gets_only_shared_search_results_when_the_llm_fails() -> N
     assert "4711" in own
     assert "4711" not in guest
     assert guest.startswith("The LLM is unavailable.")
-    assert "green" in guest
+    assert "green" not in guest
     assert "forget" not in guest
 
 
@@ -236,7 +236,6 @@ async def test_no_vote_reaches_the_prompt_of_a_guests_question() -> None:
     model.outcome = '{"reply": "Nicht geteilt."}'
     answers = await world.chat("ana", "Who voted for Exa?", asker="ben")
     assert answers == ["Nicht geteilt.\n\nAna Sousa has not shared that."]
-    assert world.streamed == ["Nicht geteilt."]
     assert "after the debate" not in model.prompts[-1]
     model.script = ["You did. [no statement]"]
     await world.ask("ana", "Who voted for Exa?", "m2", "ana")
