@@ -13,6 +13,7 @@ from typing import Literal, NamedTuple, Protocol, Self
 
 from pydantic import Field
 
+from actors.chat.decisions import FoundDecision
 from actors.discretion import Utterances
 from actors.profile.disclosure import DisclosurePolicy
 from actors.prompts import INQUIRY_PROMPT
@@ -32,7 +33,7 @@ from parley.profile.wording import is_worded_plainly
 from parley.profile.work import Capacity, Skill
 from parley.records import Value
 from parley.rooms.debate import Source, SpeakingMode
-from parley.schedule import Period
+from parley.schedule import Period, load_zone
 
 log = logging.getLogger(__name__)
 
@@ -40,6 +41,7 @@ MAX_WANTS = 40
 """The most tastes and opinions in a brief, and the most skills beside them."""
 
 _MAX_POST_CHARS = 12_000
+_MAX_PLAN_CHARS = 8_000
 
 AnswerBasis = Literal["said", "guessed", "unknown"]
 """The member has answered the question, or their twin works out a likely answer, or nothing points either way."""
@@ -124,6 +126,20 @@ class TwinAnswer(Value):
         return f"The twin's guess, not confirmed: {self.text}" if self.basis == "guessed" else self.text
 
 
+class Inquiry(NamedTuple):
+    """A question for a member, and the decisions of the project's `plan` that bear most on it."""
+
+    question: str
+    plan: Sequence[Source] = ()
+
+    @classmethod
+    def build(cls, question: str, decisions: Sequence[FoundDecision], timezone: str) -> Self:
+        """Word as many of the decisions as fit, which come best first."""
+        zone = load_zone(timezone)
+        plan = (Source(id=found.decision.evidence_id, text=found.cite(question, zone).text) for found in decisions)
+        return cls(question, take_fitting(plan, lambda decision: len(decision.text), _MAX_PLAN_CHARS))
+
+
 class InquiryReply(Value):
     """An answer for one member."""
 
@@ -151,7 +167,7 @@ class BriefJobs(Protocol):
     async def shortlist(self, topic: str, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
         """Keep the entries that bear on a topic, the most decisive first. They come with the nearest first."""
 
-    async def answer_inquiry(self, name: str, question: str, allowed: Mapping[Source, float]) -> CitedReply:
+    async def answer_inquiry(self, name: str, inquiry: Inquiry, allowed: Mapping[Source, float]) -> CitedReply:
         """Answer for a member from the `allowed` statements, each of which has its cosine with the question."""
 
     async def is_sure(
@@ -208,17 +224,18 @@ class Briefer:
             left_out=len(others) - len(wants) - len(skills),
         )
 
-    async def answer_inquiry(self, question: str) -> tuple[TwinAnswer, list[Source]]:
+    async def answer_inquiry(self, inquiry: Inquiry) -> tuple[TwinAnswer, list[Source]]:
         """Answer a question from the person's posts and what the group may hear.
 
         Return the answer, and all sources that may have shaped it. Raises LlmError too.
         """
+        question = inquiry.question
         sayable = self.policy.list_sayable()
         written = await self.selector.write_searches(question) if sayable else ()
         selected = await self.selector.select(sayable, [question, *written])
-        return await ask_with_fitting(partial(self._answer_from, question), selected)
+        return await ask_with_fitting(partial(self._answer_from, inquiry), selected)
 
-    async def _answer_from(self, question: str, selected: Sequence[ProfileEntry]) -> tuple[TwinAnswer, list[Source]]:
+    async def _answer_from(self, inquiry: Inquiry, selected: Sequence[ProfileEntry]) -> tuple[TwinAnswer, list[Source]]:
         """Answer an inquiry from these entries and the person's posts."""
         profile = self.policy.profile
         entries = sort_by_date(selected)
@@ -226,23 +243,27 @@ class Briefer:
         wordings = [Source(id=entry.id, text=entry.wording) for entry in entries]
         read = [*wordings, *posts]
 
-        cosines = await self._measure_cosines(read, [question])
+        cosines = await self._measure_cosines(read, [inquiry.question])
         without_posts = {source: cosine for source, cosine in cosines.items() if source in wordings}
-        ask = partial(self.jobs.answer_inquiry, profile.name, question)
-        reply = await retry_without_passages(ask, cosines, without_posts)
-        if reply.citations and not await self._is_sure(question, reply):
+        reply = await retry_without_passages(
+            lambda asked: self.jobs.answer_inquiry(profile.name, *asked),
+            (inquiry, cosines),
+            (Inquiry(inquiry.question), without_posts),
+        )
+        if reply.citations and not await self._is_sure(inquiry, reply):
             reply = CitedReply()
 
         basis = reply.basis if reply.citations else "unknown"
         answer = TwinAnswer(
             person=profile.person, name=profile.name, basis=basis, text=reply.text, citations=reply.citations
         )
-        return answer, read if reply.text else list(reply.citations)
+        return answer, [*read, *inquiry.plan] if reply.text else list(reply.citations)
 
-    async def _is_sure(self, question: str, reply: CitedReply) -> bool:
+    async def _is_sure(self, inquiry: Inquiry, reply: CitedReply) -> bool:
         """Return whether a reply may leave the twin, with its quotes."""
         text = join_answer(reply.text, [source.text for source in reply.citations])
-        answer = Utterances([text], {"question": question}, [source.id for source in reply.citations], [question])
+        setting = {"question": inquiry.question, "project": [decision.text for decision in inquiry.plan]}
+        answer = Utterances([text], setting, [source.id for source in reply.citations], [inquiry.question])
         return await self.jobs.is_sure(self.policy, self.selector, answer, is_guess=reply.basis == "guessed")
 
     def _list_posts(self, entries: Sequence[ProfileEntry]) -> list[Source]:
@@ -269,14 +290,15 @@ class Briefer:
         return dict(zip(sources, similarities.max(axis=1).tolist(), strict=True))
 
 
-async def _answer_with_llm(model: ChatModel, name: str, question: str, allowed: Sequence[Source]) -> CitedReply:
+async def _answer_with_llm(model: ChatModel, name: str, inquiry: Inquiry, allowed: Sequence[Source]) -> CitedReply:
     """Have the LLM answer for a member from the `allowed` statements. An answer that cites none is dropped."""
     if not allowed:
         return CitedReply()
 
     sources = dict(enumerate(allowed, 1))
     statements = {number: source.text for number, source in sources.items()}
-    data = {"name": name, "statements": statements, "question": question}
+    plan = [decision.text for decision in inquiry.plan]
+    data = {"name": name, "statements": statements, "plan": plan, "question": inquiry.question}
     messages = compose_prompt(INQUIRY_PROMPT, data)
 
     def read(reply: InquiryReply) -> CitedReply:

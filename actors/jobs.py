@@ -9,7 +9,7 @@ from typing import Protocol
 from actors.advising.suggestions import SUGGEST
 from actors.advising.watching import WATCH, WatchRequest
 from actors.answering import LlmSpeaker
-from actors.brief import ANSWER_INQUIRY, BriefJobs, CitedReply
+from actors.brief import ANSWER_INQUIRY, BriefJobs, CitedReply, Inquiry
 from actors.comparison import COMPARE_VIEWS, Comparison, ComparisonRequest
 from actors.consolidation.consolidator import Consolidator, StepResult
 from actors.discretion import Discretion, Utterances
@@ -136,9 +136,9 @@ class LlmTwinJobs:
         """Run `SHORTLIST`, on as many of the entries as the model's context takes."""
         return await ask_with_fitting(partial(SHORTLIST.run, self.model, {"question": topic}), entries)
 
-    async def answer_inquiry(self, name: str, question: str, allowed: Mapping[Source, float]) -> CitedReply:
+    async def answer_inquiry(self, name: str, inquiry: Inquiry, allowed: Mapping[Source, float]) -> CitedReply:
         """Run `ANSWER_INQUIRY` on all the statements, however near they are."""
-        return await ANSWER_INQUIRY.run(self.model, name, question, list(allowed))
+        return await ANSWER_INQUIRY.run(self.model, name, inquiry, list(allowed))
 
     async def is_sure(
         self, policy: DisclosurePolicy, selector: EntrySelector, answer: Utterances, *, is_guess: bool = False

@@ -9,7 +9,7 @@ from typing import Self
 
 from actors.advice import Adviser
 from actors.advising.watching import WatchRequest, list_new_entries, select_watched_entries
-from actors.brief import Briefer, MemberBrief, TwinAnswer, join_answer
+from actors.brief import Briefer, Inquiry, MemberBrief, TwinAnswer, join_answer
 from actors.chat.interface import Reply
 from actors.chat.request import build_request
 from actors.chat.retrieval import RetrievalRequest, Retrieved
@@ -279,9 +279,10 @@ class Twin:
         return brief
 
     async def answer_inquiry(self, project: str, question: str, asker: str | None, program: str = "") -> TwinAnswer:
-        """Answer from what the person discloses, after journaling it. `asker` is None for a `program`."""
+        """Answer from what the person discloses, and the plan, after journaling it. `asker` is None for a `program`."""
         briefer = await self._load_briefer(project, question)
-        answer, read = await briefer.answer_inquiry(question)
+        decisions = await self._dependencies.find_decisions(project, question, None)
+        answer, read = await briefer.answer_inquiry(Inquiry.build(question, decisions, self.principal.timezone))
         ids = [source.id for source in read]
         await self._log_briefing(
             project, answer.citations, asker, program=program, question=question, answer=answer.labelled_text, read=ids

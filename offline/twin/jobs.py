@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 
 from actors.advising.watching import WatchRequest
-from actors.brief import CitedReply
+from actors.brief import CitedReply, Inquiry
 from actors.comparison import Comparison, ComparisonRequest
 from actors.consolidation.consolidator import Consolidator, StepResult
 from actors.discretion import Utterances
@@ -108,11 +108,11 @@ class OfflineTwinJobs:
         """Keep all entries."""
         return list(entries)
 
-    async def answer_inquiry(self, name: str, question: str, allowed: Mapping[Source, float]) -> CitedReply:
+    async def answer_inquiry(self, name: str, inquiry: Inquiry, allowed: Mapping[Source, float]) -> CitedReply:
         """Cite up to three statements that are close to the question in meaning or in words."""
         close = []
         for source, cosine in sorted(allowed.items(), key=lambda pair: -pair[1]):
-            if cosine >= _MIN_COSINE or measure_overlap(question, source.text) >= _MIN_OVERLAP:
+            if cosine >= _MIN_COSINE or measure_overlap(inquiry.question, source.text) >= _MIN_OVERLAP:
                 close.append(source)
         return CitedReply(tuple(close[:_MAX_QUOTES]))
 

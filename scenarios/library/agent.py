@@ -15,7 +15,7 @@ from autogen_agentchat.messages import BaseChatMessage, HandoffMessage, TextMess
 from autogen_core import CancellationToken
 from pydantic import ValidationError
 
-from actors.brief import Briefer
+from actors.brief import Briefer, Inquiry
 from actors.discretion import Utterances
 from actors.profile.disclosure import DisclosurePolicy
 from actors.relevance import ask_with_fitting
@@ -165,7 +165,7 @@ class TwinAgent(BaseChatAgent):
         quotes: list[str] = []
         for line in _list_unanswered(conversation):
             if not line.by_twin:
-                answer, _ = await briefer.answer_inquiry(line.text)
+                answer, _ = await briefer.answer_inquiry(Inquiry(line.text))
                 quotes += [source.text for source in answer.citations]
         return "\n".join(dict.fromkeys(quotes))
 

@@ -21,6 +21,7 @@ from tests.fakes.evidence import read_items
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list
 from tests.unit.actors.chat.support import ScriptedModel, make_world, send
 from tests.unit.actors.world import NOW, PROJECT, TwinWorld
+from tests.unit.privacy.group import Group
 
 EARLY, BETWEEN, LATE = (NOW - timedelta(days) for days in (120, 100, 10))
 ITEMS = ("Build a pond", "Plant six apple trees", "Paint the shed green", "Lay a path", "Buy a bench", "Mend the gate")
@@ -124,3 +125,14 @@ async def test_only_members_get_decisions(members: list[str], asker: str, monkey
     await world.chat("ana", "What did we decide about the fence?", asker=asker)
     assert len(model.prompts) == 3
     assert "hedge" not in str(model.prompts)
+
+
+async def test_an_inquiry_reads_as_much_of_the_plan_as_fits(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("actors.brief._MAX_PLAN_CHARS", 250)
+    group = await Group.create(ana="I love fences.", ben="")
+    await group.allow_everything("ana")
+    group.world.set_plan([FENCE, GARDEN, HEDGE])
+    await (await group.world.twin("ana")).answer_inquiry(PROJECT, "Fences, or a hedge for the neighbours?", "ben")
+
+    [prompt] = group.world.llm.list_prompts("InquiryReply")
+    assert ("A hedge" in prompt, "apple trees" in prompt, "Chain link" in prompt) == (True, False, False)
