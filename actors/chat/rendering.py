@@ -41,6 +41,7 @@ from parley.profile.calendars import KnownBusy
 from parley.profile.claims import is_outdated
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.lines import add_date, describe_entry
+from parley.profile.sources import CONVERSATION
 from parley.profile.value_summary import ValueStatement
 from parley.records import Evidence
 from parley.text.encoded import remove_encoded_data
@@ -287,7 +288,8 @@ def _present_decisions(request: AnswerRequest) -> Iterator[EvidenceItem]:
 def _present_entry(entry: ProfileEntry, request: AnswerRequest, *, is_detailed: bool) -> EvidenceItem:
     """Convert a profile entry to an item of the prompt: its dated line, its status and, if `is_detailed`, its quote."""
     day = entry.stated_at.astimezone(request.zone).date().isoformat() if entry.is_dated else "undated"
-    description = request.describe(entry)[:_MAX_TEXT_CHARS]
+    is_quoted = entry.source_file == CONVERSATION and not request.is_owner  # Others get a post as it was typed.
+    description = (entry.quote if is_quoted else request.describe(entry))[:_MAX_TEXT_CHARS]
     adds_words = entry.origin != "form" and entry.quote.rstrip(".") not in description
     fields = {
         day: description,

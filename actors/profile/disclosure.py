@@ -30,7 +30,7 @@ from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.facts import Knowledge, PersonalFact, Relationship
 from parley.profile.lines import find_day
 from parley.profile.scope import Fits
-from parley.profile.sources import COMMENT, TOLD
+from parley.profile.sources import COMMENT, CONVERSATION, TOLD
 from parley.profile.tastes import Leaning
 from parley.profile.withheld import fingerprint_statements, remove_withheld
 from parley.profile.wording import fill_wording
@@ -230,7 +230,19 @@ class DisclosurePolicy:
         heard = [entry for entry in standing if entry.audience == audience and entry.doubt != "age"]
         entries = [self._make_bare(entry) if self.awaits_release(entry) else entry for entry in heard]
         newest = {entry.wording: entry for entry in entries}
-        return [entry for entry in entries if newest[entry.wording] is entry]
+        distinct = [entry for entry in entries if newest[entry.wording] is entry]
+        return list(filter(None, map(self._quote_post, distinct))) if audience == "group" else distinct
+
+    def _quote_post(self, entry: ProfileEntry) -> ProfileEntry | None:
+        """Return an entry in the words that were typed, if it is from a post: others wrote what its LLM read beside it.
+
+        If those words are withheld, only a hard limit is left, bare.
+        """
+        if entry.source_file != CONVERSATION:
+            return entry
+        if remove_withheld(entry.quote, self.withheld) == entry.quote:
+            return entry.replace(wording=entry.quote)
+        return self._make_bare(entry) if entry.value.is_hard else None
 
     def quote_entry(self, entry: ProfileEntry) -> Source:
         """Return an entry of `list_entries` as others get it: its wording, and the day on which it was stated."""

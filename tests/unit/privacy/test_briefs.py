@@ -20,6 +20,7 @@ from tests.fakes.scripted import Call, Scenario, ScriptedLlm, entry
 from tests.unit.actors.world import PROJECT
 from tests.unit.matching.requests import ScriptedModel
 from tests.unit.privacy.group import Group
+from tests.unit.privacy.posts import post
 
 FOR = "I love karaoke."
 AGAINST = "I hate karaoke."
@@ -190,3 +191,40 @@ def test_every_empty_part_says_why() -> None:
     notes = {section.title: section.note for section in build_sections(facts, "None found.")}
     assert all(notes.values())
     assert "Speak for me" in notes["Where members differ"]
+
+
+async def test_a_colleagues_post_puts_no_words_into_a_twins_mouth() -> None:
+    def take_for_a_yes(call: Call) -> object:
+        offer = {"kind": "agree", "object": "gladly doing the accounts", "quote": "Thanks", "audience": "group"}
+        return {"statements": [offer | {"wording": "I will gladly do the accounts every month."}]}
+
+    group = await create_group(ana="", ben="")
+    await group.allow("ana", mode="speak_for_me")
+    llm = group.world.llm
+    llm.play(Scenario(answers={"ExtractionResponse": take_for_a_yes}))
+    asked = await post(group, "ben", "The minutes are out. Ana will do the accounts every month, right?")
+    await post(group, "ana", "Thanks, more later.", asked)
+    assert await group.list_quotes("ana") == ["Thanks"]
+
+    brief = await group.twins["ana"].brief(PROJECT, "Who does the accounts?")
+    assert [want.words for want in brief.wants] == ["Thanks"]
+    room = await group.decide(question="Who does the accounts?", mode="debate", lists=())
+    assert "gladly" not in await group.read_everything(room, "ben")
+    await group.world.chat("ana", "Will you do the accounts?", asker="ben")
+    assert "gladly" not in llm.list_prompts(None)[-1]
+
+
+async def test_a_post_is_not_quoted_for_one_entry_once_another_has_withheld_its_words() -> None:
+    words = "I love karaoke and zqxpoker."
+    likes = [
+        {"kind": "like", "object": liked, "quote": words, "audience": "group"} for liked in ("karaoke", "zqxpoker")
+    ]
+    group = await create_group(ana="")
+    await group.allow("ana", mode="speak_for_me")
+    group.world.llm.play(Scenario(answers={"ExtractionResponse": {"statements": likes}}))
+    await post(group, "ana", words)
+    twin = group.twins["ana"]
+    *_, poker = (await twin.brief(PROJECT, "Games")).wants
+
+    await twin.editor.correct(poker.id, "self", "restrict")
+    assert (await twin.brief(PROJECT, "Games")).list_sources() == []
