@@ -1,5 +1,6 @@
 """Where a direct message goes. When in doubt it is spoken to nobody, and none is discarded."""
 
+import json
 from datetime import timedelta
 from typing import Any, cast
 
@@ -296,3 +297,16 @@ def test_limits_are_entered_and_shown_and_only_the_mediator_gets_them(chat: Chat
     assert "vegan" in chat.see("• Allergic to sesame").text.split("What never works")[0].lower()
     tap(chat.ben, chat.direct, "I have finished")
     be_told(chat.ben, chat.direct, "go to your twin again")
+
+
+def test_a_question_for_the_others_twins_waits_for_a_tap(chat: Chat) -> None:
+    asked = {"name": "ask_team", "arguments": {"project": chat.project, "question": "Who has a van?"}}
+    chat.llm.play(Scenario(replies={"the others": f"[tools] {json.dumps({'calls': [asked]})}"}))
+    [ana] = set(chat.api.get_project(chat.project).members) - {chat.uid}
+    chat.write("What do the others drive?")
+    offer = chat.see("would see that you asked, and this question: “Who has a van?”", "Ask their twins")
+    assert chat.api.list_disclosures(ana) == []
+
+    chat.ben.tap(offer, "Ask their twins")
+    chat.see("Their twin does not know, or may not say.")
+    assert [logged.question for logged in chat.api.list_disclosures(ana)] == ["Who has a van?"]

@@ -16,6 +16,7 @@ from serving.auth.rate_limits import MAX_STREAMS
 from serving.auth.tokens import issue_local_token
 from tests.e2e.agent_protocols import exchange, make_user_message, open_socket
 from tests.e2e.server import ApiClient, RunningServer, assert_problem, make_meeting
+from tests.fakes.scripted import Scenario, ScriptedEndpoint
 from tests.patience import PATIENCE_S
 
 ANA = "ana-apis"
@@ -175,6 +176,31 @@ def test_edit_replaces_a_message_only_with_chat_id_and_history(
         completion = complete(*history, make_user_message(f"I am allergic to {food}."))
         assert [entry["description"] for entry in completion["recorded"]] == [f"Allergic to {food}"]
     assert client.list_preferences(uid) == [f"dealbreaker {food}" for food in left]
+
+
+def test_a_chat_program_sends_a_question_to_the_team_with_one_word(client: ApiClient, llm: ScriptedEndpoint) -> None:
+    uid, other = (client.create_person(name) for name in ("asks-team", "is-asked"))
+    arguments = {"project": client.create_project("asked-team", uid, other), "question": "Who has a van?"}
+    calls = json.dumps({"calls": [{"name": "ask_team", "arguments": arguments}]})
+    llm.play(Scenario(replies={"the others": f"[tools] {calls}"}))
+
+    def complete(*messages: Any) -> Any:
+        body = {"model": f"{uid}:self", "messages": messages}
+        return client.http.post("/v1/chat/completions", json=body).raise_for_status().json()["choices"][0]["message"]
+
+    asked = make_user_message("What do the others drive?")
+    offer = complete(asked)
+    assert "Reply “Send”" in offer["content"]
+    assert client.api.list_disclosures(other) == []
+    assert "Their twin does not know" in complete(asked, offer, make_user_message("send"))["content"]
+    assert [logged.question for logged in client.api.list_disclosures(other)] == ["Who has a van?"]
+
+
+def test_a_guest_is_not_told_what_an_answer_cost(client: ApiClient) -> None:
+    uid, other = (client.create_person(name) for name in ("costly", "asks-costly"))
+    client.create_project("costly-team", uid, other)
+    costs = [client.api.chat(uid, message="Any hobby?", asker=asker).cost.tokens_read for asker in (uid, other)]
+    assert list(map(bool, costs)) == [True, False]
 
 
 def test_another_author_teaches_nothing_and_reads_nothing_private(client: ApiClient) -> None:

@@ -184,7 +184,7 @@ def test_the_chat_asks_the_team_and_labels_a_guess(
     tab.open_as(asker, f"{server.url}/#/chat")
     tab.type("Message", question)
     tab.press("Send")
-    tab.expect_text("Bo-Team, Cy-Team and Di-Team would see that you asked.")
+    tab.expect_text("Bo, Cy and Di would see that you asked.")
     tab.check_layout("team-offer")
     assert client.api.list_disclosures(others[0]) == []
 
