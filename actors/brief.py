@@ -8,6 +8,7 @@ import logging
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import date
 from functools import partial
 from typing import Literal, NamedTuple, Protocol, Self
 
@@ -52,7 +53,13 @@ class BriefEntry(Value):
 
     id: str
     words: str
+    said_on: date | None = Field(default=None, description="Null if that is not known.")
     value: ProfileValue | None = Field(default=None, description="Only if it says no more than the words.")
+
+    @property
+    def source(self) -> Source:
+        """Its words with their day."""
+        return Source(id=self.id, text=self.words, said_on=self.said_on)
 
 
 class MemberBrief(Value):
@@ -73,7 +80,7 @@ class MemberBrief(Value):
     def list_sources(self) -> list[Source]:
         """Return the words of every entry and post in the brief, each with its ID."""
         entries = (*self.needs, *self.wants, *self.skills, *self.hours)
-        return [*(Source(id=entry.id, text=entry.words) for entry in entries), *self.posts]
+        return [*(entry.source for entry in entries), *self.posts]
 
     def leave_out(self, texts: Collection[str]) -> Self:
         """Return the brief without the wants and posts whose whole text is in `texts`, and count them as left out."""
@@ -83,10 +90,10 @@ class MemberBrief(Value):
         return self.replace(wants=wants, posts=posts, left_out=self.left_out + removed)
 
 
-def _present_entry(entry: ProfileEntry) -> BriefEntry:
-    """Convert an entry for a brief: its wording, and its typed value only if that reveals no more."""
+def _present_entry(entry: ProfileEntry, quoted: Source) -> BriefEntry:
+    """Convert an entry for a brief: its `quoted` wording, and its typed value only if that reveals no more."""
     value = entry.value if is_worded_plainly(entry) or isinstance(entry.value, Capacity) else None
-    return BriefEntry(id=entry.id, words=entry.wording, value=value)
+    return BriefEntry(id=entry.id, words=quoted.text, said_on=quoted.said_on, value=value)
 
 
 def _add_up_hours(profile: Profile, period: Period) -> float | None:
@@ -206,7 +213,7 @@ class Briefer:
 
         parts: dict[str, list[BriefEntry]] = defaultdict(list)
         for entry in (*limits, *bearing):
-            parts[_choose_part(entry.value)].append(_present_entry(entry))
+            parts[_choose_part(entry.value)].append(_present_entry(entry, self.policy.quote_entry(entry)))
         wants = parts["wants"][:MAX_WANTS]
         skills = parts["skills"][:MAX_WANTS]
 
@@ -240,7 +247,7 @@ class Briefer:
         profile = self.policy.profile
         entries = sort_by_date(selected)
         posts = take_fitting(self._list_posts(entries), lambda post: len(post.text), _MAX_POST_CHARS)
-        wordings = [Source(id=entry.id, text=entry.wording) for entry in entries]
+        wordings = list({entry.wording: self.policy.quote_entry(entry) for entry in entries}.values())
         read = [*wordings, *posts]
 
         cosines = await self._measure_cosines(read, [inquiry.question])
@@ -261,7 +268,7 @@ class Briefer:
 
     async def _is_sure(self, inquiry: Inquiry, reply: CitedReply) -> bool:
         """Return whether a reply may leave the twin, with its quotes."""
-        text = join_answer(reply.text, [source.text for source in reply.citations])
+        text = join_answer(reply.text, [source.dated_text for source in reply.citations])
         setting = {"question": inquiry.question, "project": [decision.text for decision in inquiry.plan]}
         answer = Utterances([text], setting, [source.id for source in reply.citations], [inquiry.question])
         return await self.jobs.is_sure(self.policy, self.selector, answer, is_guess=reply.basis == "guessed")
@@ -296,7 +303,7 @@ async def _answer_with_llm(model: ChatModel, name: str, inquiry: Inquiry, allowe
         return CitedReply()
 
     sources = dict(enumerate(allowed, 1))
-    statements = {number: source.text for number, source in sources.items()}
+    statements = {number: source.dated_text for number, source in sources.items()}
     plan = [decision.text for decision in inquiry.plan]
     data = {"name": name, "statements": statements, "plan": plan, "question": inquiry.question}
     messages = compose_prompt(INQUIRY_PROMPT, data)

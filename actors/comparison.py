@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import date
 from functools import partial
 
 from pydantic import Field
@@ -13,6 +14,7 @@ from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
 from parley.llm.job import Job
 from parley.ports import ChatModel
 from parley.records import Value
+from parley.rooms.debate import Source
 
 _MAX_COMPARISON_CHARS = 60_000
 
@@ -22,6 +24,7 @@ class BriefQuote(Value):
 
     person: str
     text: str
+    said_on: date | None = None
 
 
 class BriefSide(Value):
@@ -98,11 +101,18 @@ async def _compare_with_llm(model: ChatModel, request: ComparisonRequest) -> Com
         "goal": request.goal,
         "project": request.description,
         "decisions": {number: request.plan[id] for number, id in line_ids.items()},
-        "statements": {number: {"by": names[quote.person], "words": quote.text} for number, quote in quotes.items()},
+        "statements": {
+            number: {"by": names[quote.person], "words": _date_words(quote)} for number, quote in quotes.items()
+        },
     }
 
     messages = compose_prompt(COMPARISON_PROMPT, data)
     return await ask_and_read(model, messages, ComparedViews, partial(_read_views, quotes, line_ids))
+
+
+def _date_words(quote: BriefQuote) -> str:
+    """Return a quote's words as a prompt shows them, after their day."""
+    return Source(id="", text=quote.text, said_on=quote.said_on).dated_text
 
 
 def _read_views(quotes: Mapping[int, BriefQuote], line_ids: Mapping[int, str], output: ComparedViews) -> Comparison:
@@ -125,7 +135,9 @@ def _select_quotes(members: Sequence[MemberBrief]) -> list[BriefQuote]:
 
 def _list_quotes(member: MemberBrief) -> list[BriefQuote]:
     """Return every statement of a member's brief as a quote by them."""
-    return [BriefQuote(person=member.person, text=source.text) for source in member.list_sources()]
+    return [
+        BriefQuote(person=member.person, text=source.text, said_on=source.said_on) for source in member.list_sources()
+    ]
 
 
 def _resolve_point(point: PointOutput, quotes: Mapping[int, BriefQuote], line_ids: Mapping[int, str]) -> BriefPoint:

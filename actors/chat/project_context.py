@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from datetime import datetime
 from functools import partial
 
 from actors.dependencies import ChatJournal, PeopleLookup, TwinDependencies, load_name
@@ -20,6 +21,7 @@ from parley.profile.withheld import remove_withheld
 from parley.records import Authorship, Evidence
 from parley.rooms.debate import Source
 from parley.rooms.question import RoomQuestion
+from parley.schedule import load_zone
 from parley.text.credentials import has_credentials, mask_secrets
 from parley.text.quotation import split_quotable
 
@@ -82,7 +84,9 @@ class SharedContext:
                 if text.is_common:  # Others uploaded it too, as with minutes, so it is not the person's view.
                     continue
                 withheld = policy.withheld | text.withheld
-                paragraphs = _split_posts(text.stored)
+                written_at = _find_writing_time(text.stored)
+                day = written_at and written_at.astimezone(load_zone(policy.whole.timezone)).date()
+                paragraphs = [post.replace(said_on=day) for post in _split_posts(text.stored)]
                 posts += [post for post in paragraphs if remove_withheld(post.text, withheld) == post.text]
 
             if len(posts) >= _MAX_POSTS or len(found) < limit:
@@ -132,7 +136,7 @@ class SharedContext:
         text = found.stored
         event = found.stored.event
         withheld = found.withheld
-        written_at = None if isinstance(event, PassageShared) and event.dated_by == "upload" else text.occurred_at
+        written_at = _find_writing_time(text)
         cite = partial(Evidence, id=str(text.id), source="context", valid_from=written_at, score=found.score)
 
         if isinstance(event, NoteAdded):
@@ -206,6 +210,11 @@ async def read_conversation(
         if text := " ".join(remove_withheld(message.text, match.withheld).split()):
             lines.append(ContextCitation(source=str(match.stored.id), quote=f"{name}: {text}"))
     return lines
+
+
+def _find_writing_time(text: StoredEvent[ProjectText]) -> datetime | None:
+    """Return when a project's text was written, or None if only its upload has a date."""
+    return None if isinstance(text.event, PassageShared) and text.event.dated_by == "upload" else text.occurred_at
 
 
 def _split_posts(text: StoredEvent[ProjectText]) -> Iterator[Source]:

@@ -35,7 +35,9 @@ def build_request(search: RetrievalRequest, found: Retrieved, fold: ProfileFold,
     view = _View(fold, search.projects)
     shown = view.profile.by_id
     entries = [entry for entry in search.sayable.entries if entry.id not in shown]
-    wordings = [ChatPassage(evidence=wording) for wording in search.sayable.passages if wording.id not in shown]
+    wordings = [
+        ChatPassage(wording, wording.valid_from) for wording in search.sayable.passages if wording.id not in shown
+    ]
 
     ranked = dict.fromkeys(cited.id for cited in search.cited)
     ranked |= dict.fromkeys(cited.id for cited in (*found.evidence, *entries))

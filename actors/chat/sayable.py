@@ -1,10 +1,11 @@
-"""What a twin may tell a member who asks it: the same wordings as in a brief, and nothing of where they come from."""
+"""What a twin may tell a member who asks it: the same wordings as in a brief, with their day but not their source."""
 
 from collections.abc import Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
 from actors.profile.budget import select_entries
+from actors.profile.citations import cite_statement
 from actors.profile.disclosure import DisclosurePolicy
 from actors.selection import EntrySelector
 from actors.similarity import SimilarityService
@@ -13,6 +14,7 @@ from parley.profile.entries import ProfileEntry
 from parley.profile.lines import sort_by_date
 from parley.profile.wording import is_worded_plainly
 from parley.records import Evidence
+from parley.schedule import load_zone
 
 
 class Sayable(NamedTuple):
@@ -50,21 +52,23 @@ async def select_sayable(
     entries: list[ProfileEntry] = []
     passages: list[Evidence] = []
     for entry in selected:
+        bare = _strip_origin(entry, policies[0].whole.timezone)
         if is_worded_plainly(entry) and not (entry.is_narrow or entry.begins_later):
-            entries.append(_strip_origin(entry))
+            entries.append(bare)
         else:
-            passages.append(Evidence(id=entry.id, source="preference", quote=entry.wording, whose="own"))
+            passages.append(cite_statement(bare.id, bare))
     return Sayable(entries, passages)
 
 
-def _strip_origin(entry: ProfileEntry) -> ProfileEntry:
-    """Return an entry that quotes its wording, and shows no file, sentence, reason or date."""
+def _strip_origin(entry: ProfileEntry, timezone: str) -> ProfileEntry:
+    """Return an entry that quotes its wording, and shows no file, sentence, reason or time of day."""
+    day = entry.stated_at.astimezone(load_zone(timezone)).replace(hour=0, minute=0, second=0, microsecond=0)
     return ProfileEntry(
         id=entry.id,
         value=entry.value,
         quote=entry.wording,
         origin=entry.origin,
-        stated_at=entry.stated_at,
-        valid_from=entry.stated_at,
-        dated_by="upload",
+        stated_at=day,
+        valid_from=day,
+        dated_by=entry.dated_by,
     )

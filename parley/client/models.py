@@ -184,6 +184,8 @@ class BriefEntry(Model):
 
     id: str
     words: str
+    said_on: date | None = None
+    """Null if that is not known."""
     value: (
         Allergy
         | Diet
@@ -221,6 +223,7 @@ class BriefQuote(Model):
 
     person: str
     text: str
+    said_on: date | None = None
 
 
 class BriefSide(Model):

@@ -982,7 +982,7 @@ class Operations:
 
         The response is a stream of provisional `token` events, then `done` with the stored answer and its
         verified evidence. With `stream=false` it is that answer as JSON. Repeating a `message_id` returns the
-        same answer.
+        same answer. Only the twin's own person gets tokens, and the cost.
         """
 
     @stream("POST", "/twin/{uid}/chat", query=["stream"], fixed={"stream": True})
@@ -1001,7 +1001,7 @@ class Operations:
 
         The response is a stream of provisional `token` events, then `done` with the stored answer and its
         verified evidence. With `stream=false` it is that answer as JSON. Repeating a `message_id` returns the
-        same answer.
+        same answer. Only the twin's own person gets tokens, and the cost.
         """
 
     @operation("POST", "/twin/{uid}/chat/stop", query=["session_id"])

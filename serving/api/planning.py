@@ -6,13 +6,14 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from pydantic import ConfigDict, Field
 
 from actors.brief import MemberBrief, TwinAnswer
-from actors.comparison import BriefPoint, ComparisonRequest
+from actors.comparison import BriefPoint, BriefQuote, ComparisonRequest
 from actors.twin import Twin
 from memory.journal.project_context import ProjectNote
 from negotiation.shared.names import distinguish_names
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnusable, RequestError, RetrievalError
 from parley.identity import PersonId
 from parley.rooms.config import CONCURRENT_TWINS
+from parley.rooms.debate import Source
 from parley.schedule import Period
 from parley.system.log import bind_scope
 from parley.text.quotation import name_or_default, quote_text
@@ -225,8 +226,13 @@ def word_answer(answer: TwinAnswer) -> ReportItem:
     if answer.basis == "unknown":
         return ReportItem(text=f"{answer.name}: Their twin does not know, or may not say.")
     text = answer.labelled_text or "Their closest words are:"
-    quotes = [quote_text(citation.text) for citation in answer.citations]
+    quotes = list(map(_quote_dated, answer.citations))
     return ReportItem(text=f"{answer.name}: {text}", details=quotes)
+
+
+def _quote_dated(words: Source | BriefQuote) -> str:
+    """Quote a member's words, with the day on which they said them if that is known."""
+    return f"{quote_text(words.text)} ({words.said_on})" if words.said_on else quote_text(words.text)
 
 
 def _build_section(title: str, items: list[ReportItem], if_empty: str) -> ReportSection:
@@ -240,7 +246,7 @@ def _word_point(point: BriefPoint, names: Mapping[str, str]) -> ReportItem:
     for side in point.sides:
         holders = ", ".join(dict.fromkeys(names[quote.person] for quote in side.quotes))
         details.append(f"{side.view} ({holders})")
-        details += [f"{names[quote.person]}: {quote_text(quote.text)}" for quote in side.quotes]
+        details += [f"{names[quote.person]}: {_quote_dated(quote)}" for quote in side.quotes]
 
     if point.settled_by:
         details.append("The plan settles this.")
@@ -260,7 +266,7 @@ def _build_work_section(members: Sequence[MemberBrief]) -> ReportSection:
     """Build the section on members' skills and hours, with a note on who has shared none."""
     items = []
     for member in members:
-        details = [entry.words for entry in (*member.skills, *member.hours)]
+        details = [_quote_dated(entry.source) for entry in (*member.skills, *member.hours)]
         if member.hours_in_period is not None:
             details.append(f"Up to {member.hours_in_period:g} hours in the period, less any absence that is not listed")
         if details:
@@ -284,9 +290,9 @@ def _word_members(brief: BriefFacts) -> list[ReportItem]:
 
     items = []
     for member in brief.members:
-        said = [*(want.words for want in member.wants), *(post.text for post in member.posts)]
-        details = [f"Hard limit: {need.words}" for need in member.needs]
-        details += [quote_text(text) for text in dict.fromkeys(said) if (member.person, text) not in quoted]
+        said = [*(want.source for want in member.wants), *member.posts]
+        details = [f"Hard limit: {_quote_dated(need.source)}" for need in member.needs]
+        details += dict.fromkeys(_quote_dated(words) for words in said if (member.person, words.text) not in quoted)
         details += _explain_gaps(member)
         if details:
             items.append(ReportItem(text=member.name, details=details))

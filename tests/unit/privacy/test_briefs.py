@@ -13,6 +13,7 @@ from parley.errors import LlmError
 from parley.events.twin import Disclosed
 from parley.journal import select_events
 from parley.ports import ChatModel
+from parley.profile.tastes import Preference
 from parley.schedule import Period
 from serving.api.planning import BriefFacts, build_sections, word_answer
 from serving.jobs import build_twin_jobs
@@ -26,6 +27,7 @@ FOR = "I love karaoke."
 AGAINST = "I hate karaoke."
 HOURS = "I can work at most 10 hours a week."
 AWAY = "I am away from 7 to 13 September 2026."
+NO_FACTS = dict.fromkeys(("context", "decisions", "tasks", "open_questions", "agreements", "differences"), ())
 FORTNIGHT = Period(start=date(2026, 9, 7), end=date(2026, 9, 20))
 
 
@@ -185,9 +187,8 @@ async def test_offline_a_twin_quotes_only_what_is_close(band: Group) -> None:
 
 
 def test_every_empty_part_says_why() -> None:
-    empty = dict.fromkeys(("context", "decisions", "tasks", "open_questions", "agreements", "differences"), ())
     members = [MemberBrief(person="ana", name="Ana")]
-    facts = BriefFacts(description="", decisions_left_out=0, members=members, **empty)
+    facts = BriefFacts(description="", decisions_left_out=0, members=members, **NO_FACTS)
     notes = {section.title: section.note for section in build_sections(facts, "None found.")}
     assert all(notes.values())
     assert "Speak for me" in notes["Where members differ"]
@@ -204,10 +205,10 @@ async def test_a_colleagues_post_puts_no_words_into_a_twins_mouth() -> None:
     llm.play(Scenario(answers={"ExtractionResponse": take_for_a_yes}))
     asked = await post(group, "ben", "The minutes are out. Ana will do the accounts every month, right?")
     await post(group, "ana", "Thanks, more later.", asked)
-    assert await group.list_quotes("ana") == ["Thanks"]
+    assert await group.list_quotes("ana") == ["Thanks, more later."]
 
     brief = await group.twins["ana"].brief(PROJECT, "Who does the accounts?")
-    assert [want.words for want in brief.wants] == ["Thanks"]
+    assert [want.words for want in brief.wants] == ["Thanks, more later."]
     room = await group.decide(question="Who does the accounts?", mode="debate", lists=())
     assert "gladly" not in await group.read_everything(room, "ben")
     await group.world.chat("ana", "Will you do the accounts?", asker="ben")
@@ -216,15 +217,42 @@ async def test_a_colleagues_post_puts_no_words_into_a_twins_mouth() -> None:
 
 async def test_a_post_is_not_quoted_for_one_entry_once_another_has_withheld_its_words() -> None:
     words = "I love karaoke and zqxpoker."
-    likes = [
-        {"kind": "like", "object": liked, "quote": words, "audience": "group"} for liked in ("karaoke", "zqxpoker")
-    ]
+    likes = [entry("like", liked, quote=words, wording=f"I love {liked}.") for liked in ("karaoke", "zqxpoker")]
     group = await create_group(ana="")
     await group.allow("ana", mode="speak_for_me")
     group.world.llm.play(Scenario(answers={"ExtractionResponse": {"statements": likes}}))
     await post(group, "ana", words)
+    assert await group.list_quotes("ana") == [words, words]
     twin = group.twins["ana"]
     *_, poker = (await twin.brief(PROJECT, "Games")).wants
 
     await twin.editor.correct(poker.id, "self", "restrict")
     assert (await twin.brief(PROJECT, "Games")).list_sources() == []
+
+
+@pytest.mark.parametrize("wording", ["", "Outings must suit my son, who is two."])
+async def test_old_words_reach_others_with_their_day(wording: str) -> None:
+    group = await create_group(ana="", ben="")
+    await group.allow("ana", mode="speak_for_me")
+    await group.world.add_entry(Preference(subject="outings", score=1), 2017, audience="group", wording=wording)
+    twin, llm = group.twins["ana"], group.world.llm
+
+    answer = await twin.answer_inquiry(PROJECT, "What must outings suit?", "ben")
+    brief = await twin.brief(PROJECT, "Outings")
+    await COMPARE_VIEWS.run(llm, ComparisonRequest("Outings", "", [brief]))
+    await group.world.chat("ana", "What must outings suit?", asker="ben")
+    for schema in ("InquiryReply", "ComparedViews", None):
+        assert llm.list_prompts(schema, "2017-05-01"), schema
+
+    facts = BriefFacts(description="", decisions_left_out=0, members=[brief], **NO_FACTS)
+    [cited] = (await group.world.journal.read_turns("ana", "talk"))[-1].event.answer.evidence
+    for shown in (word_answer(answer).details, build_sections(facts, ""), cited.valid_from):
+        assert "2017-05-01" in str(shown)
+
+
+async def test_a_post_reaches_others_with_its_day() -> None:
+    group = await create_group(ana="")
+    await group.allow("ana", mode="speak_for_me")
+    posted = await post(group, "ana", "The minutes are out.")
+    [quoted] = (await group.twins["ana"].brief(PROJECT, "Minutes")).posts
+    assert quoted.said_on == posted.occurred_at.date()

@@ -163,7 +163,7 @@ async def ask_again(group: Group, **terms: Any) -> tuple[str, list[str]]:
 
 async def test_a_view_given_in_a_room_is_said_in_later_rooms_of_its_project_but_not_before_guests() -> None:
     group = await state_view()
-    assert WORDING.lower() in (await ask_again(group))[0]
+    assert VIEW.lower() in (await ask_again(group))[0]
     assert "pensioners" not in str(await ask_again(group, admits_guests=True))
     elsewhere = await group.twins["ana"].editor.get_disclosure("elsewhere")
     assert not elsewhere.group + elsewhere.mediator
@@ -215,7 +215,7 @@ async def test_a_public_view_outlasts_its_repetition_to_the_mediator() -> None:
     room = await group.decide(question=CHARGING, mode="debate", wait_for_people=True)
     await Rooms(group.world.journal, group.world.clock).submit(room, StatePosition("ana", VIEW, is_private=True))
     await group.list_quotes("ana")
-    assert WORDING.lower() in (await ask_again(group))[0]
+    assert VIEW.lower() in (await ask_again(group))[0]
 
 
 async def test_a_withdrawn_position_takes_its_earlier_version_out_of_the_twin() -> None:
