@@ -58,8 +58,6 @@ FILLERS = [say(f"route {number} by the lake", wording=f"Route {number}: {'so nic
 def answer(data: dict[str, Any]) -> object:
     if "evidence" in data:
         return judge_all(data)
-    if "sentences" in data:
-        return {"chances": [{"sentence": 1, "percent": 90}]}
     if "statements" in data:
         return {"cites": [1], "basis": "said", "answer": data["statements"]["1"]}
     if "person" in data and "entries" not in data:
