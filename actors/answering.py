@@ -24,6 +24,7 @@ from actors.speaking import (
     Speech,
     ask_in_debate,
     check_speech,
+    end_sentence,
     fit_sources,
     number_sources,
     word_for_mediator,
@@ -73,7 +74,7 @@ async def _write_position(model: ChatModel, data: Mapping[str, object], sources:
 
     def read(written: Position) -> Position:
         """Raise ValueError if it is too long, cites no entry, or has a guess without a basis."""
-        sentences = tuple(filter(None, map(str.strip, written.sentences)))
+        sentences = tuple(end_sentence(sentence.strip()) for sentence in written.sentences if sentence.strip())
         check_speech(" ".join([*sentences, written.guess, written.basis]), written.used, entries)
         if written.guess.strip() and not written.basis.strip():
             raise ValueError("give the `basis` of your guess")

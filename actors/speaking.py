@@ -137,7 +137,7 @@ class Speaker(ABC):
 
         entries = [*await self._list_bearing(), *liked]
         said = fit_sources([Source(id=entry.id, text=entry.wording) for entry in entries], _MAX_STATEMENT_CHARS)
-        sentences = [source.text if source.text[-1] in ".!?…" else f"{source.text}." for source in said]
+        sentences = [end_sentence(source.text) for source in said]
         if liked:
             sentences.append(f"I propose {join_phrases(list(dict.fromkeys(map(get_liked, liked))), 'or')}.")
 
@@ -178,6 +178,11 @@ def word_for_mediator(policy: DisclosurePolicy, entry: ProfileEntry) -> Source:
     """Return an entry of `policy.list_entries` as a source, saying what the mediator may repeat of it."""
     is_safety_rule = entry.value.is_hard and entry.value.disclosure in ("food", "access")
     return policy.quote_entry(entry).replace(is_safety_rule=is_safety_rule, is_open=entry.audience == "group")
+
+
+def end_sentence(text: str) -> str:
+    """Return a sentence with a full stop, unless it ends with a mark, so that another can follow it."""
+    return f"{text}." if text[-1].isalnum() or text[-1] in ")%" else text
 
 
 def get_liked(entry: ProfileEntry) -> str:

@@ -105,7 +105,7 @@ async def test_a_position_is_written_from_group_wordings_alone_and_its_sealed_ca
 async def test_each_sentence_and_the_guess_is_kept_only_if_the_twin_is_sure_enough(
     sure: Sequence[int], position: str | None, guess: int | None
 ) -> None:
-    model = make_writer("Sushi, please.", "Pizza would do.", guess="Fish first.", sure=sure)
+    model = make_writer("Sushi, please", "Pizza would do.", guess="Fish first.", sure=sure)
     opening = await make_speaker(make_fold(*KNOWN), DINNER, model).write_position("debate")
 
     assert (opening.position and opening.position.text, opening.guess and opening.guess.sure) == (position, guess)
