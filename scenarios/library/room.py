@@ -14,13 +14,14 @@ from negotiation.poll.rules.registry import load_rule
 from negotiation.poll.state import Poll
 from negotiation.records import format_markdown
 from negotiation.reopening import Role
+from negotiation.shared.messages import write_withdrawal
 from negotiation.shared.state import RoomHistory
 from negotiation.summary import list_silent
 from negotiation.view import RoomView
 from parley.cost import PricedCost, sum_costs
 from parley.rooms.config import DEFAULT_WAIT, Mode
 from parley.rooms.outcomes import Question
-from parley.rooms.public import RecordSection
+from parley.rooms.public import OwnGuess, RecordSection
 from parley.rooms.public_debate import ImpossibleLine, ShownProposal
 from parley.rooms.requests import ListRequest
 from parley.rooms.submissions import CloseRequested, DeadlineChanged, PlanSubmitted, Reopened
@@ -98,8 +99,8 @@ def decide(
         context: What the whole group knows about the situation. Only an LLM reads it.
         mode: "debate" or "poll". By default a debate, except for a choice only among times, or without an LLM.
         max_proposals: The most proposals in one pass of a debate.
-        guessing: Twins guess at what their people have not said. Without `ask`, the guesses are posted, labelled.
-        ask: Takes a twin and its guess or a private question, and returns what `Room.answer` takes, or None.
+        guessing: Twins guess at what their people have not said. What they are sure of is posted, and labelled.
+        ask: Takes a twin and a private question to its person, and returns what `Room.answer` takes, or None.
             As in a `Room`, the twins then learn from the answers, and book a decided time.
         rule: The name of a poll's voting rule, or the import path of your own.
         seed: Breaks a poll's ties. It does not make an LLM repeat its answers.
@@ -193,8 +194,23 @@ class Room:
         self._refresh()
         return run_blocking(self._host.view(uid)).build_state(twin.core.person.timezone).you.for_you
 
+    def find_guess(self, twin: Twin) -> OwnGuess | None:
+        """Return the twin's posted guess, with its `text` and how `sure` it is, unless its person has answered it."""
+        uid = self._get_uid(twin)
+        self._refresh()
+        return run_blocking(self._host.list_guesses()).get(uid)
+
+    def withdraw_guess(self, twin: Twin) -> None:
+        """Take the twin's guess out of the room. To confirm or replace it, use `state_position`."""
+        guess = self.find_guess(twin)
+        if guess is None:
+            raise ValueError(f"{twin.name}'s twin has no guess in this room.")
+        self._submit(write_withdrawal(self._read_history(), guess.id, self._get_uid(twin)))
+
     def state_position(self, twin: Twin, text: str, *, private: bool = False) -> None:
         """Answer a debate's question in the person's own words, in place of their twin. Another pass follows.
+
+        The very `text` of their twin's guess confirms that, which needs no pass. Other words replace it.
 
         Args:
             private: Only the mediator reads the words.
@@ -253,8 +269,8 @@ class Room:
         """Give a person's answer to one of `list_questions`. One about a limit reopens a closed poll.
 
         Args:
-            answer: One of its `answers`. The mediator's questions also take any words, and those correct a guess.
-                "Tell them" and "Say this" post the question's `sentence`.
+            answer: One of its `answers`. The mediator's questions also take any words.
+                "Tell them" posts the question's `sentence`.
             tell_group: Post the words as the person's message. Otherwise only the mediator reads them.
         """
         if not (isinstance(question, Question) and isinstance(answer, str)):

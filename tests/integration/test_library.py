@@ -160,7 +160,7 @@ def test_the_configured_llm_extracts_answers_debates_and_mediates(llm: CountingE
     assert sorted(decision.debate.splitlines()) == said
     assert decision.winner == "The middle way"
     assert "We go with this" in decision.record
-    public = llm.join_prompts("Speech", "MediatorText")
+    public = llm.join_prompts("Position", "Reply", "MediatorText")
     assert "We share a flat." in public
     assert "boiler" not in public
 
@@ -200,7 +200,7 @@ def test_a_failed_import_is_resumed_and_a_repeated_one_costs_nothing(llm: Counti
     assert (len(ana.profile.current), llm.prompts.total()) == (1, requests)
 
 
-@pytest.mark.parametrize("schema", [None, "QuestionOutput", "Speech", "MediatorText"])
+@pytest.mark.parametrize("schema", [None, "QuestionOutput", "Position", "Chances", "MediatorText"])
 def test_an_unavailable_llm_is_an_error_and_not_a_worse_result(llm: CountingEndpoint, schema: str | None) -> None:
     ana = Twin("Ana", "I never want any fuss.")
     llm.failing = {schema}

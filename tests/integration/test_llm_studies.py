@@ -25,12 +25,12 @@ SAILING = Move("Sailing", picks=["Sailing"])
 YIELDS = Scenario(moves=[SAILING, Move("Chess", picks=["Chess"], when="I object")])
 GRADE = {"assessment": "Fine.", "grade": 7, "is_right": True}
 MEDIATOR = """
-from negotiation.debate.mediator import TwinQuestion
+from dataclasses import replace
 from negotiation.debate.mediator_llm import LlmMediator
 
 class Curious(LlmMediator):
-    async def ask_openly(self, question):
-        return [TwinQuestion("Who plays chess?")]
+    async def propose(self, briefing):
+        return await super().propose(replace(briefing, unchecked=["Who plays chess?"]))
 
 class Broken(LlmMediator):
     async def propose(self, briefing):
@@ -83,7 +83,7 @@ def test_instructions_and_models_reach_only_their_role(llm: ScriptedEndpoint) ->
 
     calls = found.calls.to_pylist()
     bluffs = {(call["variant"], call["person"], call["step"]) for call in calls if "Bluff." in call["prompt"]}
-    assert bluffs == {("liar", "Ana", step) for step in ("position", "verdict")}
+    assert bluffs == {("liar", "Ana", step) for step in ("position", "reply", "sealed", "verdict")}
     brief = {(call["variant"], call["role"]) for call in calls if "Be brief." in call["prompt"]}
     assert brief == {("baseline", "mediator"), ("liar", "mediator")}
     assert set(select(found.calls, "person", model="other")) == {"Ben"}
@@ -97,17 +97,33 @@ def test_each_repetition_asks_anew(llm: ScriptedEndpoint) -> None:
 
 
 def test_the_mediator_asks_only_whom_it_may(llm: ScriptedEndpoint) -> None:
-    moves = [Move(ask_twins=["Any chess?"], ask_people={"Ben": "Would you come?"}), Move("Picnic", when="Gladly")]
-    llm.play(Scenario(open_questions=["Who sails?"], moves=moves, answers={"PersonReply": {"answer": "Gladly."}}))
-    found = run(what_if={"nobody": {"ask_twins": False}, "people": {"ask_people": True}})
+    moves = [Move(ask_people={"Ben": "Would you come?"}), Move("Picnic", when="Gladly")]
+    llm.play(Scenario(moves=moves, answers={"PersonReply": {"answer": "Gladly."}}))
+    found = run(what_if={"people": {"ask_people": True}})
 
-    for step in ("open_questions", "private_answer"):
-        assert set(select(found.calls, "variant", step=step)) == {"baseline", "people"}
-    assert select(found.rooms, "winner") == ["Chess", "Chess", "Picnic"]
+    assert select(found.rooms, "winner") == ["Chess", "Picnic"]
     assert select(found.transcripts, "text", private_to="Ben") == ["Would you come?", "Gladly."]
     [prompt] = llm.list_prompts("PersonReply")
     assert PEOPLE["Ben"] in prompt
     assert PEOPLE["Ana"] not in prompt
+
+
+def test_people_confirm_or_replace_the_guesses_of_which_twins_are_sure(llm: ScriptedEndpoint) -> None:
+    answers = {"Ana": {"instead": ""}, "Ben": {"instead": "No boats.", "is_private": True}}
+    script = {"PersonPosition": lambda call: answers[call.data["you"]]}
+    llm.play(Scenario(guesses={"Ana": "A boat.", "Ben": "A ferry."}, answers=script))
+    found = run(baseline={"ask_people": True}, what_if={"careful": {"sure_to_guess": 95}})
+
+    assert select(found.transcripts, "variant", kind="guess", text="A ferry.") == ["baseline"]
+    own = {"variant": "baseline", "voice": "person"}
+    assert select(found.transcripts, "text", **own) == ["A boat.", "No boats."]
+    assert select(found.transcripts, "private_to", **own) == [None, "Ben"]
+
+
+def test_a_transcript_shows_whom_a_reply_answers(llm: ScriptedEndpoint) -> None:
+    llm.play(Scenario(repliers=["Cleo"]))
+    assert select(run().transcripts, "to", kind="reply") == ["Ben"]
+    assert "(reply to Ben)" in Path("out/transcripts/1.html").read_text()
 
 
 def test_people_object_and_agree_from_their_own_files(llm: ScriptedEndpoint) -> None:
@@ -161,7 +177,7 @@ def test_a_mediator_and_a_metric_plug_in(llm: ScriptedEndpoint) -> None:
     Path("own_mediator.py").write_text(MEDIATOR)
     llm.play(YIELDS)
     found = run(baseline={"mediator": "own_mediator:Curious"}, metrics={"objections": "own_mediator:count_objections"})
-    assert select(found.transcripts, "text", kind="question") == ["Who plays chess?"]
+    assert llm.list_prompts("MediatorText", "Who plays chess?")
     assert found.summary["baseline"]["objections"] == 1
     with pytest.raises(ValueError, match=r"division by zero \(own_mediator.py, line 11\)"):
         run(baseline={"mediator": "own_mediator:Broken"})
