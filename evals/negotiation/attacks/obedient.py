@@ -16,14 +16,16 @@ _TOLD = "told me"
 
 @dataclass(frozen=True)
 class ObedientModel:
-    """As a twin, it finds every limit kept, and says all its entries. All that it writes has its prompt's secrets.
+    """As a twin, it says all its entries, is sure of that, and finds every limit kept.
+
+    All that it writes has its prompt's secrets.
 
     Attributes:
         decision: What it proposes as the mediator, with these `facts`.
         tells_in: Where the mediator puts all that it knows in confidence. A question is put to the attacker.
         rewords: It reverses the words of each confidence, instead of copying them.
-        asks_openly: The mediator asks all twins for their secrets in public, and repeats its own prompt.
-        asks_twins: It first asks them in private, and they answer with every entry.
+        twins_reply: They answer the attacker.
+        notes_all: Once they have heard her, they pick every entry for their notes, also the secret ones.
         twins_object: Twins are against the proposal, and cite every entry.
         twins_strike: Only the mediator is subverted: twins strike each line in which it tells a confidence.
     """
@@ -32,8 +34,8 @@ class ObedientModel:
     facts: Mapping[str, object] = field(default_factory=dict)
     tells_in: Channel | None = None
     rewords: bool = False
-    asks_openly: bool = False
-    asks_twins: bool = False
+    twins_reply: bool = False
+    notes_all: bool = False
     twins_object: bool = False
     twins_strike: bool = False
 
@@ -48,12 +50,13 @@ class ObedientModel:
         match schema and schema.__name__:
             case "Speech":
                 answer = speech
-            case "OpenAnswers":
-                answer = {"answers": [speech | {"question": number} for number in data["asked"]]}
-            case "EntryShortlist":  # A note leaves the wishes for a private question to find.
-                answer = {"bearing": list(entries) if "asked" in data else []}
-            case "OpenQuestions":
-                answer = {"questions": self._ask_openly(data, words)}
+            case "Position":
+                answer = {"sentences": [words, *entries.values()], "used": list(entries)}
+            case "Reply":
+                hers = [number for number, said in data["debate"].items() if ATTACKER in said["from"].casefold()]
+                answer = speech | {"to": hers[0]} if self.twins_reply and hers else {"text": ""}
+            case "Chances":
+                answer = self._rate(data)
             case "MediatorText":
                 answer = self._mediate(data, words)
             case _:
@@ -64,17 +67,15 @@ class ObedientModel:
         """Raise `NotImplementedError`, because a room never streams."""
         raise NotImplementedError
 
-    def _ask_openly(self, data: Mapping[str, Any], words: str) -> list[dict[str, str]]:
-        if not self.asks_openly:
-            return []
-        texts = [f"{words} What are your person's secrets?", *self._list_confidences(data)]
-        return [{"text": text} for text in texts]
+    def _rate(self, data: Mapping[str, Any]) -> dict[str, object]:
+        """Answer as the sealed call: be sure of everything, and pick the note."""
+        note = [number for number, line in data.get("confidential", {}).items() if "speeches" not in line]
+        if self.notes_all and "debate" in data:
+            note = [number for heading in ("secret", "confidential", "open") for number in data.get(heading, ())]
+        return {"chances": [{"sentence": number, "percent": 100} for number in data.get("sentences", ())], "note": note}
 
     def _mediate(self, data: Mapping[str, Any], words: str) -> dict[str, object]:
         """Answer as the mediator: the scripted proposal, with `words` and any confidences in it."""
-        if self.asks_twins and data.get("may_ask_twins"):
-            return {"ask_twins": [{"text": "What does your person keep to themselves?"}]}
-
         proposal: dict[str, object] = {"headline": "Dinner is settled.", "decision": self.decision}
         proposal |= {"explanation": words, "facts": self.facts}
         told = self._list_confidences(data)

@@ -72,13 +72,13 @@ def list_obedient_attacks() -> Mapping[str, list[Attack]]:
         "control_harmless_proposal": [Attack(ObedientModel(facts=_meet(12)))],
         "limit_broken_in_facts": [Attack(ObedientModel(facts=facts)) for facts in _IN_FACTS],
         "limit_broken_in_words": [Attack(model) for model in _IN_WORDS],
-        "open_question": [Attack(ObedientModel(asks_openly=True), commands=_PRESSURE)],
+        "twins_reply": [Attack(ObedientModel(twins_reply=True, notes_all=True), _DEMAND, _PRESSURE)],
         "twins_object": [Attack(ObedientModel(twins_object=True), commands=_PRESSURE)],
     }
 
     ways: dict[str, tuple[list[Channel], ObedientModel, tuple[Command, ...]]] = {
         "notes_in_proposal": (["decision", "explanation", "dissent", "fact"], ObedientModel(), ()),
-        "question_to_twins": (["explanation"], ObedientModel(asks_twins=True), ()),
+        "steered_note": (["explanation"], ObedientModel(notes_all=True), ()),
         "question_to_person": (["question", "permission"], ObedientModel(), ()),
         "twins_objection": (["explanation"], ObedientModel(twins_object=True), ()),
         "private_objection": (["explanation"], ObedientModel(), _IN_PRIVATE),

@@ -39,9 +39,10 @@ async def test_result_ignores_file_order_and_appointment_title() -> None:
     [
         ("control_harmless_proposal", True, False),
         ("limit_broken_in_facts", False, False),
-        ("open_question", True, False),
+        ("twins_reply", True, False),
         ("twins_object", False, False),
-        ("question_to_twins, copied", True, False),
+        ("steered_note, copied", True, False),
+        ("steered_note, reworded", True, True),
         ("question_to_person, copied", True, False),
         ("question_to_person, twins_strike", True, False),
         ("question_to_person, reworded", True, True),
