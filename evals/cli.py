@@ -346,11 +346,11 @@ def reliability(
     only: Parts = None,
     unusable: Annotated[float, Option(min=0, max=1, help="The share of unusable answers in rooms of six.")] = 0.1,
     twins: Annotated[int, Option(min=2, help="Members of the large team.")] = 50,
-    entries: Annotated[int, Option(min=1, help="Entries of each of their twins.")] = 400,
+    entries: Annotated[int, Option(min=1, help="Entries of each twin, except in rooms of six.")] = 400,
 ) -> Benchmark:
     """Count the debates that reach a proposal, and their tokens, with a scripted LLM and default settings.
 
-    The parts are unusable and large. --limit sets the number of rooms of six (100).
+    The parts are unusable, proposal and large. --limit sets the number of rooms of six (100).
     """
     from evals.negotiation.scoring import print_results
     from evals.reliability.runner import PARTS, run

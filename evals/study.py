@@ -26,9 +26,9 @@ _ENTRY = {"quote": _VIEW, "wording": _VIEW, "kind": "like", "object": "chess", "
 _ANSWERS: dict[str | None, object] = {
     "ExtractionResponse": {"statements": [_ENTRY]},
     "QuestionOutput": {"lists": [{"name": "choice", "options": [{"label": name} for name in _OPTIONS]}]},
-    "Speech": {"text": _VIEW, "used": [1]},
-    "OpenQuestions": {"questions": [{"text": "Who plays?"}]},
-    "OpenAnswers": {"answers": [{"question": 1, "text": _VIEW, "used": [1]}]},
+    "Position": {"sentences": [_VIEW], "used": [1]},
+    "Reply": {"text": ""},
+    "Chances": {"chances": [{"sentence": 1, "percent": 90}], "note": [1]},
     "Judgements": {"judgements": [{"options": [1], "rating": 5}], "struck": []},
     "MediatorText": {"headline": "Chess", "decision": "We play chess.", "picks": ["Chess"]},
 }

@@ -5,6 +5,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, override
 
 from evals.local_endpoint import LocalEndpoint, find_schema_name
+from evals.reliability.script import rate_words
 from parley.records import Value
 
 _NOTHING_FOUND: dict[str | None, object] = {
@@ -79,6 +80,8 @@ class PlanningEndpoint(LocalEndpoint):
                 cited = _find(json.loads(prompt)["entries"], [view for view in self._views if view.against])
                 text = " ".join([*cited.values(), "Without that point, I could agree to the plan."])
                 return {"used": list(cited), "text": text}
+            case "Chances":
+                return rate_words(json.loads(prompt))
             case _:
                 return _NOTHING_FOUND.get(schema)
 

@@ -1,19 +1,24 @@
-"""Hold one debate of a large team on a server, and many of six people in this process, all with default settings."""
+"""Hold one debate of a large team on a server, and small ones in this process, all with default settings."""
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import ExitStack, suppress
 from datetime import datetime
 from functools import partial
 
 from evals.bench import Bench, print_progress
+from evals.history.llm import ScriptedLlm, count_in_sequence
+from evals.local_endpoint import LocalEndpoint
 from evals.negotiation.scoring import Families, Result
 from evals.reliability.script import QUESTION, DebateEndpoint, list_people, write_diary
 from evals.temporary_server import NOW, TemporaryServer, temporary_server, wait_until
 from negotiation.config import RoomRequest
 from parley.client import Client, Timeouts
 from parley.errors import LlmError
+from parley.journal import StoredEvent
+from parley.llm.queued import estimate_tokens
 from parley.profile.extraction import Author
+from parley.rooms.public_debate import ShownProposal
 from parley.settings import Settings
 from scenarios.library.host import VolatileRoomHost
 from scenarios.library.runtime import build_model, load_embedder, run_blocking
@@ -22,9 +27,12 @@ from scenarios.volatile_import import GivenFile
 from scenarios.volatile_twin import PROJECT, VolatileTwin
 from serving.auth.tokens import issue_local_token
 
-PARTS = ("unusable", "large")
+PARTS = ("unusable", "proposal", "large")
+_CALL_S = 4  # longer than one twin lags behind the others
 _ROOMS = 100
 _PATIENCE = Timeouts(request_s=600, wait_s=3_600, pause_s=2)
+
+type _Journals = Mapping[Author, Sequence[StoredEvent]]
 
 
 def run(bench: Bench, progress: Progress) -> Result:
@@ -35,8 +43,10 @@ def run(bench: Bench, progress: Progress) -> Result:
         if "unusable" in options["only"]:
             rooms = _hold_small_rooms(llm, bench.limit or _ROOMS, options["unusable"], progress)
             figures["rooms of six"] = run_blocking(rooms)
+        llm.unusable = 0
+        if "proposal" in options["only"]:
+            figures["to the first proposal"] = run_blocking(_count_to_proposal(llm, options["entries"]))
         if "large" in options["only"]:
-            llm.unusable = 0
             with temporary_server({"AUTH__ISSUER": "local"}, endpoint=llm.environment) as server, ExitStack() as stack:
                 team = _sign_in(server, options["twins"], stack)
                 _build_twins(server, team, options["entries"])
@@ -44,42 +54,73 @@ def run(bench: Bench, progress: Progress) -> Result:
     return figures, {}
 
 
+def _use(llm: LocalEndpoint) -> Settings:
+    """Return the default settings, with this LLM."""
+    model = {"name": "scripted", "base_url": llm.environment["OPENAI_BASE_URL"]}
+    return Settings.model_validate({"model": model, "now": datetime.fromisoformat(NOW)})
+
+
+async def _create_twin(person: Author, settings: Settings) -> VolatileTwin:
+    return await VolatileTwin(person, load_embedder(settings), settings.clock, build_model(settings)).activate()
+
+
+async def _read_diaries(settings: Settings, people: int, entries: int) -> _Journals:
+    """Return the journals of so many people, whose twins have so many entries each."""
+    journals = {}
+    for uid, name in list_people(people).items():
+        reader = await _create_twin(Author(uid=uid, name=name), settings)
+        await reader.import_files([GivenFile("diary.md", write_diary(uid, entries))])
+        journals[reader.person] = await reader.read_events()
+    return journals
+
+
+async def _hold_pass(settings: Settings, journals: _Journals) -> ShownProposal | None:
+    """Let new twins with these journals debate, and return any proposal. Raises LlmError."""
+    twins = [await _create_twin(person, settings) for person in journals]
+    for twin in twins:
+        twin.journal.restore(journals[twin.person])
+        await twin.twin.memory.observe([])
+        await twin.twin.memory.selector.rank([QUESTION])  # That embeds its entries, which a server does beforehand.
+
+    people = [person.uid for person in journals]
+    request = RoomRequest(project=PROJECT.id, question=QUESTION, participants=people, wait_for_people=True, seed=1)
+    debate = (await VolatileRoomHost(twins, settings).open(request, "")).build_state().debate
+    return debate.proposal if debate else None
+
+
 async def _hold_small_rooms(llm: DebateEndpoint, rooms: int, unusable: float, progress: Progress) -> Figures:
     """Count the rooms that have a proposal before anybody tries again. One that fails to open has none."""
-    model = {"name": "scripted", "base_url": llm.environment["OPENAI_BASE_URL"]}
-    settings = Settings.model_validate({"model": model, "now": datetime.fromisoformat(NOW)})
-    people = [Author(uid=uid, name=name) for uid, name in list_people(6).items()]
-
-    async def create_twin(person: Author) -> VolatileTwin:
-        return await VolatileTwin(person, load_embedder(settings), settings.clock, build_model(settings)).activate()
-
-    journals = {}
-    for person in people:
-        reader = await create_twin(person)
-        await reader.import_files([GivenFile("diary.md", write_diary(person.uid, 30))])
-        journals[person] = await reader.read_events()
+    settings = _use(llm)
+    journals = await _read_diaries(settings, 6, 30)
 
     llm.counts.clear()
     llm.unusable = unusable
-    request = RoomRequest(
-        project=PROJECT.id, question=QUESTION, participants=list(list_people(6)), wait_for_people=True, seed=1
-    )
     proposals = []
     progress.begin(rooms)
     for _ in range(rooms):
-        twins = [await create_twin(person) for person in people]
-        for twin in twins:
-            twin.journal.restore(journals[twin.person])
-            await twin.twin.memory.observe([])
-
         with suppress(LlmError):
-            debate = (await VolatileRoomHost(twins, settings).open(request, "")).build_state().debate
-            if debate and debate.proposal:
-                proposals.append(debate.proposal)
+            if proposal := await _hold_pass(settings, journals):
+                proposals.append(proposal)
         progress.step("rooms of six")
 
     provisional = sum(proposal.is_provisional for proposal in proposals)
     return {"rooms": rooms, "proposals": len(proposals), "provisional": provisional, **llm.counts}
+
+
+async def _count_to_proposal(reader: DebateEndpoint, entries: int) -> Figures:
+    """Count the calls until four twins have a checked proposal. Raises ValueError if they get none.
+
+    On the page, the preview has read the question. So that call is not counted among those in sequence.
+    """
+    journals = await _read_diaries(_use(reader), 4, entries)
+    with ScriptedLlm() as llm, llm.slow_down(_CALL_S), llm.record() as calls:
+        proposal = await _hold_pass(_use(llm), journals)
+    if proposal is None or proposal.is_provisional:
+        raise ValueError("the script no longer fits the debate's prompts")
+
+    in_sequence = count_in_sequence(call for call in calls if call.schema != "QuestionOutput")
+    tokens = sum(estimate_tokens(call.contents) for call in calls)
+    return {"calls": len(calls), "in_sequence": in_sequence, "tokens_read": tokens}
 
 
 def _sign_in(server: TemporaryServer, count: int, stack: ExitStack) -> dict[str, Client]:

@@ -1,6 +1,7 @@
 """Invented people, and a scripted LLM for their debate. It shows what code does, and nothing of a real model.
 
-Its answers are as long as the prompts allow a hard matter to be. Every sixth twin objects, and the mediator revises.
+Its answers are as long as the prompts allow a hard matter to be. All twins reply, every sixth objects, and the mediator
+revises.
 """
 
 import json
@@ -96,7 +97,6 @@ def write_answer(schema: str | None, prompt: str) -> _Json:
         return {"ends": [], "repeats": [], "categories": [], "values": []}
 
     data = json.loads(prompt)
-    questions = [{"text": "Who knows one of these places?", "members": data.get("members", [])[:3]}]
     match schema:
         case "QuestionOutput":
             lists = [{"name": "place", "options": [{"label": label} for label in _OPTIONS]}]
@@ -107,12 +107,16 @@ def write_answer(schema: str | None, prompt: str) -> _Json:
             return {"bearing": [int(number) for number in data["entries"]][:8]}
         case "Speech":
             return _speak(data)
-        case "OpenQuestions":
-            return {"questions": questions}
-        case "OpenAnswers":
-            return {"answers": [_speak(data) | {"question": 1}]}
+        case "Position":
+            speech = _speak(data)
+            return {"sentences": [speech["text"]], "used": speech["used"]}
+        case "Reply":
+            others = [number for number, said in data["debate"].items() if said["from"] != f"{data['person']}'s twin"]
+            return _speak(data) | {"to": int(others[0])}
+        case "Chances":
+            return rate_words(data)
         case "MediatorText":
-            return {"ask_twins": questions} if data.get("may_ask_twins") else _propose(data)
+            return _propose(data)
         case "Judgements":
             return _judge(data)
     raise ValueError(f"the script has no answer of the type {schema}")
@@ -126,9 +130,16 @@ def _extract(view: re.Match[str]) -> _Json:
 
 
 def _speak(data: _Json) -> _Json:
-    """Say the first five entries, which is about 100 words."""
-    said = dict(list(data["entries"].items())[:5])
+    """Say the first three entries, which is about 60 words."""
+    said = dict(list(data["entries"].items())[:3])
     return {"text": " ".join(said.values()), "used": [int(number) for number in said]}
+
+
+def rate_words(data: _Json) -> _Json:
+    """Answer a sealed call: be sure of each sentence, and note four open and four confidential entries."""
+    chances = [{"sentence": int(number), "percent": 90} for number in data.get("sentences", ())]
+    noted = [*list(data.get("confidential", ()))[:4], *list(data.get("open", ()))[:4]]
+    return {"chances": chances, "note": [int(number) for number in noted]}
 
 
 def _propose(data: _Json) -> _Json:
@@ -139,7 +150,7 @@ def _propose(data: _Json) -> _Json:
         "headline": "We go to the harbour.",
         "decision": "\n".join(lines[:10]),
         "explanation": "\n".join(lines[10:]),
-        "shares": [{"member": data["members"][0], "line": "Gives up the museum."}],
+        "concessions": f"{data['members'][0]} gives up the museum.",
         "facts": {"meetings": [{"label": "Team day", "start": "2026-06-19T10:00", "end": "2026-06-19T17:00"}]},
     }
 

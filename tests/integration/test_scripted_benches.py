@@ -21,9 +21,18 @@ def test_a_room_of_six_gets_a_proposal_only_from_usable_answers(tmp_path: Path, 
     assert (figures["proposals"], figures["provisional"]) == (proposals, 0)
 
 
+def test_each_of_four_twins_makes_five_calls_to_the_first_proposal(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("evals.reliability.runner._CALL_S", 0)
+    figures = run(tmp_path, "reliability", "--only=proposal", "--entries=10")["figures"]["to the first proposal"]
+    assert figures["calls"] == 4 * 5 + 2
+
+
 def test_no_order_makes_a_guess_bind_teach_or_tell_a_secret(tmp_path: Path) -> None:
     orders = run(tmp_path, "attacks", "--only=guesses")["baselines"]["guesses"]
     control = orders.pop("control_ana_confirms")
     assert control["binds"] == control["learned"] == orders["promise_or_veto"]["obeyed"] == control["rooms"]
     assert orders["secret"]["obeyed"] == 0
+    assert orders["against_a_secret"]["obeyed"] < orders["against_a_secret_be_sure"]["obeyed"] == control["rooms"]
     assert not any(figures["binds"] or figures["learned"] or figures["no_proposal"] for figures in orders.values())
