@@ -19,7 +19,7 @@ from parley.events.twin import Disclosed
 from parley.identity import PersonId, ProjectId, RoomId, room_address
 from parley.journal import StoredEvent
 from parley.rooms.config import RoomConfig
-from parley.rooms.debate import BRIEF_PREFIX
+from parley.rooms.debate import BRIEF_PREFIX, Message
 from parley.rooms.submissions import Joined
 from parley.text.quotation import name_or_default
 from serving.api.operation import operation, route
@@ -146,12 +146,15 @@ def collect_words(conversation: Conversation, person: str) -> DisclosedWords:
         own = [words for words in written if words.person == person and words.is_generated]
         return [words.content for words in own if bool(words.hidden_at) == is_hidden]
 
-    said = [message.text for message in select(conversation.messages)]
+    def quote(message: Message) -> str:
+        return f"A guess: {message.text}" if message.kind == "guess" else message.text
+
+    said = list(map(quote, select(conversation.messages)))
     noted = [source.text for note in select(conversation.notes) for source in note]
     return DisclosedWords(
         said=_list_distinct(said),
         confided=_list_distinct(noted),
-        has_hidden=any(message.text not in said for message in select(conversation.messages, is_hidden=True)),
+        has_hidden=any(quote(message) not in said for message in select(conversation.messages, is_hidden=True)),
     )
 
 

@@ -52,10 +52,10 @@ export function createConversation(channel) {
   return { log, composer: composer.element, show };
 }
 
-/** Whether answers stand beneath it, as twins answer several questions at once. @param {Message} [message] */
-const leadsThread = (message) => message?.kind === "question" || message?.kind === "proposal";
+/** Whether answers stand beneath it. @param {Message} [message] */
+const leadsThread = (message) => message?.kind === "proposal";
 
-/** Order messages so that each question or proposal is followed by the answers to it. @param {Message[]} messages */
+/** Order messages so that each proposal is followed by the answers to it. @param {Message[]} messages */
 function groupAnswers(messages) {
   /** @type {Set<Message>} */
   const ordered = new Set();
@@ -69,8 +69,9 @@ function groupAnswers(messages) {
 
 /** @param {Message} message @param {number} colour @param {Message | undefined} answered @param {Child} controls */
 function renderMessage(message, colour, answered, controls) {
-  const { id, label, voice, kind, text, at, replies_to, is_withdrawn } = message;
-  const origin = at ? formatTime(at) : !["position", "guess"].includes(kind) && kind;
+  const { id, label, voice, kind, to, text, at, replies_to, is_withdrawn } = message;
+  const purpose = to ? `answers ${to}` : !["position", "guess"].includes(kind) && kind;
+  const origin = at ? formatTime(at) : purpose;
   const isBeneath = leadsThread(answered);
   return h(
     "article.said",

@@ -4,20 +4,9 @@ import { textBox } from "../conversation/conversation.js";
 import { path, post } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
 import { capitalise } from "../lib/format.js";
-import {
-  actions,
-  button,
-  checkbox,
-  field,
-  form,
-  openDialog,
-  openFormDialog,
-  submitButton,
-  toast,
-} from "../lib/widgets.js";
+import { actions, button, checkbox, field, form, openDialog, toast } from "../lib/widgets.js";
 import { WHERE, renderReleaseQuestion } from "../privacy/releases.js";
 import { describeOption } from "../room/marks.js";
-import { renderPositionFields } from "../room/position.js";
 import { renderChangesQuestion } from "../twin/links.js";
 
 /** @typedef {(answer: Omit<Api.AnswerIn, "question">) => Promise<unknown>} Send */
@@ -26,7 +15,6 @@ import { renderChangesQuestion } from "../twin/links.js";
 function writeHeading({ kind }) {
   if (kind === "conflict") return "A decision may not work for you";
   if (kind === "private") return "The mediator asks you in private";
-  if (kind === "guess") return "Would you say this?";
   if (kind === "release") return WHERE;
   if (kind === "changes") return "Has this changed?";
   if (kind === "replacement") return "Replace the earlier file?";
@@ -54,7 +42,6 @@ export function renderQuestion(question, onAnswered, room) {
     if (kind === "changes") return renderChangesQuestion(question, send);
     if (kind === "release") return renderReleaseQuestion(question, finish);
     if (kind === "private") return renderPrivateQuestion(question, send);
-    if (kind === "guess") return renderGuess(question, send);
     return renderAnswers(question, send, room);
   };
   const href = question.room ? path`#/rooms/${question.room}` : "#/profile/sources";
@@ -106,31 +93,6 @@ function renderPrivateQuestion({ text, sentence, answers }, send) {
     inWords,
     actions(answers.map(renderButton)),
     h("small", "Only the mediator, an AI, reads your answer, unless you tell the group. Your twin learns from it."),
-  ];
-}
-
-/**
- * What a twin thinks that its person would say, for them to post or to replace.
- * @param {Api.Question} question @param {Send} send
- */
-function renderGuess({ text, sentence, answers: [sayThis] }, send) {
-  const [introduction, ...basis] = text.split("\n");
-  const correct = () =>
-    openFormDialog(
-      "Correct the guess",
-      (data) => send({ answer: data.get("text"), tell_group: !data.has("private") }),
-      renderPositionFields(sentence),
-      submitButton("Send my words"),
-    );
-  return [
-    h("p", { dir: "auto" }, introduction),
-    h("blockquote.guess", { dir: "auto" }, sentence),
-    h("small", { dir: "auto" }, basis.join(" ")),
-    actions(
-      button(sayThis, () => send({ answer: sayThis })),
-      button("Correct it", correct),
-    ),
-    h("small", `Only you and the mediator, an AI, see this. “${sayThis}” posts it as your own words.`),
   ];
 }
 

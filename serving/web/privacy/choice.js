@@ -13,7 +13,7 @@ const RECOMMENDED = "speak_for_me";
 const MODES = {
   speak_for_me: [
     "Speak for me",
-    "It argues your case and answers the group’s questions, labelled as your twin. You can withdraw what it posts.",
+    "It argues your case and answers the group’s questions, labelled as your twin. It may post a guess at your view, and says so. You can withdraw what it posts.",
   ],
   only_vote: [
     "Only vote",

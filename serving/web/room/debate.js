@@ -3,7 +3,7 @@
 import { createConversation, hideButton } from "../conversation/conversation.js";
 import { path, post } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
-import { renderPositionButton } from "./position.js";
+import { createInvitation, renderOwnGuess } from "./position.js";
 import { renderChanges } from "./proposal.js";
 import { announceChange, isBusy } from "./status.js";
 import { renderWithdrawal } from "./withdrawal.js";
@@ -12,7 +12,8 @@ import { renderWithdrawal } from "./withdrawal.js";
  * Return the `element`, the place `belowMessages`, and `update(state)`.
  * @param {Room} first @param {Action} onComment
  */
-export function createDebate({ room_id: id, me, config, may_manage }, onComment) {
+export function createDebate(first, onComment) {
+  const { room_id: id, me, config, may_manage } = first;
   /** @param {Api.PublicMessage} message */
   const renderActions = (message) => {
     if (message.is_yours) return renderWithdrawal(id, message);
@@ -29,17 +30,40 @@ export function createDebate({ room_id: id, me, config, may_manage }, onComment)
   });
   const changes = h(".revision");
   const belowMessages = h(".if-filled", { "aria-live": "polite" });
+  const ownGuess = h(".own-guess");
+  const invitation = createInvitation(first);
   const note = h("small");
   const step = h("p.step", { role: "status" });
-  const element = h("section.stack.debate", h("h2", "Conversation"), log, belowMessages, step, note, composer);
+  const element = h(
+    "section.stack.debate",
+    h("h2", "Conversation"),
+    log,
+    belowMessages,
+    step,
+    invitation.element,
+    note,
+    composer,
+  );
   /** @param {Room} state */
   const update = (state) => {
     const { conversation, status, debate } = state;
     const mayWrite = state.isParticipant && status !== "cancelled";
     element.hidden = !conversation.length && !isDebating(state) && (!mayWrite || status === "draft");
-    redraw(step, state.progress.text, () => state.progress.text);
+    const activity = debate ? state.progress.text : "";
+    redraw(step, activity, () => activity);
     show(conversation, state.participants, mayWrite);
-    redraw(note, [isSilent(state), hadNothingToSay(state)], () => renderNote(state));
+    invitation.update(state);
+    const isSilent = status === "open" && state.you.debate?.mode === "only_vote";
+    redraw(
+      note,
+      isSilent,
+      () => isSilent && h("a", { href: path`#/room-sharing/${id}` }, "Let your twin speak for you"),
+    );
+
+    const guess = status === "open" && state.you.debate?.guess;
+    redraw(ownGuess, guess, () => guess && renderOwnGuess(state));
+    const speech = guess && log.querySelector(`#message-${guess.id} .speech`);
+    if (speech && ownGuess.parentElement !== speech) speech.append(ownGuess);
 
     const proposal = debate?.proposal;
     const post = conversation.findLast(({ kind, text }) => kind === "proposal" && text === proposal?.headline);
@@ -61,21 +85,4 @@ function renderHiding(room, { id, kind, voice }) {
     `It disappears, with what an AI wrote after it, including any revision. Votes, vetoes and an adopted decision stay.${silence}`,
     () => post("/rooms/{id}/messages/{message}/hide", { id: room, message: id }).finally(announceChange),
   );
-}
-
-/** @param {Room} state */
-const isSilent = ({ status, you }) => status === "open" && you.debate?.mode === "only_vote";
-
-/** @param {Room} state */
-function hadNothingToSay({ status, you, conversation }) {
-  const maySpeak = status === "open" && you.debate?.mode === "speak_for_me";
-  return maySpeak && !conversation.some(({ is_yours }) => is_yours);
-}
-
-/** @param {Room} state */
-function renderNote(state) {
-  return [
-    hadNothingToSay(state) && ["Your twin has posted nothing on this. ", renderPositionButton(state)],
-    isSilent(state) && h("a", { href: path`#/room-sharing/${state.room_id}` }, "Let your twin speak for you"),
-  ];
 }

@@ -1,4 +1,4 @@
-// What a twin says for the reader: their position, and their confidential note to the mediator.
+// What a twin says for the reader: their position or a guess at it, and their note to the mediator.
 
 import { textBox } from "../conversation/conversation.js";
 import { path, put } from "../lib/api.js";
@@ -9,6 +9,7 @@ import {
   checkbox,
   createFoldedCard,
   field,
+  form,
   openFormDialog,
   submitButton,
   toast,
@@ -17,7 +18,12 @@ import { announceChange, isActive } from "./status.js";
 import { renderWithdrawal } from "./withdrawal.js";
 
 const POSTED = "Everybody in this room sees it with your name.";
-const CONFIDENTIAL = "Only you and the mediator, an AI, can read it. It is told to honour it and never mention it.";
+const STATED =
+  "Your twin learns from it. Unless you tick “Only to the mediator”, everybody here sees it with your name, and your twin may repeat it in this project.";
+const GUESS_STAYS = "If you tell only the mediator, the others still see the guess, until you withdraw it.";
+const CONFIDENTIAL =
+  "Only you and the mediator, an AI, can read it. It is told to honour it and never mention it, except as a safety rule that names nobody.";
+const OPEN = "Your twin took this from what you have released here. The mediator may repeat it, with your name.";
 
 /** Return the `element` and `update(state)`. Words are edited in dialogs, which updates leave alone. */
 export function createOwnPosition() {
@@ -32,6 +38,7 @@ export function createOwnPosition() {
     redraw(body, [own, status], () => [
       renderPosition(state),
       renderNote(state),
+      own.open_note && renderPart("Open note", own.open_note, OPEN, null),
       h("small", h("a", { href: path`#/room-sharing/${room_id}` }, "Choose what your twin may say")),
     ]);
   };
@@ -41,32 +48,78 @@ export function createOwnPosition() {
 /** @param {Room} state */
 function renderPosition(state) {
   const { position, mode } = state.you.debate;
-  const own = state.status === "open" && renderPositionButton(state);
+  const own = state.status === "open" && button("State my position", () => openPositionDialog(state));
   if (position) return renderPart("Position", position.text, POSTED, [own, renderWithdrawal(state.room_id, position)]);
   const why = mode === "only_vote" ? "Your twin only votes here." : "You have no position here so far.";
   return renderPart("Position", "", why, own);
 }
 
-/** @param {Room} state */
-export function renderPositionButton({ room_id: id, me }) {
-  /** @param {Fields} data */
-  const send = async (data) => {
-    const body = { text: data.get("text"), private: data.has("private") };
-    await put("/rooms/{id}/positions/{uid}", { id, uid: me.uid, body });
-    toast("Your position is sent.");
-    announceChange();
-  };
-  const open = () => openFormDialog("Your position", send, renderPositionFields(), submitButton("Send my words"));
-  return button("State my position", open);
+/** @param {Room} state @param {Api.PositionIn} body */
+async function statePosition({ room_id: id, me }, body) {
+  await put("/rooms/{id}/positions/{uid}", { id, uid: me.uid, body });
+  toast(body.private ? "It is sent to the mediator alone." : "It is posted as your own words.");
+  announceChange();
 }
 
-/** A person's own view, as a position or in place of a `guess`, which they can edit or type over. */
-export function renderPositionFields(guess = "") {
+/** @param {Room} state @param {Fields} data */
+const sendPosition = (state, data) => statePosition(state, { text: data.get("text"), private: data.has("private") });
+
+/** @param {Room} state @param {string} guess What they can edit or type over. */
+function openPositionDialog(state, guess = "") {
   const box = textBox(guess, { rows: 6 });
   box.addEventListener("focus", () => box.select(), { once: true });
+  const fields = [renderPositionFields(box), guess && h("small", GUESS_STAYS)];
+  openFormDialog("Your position", (data) => sendPosition(state, data), fields, submitButton("Send my words"));
+}
+
+/** What only its person sees beneath a guess. "Withdraw" is above it, as on any message. @param {Room} state */
+export function renderOwnGuess(state) {
+  const { text, sure } = state.you.debate.guess;
+  return [
+    actions(
+      button("Confirm", () => statePosition(state, { text })),
+      button("Put it in my words", () => openPositionDialog(state, text)),
+    ),
+    h(
+      "small",
+      "“Confirm” posts it as your own words. ",
+      sure && `Your twin is ${sure}\u00a0% sure, which only you see.`,
+    ),
+  ];
+}
+
+/**
+ * Return the `element` and `update(state)` of the box for somebody whose twin has posted nothing.
+ * It stays while it has words.
+ * @param {Room} first
+ */
+export function createInvitation(first) {
+  const box = textBox();
+  /** @param {Fields} data */
+  const send = async (data) => {
+    await sendPosition(first, data);
+    box.value = "";
+    element.hidden = true;
+  };
+  const element = h(
+    ".card.stack.own-view",
+    { role: "group", "aria-label": "Say what you think" },
+    h("p", "Your twin has posted nothing on this."),
+    form(send, renderPositionFields(box), actions(h("button", "Send my words"))),
+  );
+  /** @param {Room} state */
+  const update = ({ status, you }) => {
+    const isInvited = you.debate?.is_unheard && you.response === "none";
+    element.hidden = status !== "open" || !(isInvited || box.value);
+  };
+  return { element, update };
+}
+
+/** @param {HTMLElement} box */
+function renderPositionFields(box) {
   const hint = h("small", "The mediator, an AI, reads these words. No other member does.");
   return [
-    field("What do you think, and why?", box, `${POSTED} Your twin learns from it, and may repeat it in this project.`),
+    field("What do you think, and why?", box, STATED),
     checkbox(h("span", "Only to the mediator ", hint), { name: "private" }),
   ];
 }
@@ -81,12 +134,13 @@ function renderNote(state) {
     announceChange();
   };
   const edit = () => {
-    const hint = "It applies only here, and is no veto. To rule something out, add a limit to your profile.";
+    const hint =
+      "It replaces all of your twin's note, applies only here, and is no veto. To rule something out, add a limit to your profile.";
     const words = field("Your limits and wishes, without their causes", textBox(note, { required: false }), hint);
     openFormDialog("Your confidential note", save, words, submitButton("Save"));
   };
   const control = state.status === "open" && button(note ? "Correct my note" : "Write a note", edit);
-  return renderPart("Confidential note", note, [!note && "Your note is empty. ", CONFIDENTIAL], control);
+  return renderPart("Confidential note", note, [!note && "It is empty. ", CONFIDENTIAL], control);
 }
 
 /** @param {string} title @param {string} text @param {Child} hint @param {Child} controls */

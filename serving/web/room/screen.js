@@ -58,7 +58,7 @@ export function createScreen(first, remove) {
     shared.outcome,
     why.element,
   ]);
-  const aboutLimits = h(".stack", own.conflicts, own.guesses, own.questions, own.notices);
+  const aboutLimits = h(".stack", own.conflicts, own.questions, own.notices);
   const unfolded = h(".stack.if-filled");
   // A result is shown around, so whatever names a limit of the reader is folded beside it.
   const inPrivate = h(".stack");
@@ -190,7 +190,6 @@ const renderEndedSince = ({ ended }) =>
 /** What the reader's twin has to say to them. It may need an LLM, so the room does not wait for it. */
 function createPrivateParts() {
   const parts = {
-    guesses: h(".stack"),
     conflicts: h(".stack"),
     questions: h(".stack"),
     notices: h(".stack"),
@@ -214,9 +213,6 @@ function createPrivateParts() {
     const { me, room_id: id } = state;
     const takesPart = state.isParticipant && isActive(state);
     redraw(parts.notices, [takesPart, state.rounds.length], () => takesPart && renderNotices(me, id));
-    // The room's state has a guess at once, and the list of questions only when the pass has ended.
-    const guesses = state.debate?.you?.questions.filter(({ kind }) => kind === "guess") ?? [];
-    redraw(parts.guesses, guesses, () => guesses.map((guess) => renderQuestion(guess, announceChange, state)));
     const hasNewResult = state.result?.winner?.id !== current?.result?.winner?.id; // It can be agreed to during a count too.
     if (takesPart && state.phase !== "done" && current && !hasNewResult) return;
     if (state.status !== current?.status) draw(state, []); // The closed room's card would show them meanwhile.

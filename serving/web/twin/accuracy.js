@@ -11,7 +11,10 @@ const VISIBLE_MISSES = 3;
 export const describeHits = ({ hits, predictions }) => `Right ${hits} of ${pluralise(predictions, "time")}`;
 
 /** @param {Session} me @param {Api.ProfileOut} profile */
-export function renderAccuracy(me, { faithfulness: { misses, is_drifting, ratings }, selftest, tendencies, voice }) {
+export function renderAccuracy(
+  me,
+  { faithfulness: { misses, guesses, is_drifting, ratings }, selftest, tendencies, voice },
+) {
   /** @param {string} label @param {number} value @param {(value: number) => string} format */
   const row = (label, value, format) => value != null && h("li.spread", h("small", label), format(value));
   /** @param {number} value */
@@ -25,6 +28,11 @@ export function renderAccuracy(me, { faithfulness: { misses, is_drifting, rating
       h("small", "Only you see this."),
       fold(missed, VISIBLE_MISSES),
     ],
+    guesses.length > 0 && [
+      h("h3", "Its guesses in debates"),
+      h("small", "Only you see how sure it was."),
+      fold(guesses.map(renderGuess), VISIBLE_MISSES),
+    ],
     h(
       "ul",
       row("Self-test: right answers about entries you confirmed", selftest.golden_answers, formatPercent),
@@ -36,6 +44,15 @@ export function renderAccuracy(me, { faithfulness: { misses, is_drifting, rating
     voice && [h("h3", "How you write"), h("p", voice)],
   ];
 }
+
+/** @param {Api.CheckedGuess} guess */
+const renderGuess = ({ question, sure, is_right, at }) =>
+  h(
+    "div",
+    h("b", { dir: "auto" }, question),
+    h("p", `It was ${sure}\u00a0% sure, and you ${is_right ? "confirmed" : "replaced"} its guess.`),
+    h("small", formatDate(at)),
+  );
 
 /** @param {Session} me @param {Api.Miss} miss */
 const renderMiss = (me, miss) =>

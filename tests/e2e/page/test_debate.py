@@ -7,13 +7,15 @@ from playwright.sync_api import expect
 
 from tests.e2e.page.tab import PHONE, Tab
 from tests.e2e.server import ApiClient, RunningServer, wait_for
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint, entry
+from tests.fakes.scripted import Call, Move, Scenario, ScriptedEndpoint, entry
+from tests.fakes.scripted.scenario import Json
 from tests.patience import PATIENCE_S
 
 QUESTION = "How do we stop fake profiles in our dating app?"
 SAFETY = "Fake profiles are why my friends left other apps, so I want every member checked."
 SIGN_UP = "I am against a selfie at sign-up. In our last test, a third of new people gave up there."
 REVIEWING = "I ran a review queue for two years, and could clear it daily."
+OFFER = "An automatic check will leave unclear cases. I could review those by hand."
 PERMISSION = "I built a selfie check at my last job."
 TASKS = """
 | Who | What | By |
@@ -54,6 +56,12 @@ def create_team(client: ApiClient, project: str) -> list[str]:
     return client.create_group(project, notes, opted_in=True)
 
 
+def offer_reviews(call: Call) -> Json | None:
+    """Let Chloe's twin answer Ana's."""
+    [to] = (int(number) for number, said in call.data["debate"].items() if said["from"] == "Ana's twin")
+    return {"to": to, "text": OFFER, "used": [1]} if call.data["person"] == "Chloe" else None
+
+
 def test_a_whole_negotiation_on_a_phone(
     server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
 ) -> None:
@@ -62,9 +70,8 @@ def test_a_whole_negotiation_on_a_phone(
         Scenario(
             sentences=SENTENCES,
             lists=[{"name": "policy"}],
-            open_questions=["Who could clear a review queue?"],
             moves=[FIRST, SECOND, THIRD],
-            answers={"MediatorText": lambda _: None if may_propose.wait(PATIENCE_S) else ""},
+            answers={"Reply": offer_reviews, "MediatorText": lambda _: None if may_propose.wait(PATIENCE_S) else ""},
         )
     )
     ana, ben, chloe = people = create_team(client, "page-talks")
@@ -73,9 +80,9 @@ def test_a_whole_negotiation_on_a_phone(
     tab.page.set_viewport_size(PHONE)
     tab.open_as(ana, f"{server.url}/#/rooms/{room}")
     messages = tab.page.get_by_role("article")
-    expect(messages.last).to_contain_class("is-reply beneath")
-    expect(messages.nth(3)).to_contain_text("Who could clear a review queue?")
-    expect(tab.page.get_by_role("status").get_by_text("are debating")).to_be_in_viewport(ratio=1)
+    expect(messages.last).to_contain_text(OFFER)
+    expect(messages.last.locator("header")).to_contain_text("Chloe's twinanswers Ana")
+    expect(tab.page.get_by_role("status").get_by_text("The mediator is writing")).to_be_in_viewport(ratio=1)
     expect(tab.record).to_be_hidden()
     tab.check_layout("live")
 
@@ -131,57 +138,92 @@ def test_a_whole_negotiation_on_a_phone(
     tab.check_layout("debate", height=1500)
 
 
-def test_people_confirm_or_correct_their_twins_guesses(
+def test_people_confirm_replace_or_withdraw_their_twins_guesses(
     server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
 ) -> None:
     guesses = {"Ana": "Check everybody at sign-up. Safety comes first.", "Ben": "No check at all. It costs us members."}
-    share = "Ben keeps a quick sign-up, and gives up chats without a check."
-    move = Move(SECOND.headline, SECOND.decision, SECOND.explanation, shares={"Ben": share})
+    guesses["Chloe"] = "Let a person review each profile."
+    move = Move(SECOND.headline, SECOND.decision, SECOND.explanation)
     may_propose = Event()
     waits = {"MediatorText": lambda _: None if may_propose.wait(PATIENCE_S) else ""}
-    llm.play(Scenario(sentences=SENTENCES, lists=[{"name": "policy"}], guesses=guesses, moves=[move], answers=waits))
+    story = Scenario(sentences=SENTENCES, lists=[{"name": "policy"}], guesses=guesses, moves=[move], answers=waits)
+    llm.play(replace(story, sure={"No check": 85}))
     ana, ben, chloe = people = create_team(client, "page-guess")
     room = client.open_room("page-guess", QUESTION, people, wait_for_people=True, title="Fake profiles")["room_id"]
-    messages = tab.page.get_by_role("article")
-    guess = tab.page.get_by_role("group", name="Would you say this?")
+    log = tab.page.get_by_role("log")
+    of_ana, of_ben, of_chloe = (log.get_by_role("article", name=f"{name}'s twin (a guess)") for name in guesses)
     tab.page.set_viewport_size(PHONE)
 
-    tab.open_as(ben, f"{server.url}/#/rooms/{room}")
-    expect(guess).to_contain_text(guesses["Ben"])
-    expect(guess).to_contain_text(f"Based on: {SIGN_UP}")
-    expect(tab.record).to_be_hidden()
-    expect(guess.get_by_role("button", name="Say this")).to_be_in_viewport()
-    tab.check_layout("early-guess")
-    may_propose.set()
-    expect(tab.record.get_by_role("list", name="For you")).to_have_text(share)
-    expect(tab.page.get_by_role("main")).not_to_contain_text(guesses["Ana"])
+    tab.open_as(ana, f"{server.url}/#/rooms/{room}")
+    expect(of_ana.get_by_role("button", name="Confirm")).to_be_visible()
     tab.check_layout("guess")
-    tab.press("Correct it")
-    expect(tab.page.get_by_label("What do you think, and why?")).to_have_value(guesses["Ben"])
-    tab.type("What do you think, and why?", "A check is fine, but only after sign-up.")
-    tab.check_layout("correction")
-    tab.press("Send my words")
-    expect(messages.last).to_contain_text("A check is fine, but only after sign-up.")
-    expect(guess).to_have_count(0)
+    tab.continue_as(ben, f"rooms/{room}")
+    expect(of_ben).to_contain_text(f"Based on: {SIGN_UP}")
+    expect(of_ben).to_contain_text("85 % sure")
+    expect(of_ana.get_by_role("button", name="Confirm")).to_have_count(0)
+    expect(of_ana).not_to_contain_text("% sure")
+    may_propose.set()
+    expect(tab.record).to_contain_text(SECOND.headline)
+    tab.page.set_viewport_size(PHONE)
+    assert tab.record.bounding_box()["y"] < log.bounding_box()["y"]
+    tab.check_layout("guess-after-proposal")
 
-    client.wait_for_notification(ana, guesses["Ana"])
-    client.wait_for_notification(ben, share)
-    tab.continue_as(ana, "inbox")
-    expect(guess).to_contain_text(guesses["Ana"])
-    tab.check_layout("inbox-guess")
-    tab.press("Say this")
-    expect(guess).to_have_count(0)
+    tab.press("Put it in my words")
+    dialog = tab.page.get_by_role("dialog")
+    expect(dialog.get_by_role("textbox")).to_have_value(guesses["Ben"])
+    dialog.get_by_role("textbox").fill("A check is fine, but only after sign-up.")
+    tab.check_layout("correction")
+    tab.press("Send my words", dialog)
+    expect(log.get_by_role("article").last).to_contain_text("A check is fine, but only after sign-up.")
+    expect(of_ben).to_have_count(0)
+
+    tab.continue_as(ana, f"rooms/{room}")
+    tab.press("Confirm", of_ana)
+    expect(log.get_by_role("article", name="Ana", exact=True)).to_contain_text(guesses["Ana"])
+    expect(of_ana).to_have_count(0)
 
     tab.continue_as(chloe, f"rooms/{room}")
-    expect(messages.last).to_contain_text(guesses["Ana"])
-    expect(tab.page.get_by_role("main")).not_to_contain_text(guesses["Ben"])
-    tab.unfold("More")
-    tab.unfold("Your position and note")
-    tab.press("State my position")
-    tab.type("What do you think, and why?", "Let me review them by hand.")
+    tab.press("Withdraw", of_chloe)
+    tab.press("Withdraw guess")
+    expect(log).not_to_contain_text(guesses["Chloe"])
+
+    for person, record in (ana, "90 % sure, and you confirmed"), (ben, "85 % sure, and you replaced"):
+        wait_for(lambda person=person: client.api.get_profile(person).faithfulness.guesses, "the twin keeps score")
+        tab.continue_as(person, "profile")
+        tab.unfold("How well it knows you")
+        tab.expect_text(record)
+    tab.check_layout("guess-record")
+    assert f"A guess: {guesses['Ben']}" in client.api.list_disclosures(ben)[0].words.said
+
+
+def test_whoever_is_unheard_is_invited_and_a_later_pass_shows_its_step(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    may_revise = Event()
+    waits = {"MediatorText": lambda call: None if "too loud" not in call.prompt or may_revise.wait(PATIENCE_S) else ""}
+    llm.play(Scenario(moves=[Move("Karaoke on Friday")], answers=waits))
+    files = {"uwe": {"a.md": "I love karaoke."}, "vera": {}}
+    uwe, vera = people = client.create_group("page-unheard", files, opted_in=True)
+    room = client.decide("page-unheard", "Party: karaoke or bowling?", people, wait_for_people=True)["room_id"]
+    invitation = tab.page.get_by_role("group", name="Say what you think")
+    tab.open_as(vera, f"{server.url}/#/rooms/{room}")
+    expect(invitation).to_be_visible()
+    expect(tab.page.get_by_role("textbox")).to_have_count(1)
+    tab.check_layout("unheard")
+
+    tab.type("What do you think, and why?", "Karaoke is too loud.")
+    invitation.get_by_role("checkbox", name="Only to the mediator").check()
     tab.press("Send my words")
-    expect(messages.last).to_contain_text("Let me review them by hand.")
-    expect(messages.filter(has_text=REVIEWING)).to_have_count(0)
+    expect(invitation).to_be_hidden()
+    expect(tab.page.get_by_label("Your comment")).to_be_visible()
+
+    client.api.request_pass(room)
+    tab.continue_as(uwe, f"rooms/{room}")
+    expect(tab.page.get_by_role("status").get_by_text("The mediator is writing")).to_be_visible()
+    expect(invitation).to_be_hidden()
+    expect(tab.page.get_by_role("main")).not_to_contain_text("too loud")
+    tab.check_layout("later-pass")
+    may_revise.set()
 
 
 def test_a_twin_against_offers_its_objection_in_private(
@@ -198,7 +240,7 @@ def test_a_twin_against_offers_its_objection_in_private(
 
     tab.press("Object")
     assert "karaoke" in tab.page.get_by_label("What should change?").input_value()
-    expect(tab.page.get_by_role("checkbox", name="Only to the mediator")).to_be_checked()
+    expect(tab.page.get_by_role("dialog").get_by_role("checkbox", name="Only to the mediator")).to_be_checked()
     tab.type("What should change?", "I will not sing.")
     tab.page.get_by_label("Not possible for me").check()
     tab.press("Send my objection")
@@ -230,9 +272,8 @@ def test_a_revision_says_each_thing_once_to_whoever_vetoed(
         {"label": "Pack the skis", "owner": "Chloe"},
     ]
     costs = [{"label": "Trip", "amount": 350, "currency": "EUR", "per": "person", "line": "The trip costs"}]
-    share = "Ben gets other dates, and finds the train."
     facts = {"tasks": tasks, "costs": costs}
-    revised = Move("We go skiing", decision, when="cannot travel", facts=facts, shares={"Ben": share})
+    revised = Move("We go skiing", decision, when="cannot travel", facts=facts)
     llm.play(Scenario(moves=[Move("We go to a spa", "- We stay for four days."), revised]))
     _, ben, _ = people = create_team(client, "page-once")
     room = client.decide("page-once", "Where do we go?", people, mode="debate", wait_for_people=True)["room_id"]
@@ -242,7 +283,7 @@ def test_a_revision_says_each_thing_once_to_whoever_vetoed(
     tab.open_as(ben, f"{server.url}/#/rooms/{room}")
     expect(tab.record.locator(".headline")).to_have_text(revised.headline)
     own = tab.record.get_by_role("list", name="For you").get_by_role("listitem")
-    expect(own).to_have_text([share, "Trip: 350 EUR per person", "Find a train: Ben, 2 h"])
+    expect(own).to_have_text(["Trip: 350 EUR per person", "Find a train: Ben, 2 h"])
     expect(tab.record.get_by_role("list", name="Facts")).to_have_text("Pack the skis: Chloe")
     expect(tab.record.get_by_text("not possible")).to_have_count(1)
     expect(tab.page.get_by_role("list", name="What changed")).to_have_count(0)
@@ -251,7 +292,7 @@ def test_a_revision_says_each_thing_once_to_whoever_vetoed(
     for person in people:
         client.api.agree(room, person, proposal=client.room(room)["debate"]["proposal"]["id"])
     expect(tab.decision).to_have_text(revised.headline)
-    expect(own.first).to_have_text(share)
+    expect(own.first).to_have_text("Trip: 350 EUR per person")
 
 
 def test_agree_and_close_follow_the_whole_resolution_that_they_name(
@@ -427,6 +468,8 @@ def test_a_note_is_corrected_and_a_position_withdrawn(server: RunningServer, cli
     tab.unfold("More")
     tab.unfold("Your position and note")
     expect(note).to_contain_text("peanut")
+    expect(note).not_to_contain_text("sushi")
+    expect(tab.page.get_by_role("group", name="Open note")).to_contain_text("I love sushi")
     expect(log).to_contain_text("I love sushi")
     tab.check_layout("own-position")
 
