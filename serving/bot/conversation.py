@@ -90,7 +90,7 @@ async def _list_answers(member: BotMember, asked: Collection[Question]) -> dict[
     """Return a button's label and its action for each request for words. That is () for a question that takes none."""
     answers: dict[str, BotAction] = {}
     for question in asked:
-        verb = {"guess": "Correct the guess", "private": "Answer the mediator"}.get(question.kind, "Answer")
+        verb = "Answer the mediator" if question.takes_words else "Answer"
         label = "Send it as my answer" if len(asked) == 1 else f"{verb} on “{question.title}”"
         answers[label] = ("answer", question.room or "", question.id) if question.takes_words else ()
     for action in await member.screen.list_replies("objection"):

@@ -4,7 +4,6 @@ from collections.abc import Awaitable, Mapping
 from dataclasses import replace
 
 from parley.errors import RequestError
-from parley.rooms.outcomes import SAY_THIS
 from parley.rooms.public_poll import Answer
 from serving.api.messages import (
     MessageIn,
@@ -37,10 +36,11 @@ _HOW_TO_OBJECT = (
     "Only the mediator, an AI, reads it.\n"
     "Begin with /tell to let the group read a message, or with /veto if the proposal is not possible for you."
 )
-_HOW_TO_CORRECT = (
-    "What do you think, and why? What you write in the next five minutes replaces the guess. "
+_HOW_TO_STATE = (
+    "What do you think, and why? What you write in the next five minutes is your own answer. "
     "Only the mediator, an AI, reads it.\n"
-    "Begin with /tell to let the group read a message. Then your twin can also say it for you in later rooms."
+    "Begin with /tell to let the group read a message. Then your twin can also say it for you in later rooms. "
+    "Otherwise the group still sees any guess, until you withdraw it."
 )
 _HOW_TO_REMARK = "To object in private, tap Object under the proposal. To tell everybody, reply and begin with /tell."
 _HOW_TO_ADD = "What you write next is added for the mediator alone, until you have finished or pause for five minutes."
@@ -113,9 +113,10 @@ async def ask_objection(member: BotMember, update: Incoming, room: str, proposal
     return ""
 
 
-async def ask_correction(member: BotMember, update: Incoming, room: str, question: str) -> str:
-    """Ask for the words that replace a guess. They are awaited as an objection's are."""
-    prompt = Card([member.bot.spell(_HOW_TO_CORRECT)], on_reply=("answer", room, question))
+async def ask_position(member: BotMember, update: Incoming, room: str) -> str:
+    """Ask for a person's own answer to a room's question. It is awaited as an objection's words are."""
+    title = (await member.call(view_room, room)).config.short_title
+    prompt = Card([title, member.bot.spell(_HOW_TO_STATE)], on_reply=("answer", room, ""))
     return await conversation.listen(member, update, prompt, "objection", "Never mind")
 
 
@@ -132,9 +133,13 @@ async def object_to(member: BotMember, update: Incoming, room: str, proposal: st
 
 
 async def answer(member: BotMember, update: Incoming, room: str, question: str) -> str:
-    """Answer the mediator's question or replace a guess, in confidence unless the words begin with /tell."""
-    body = votes.AnswerIn(question=question, answer=update.words, tell_group=update.command == "tell")
-    sending = member.call(answer_question, member.uid, body)
+    """Answer the mediator's `question`, or else the room's, in confidence unless the words begin with /tell."""
+    is_public = update.command == "tell"
+    if question:
+        body = votes.AnswerIn(question=question, answer=update.words, tell_group=is_public)
+        sending = member.call(answer_question, member.uid, body)
+    else:
+        sending = member.call(state_position, room, member.uid, PositionIn(text=update.words, private=not is_public))
     return await _send_words(member, update, sending, "I have your answer.", room)
 
 
@@ -176,11 +181,21 @@ async def forward(member: BotMember, tap: Incoming, action: str, room: str, subj
     return await send(member, replace(tap, text=words), room, subject) if words.strip() else OUTDATED
 
 
-async def say_guess(member: BotMember, _: Incoming, room: str, question: str) -> str:
-    """Post a twin's guess as its person's own words."""
-    await member.call(answer_question, member.uid, votes.AnswerIn(question=question, answer=SAY_THIS))
+async def confirm_guess(member: BotMember, _: Incoming, room: str, id: str) -> str:
+    """Post a twin's guess as its person's own words, if it is still the one that they have read."""
+    own = (await member.call(get_room_details, room)).you.debate
+    if not (own and own.guess and own.guess.id == id):
+        return OUTDATED
+    await member.call(state_position, room, member.uid, PositionIn(text=own.guess.text))
     await _end_objecting(member, room)
     return "It is posted as your own words."
+
+
+async def withdraw_guess(member: BotMember, _: Incoming, room: str, id: str) -> str:
+    """Take back a twin's guess, and nothing else that it or its person has said."""
+    await member.call(withdraw_room_message, room, id)
+    await member.screen.show("status", {})  # It quotes the guess.
+    return "The guess is withdrawn."
 
 
 async def drop_objection(member: BotMember, _: Incoming | None = None) -> str:

@@ -44,8 +44,9 @@ _LEARNING = (
 )
 _TERMS = (
     "Your twin is an AI that learns from what you tell it here, and negotiates for you. Everybody in the group reads "
-    "what it says, also those who have not joined. It passes on ordinary wishes and plans. Matters of health, money "
-    "or faith go only to the mediator, another AI, and without their cause. It asks before it speaks from a file."
+    "what it says, also those who have not joined. It passes on ordinary wishes and plans, and labelled guesses "
+    "at your view. Matters of health, money or faith go only to the mediator, another AI, and without their cause. "
+    "It asks before it speaks from a file."
 )
 _TERMS_OFFLINE = (
     "For now no AI model is connected, so there are only polls, and no mediator. Your twin reads only calendars and "

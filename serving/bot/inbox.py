@@ -4,7 +4,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from parley.errors import RequestError
-from parley.rooms.outcomes import SAY_THIS, Question
+from parley.rooms.outcomes import Question
 from serving.api.invitations import join_project
 from serving.api.notifications import NotificationOut, load_inbox
 from serving.api.questions import answer_question, list_questions
@@ -19,7 +19,6 @@ from serving.bot.text import Block, Titled
 _SHOWN_OTHERWISE = ("invited", "proposed", "question", "seat", "conflict", "message", "decided", "changed")
 """The notifications about a room that its cards or a question repeat."""
 
-_GUESS_IS_PRIVATE = "Only you and the mediator, an AI, see it. “Say this” posts it to the group as your own words."
 _HOW_TO_ANSWER = (
     "To answer in your own words, use Reply on this message. Only the mediator, an AI, reads them, "
     "unless you begin with /tell. Nobody else learns that you were asked."
@@ -33,7 +32,7 @@ async def show_inbox(member: BotMember) -> None:
     cards = {}
     for question in await member.call(list_questions, member.uid):
         if question.kind != "ballot":
-            card = _build_guess(question) if question.kind == "guess" else _build_question(member, question)
+            card = _build_question(member, question)
             cards[f"{question.id} {card.digest}"] = card
     await member.screen.show("questions", cards)
 
@@ -79,13 +78,6 @@ async def _describe_noticed(member: BotMember, notice: NotificationOut, recommen
             "To word it differently, write it yourself instead.",
         ]
     return []
-
-
-def _build_guess(question: Question) -> Card:
-    about = (question.room or "", question.id)
-    blocks = [Titled("Your twin's guess", question.title), f"“{question.sentence}”", question.text, _GUESS_IS_PRIVATE]
-    buttons: dict[str, BotAction] = {SAY_THIS: ("say_guess", *about), "Correct it": ("ask_correction", *about)}
-    return Card(blocks, buttons, ("answer", *about))
 
 
 def _build_question(member: BotMember, question: Question) -> Card:

@@ -13,6 +13,7 @@ from negotiation.shared.reader import Reader
 from negotiation.view import RoomState, RoomView
 from parley.errors import RequestError
 from parley.identity import derive_id, is_pseudonym, room_address
+from parley.rooms.public import PublicMessage
 from parley.rooms.public_debate import EndedLine, OwnAnswer, PublicDebate, ShownProposal
 from parley.rooms.public_poll import Answer, BallotRow
 from serving.api.calendars import get_room_calendar
@@ -39,6 +40,8 @@ _WAITS_FOR_ALL = (
     "I wait for everybody in this group, also those who have yet to join, "
     "unless whoever asked replies to this with /close."
 )
+_HOW_TO_SPEAK = "If your twin has said nothing here, what do you think? Reply to this, and begin with /tell."
+_HOW_TO_CHECK_GUESS = "To confirm, replace or withdraw your twin's guess, send me /status in our direct chat."
 _DELEGATE = "Leave it to my twin"
 _TWIN_VIEWS = {
     "against": "Your twin is against this.",
@@ -85,7 +88,8 @@ async def show_own_room(member: BotMember, room: str) -> None:
     """Bring a room's messages in a direct chat up to date: its person's own part, and what their group cannot read."""
     withdrawal = await member.bot.store.find_last_withdrawal(room)
     cards = {}
-    if state := await _find_own_state(member, room):
+    state = await _find_own_state(member, room)
+    if state and (state.status != "open" or state.progress.turnout):  # Otherwise the twins have yet to finish once.
         is_in_group = await _is_read_in_group(member, state)
         card = await (_build_private_card if is_in_group else build_own_card)(member, state)
         own = state.debate.you if state.debate else None
@@ -110,9 +114,26 @@ async def show_status(member: BotMember, update: Incoming) -> str:
             if state.debate and (proposal := state.debate.proposal):
                 blocks = [Titled(f"{_name_proposal(proposal)}: {proposal.headline}", state.record.count)]
                 card = Card([state.title, *blocks], _list_answer_buttons(room.room_id, proposal))
-            cards[f"{update.id} {room.room_id}"] = card
+            cards[f"{update.id} {room.room_id}"] = _add_own_position(card, state)
     await member.screen.show("status", cards)
     return "" if cards else "No question is open."
+
+
+def _add_own_position(card: Card, state: RoomState) -> Card:
+    """Add what a person can do about their twin's guess or silence."""
+    room, own = state.room_id, state.you.debate
+    buttons = dict(card.buttons)
+    note = ""
+    if own and own.guess:
+        sure = f" It is {own.guess.sure} % sure, which only you see." if own.guess.sure else ""
+        note = f"Your twin has posted this guess: “{own.guess.text}”{sure}"
+        buttons["Confirm the guess"] = ("confirm_guess", room, own.guess.id)
+        buttons["Put it in my words"] = ("ask_position", room)
+        buttons["Withdraw the guess"] = ("withdraw_guess", room, own.guess.id)
+    elif own and own.is_unheard:
+        note = "Your twin has posted nothing on this."
+        buttons["Say what I think"] = ("ask_position", room)
+    return replace(card, blocks=[*card.blocks, note], buttons=buttons)
 
 
 async def _is_read_in_group(member: BotMember, state: RoomState) -> bool:
@@ -125,7 +146,7 @@ async def _is_read_in_group(member: BotMember, state: RoomState) -> bool:
 
 
 async def _find_own_state(member: BotMember, room: str) -> RoomState | None:
-    """Return a room as a person sees it, if it is theirs and has been put to people or has ended."""
+    """Return a room as a person sees it, if it is theirs and no draft."""
     try:
         state = await member.call(get_room_details, room)
     except RequestError as error:
@@ -133,9 +154,7 @@ async def _find_own_state(member: BotMember, room: str) -> RoomState | None:
             return None
         raise
 
-    is_theirs = member.uid in state.people.participants
-    is_early = state.status == "draft" or (state.status == "open" and state.progress.turnout is None)
-    return state if is_theirs and not is_early else None
+    return state if member.uid in state.people.participants and state.status != "draft" else None
 
 
 async def _build_cards(
@@ -201,7 +220,9 @@ def _describe_debate(bot: ChatBot, state: RoomState) -> list[Block]:
     said = [message for message in state.conversation if message.text and message.kind != "proposal"]
     asker = state.people.names.get(state.config.opened_by or "")
     blocks: list[Block] = [Titled(state.question, f"Asked by {asker}." if asker else "")]
-    blocks += [Titled(message.label, message.text) for message in said]
+    blocks += [Titled(_name_speaker(message), message.text) for message in said]
+    if state.debate and state.status == "open":
+        blocks += map(bot.spell, _invite_words(state))
 
     if state.debate and (proposal := state.debate.proposal):
         blocks.append(Markdown(proposal.explanation))
@@ -210,6 +231,18 @@ def _describe_debate(bot: ChatBot, state: RoomState) -> list[Block]:
         if state.debate.has_failed:
             blocks.append(bot.spell("Whoever asked can reply to this with /retry."))
     return blocks
+
+
+def _name_speaker(message: PublicMessage) -> str:
+    return f"{message.label}, to {message.to}" if message.to else message.label
+
+
+def _invite_words(state: RoomState) -> Iterator[str]:
+    """Yield how people can speak for themselves. It rests on posted messages alone, and so betrays no private word."""
+    if any(message.kind == "guess" and message.text for message in state.conversation):
+        yield _HOW_TO_CHECK_GUESS
+    if set(state.people.participants).difference(message.author for message in state.conversation):
+        yield _HOW_TO_SPEAK
 
 
 async def _build_group_card(bot: ChatBot, view: RoomView, state: RoomState) -> Card:
@@ -354,7 +387,7 @@ async def _build_ballot(member: BotMember, state: RoomState, *, has_options: boo
 
 
 def _describe_own_facts(state: RoomState, known: Sequence[str] = ()) -> Block:
-    """Describe the reader's share, hours, costs and tasks, unless they are `known`. A group has none."""
+    """Describe the reader's hours, costs and tasks, unless they are `known`. A group has none."""
     lines = [line for line in state.you.for_you if line not in known]
     return Titled("For you", "\n".join(lines)) if lines else ""
 

@@ -25,8 +25,9 @@ _ACTIONS: dict[str, _Handler] = {
     "agree": deciding.agree,
     "ask_objection": deciding.ask_objection,
     "object": deciding.object_to,
-    "say_guess": deciding.say_guess,
-    "ask_correction": deciding.ask_correction,
+    "confirm_guess": deciding.confirm_guess,
+    "withdraw_guess": deciding.withdraw_guess,
+    "ask_position": deciding.ask_position,
     "answer": deciding.answer,
     "add_words": deciding.add_words,
     "drop_objection": deciding.drop_objection,
@@ -97,7 +98,7 @@ In your direct chat with me:
 Talk to your twin, ask it for advice, or send it files and voice notes.
 /start joins a group, and /account CODE links a Parley account.
 /invite gives the owner a link for somebody who would use the page instead of this chat.
-/status shows how your open questions stand, and lets you answer unseen.
+/status shows how your open questions stand and what your twin has guessed, and lets you answer unseen.
 /plan shows your projects' plans, and /tasks lets you mark your tasks as done.
 /limits shows what never works for you, and lets you add to it.
 /files shows what your twin may speak from.

@@ -8,6 +8,7 @@ from contextlib import ExitStack
 
 import pytest
 
+from serving.bot.context import OUTDATED
 from tests.bot.club import Club, be_told, join, see, tap
 from tests.bot.matrix import MatrixNetwork, run_matrix
 from tests.bot.telegram import run_telegram
@@ -162,27 +163,55 @@ def test_the_talk_teaches_only_with_consent_and_until_it_is_taken_back(club: Clu
     wait_for(lambda: ben.read(of_ben) == [receipt], "all other messages are deleted")
 
 
-def test_a_guess_goes_to_its_person_who_says_or_corrects_it(club: Club) -> None:
-    club.llm.play(Scenario(question="Hike or swim?", guesses={"Ana": "I would hike.", "Ben": "I would swim."}))
-    group, (ana, ben, cleo) = club.link_group()
-    direct = {user.id: join(user, group) for user in (ana, ben)}
-    for user in (ana, ben):
+def test_the_group_reads_guesses_which_their_people_confirm_replace_or_withdraw(club: Club) -> None:
+    guesses = {"Ana": "I would hike.", "Ben": "I would swim.", "Cleo": "I would row."}
+    club.llm.play(Scenario(question="Hike or swim?", guesses=guesses, sure={"I would": 85}))
+    group, users = club.link_group()
+    ana, ben, cleo = users
+    direct = {user.id: join(user, group) for user in users}
+    for user in users:
         user.say(direct[user.id], "I love fresh air.")
         see(user, direct[user.id], "fresh air")
     ana.say(group, "/decide Hike or swim?")
 
-    guess = see(ben, direct[ben.id], "“I would swim.”", "Correct it")
-    assert "Based on: I love fresh air." in guess.text
-    ben.tap(guess, "Correct it")
+    see(cleo, group, "Proposal", "Agree")
+    debate = see(cleo, group, "Ben's twin (a guess)\nI would swim.\n\nBased on: I love fresh air.")
+    assert "To confirm, replace or withdraw your twin's guess" in debate.text
+    assert "has said nothing" not in debate.text
+    assert "I would swim" not in ben.dump(direct[ben.id])
+
+    for user in users:
+        user.say(direct[user.id], "/status")
+    ben.tap(see(ben, direct[ben.id], "“I would swim.” It is 85 % sure", "Put it in my words"), "Put it in my words")
     see(ben, direct[ben.id], "What do you think, and why?")
     ben.say(direct[ben.id], "Neither, I prefer cycling.")
     be_told(ben, direct[ben.id], "Only the mediator reads it")
-    wait_for(lambda: "I would swim" not in ben.dump(direct[ben.id]), "the corrected guess is deleted")
-    assert "I would" not in cleo.dump(group)
+    tap(ben, direct[ben.id], "Confirm the guess")
+    be_told(ben, direct[ben.id], OUTDATED)
 
-    tap(ana, direct[ana.id], "Say this")
-    see(cleo, group, "Ana\nI would hike.")
-    assert "cycling" not in cleo.dump(group)
+    tap(ana, direct[ana.id], "Confirm the guess")
+    assert "I would swim." in see(cleo, group, "Ana\nI would hike.").text  # A change would betray Ben's words.
+    tap(cleo, direct[cleo.id], "Withdraw the guess")
+    wait_for(lambda: "I would row" not in ana.dump(group) + cleo.dump(direct[cleo.id]), "the guess is deleted")
+    assert [secret for secret in ("cycling", "% sure") if secret in cleo.dump(group)] == []
+
+
+def test_a_twin_answers_another_and_whoever_is_unheard_is_invited(club: Club) -> None:
+    club.llm.play(Scenario(question="Tent or hut?", repliers=["Ben"]))
+    group, users = club.link_group()
+    ana, ben, cleo = users
+    direct = {user.id: join(user, group) for user in users}
+    for user, words in (ana, "I love a tent."), (ben, "I hate a tent."):
+        user.say(direct[user.id], words)
+        see(user, direct[user.id], "tent")
+    ana.say(group, "/decide Tent or hut?")
+    assert "If your twin has said nothing here" in see(cleo, group, "Ben's twin, to Ana\nI hate a tent.").text
+
+    cleo.say(direct[cleo.id], "/status")
+    tap(cleo, direct[cleo.id], "Say what I think")
+    see(cleo, direct[cleo.id], "What do you think, and why?")
+    cleo.say(direct[cleo.id], "/tell A hut is dry.")
+    assert "has said nothing" not in see(ana, group, "Cleo\nA hut is dry.").text
 
 
 def test_polls_are_public_or_secret_and_a_latecomer_gets_a_seat(club: Club) -> None:

@@ -8,7 +8,7 @@ EVENING = {"meetings": [{"label": "Karaoke", "start": "2026-06-12T19:00", "end":
 
 
 def test_a_direct_chat_holds_only_what_is_private_and_no_answer_edits_the_proposal(club: Club) -> None:
-    move = Move("Karaoke", "We sing at the harbour bar.", shares={"Cleo": "You pick the songs."}, facts=EVENING)
+    move = Move("Karaoke", "We sing at the harbour bar.", facts=EVENING)
     club.llm.play(Scenario(moves=[move]))
     group, (ana, ben, cleo) = club.link_group()
     of_ana, of_ben, of_cleo = (join(user, group) for user in (ana, ben, cleo))
@@ -20,7 +20,7 @@ def test_a_direct_chat_holds_only_what_is_private_and_no_answer_edits_the_propos
     ana.say(group, "/decide What shall we do?")
     proposal = see(ana, group, "We sing at the harbour bar.", "Leave it to my twin")
     warning = see(ben, of_ben, "Your twin is against this.", "Agree")
-    assert not see(cleo, of_cleo, "For you\nYou pick the songs.").buttons
+    assert "Karaoke" not in cleo.dump(of_cleo)
     ana.tap(proposal, "Agree")
     be_told(ana, of_ana, "You have agreed")
     ben.tap(warning, "Agree")
