@@ -10,7 +10,7 @@ from rich.console import Console
 from negotiation.debate.count import DECLINE
 from parley.client import Client, ClientError, Timeouts
 from parley.client.models import OwnVerdict, RoomState, VoteOut
-from parley.rooms.outcomes import SAY_THIS, Question
+from parley.rooms.outcomes import Question
 from scenarios.demo.checks import check_answer, check_room, check_vote
 from scenarios.demo.consent import opt_in
 from scenarios.demo.narrator import Narrator
@@ -19,7 +19,7 @@ from scenarios.demo.story import Story, StoryNews, StoryPerson, StoryRoom
 _MESSAGE_ID = "first-question"  # Fixed, so that a repeated run does not store the question twice.
 _ROUNDS_OF_QUESTIONS = 2  # An LLM could go on asking.
 _STEPS_OF_A_DEBATE = {
-    "question": "The mediator asks, and each twin searches what it knows.",
+    "reply": "Each twin searches what it knows for what the others have said, and may answer.",
     "proposal": "The mediator proposes. Every twin has checked the text in private.",
     "objection": "A twin objects.",
 }
@@ -234,7 +234,8 @@ class _StoryRun:
                     continue
                 if message.kind != last_kind and message.kind in _STEPS_OF_A_DEBATE:
                     self.narrator.print_line(f"\n{_STEPS_OF_A_DEBATE[message.kind]}", "italic")
-                self.narrator.print_row(message.label, message.text, message.author)
+                text = f"To {message.to}: {message.text}" if message.to else message.text
+                self.narrator.print_row(message.label, text, message.author)
                 self.printed.add((message.id, message.text))
                 last_kind = message.kind
             if state.phase == "done":
@@ -327,8 +328,6 @@ class _StoryRun:
 
 def _choose_answer(person: StoryPerson, question: Question) -> str | None:
     """Return what the story has a person answer, or None if they leave the question open."""
-    if question.kind == "guess":
-        return SAY_THIS
     if question.kind == "private":
         return person.reply or DECLINE
     matches = [is_possible for words, is_possible in person.possible.items() if words in question.text]

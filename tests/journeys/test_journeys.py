@@ -25,7 +25,7 @@ DATING = Scenario(
         GADGET: entry("skill", "face checks", wording="I made a gadget that compares faces."),
     },
     lists=[{"name": "fields"}],
-    open_questions=["Who has built something that compares faces?"],
+    repliers=["Tariq"],
     moves=[
         Move("Photos, unverified"),
         Move("Photos, perhaps verified", when="I made a gadget", ask_people={"Tariq": "Could you reuse it?"}),
@@ -33,7 +33,7 @@ DATING = Scenario(
         Move("Checks by hand", "Noor checks each photo by hand.", when=DRAFT, ends=["Tariq builds"]),
     ],
     answers={
-        "Speech": lambda call: {"text": ""} if "gadget" in str(call.data["entries"]) else None,
+        "Position": lambda call: {"sentences": []} if "gadget" in str(call.data["entries"]) else None,
         "WatchAnswer": notice_words("ticketing", text="The gadget is sold.", draft=DRAFT),
     },
 )
@@ -51,7 +51,7 @@ def default_server(tmp_path_factory: pytest.TempPathFactory, llm: ScriptedEndpoi
         yield server
 
 
-def test_a_question_changes_the_decision_of_the_demo(
+def test_a_reply_changes_the_decision_of_the_demo(
     default_server: RunningServer, llm: ScriptedEndpoint, tmp_path: Path
 ) -> None:
     llm.play(DATING)
@@ -62,7 +62,7 @@ def test_a_question_changes_the_decision_of_the_demo(
     assert status == 0, printed
     assert default_server.descendants("ray::TwinHost")
 
-    steps = [NEED, "Who has built", "I made a gadget", "perhaps verified", "Could you reuse it?", "Give me a week"]
+    steps = [NEED, "and may answer", ": I made a gadget", "perhaps verified", "Could you reuse it?", "Give me a week"]
     steps += ["Verified photos", "Agrees.", "Tariq builds the check in a week.", "read back from Graphiti"]
     assert sorted(steps, key=printed.index) == steps
     news = printed[printed.index("read back from Graphiti") :]
@@ -126,7 +126,7 @@ def test_a_newcomer_teaches_her_twin_and_gets_a_decision(
     tab.unfold("What your twin said")
     expect(tab.page.get_by_role("group", name="It said")).to_contain_text("I love pizza.")
     expect(tab.page.get_by_role("group", name="It said")).not_to_contain_text("peanut")
-    expect(tab.page.get_by_role("group", name="Told the mediator in confidence")).to_contain_text("peanut")
+    expect(tab.page.get_by_role("group", name="In its note to the mediator")).to_contain_text("peanut")
     tab.unfold("Files and accounts")
     tab.press("Choose where your twin may speak")
     tab.page.get_by_role("dialog").locator(source).get_by_label("Lunch club").uncheck()

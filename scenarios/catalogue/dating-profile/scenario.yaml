@@ -1,5 +1,5 @@
 # Mateo is against the badge unless somebody can compare faces. Tariq has done that, but for his jazz club, so it is
-# in nobody's position: it takes the mediator's question.
+# in nobody's position: it takes his twin's search for what Mateo's has said.
 title: The fields of a dating profile
 summary: Four founders give their twins diaries, a letter and a chat, which are mostly about other things.
 needs_llm: true
