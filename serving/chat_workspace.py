@@ -47,7 +47,7 @@ _MAX_ROOMS = 20
 _MAX_CURRENT_ROOMS = 100
 _MAX_PARTICIPANTS = 24
 _MAX_REASONS = 24
-_UNQUOTED = {"seat": "Somebody wants to take part.", "guess": "Please confirm or correct your twin's guess."}
+_UNQUOTED = {"seat": "Somebody wants to take part."}
 _MAX_NOTIFICATIONS = 50
 _RESPONSES = {
     "none": "You have given no answer yourself that holds now.",
@@ -362,7 +362,7 @@ def _cite_answer(answer: TwinAnswer, worded: ReportItem) -> ToolResult:
 def _cite_question(question: Question, room: ListedRoom | None) -> ToolResult:
     """Describe a question for the person, with a link to its room or to the inbox.
 
-    A chat keeps its answers, so it names no file or newcomer, whose erasure could not find them here, and no guess.
+    A chat keeps its answers, so it names no file or newcomer, whose erasure could not find them here.
     """
     if room is None:
         text = "Your twin has a question about one of your files or messages."

@@ -1355,7 +1355,11 @@ class OwnReport(Model):
     is_asked_again: bool
     """You have answered an earlier version, but not this one."""
     for_you: list[str]
-    """What you get and give, and your tasks, times and costs."""
+    """Your tasks, times and costs."""
+    guess: OwnGuess | None
+    """Your twin's, to confirm or replace with a position."""
+    is_unheard: bool
+    """Neither you nor your twin have said what you think."""
     twin: Literal["for", "neutral", "against", "impossible", "unknown"] | None
     """What your twin makes of the proposal."""
     reasons: list[str]
@@ -2168,7 +2172,9 @@ class ReportedMessage(Model):
     speaker: str
     """Such as “Ana”, “Ana's twin” or “The mediator”."""
     kind: str
-    """`position`, `question`, `reply`, `proposal`, `objection`, `guess` or `comment`."""
+    """`position`, `guess`, `reply`, `proposal`, `objection` or `comment`."""
+    to: str
+    """For a twin's reply, the member whom it answers."""
     text: str
 
 
@@ -2187,7 +2193,7 @@ class ReportedQuestion(Model):
     id: str
     text: str
     sentence: str
-    """What the others would be told, if you confirm a guess or give permission."""
+    """What the others would be told, if you give permission."""
     answers: list[str]
 
 
@@ -2298,6 +2304,8 @@ class RoomReport(Model):
     closes_at: datetime | None
     ended: list[EndedLine]
     """Its lines that no longer hold, each with the room that ended it."""
+    step: Literal["positions", "replies", "proposal", "check", "objections"] | None
+    """What a debate is at, while it is `counting`."""
     proposal: ShownProposal | None
     """That of a debate or a planner."""
     agreed: int

@@ -9,8 +9,9 @@ from pydantic import Field
 
 from negotiation.view import RoomState
 from parley.rooms.config import Mode, RoomStatus
+from parley.rooms.debate import Step
 from parley.rooms.outcomes import Outcome, PersonResponse
-from parley.rooms.public import Public, PublicMessage, RecordSection
+from parley.rooms.public import OwnGuess, Public, PublicMessage, RecordSection
 from parley.rooms.public_debate import EndedLine, ImpossibleLine, ShownProposal, TwinView
 from parley.rooms.public_poll import Answer
 from parley.text.quotation import join_sentences
@@ -35,7 +36,8 @@ class ReportedMessage(Public):
     """What somebody has said in a room."""
 
     speaker: str = Field(description="Such as “Ana”, “Ana's twin” or “The mediator”.")
-    kind: str = Field(description="`position`, `question`, `reply`, `proposal`, `objection`, `guess` or `comment`.")
+    kind: str = Field(description="`position`, `guess`, `reply`, `proposal`, `objection` or `comment`.")
+    to: str = Field(default="", description="For a twin's reply, the member whom it answers.")
     text: str
 
 
@@ -44,7 +46,7 @@ class ReportedQuestion(Public):
 
     id: str
     text: str
-    sentence: str = Field(description="What the others would be told, if you confirm a guess or give permission.")
+    sentence: str = Field(description="What the others would be told, if you give permission.")
     answers: tuple[str, ...]
 
 
@@ -70,7 +72,9 @@ class OwnReport(Public):
 
     response: PersonResponse = Field(description="Your own answer. An objection holds until you answer again.")
     is_asked_again: bool = Field(description="You have answered an earlier version, but not this one.")
-    for_you: tuple[str, ...] = Field(description="What you get and give, and your tasks, times and costs.")
+    for_you: tuple[str, ...] = Field(description="Your tasks, times and costs.")
+    guess: OwnGuess | None = Field(default=None, description="Your twin's, to confirm or replace with a position.")
+    is_unheard: bool = Field(default=False, description="Neither you nor your twin have said what you think.")
     twin: TwinView | None = Field(default=None, description="What your twin makes of the proposal.")
     reasons: tuple[str, ...] = Field(default=(), description="Your entries that speak against it.")
     objection: str = Field(default="", description="A draft for you to edit and send.")
@@ -98,6 +102,7 @@ class RoomReport(Public):
         default=(), description="Its lines that no longer hold, each with the room that ended it."
     )
 
+    step: Step | None = Field(default=None, description="What a debate is at, while it is `counting`.")
     proposal: ShownProposal | None = Field(default=None, description="That of a debate or a planner.")
     agreed: int = Field(default=0, description="How many have agreed to it in person.")
     objections: tuple[ReportedMessage, ...] = Field(default=(), description="What was said in reply to it.")
@@ -169,6 +174,7 @@ def _report_room(state: RoomState) -> RoomReport:
         report = report.replace(facts=facts)
     if debate := state.debate:
         report = report.replace(
+            step=debate.step,
             proposal=debate.proposal,
             agreed=debate.agreed,
             objections=_list_objections(state.conversation),
@@ -182,7 +188,7 @@ def _report_room(state: RoomState) -> RoomReport:
 
 def _report_message(message: PublicMessage) -> ReportedMessage:
     text = "(withdrawn)" if message.is_withdrawn else message.text
-    return ReportedMessage(speaker=message.label, kind=message.kind, text=text)
+    return ReportedMessage(speaker=message.label, kind=message.kind, to=message.to, text=text)
 
 
 def _list_objections(conversation: Sequence[PublicMessage]) -> list[ReportedMessage]:
@@ -195,6 +201,8 @@ def _report_own_part(state: RoomState) -> OwnReport:
     """Report a participant's answer and questions and, in a debate, what their twin makes of the proposal."""
     you = state.you
     own = OwnReport(response=you.response, is_asked_again=you.is_asked_again, for_you=tuple(you.for_you))
+    if you.debate and state.status == "open":
+        own = own.replace(guess=you.debate.guess, is_unheard=you.debate.is_unheard)
     if state.debate and state.debate.you:
         answer = state.debate.you
         own = own.replace(twin=answer.twin, reasons=answer.reasons, objection=answer.objection, notice=answer.notice)

@@ -37,6 +37,22 @@ def show(
 
 
 @command()
+def say(
+    person: Person,
+    room_id: RoomId,
+    text: Annotated[str, Argument(help="What they think, and why. The very words of their twin's guess confirm it.")],
+    private: Annotated[bool, Option("--private", help="Only the mediator reads it.")] = False,
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Give a person's own answer to the question of an open debate, in place of their twin's position or guess."""
+    with open_client(url) as client:
+        client.state_position(room_id, find_person(client, person), text=text, private=private)
+    notice = "Only the mediator reads it." if private else "It is posted."
+    report(as_json, {"notice": notice}, notice)
+
+
+@command()
 def agree(person: Person, room_id: RoomId, proposal: ProposalId = None, url: Url = None, as_json: Json = False) -> None:
     """Give a person's own yes to the proposal of an open debate."""
     with open_client(url) as client:

@@ -1,14 +1,13 @@
 """Commands for a room's comments, the sources that a twin may speak from there, and a person's inbox."""
 
 from functools import partial
-from textwrap import indent
 from typing import TYPE_CHECKING, Annotated
 
 from typer import Argument, Option, Typer
 
 from serving.cli.console import Json, Url, open_client, report
 from serving.cli.names import find_person
-from serving.cli.rooms import RoomId, describe_question
+from serving.cli.rooms import RoomId, describe_message, describe_question
 from serving.cli.twins import Person
 
 if TYPE_CHECKING:
@@ -34,7 +33,7 @@ def comment(
         conversation = client.get_room_details(room, person=person).conversation
         client.mark_notifications_read(person, room_id=room, kind="message")
 
-    lines = [f"{message.label}:\n{indent(message.text, '  ')}" for message in conversation if message.text]
+    lines = [describe_message(message) for message in conversation if message.text]
     report(as_json, conversation, "\n".join(lines) or "Nothing has been said here.")
 
 

@@ -58,11 +58,17 @@ def wait_for_count(
 
 
 def _show_new_messages(room: "models.RoomState", heard: set[str]) -> None:
-    """Print the messages that are not in `heard`, and add them. The indent keeps words from posing as a speaker."""
+    """Print the messages that are not in `heard`, and add them."""
     for message in room.conversation:
         if message.text and message.id not in heard:
-            show_aside(f"{message.label}:\n{indent(message.text, '  ')}")
+            show_aside(describe_message(message))
             heard.add(message.id)
+
+
+def describe_message(message: "models.PublicMessage") -> str:
+    """Return who says what, and whom they answer. The indent keeps words from posing as a speaker."""
+    speaker = f"{message.label}, to {message.to}" if message.to else message.label
+    return f"{speaker}:\n{indent(message.text, '  ')}"
 
 
 def describe_room(room: "models.RoomState") -> Iterator[str]:
@@ -96,7 +102,7 @@ def describe_question(question: "Question") -> Iterator[str]:
     command = f"  parley answer {shlex.join([question.person, question.id])}"
     for offered in question.answers:
         yield f"{command} {shlex.quote(offered)}"
-    if question.kind in ("private", "guess"):
+    if question.takes_words:
         yield f"{command} 'YOUR OWN WORDS' [--tell-group]"
 
 
@@ -127,6 +133,23 @@ def _describe_debate(room: "models.RoomState") -> Iterator[str]:
         for question in debate.you.questions:
             yield ""
             yield from describe_question(question)
+        yield from _invite_position(room)
+
+
+def _invite_position(room: "models.RoomState") -> Iterator[str]:
+    """Yield the commands with which the reader can speak for themselves, if their twin has guessed or is silent."""
+    own = room.you.debate
+    if room.status != "open" or not own or not (own.guess or own.is_unheard):
+        return
+
+    command = f"  parley say PERSON {room.room_id}"
+    if own.guess:
+        sure = f" It is {own.guess.sure} % sure, which only you see." if own.guess.sure else ""
+        yield f"\nYour twin has posted a guess.{sure} Confirm it, or replace it:"
+        yield f"{command} {shlex.quote(own.guess.text)}"
+    else:
+        yield "\nYour twin has posted nothing on this. What do you think?"
+    yield f"{command} 'YOUR OWN WORDS' [--private]"
 
 
 def _write_ended(title: str, lines: Sequence["models.EndedLine"], relation: str) -> Iterator[str]:

@@ -309,14 +309,15 @@ ASSISTANT_TOOLS = {
         ["question", "answer", "tell_group", "person"],
         hints={
             "question": "Its ID in get_inbox.",
-            "answer": "One of its `answers`, or their own words, to the mediator or in place of a guess. Or the "
+            "answer": "One of its `answers`, or their own words to the mediator. Or the "
             "numbers of the `parts` to which they agree, with commas.",
         },
     ),
     "state_position": AgentTool(
         messages.state_position,
         "replaces",
-        "Pass on your person's own answer to a debate's question, also before any proposal. Never guess it.",
+        "Pass on your person's own answer to a debate's question, also before any proposal. Never guess it. "
+        "It replaces `you.guess` in get_room, whose exact `text` confirms that.",
         ["room_id", "text", "private", "person"],
     ),
     "agree": AgentTool(

@@ -84,6 +84,28 @@ def test_a_debate_is_shown_and_answered(
     assert "no open proposal" in parley(f"agree {finn} {room}", 2)
 
 
+def test_a_reply_names_whom_it_answers_and_people_speak_for_themselves(
+    parley: Parley, client: ApiClient, llm: ScriptedEndpoint
+) -> None:
+    files = {"ida": {"a.md": "I love tea."}, "jo": {"b.md": "I hate tea."}, "kai": {}}
+    ida, _, kai = client.create_group("drinks", files, opted_in=True)
+    llm.play(Scenario(guesses={"Ida": "I'd take tea."}, repliers=["Jo"], sure={"take tea": 85}))
+    asked = parley("decide 'Tea or coffee?' --project drinks --wait", with_notes=True)
+    assert "Ida's twin (a guess):\n  I'd take tea." in asked
+    assert "Jo's twin, to Ida:\n  I hate tea." in asked
+    [room] = re.findall(r"#/rooms/(\w+)", asked)
+
+    own = parley(f"show {room} --as {ida}")
+    assert "85 % sure" in own
+    [confirmation] = re.findall(r"parley say PERSON (.*take tea.*)", own)
+    parley(f"say {ida} {confirmation}")
+    assert "Your twin has posted nothing" in parley(f"show {room} --as {kai}")
+    parley(f"say {kai} {room} 'Cocoa, please.' --private")
+    shown = parley(f"show {room} --as {kai}", with_notes=True)
+    assert "Ida:\n  I'd take tea." in shown
+    assert [words for words in ("a guess", "Cocoa", "posted nothing") if words in shown] == []
+
+
 def test_a_proposal_is_revised_and_adopted(
     parley: Parley, client: ApiClient, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

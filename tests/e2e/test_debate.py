@@ -8,7 +8,7 @@ import pytest
 from parley.client import Problem, models
 from serving.auth.tokens import issue_local_token
 from tests.e2e.server import ApiClient, RunningServer
-from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
+from tests.fakes.scripted import Call, Move, Scenario, ScriptedEndpoint
 from tests.patience import PATIENCE_S
 
 QUESTION = "Bowling or karaoke?"
@@ -78,6 +78,24 @@ def test_positions_are_shown_before_the_mediator_has_answered(
     assert frame["text"] == "I love karaoke."
     assert (early.status, early.conversation[0].text, early.proposal) == ("counting", "I love karaoke.", None)
     assert read(client, room).status == "closed"
+
+
+def test_a_report_names_whom_a_twin_answers_and_a_step_that_hides_a_failed_check(
+    client: ApiClient, llm: ScriptedEndpoint
+) -> None:
+    files = {"ana": {"a.md": "I love karaoke."}, "ben": {"b.md": "I like karaoke."}}
+    client.create_group("duet", files, opted_in=True)
+    steps = []
+
+    def note_step(_: Call) -> None:
+        [listed] = client.api.list_rooms(project="duet")
+        steps.append(client.api.get_room(listed.room_id).step)
+
+    moves = [Move("Karaoke")]
+    llm.play(Scenario(repliers=["Ben"], moves=moves, strikes=["Karaoke"], answers={"MediatorText": note_step}))
+    report = read(client, client.api.open_room(project="duet", question=QUESTION, max_proposals=1).room_id)
+    assert [(said.speaker, said.to) for said in report.conversation if said.kind == "reply"] == [("Ben's twin", "Ana")]
+    assert (steps, report.step) == (["proposal", "proposal"], None)
 
 
 def test_a_newcomer_agrees_in_the_step_in_which_they_join(client: ApiClient, project: str) -> None:

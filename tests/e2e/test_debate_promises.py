@@ -208,13 +208,6 @@ def test_one_twins_unusable_check_does_not_stop_the_debate(diners: Diners, llm: 
     assert "peanut" not in llm.list_prompts("MediatorText")[-1].lower()
 
 
-def test_unusable_open_questions_are_skipped(diners: Diners, llm: ScriptedEndpoint) -> None:
-    asked = {"questions": [{"text": "Who has a car?", "members": ["all"]}]}
-    llm.play(Scenario(moves=[LUIGI], answers={"OpenQuestions": asked}))
-    assert diners.read_proposal(diners.debate())["headline"] == LUIGI.headline
-    assert llm.list_prompts("OpenQuestions")
-
-
 def test_a_refused_comment_hides_no_private_objection(diners: Diners, llm: ScriptedEndpoint) -> None:
     llm.play(Scenario(moves=[LUIGI, revise_to_marco("stairs")]))
     room = diners.debate()

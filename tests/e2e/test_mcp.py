@@ -306,12 +306,14 @@ async def test_agents_state_a_position_and_confirm_a_guess(
         room = {"room_id": (await call_tool(ana, "open_room", **asked))["room_id"]}
         first = await call_tool(ana, "get_room", **room)
         assert "proposal" not in first
-        assert "corn cob" not in str(first)
+        assert first["conversation"][-1]["speaker"] == "Ben's twin (a guess)"
+        assert "sure" not in str(first["you"])
+        assert first["you"]["is_unheard"]
 
         await call_tool(ana, "state_position", **room, text="The fox, as it is simpler.")
-        [guess] = (await call_tool(ben, "get_inbox"))["questions"]
-        assert (guess["sentence"], guess["answers"]) == ("A corn cob.", ["Say this"])
-        await call_tool(ben, "answer_question", question=guess["question"], answer="Say this")
+        guess = (await call_tool(ben, "get_room", **room))["you"]["guess"]
+        assert (guess["text"], guess["sure"]) == ("A corn cob.", 90)
+        await call_tool(ben, "state_position", **room, text=guess["text"])
         assert (await call_tool(ana, "get_room", **room))["conversation"] == [
             {"speaker": "Ana", "kind": "position", "text": "The fox, as it is simpler."},
             {"speaker": "Ben", "kind": "comment", "text": "A corn cob."},

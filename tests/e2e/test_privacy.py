@@ -221,7 +221,7 @@ def repeating(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RunningServe
         model = {"OPENAI_BASE_URL": endpoint.base_url, "OPENAI_API_KEY": "any", "PARLEY_MODEL__NAME": "repeater"}
         with running_server(tmp_path_factory.mktemp("privacy-llm"), **SETTINGS, **model) as server:
             yield server
-        assert {"Speech", "MediatorText", "Judgements"} <= {request.schema_name for request in endpoint.requests}
+        assert {"Position", "MediatorText", "Judgements"} <= {request.schema_name for request in endpoint.requests}
 
 
 MARKED_DIARY = """\

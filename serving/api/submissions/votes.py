@@ -28,7 +28,7 @@ class AnswerIn(Schema):
         min_length=1,
         max_length=MAX_MESSAGE_LENGTH,
         description="One of the question's `answers` or, if it has none, a comma-separated list. "
-        "A `private` question of the mediator also takes your own words, and they correct a `guess`.",
+        "A `private` question of the mediator also takes your own words.",
     )
     tell_group: bool = Field(default=False, description="Post those words. Otherwise only the mediator reads them.")
 
