@@ -7,6 +7,7 @@ import pytest
 
 from tests.e2e.server import ApiClient, assert_problem, wait_for
 from tests.fakes.scripted import Call, Scenario, ScriptedLlm
+from tests.fakes.scripted.twin import rate_words
 
 _NUMBERS = count(1)
 _TASTES = ("karaoke", "sushi", "jazz", "chess")
@@ -45,9 +46,10 @@ def test_a_room_offers_the_source_that_it_could_use_and_one_request_releases_it(
     office: Office, llm: ScriptedLlm
 ) -> None:
     def pick_food(call: Call) -> object:
-        return {"bearing": [number for number, line in call.data["entries"].items() if "sushi" in line]}
+        note = [number for number, line in call.data.get("confidential", {}).items() if "sushi" in line]
+        return rate_words(call, Scenario()) | {"note": note}
 
-    llm.play(Scenario(answers={"EntryShortlist": pick_food}))
+    llm.play(Scenario(answers={"Chances": pick_food}))
     api = office.client.api
     office.upload({"hobbies.md": "I love karaoke."})
     food = office.upload({"food.md": "I love sushi."})
