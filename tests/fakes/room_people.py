@@ -22,7 +22,7 @@ from parley.events.room import PositionWritten, RoomEvent, VerdictsGiven
 from parley.journal import NewEvent, StoredEvent
 from parley.options import Facts, Meeting, Option, make_option
 from parley.rooms.config import Mode, RoomConfig
-from parley.rooms.debate import Message, Opening, Source, SpeakingMode
+from parley.rooms.debate import Message, Opening, Rejoinder, Source, SpeakingMode
 from parley.rooms.outcomes import Question
 from parley.rooms.proposals import Proposal
 from parley.rooms.question import RoomQuestion
@@ -95,11 +95,8 @@ class ScriptedTwin:
             raise VoteError("the twin is not there")
         return self._digest
 
-    async def answer_openly(self, question: RoomQuestion, asked: Sequence[Message]) -> list[Message]:
-        return []
-
-    async def answer_privately(self, question: RoomQuestion, asked: Sequence[str]) -> list[Source]:
-        return []
+    async def write_reply(self, question: RoomQuestion) -> Rejoinder:
+        return Rejoinder()
 
     async def write_objection(
         self, question: RoomQuestion, proposal: Proposal, entry_ids: Sequence[str]
