@@ -122,9 +122,10 @@ class Facts(Value):
             tasks=[task for task in self.tasks if task.owner in (person, None)],
         )
 
-    def list_labels(self) -> list[str]:
-        """Return the label of each fact, with which its line in `describe` begins."""
-        return [fact.label for _, facts in self for fact in facts]
+    def list_texts(self) -> list[str]:
+        """Return the free text with which each line of `describe` begins: a label, and for a dish its contents."""
+        labelled = (*self.meetings, *self.costs, *self.tasks)
+        return [*(fact.label for fact in labelled), *map(_describe_dish, self.dishes)]
 
     def split(self) -> list["Facts"]:
         """Return each fact on its own, in the order of `describe`."""
@@ -143,9 +144,7 @@ class Facts(Value):
         for cost in self.costs:
             amount = cost.price.description + _name_people(cost.people, get_name)
             lines.append(f"{cost.label}: {amount}")
-        for dish in self.dishes:
-            contents = f" (with {', '.join(dish.contains)})" if dish.contains else ""
-            lines.append(dish.label + contents)
+        lines += map(_describe_dish, self.dishes)
         for task in self.tasks:
             owner = task.owner and get_name(task.owner)
             details = [owner, task.hours and f"{task.hours:g} h", task.days and task.days.describe()]
@@ -263,6 +262,10 @@ class OptionList(Value):
 def split_lines(text: str) -> list[str]:
     """Return the lines of a text that are not blank."""
     return [line for line in text.splitlines() if line.strip()]
+
+
+def _describe_dish(dish: Dish) -> str:
+    return f"{dish.label} (with {', '.join(dish.contains)})" if dish.contains else dish.label
 
 
 def _name_people(people: tuple[str, ...], get_name: GetName) -> str:

@@ -122,8 +122,8 @@ async def review_move(debate: Debate, twins: Panel, briefing: Briefing, move: Mo
     if move.proposal:
         prose = split_lines(f"{move.proposal.resolution.text}\n{move.proposal.explain()}")
         struck.update(_find_copied(debate, briefing, prose))
-        for label in _find_copied(debate, briefing, move.proposal.resolution.facts.list_labels()):
-            struck.update(line for line in resolution_lines if line.startswith(label))
+        for text in _find_copied(debate, briefing, move.proposal.resolution.facts.list_texts()):
+            struck.update(line for line in resolution_lines if line.startswith(text))
     for asked in move.to_people:  # A person may be reminded of their own confidence.
         struck.update(_find_copied(debate, briefing, [_word_question(asked)], reader=asked.person))
 

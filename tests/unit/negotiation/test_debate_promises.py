@@ -14,7 +14,7 @@ from negotiation.shared.journal import RoomJournal
 from parley.errors import LlmOverBudget, LlmUnusable, RequestError
 from parley.events.room import ProposalMade
 from parley.llm.cause import current_cause
-from parley.options import Facts, Meeting, Task
+from parley.options import Dish, Facts, Meeting, Task
 from parley.rooms.debate import Withdrawal
 from parley.rooms.proposals import PrivateQuestion, Proposal
 from parley.rooms.submissions import CloseRequested, DeadlineChanged, LeftToTwin, PlanSubmitted, Reopened
@@ -394,14 +394,19 @@ async def test_code_strikes_six_words_of_a_confidence_but_not_five():
     assert (await room.pause()).proposal.explanation == five
 
 
-async def test_a_decision_is_struck_if_the_label_of_a_fact_copies_a_confidence():
-    words = "My landlord has given me notice, so I am short this month."
-    copying = make_proposal("We cook.", facts=Facts(tasks=[Task(label=words, owner="ana")]))
-    room = await start(PIZZA, copying, SUSHI)
-    await room.send(Object("ben", words, is_private=True))
+NOTICE = "My landlord has given me notice, so I am short this month."
+
+
+@pytest.mark.parametrize(
+    "facts", [Facts(tasks=[Task(label=NOTICE, owner="ana")]), Facts(dishes=[Dish(label="Soup", contains=[NOTICE])])]
+)
+async def test_a_decision_is_struck_if_a_fact_copies_a_confidence(facts: Facts):
+    room = await start(PIZZA, make_proposal("We cook.", facts=facts), SUSHI)
+    await room.send(Object("ben", NOTICE, is_private=True))
 
     assert (await room.pause()).proposal.headline == "We have sushi."
-    assert room.mediator.briefings[-1].setback.struck == [f"{words}: Ana"]
+    [line] = room.mediator.briefings[-1].setback.struck
+    assert "landlord" in line
 
 
 async def test_a_twin_strikes_a_line_on_what_its_person_gives_up():
