@@ -28,6 +28,7 @@ from parley.profile.claims import list_standing, restore_reasons
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.lines import estimate_tokens, sort_by_date, write_line
 from parley.profile.tastes import Preference
+from parley.profile.wording import word_statement
 from parley.records import Value
 from parley.rooms.debate import Thresholds
 from parley.schedule import Period, load_zone, span_days
@@ -86,7 +87,7 @@ async def _assess(
     entries = sort_by_date(selected)
     lines: dict[str, dict[int, str]] = {heading: {} for heading in _HEADINGS.values()}
     for number, entry in enumerate(entries, 1):
-        lines[_HEADINGS[entry.audience]][number] = mask_text(write_line(entry, profile))
+        lines[_HEADINGS[entry.audience]][number] = _present_entry(entry, profile)
     sentences = number_items(utterances.texts)
 
     def read(answer: Chances) -> Assessment:
@@ -106,6 +107,13 @@ async def _assess(
     prompt = NOTE_PROMPT if utterances.picks_note else SURE_PROMPT
     messages = compose_prompt(prompt, {name: value for name, value in data.items() if value})
     return await ask_and_read(model, messages, Chances, read)
+
+
+def _present_entry(entry: ProfileEntry, profile: Profile) -> str:
+    """Return an entry's line. A confidential one has its wording too, which may say why it is kept from the group."""
+    line = write_line(entry, profile)
+    has_more = entry.audience == "mediator" and entry.wording != word_statement(entry, profile.timezone)
+    return mask_text(f"{line}. “{entry.wording}”" if has_more else line)
 
 
 def _list_appointments(profile: Profile, period: Period | None) -> list[str]:

@@ -121,11 +121,13 @@ def build_messages(prompt: str, request: MatchRequest, data: Mapping[str, object
 
 
 def _present_entry(entry: ProfileEntry, details: Mapping[str, object], request: MatchRequest) -> PromptEvidence:
-    """Convert a profile entry to evidence for a prompt: its line, and any `details`."""
+    """Convert a profile entry to evidence for a prompt: its line, any `details`, and what the mediator has of it."""
     kind = "constraint" if entry.value.is_hard and not entry.superseded_at else "entry"
     if entry.id in request.sayable:  # A flag on each would take more tokens.
         kind = f"open_{kind}"
     fields: dict[str, object] = {kind: mask_text(write_line(entry, request.profile)), **details}
+    if request.draft.may_strike and entry.id in request.question.cited and entry.wording != details.get("words"):
+        fields["mediator_heard"] = mask_text(entry.wording)
     return PromptEvidence((entry.id,), fields, entry)
 
 

@@ -89,6 +89,7 @@ async def test_a_position_is_written_from_group_wordings_alone_and_its_sealed_ca
     opening = await make_speaker(fold, DINNER, model).write_position("debate")
     prompt, sealed = model.prompts
     assert "soup" in str(sealed["secret"])
+    assert "Rather noodles." in str(sealed["confidential"])
     assert prompt.keys() == {"today", "project", "question", "options", "person", "entries"}
     assert prompt["entries"] == {"1": "2026-11-20: I love sushi.", "2": "2026-11-20: I love jazz."}
     assert opening.position.sources == tuple(

@@ -317,4 +317,5 @@ async def test_a_verdict_sees_all_that_the_position_and_the_note_rest_on() -> No
     prompts = [json.loads(call.args[0][1].content) for call in calls]
     evidence = next(str(prompt["evidence"]) for prompt in prompts if prompt["person"] == "Ana")
     assert find_markers(evidence) >= {"zqxsaid", "zqxquiet", "zqxposted"}
+    assert "'mediator_heard': 'I long for zqxquiet soup.'" in evidence
     assert "dinner0" not in evidence
