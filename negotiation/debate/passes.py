@@ -176,15 +176,14 @@ class Pass:
     async def _reply(self, person: str, heard: Sequence[Message]) -> list[Message]:
         """Take a twin's turn: journal what it adds to its note, and post its reply to another member."""
         debate = self._debate
-        question = self._question.replace(messages=heard, cited=debate.list_cited(person))
+        noted = [source.id for source in debate.get_note(person)]
+        question = self._question.replace(messages=heard, cited=noted)
         rejoinder = await self.twins.try_call(person, lambda twin: twin.write_reply(question))
         if rejoinder is None:
             return []
 
-        known = {source.id for source in debate.get_note(person)}
-        added = tuple(source for source in rejoinder.note if source.id not in known)
-        if added and not debate.history.conversation.has_own_note(person):
-            await self.journal.write_answer(NoteExtended(person=person, entries=added))
+        if rejoinder.note and not debate.history.conversation.has_own_note(person):
+            await self.journal.write_answer(NoteExtended(person=person, entries=rejoinder.note))
 
         others = {message.id for message in heard if message.person not in (person, MEDIATOR)}
         if rejoinder.reply is None or rejoinder.reply.replies_to not in others:

@@ -38,8 +38,8 @@ class RoomQuestion(Value):
         optional: The participants who need not attend.
         admits_guests: People outside the project may read the room, so nothing is written from what only members know.
         messages: The part of the conversation that the twin is given, oldest first. Never stored.
-        cited: The IDs of the entries behind the twin's messages and note or, for a new position, of those that it has
-            added to its note in this room. Never stored.
+        cited: The IDs of the twin's entries that the mediator has: for a verdict all, for a reply those in its note,
+            and for a new position those that it has added to that. Never stored.
         searches: What the LLM that read the question would look for in a large profile.
     """
 
