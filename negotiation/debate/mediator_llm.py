@@ -84,7 +84,7 @@ def _present_question(question: RoomQuestion) -> dict[str, object]:
     """Return what every participant can read: the question, its options and the debate."""
     options = {}
     for listed in question.lists:
-        options[listed.name] = ["; ".join(dict.fromkeys(question.list_lines(option))) for option in listed.options]
+        options[listed.name] = [_present_option(question, option) for option in listed.options]
 
     return {
         "question": question.text,
@@ -95,6 +95,10 @@ def _present_question(question: RoomQuestion) -> dict[str, object]:
         "options": _drop_empty(options),
         "debate": question.list_heard(),
     }
+
+
+def _present_option(question: RoomQuestion, option: Option) -> str:
+    return "; ".join(dict.fromkeys(question.list_lines(option)))
 
 
 def _present_briefing(briefing: Briefing) -> dict[str, object]:
@@ -197,7 +201,9 @@ def _read_new_proposal(briefing: Briefing, answer: MediatorText) -> Proposal:
         raise ValueError("give both a `headline` and a `decision`")
 
     question = briefing.question
-    listed = {option.label.casefold(): option.label for option in question.options}
+    listed = {}
+    for option in question.options:  # A model may copy an option as it was shown, with its details.
+        listed |= dict.fromkeys((option.label.casefold(), _present_option(question, option).casefold()), option.label)
     picks = [listed[pick.casefold()] for pick in answer.picks if pick.casefold() in listed]
     if question.rules.options_closed and listed and not picks:
         raise ValueError("the options are closed: take a listed one, and copy its label into `picks`")

@@ -12,7 +12,7 @@ from negotiation.debate.prompts import PROPOSE_RULES
 from negotiation.shared.written_facts import WrittenFacts, read_facts
 from parley.context import BriefedDecision, ProjectBriefing
 from parley.errors import LlmUnusable
-from parley.options import Facts
+from parley.options import Facts, make_option
 from parley.ports import ChatMessage
 from parley.records import Value
 from parley.rooms.debate import Source
@@ -76,6 +76,12 @@ async def test_a_rule_joins_only_the_requests_that_need_it(briefing: Briefing, r
     model = Repeating(PIZZA)
     await LlmMediator(model).propose(briefing)
     assert [field for field, rule in PROPOSE_RULES.items() if rule in model.requests[0][0].content] == rules
+
+
+async def test_an_option_is_picked_also_if_it_is_copied_with_its_details():
+    question = QUESTION.replace(lists=[QUESTION.lists[0].replace(options=[make_option("Satay\nwith peanuts")])])
+    model = Repeating(PIZZA | {"picks": ["Satay; with peanuts"]})
+    assert (await LlmMediator(model).propose(replace(BRIEFING, question=question))).proposal.picks == ("Satay",)
 
 
 async def test_facts_are_read_in_the_rooms_zone_and_by_name():
