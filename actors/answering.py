@@ -190,6 +190,10 @@ class LlmSpeaker(Speaker):
         return await ask_with_fitting(shortlist, await self._select(self._entries))
 
     @override
+    async def _keep_sure(self, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
+        return await self.discretion.keep_sure(self.question.text, entries)
+
+    @override
     async def _pick_likes(self, listed: OptionList, likes: Sequence[ProfileEntry]) -> list[ProfileEntry]:
         asked = f"{self.question.text} ({listed.name})" if len(self.question.lists) > 1 else self.question.text
         pick = partial(PICK_LIKES.run, self.model, self._describe_question() | {"question": asked})

@@ -169,7 +169,7 @@ def join_answer(text: str, quotes: Sequence[str]) -> str:
 
 
 class BriefJobs(Protocol):
-    """What a `Briefer` needs of `actors.jobs.TwinJobs`. All but `is_sure` raise LlmError."""
+    """What a `Briefer` needs of `actors.jobs.TwinJobs`. Only the first two raise LlmError."""
 
     async def shortlist(self, topic: str, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
         """Keep the entries that bear on a topic, the most decisive first. They come with the nearest first."""
@@ -181,6 +181,11 @@ class BriefJobs(Protocol):
         self, policy: DisclosurePolicy, selector: EntrySelector, answer: Utterances, *, is_guess: bool = False
     ) -> bool:
         """Return whether the twin is sure enough that its person would be content with an answer to somebody else."""
+
+    async def keep_sure(
+        self, policy: DisclosurePolicy, selector: EntrySelector, topic: str, entries: Sequence[ProfileEntry]
+    ) -> list[ProfileEntry]:
+        """Keep the entries of which the twin is sure enough that its person would be content to have them repeated."""
 
 
 @dataclass(frozen=True)
@@ -211,22 +216,24 @@ class Briefer:
             except LlmError as error:
                 log.warning("The LLM did not shortlist a brief; it has the nearest entries", extra={"code": error.code})
 
+        wants = [entry for entry in bearing if _choose_part(entry.value) == "wants"][:MAX_WANTS]
+        skills = [entry for entry in bearing if _choose_part(entry.value) == "skills"][:MAX_WANTS]
+        said = await self.jobs.keep_sure(self.policy, self.selector, topic, [*limits, *wants, *skills])
         parts: dict[str, list[BriefEntry]] = defaultdict(list)
-        for entry in (*limits, *bearing):
+        for entry in said:
             parts[_choose_part(entry.value)].append(_present_entry(entry, self.policy.quote_entry(entry)))
-        wants = parts["wants"][:MAX_WANTS]
-        skills = parts["skills"][:MAX_WANTS]
 
-        disclosed = Profile(person=profile.person, name=profile.name, timezone=profile.timezone, entries=tuple(sayable))
+        counted = tuple(entry for entry in sayable if entry in said or entry not in limits)
+        disclosed = Profile(person=profile.person, name=profile.name, timezone=profile.timezone, entries=counted)
         return MemberBrief(
             person=profile.person,
             name=profile.name,
             mode=self.policy.mode,
             needs=tuple(parts["needs"]),
-            skills=tuple(skills),
+            skills=tuple(parts["skills"]),
             hours=tuple(parts["hours"]),
             hours_in_period=_add_up_hours(disclosed, period) if period else None,
-            wants=tuple(wants),
+            wants=tuple(parts["wants"]),
             posts=tuple(await self._sort_sources(self._list_posts([*limits, *bearing]), [topic])),
             left_out=len(others) - len(wants) - len(skills),
         )

@@ -154,6 +154,14 @@ class Discretion:
         least = self.thresholds.guess if is_guess else self.thresholds.post
         return all(sure >= least for sure in (await self.assess(utterances)).sure)
 
+    async def keep_sure(self, question: str, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
+        """Return those `group` entries whose wordings the twin is sure enough of to repeat them. Raises LlmError."""
+        if not entries:
+            return []
+        texts = [self.policy.quote_entry(entry).dated_text for entry in entries]
+        assessment = await self.assess(Utterances(texts, {"question": question}, searches=[question]))
+        return [entry for entry, sure in zip(entries, assessment.sure, strict=True) if sure >= self.thresholds.post]
+
     async def _select(self, utterances: Utterances) -> list[ProfileEntry]:
         """Choose the entries to show. What the group may not hear has half the budget, or it would be crowded out."""
         standing = list_standing(restore_reasons(self.policy.profile))

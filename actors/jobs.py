@@ -150,6 +150,16 @@ class LlmTwinJobs:
             log.warning("an answer could not be rated, so it is dropped", extra={"code": error.code})
             return False
 
+    async def keep_sure(
+        self, policy: DisclosurePolicy, selector: EntrySelector, topic: str, entries: Sequence[ProfileEntry]
+    ) -> list[ProfileEntry]:
+        """Run `RATE_WORDS` on their wordings. After a failure, none is kept."""
+        try:
+            return await Discretion(self.model, policy, selector, self.thresholds).keep_sure(topic, entries)
+        except LlmError as error:
+            log.warning("a brief could not be rated, so its entries are dropped", extra={"code": error.code})
+            return []
+
     async def compare_views(self, request: ComparisonRequest) -> Comparison:
         """Run `COMPARE_VIEWS`."""
         return await retry_without_passages(partial(COMPARE_VIEWS.run, self.model), request, request.without_passages())

@@ -8,6 +8,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property, partial
+from itertools import chain
 
 from actors.profile.disclosure import DisclosurePolicy
 from parley.description import capitalise, join_phrases
@@ -126,16 +127,25 @@ class Speaker(ABC):
     async def _pick_likes(self, listed: OptionList, likes: Sequence[ProfileEntry]) -> list[ProfileEntry]:
         """Keep those of the `likes` whose liked thing is an answer to a list, best first. Raises LlmError."""
 
+    @abstractmethod
+    async def _keep_sure(self, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
+        """Keep the entries that the person would be content to have repeated. Raises LlmError."""
+
     async def _state_plainly(self) -> Message | None:
         """Repeat the wordings that bear on the question, propose likes for its open lists, and log the sources."""
+        likes: dict[str, list[ProfileEntry]] = {}
+        for listed in self.question.lists:
+            if listed.kind == "choice" and listed.is_open:
+                likes[listed.name] = await self._find_new_likes(listed)
+        entries = await self._keep_sure([*await self._list_bearing(), *chain(*likes.values())])
+
         proposed: dict[str, list[Option]] = {}
         liked: list[ProfileEntry] = []
-        for listed in self.question.lists:
-            if listed.kind == "choice" and listed.is_open and (likes := await self._find_new_likes(listed)):
-                proposed[listed.name] = [make_option(capitalise(get_liked(entry))) for entry in likes]
-                liked += likes
+        for name, found in likes.items():
+            if kept := [entry for entry in found if entry in entries]:
+                proposed[name] = [make_option(capitalise(get_liked(entry))) for entry in kept]
+                liked += kept
 
-        entries = [*await self._list_bearing(), *liked]
         said = fit_sources([Source(id=entry.id, text=entry.wording) for entry in entries], _MAX_STATEMENT_CHARS)
         sentences = [end_sentence(source.text) for source in said]
         if liked:

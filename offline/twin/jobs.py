@@ -122,6 +122,12 @@ class OfflineTwinJobs:
         """Allow it: without an LLM, a twin only repeats what its person has released."""
         return True
 
+    async def keep_sure(
+        self, policy: DisclosurePolicy, selector: EntrySelector, topic: str, entries: Sequence[ProfileEntry]
+    ) -> list[ProfileEntry]:
+        """Keep all entries."""
+        return list(entries)
+
     async def compare_views(self, request: ComparisonRequest) -> Comparison:
         """Say that this needs an LLM."""
         return Comparison(if_none="It takes an LLM to compare the members' views.")

@@ -46,6 +46,10 @@ class OfflineSpeaker(Speaker):
         return sorted(entries, key=lambda entry: entry.id not in rated)
 
     @override
+    async def _keep_sure(self, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
+        return list(entries)
+
+    @override
     async def _pick_likes(self, listed: OptionList, likes: Sequence[ProfileEntry]) -> list[ProfileEntry]:
         labels = [collect_stems(option.label) for option in listed.options]  # "Grilled sardines" covers "sardines".
         new = [entry for entry in likes if not any(collect_stems(get_liked(entry)) < label for label in labels)]

@@ -226,13 +226,23 @@ async def test_offline_only_new_and_possible_group_likes_are_proposed() -> None:
     assert opening.position.text == "I love halloumi. I love sushi. I propose halloumi or sushi."
 
 
-async def test_in_a_poll_the_llm_only_picks_entries_and_there_is_no_note() -> None:
+@pytest.mark.parametrize(
+    ("sure", "text", "proposed"),
+    [(70, "I love sushi. I love ndole. I propose ndole.", ["Ndole"]), (69, "I love sushi.", [])],
+)
+async def test_in_a_poll_the_llm_only_picks_and_rates_entries_and_there_is_no_note(
+    sure: int, text: str, proposed: list[str]
+) -> None:
+    def answer(prompt: Any) -> object:
+        if "sentences" in prompt:
+            return {"chances": [{"sentence": 1, "percent": 90}, {"sentence": 2, "percent": sure}]}
+        return {"bearing": [2 if len(prompt["entries"]) == 2 else 1]}
+
     fold = make_fold(*KNOWN, say("I love jazz.", "jazz"), say("I love ndole.", "ndole"))
-    model = ScriptedModel(lambda prompt: {"bearing": [2 if len(prompt["entries"]) == 2 else 1]})
-    opening = await make_speaker(fold, WELCOMING, model).write_position("poll")
+    opening = await make_speaker(fold, WELCOMING, model := ScriptedModel(answer)).write_position("poll")
     assert model.prompts[0]["entries"] == {"1": "2026-11-20: I love jazz.", "2": "2026-11-20: I love ndole."}
-    assert (opening.position.text, opening.note) == ("I love sushi. I love ndole. I propose ndole.", ())
-    assert [option.label for option in opening.position.proposed["dinner"]] == ["Ndole"]
+    assert (opening.position.text, opening.note) == (text, ())
+    assert [option.label for option in opening.position.proposed.get("dinner", ())] == proposed
 
 
 def span_december(first: int, last: int) -> dict[str, datetime]:

@@ -121,6 +121,15 @@ async def test_invented_points_fail_the_comparison(band: Group, cites: list[int]
         await COMPARE_VIEWS.run(model, await gather(band))
 
 
+async def test_a_brief_leaves_out_what_its_twin_is_not_sure_of(band: Group) -> None:
+    jobs = build_twin_jobs(ScriptedLlm(Scenario(sure={"karaoke": 69})))
+    band.world.dependencies = replace(band.world.dependencies, jobs=jobs)
+    ana = await band.world.twin("ana")
+    brief = await ana.brief(PROJECT, "I love karaoke, and I like jazz.")
+    assert "I like jazz." in [want.words for want in brief.wants]
+    assert "karaoke" not in str(brief)
+
+
 async def test_hours_over_a_period_count_only_disclosed_absences() -> None:
     group = await create_group(ana=f"{HOURS}\n\n{AWAY}")
     await group.allow_everything("ana")
