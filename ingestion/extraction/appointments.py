@@ -2,7 +2,7 @@
 
 import asyncio
 import logging
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from itertools import batched
 from zoneinfo import ZoneInfo
 
@@ -31,33 +31,33 @@ class AppointmentReadings(Value):
     unsure: tuple[int, ...] = ()
 
 
-async def read_titles(model: ChatModel, appointments: Sequence[Busy], zone: ZoneInfo) -> dict[str, AppointmentReading]:
-    """Return how each appointment is to be taken, by its title. Those on which the LLM fails are left out."""
+async def read_appointments[Key](
+    model: ChatModel, appointments: Mapping[Key, Busy], zone: ZoneInfo
+) -> dict[Key, AppointmentReading]:
+    """Return how each appointment is to be taken, by its key. Those on which the LLM fails are left out."""
 
-    async def read_batch(batch: Sequence[Busy]) -> dict[str, AppointmentReading]:
+    async def read_batch(keys: Sequence[Key]) -> dict[Key, AppointmentReading]:
         """Make one request, and return nothing if it fails."""
         try:
-            return await READ_APPOINTMENTS.run(model, batch, zone)
+            readings = await READ_APPOINTMENTS.run(model, [appointments[key] for key in keys], zone)
+            return dict(zip(keys, readings, strict=True))
         except LlmError as error:
             log.warning("appointments could not be read", extra={"error": type(error).__name__})
             return {}
 
     with limit_llm_time(_MAX_WAIT_S):
         answers = await asyncio.gather(*map(read_batch, batched(appointments, _BATCH_SIZE)))
-    return {title: reading for answer in answers for title, reading in answer.items()}
+    return {key: reading for answer in answers for key, reading in answer.items()}
 
 
-async def _ask_llm(model: ChatModel, appointments: Sequence[Busy], zone: ZoneInfo) -> dict[str, AppointmentReading]:
+async def _ask_llm(model: ChatModel, appointments: Sequence[Busy], zone: ZoneInfo) -> list[AppointmentReading]:
     """Have the LLM say of each appointment whether it is busy, free or unsure."""
     numbered = dict(enumerate(appointments, 1))
 
-    def read(answer: AppointmentReadings) -> dict[str, AppointmentReading]:
-        """Map each title to its reading. Raises ValueError for an unknown number."""
+    def read(answer: AppointmentReadings) -> list[AppointmentReading]:
+        """List the readings in order. Raises ValueError for an unknown number."""
         require_numbers([*answer.free, *answer.unsure], numbered, "appointment")
-        return {
-            busy.title: "unsure" if number in answer.unsure else "free" if number in answer.free else "busy"
-            for number, busy in numbered.items()
-        }
+        return ["unsure" if n in answer.unsure else "free" if n in answer.free else "busy" for n in numbered]
 
     data = {"appointments": {number: _describe(busy, zone) for number, busy in numbered.items()}}
     return await ask_and_read(model, compose_prompt(APPOINTMENTS_PROMPT, data), AppointmentReadings, read)

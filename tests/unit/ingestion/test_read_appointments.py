@@ -58,16 +58,21 @@ async def test_an_appointment_is_free_unsure_or_busy_also_when_it_is_rebuilt_wit
     assert {fact.attributes.get("title") for fact in facts} & {"Off", "Shift"} == {"Shift"}
 
 
-async def test_a_title_is_read_once_and_a_past_one_never(llm: ScriptedLlm) -> None:
+async def test_an_appointment_is_read_once_and_a_past_one_never(llm: ScriptedLlm) -> None:
     ana = await create_twin(llm)
     await upload(ana, TITLES)
-    await upload(ana, TITLES | {16: "Off"})
-    await upload(ana, TITLES | {16: "Off", 17: "Choir"})
+    await upload(ana, TITLES | {17: "Choir"})
 
     asked = [call.data["appointments"].values() for call in llm.calls if call.schema == SCHEMA]
     titles = [[line.rpartition(": ")[2] for line in lines] for lines in asked]
-    assert titles == [["Off", "Perhaps golf", "Shift"], ["Choir"]]
-    assert await check_days(ana, 16, 17) == ["free", "busy"]
+    assert titles == [["Off", "Perhaps golf", "Shift", "Off"], ["Choir"]]
+    assert await check_days(ana, 9, 17) == ["free", "busy"]
+
+
+async def test_two_appointments_with_one_title_are_read_apart() -> None:
+    ana = await create_twin(ScriptedLlm(Scenario(answers={SCHEMA: {"free": [1]}})))
+    await upload(ana, {2: "Wedding", 9: "Wedding"})
+    assert await check_days(ana, 2, 9) == ["free", "busy"]
 
 
 async def test_if_the_llm_fails_every_appointment_counts(llm: ScriptedLlm) -> None:
