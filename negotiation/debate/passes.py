@@ -387,8 +387,10 @@ class Pass:
 
 
 def _drop_replaced_guesses(question: RoomQuestion, conversation: Conversation) -> RoomQuestion:
-    """Return the debate without the guesses that people have replaced in confidence. The others still see those."""
-    kept = [said for said in question.messages if said.kind != "guess" or conversation.find_open_guess(said.person)]
+    """Return the debate without the guesses that people have replaced in confidence, and the replies to those."""
+    guesses = [said for said in question.messages if said.kind == "guess"]
+    replaced = {guess.id for guess in guesses if conversation.find_open_guess(guess.person) is None}
+    kept = [said for said in question.messages if not (said.by_twin and replaced & {said.id, said.replies_to})]
     return question.replace(messages=kept)
 
 

@@ -187,17 +187,18 @@ class Debate:
     def has_to_reply(self, person: str) -> bool:
         """Return whether another twin has newly opened since this one last had its turn to answer.
 
-        Before the first proposal, the words of any other member count.
+        Before the first proposal, what another member has written in person counts too.
         """
         conversation = self.history.conversation
         first_posted = {posted.content.id: posted.version for posted in reversed(conversation.messages)}
         had_turn = self.progress.briefed_version
+        is_first = self.phase is Phase.NEW
         news = 0
         for said in conversation.list_messages():
             if said.person == person and said.kind == "reply":
                 had_turn = max(had_turn, first_posted[said.id])
-            elif said.person != person and (self.phase is Phase.NEW or (said.by_twin and said.is_opening)):
-                news = max(news, first_posted[said.id]) if said.person != MEDIATOR else news
+            elif said.person not in (person, MEDIATOR) and (said.is_opening if said.by_twin else is_first):
+                news = max(news, first_posted[said.id])
         return news > had_turn
 
     def has_outdated_note(self, person: str) -> bool:
@@ -220,15 +221,16 @@ class Debate:
     def get_note(self, person: str) -> list[Source]:
         """Return what a twin has told the mediator: its note, and what it has added since its profile last changed.
 
-        The mediator could repeat an open entry, so one that is behind a withdrawn message is left out.
+        An entry that is behind a withdrawn message is confidential from then on.
         """
         conversation = self.history.conversation
         entries = {source.id: source for source in conversation.get_note(person)}
         for known in self._extensions:
             if known.content.person == person and self._is_current(person, known.as_of):
                 entries |= {source.id: source for source in known.content.entries}
-        taken_back = conversation.collect_taken_back()
-        return self.drop_refused(source for id, source in entries.items() if not (source.is_open and id in taken_back))
+        for id in conversation.collect_taken_back().intersection(entries):
+            entries[id] = entries[id].replace(is_open=False)
+        return self.drop_refused(entries.values())
 
     def list_added(self, person: str) -> list[str]:
         """Return the IDs of the entries that a twin has added to its note, also before its profile last changed."""

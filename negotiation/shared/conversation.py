@@ -165,16 +165,20 @@ class Conversation:
         return self.openings[person].mode if person in self.openings else None
 
     def has_taken_over(self, person: str) -> bool:
-        """Return whether a position of the person was sent, withdrawn or hidden. Their twin then writes none here.
+        """Return whether a person has sent a position, or one of theirs or their twin's guess was withdrawn or hidden.
 
-        It also keeps its position once they have written to the mediator, since a change would show that they have.
+        Their twin then writes none here. It also keeps its position, or its silence, once they have written to the
+        mediator, since a change would show that they have.
         """
-        has_confided = any(said.person == person for said in self.confidences)
-        for position in self._list_positions(person):
-            is_final = (position.is_own or has_confided) and not position.hidden_at
-            if is_final or position.content.id in self._withdrawn:
-                return True
-        return False
+        positions = self._list_positions(person)
+        standing = [position for position in positions if not position.hidden_at]
+        last = self.openings.get(person)
+        was_silent = last and last.mode == "speak_for_me" and not (last.llm_failure or positions)
+        if any(said.person == person for said in self.confidences) and (standing or was_silent):
+            return True
+
+        openings = [posted.content for posted in self.messages if posted.person == person and posted.content.is_opening]
+        return any(position.is_own for position in standing) or any(said.id in self._withdrawn for said in openings)
 
     def _list_positions(self, person: str) -> list[Contribution[Message]]:
         """Return all of a person's positions, including those that are hidden."""
@@ -259,6 +263,7 @@ class Conversation:
             self.openings[person] = earlier.replace(importing=False, llm_failure=None)
             return
 
+        is_posted = opening.mode == "speak_for_me" and not self.has_taken_over(person)
         self.openings[person] = opening
         if earlier and opening.llm_failure:
             self.openings[person] = opening.replace(position=earlier.position)
@@ -267,7 +272,6 @@ class Conversation:
 
         self._add(self.notes, Contribution(opening.note, version, person, [source.id for source in opening.note]))
         if opening.position:
-            is_posted = opening.mode == "speak_for_me" and not self.has_taken_over(person)
             self._add_message(self.messages if is_posted else [], opening.position, version)
 
     def _add_message(self, to: list[Contribution[Message]], message: Message, version: int) -> None:

@@ -16,6 +16,8 @@ from negotiation.shared.reader import Reader
 from negotiation.shared.state import RoomHistory
 from negotiation.view import RoomView
 from parley.errors import LlmOverBudget, LlmUnavailable, LlmUnusable, RequestError
+from parley.events.room import StepStarted
+from parley.journal import select
 from parley.rooms.debate import Withdrawal
 from parley.rooms.proposals import PrivateQuestion
 from parley.rooms.submissions import CloseRequested, DeadlineChanged, Joined, PlanSubmitted, ProfileChanged
@@ -61,6 +63,22 @@ async def test_a_later_pass_has_replies_only_after_another_twin_has_newly_spoken
     await room.send(PostComment("ana", "And now?"))
     await room.pause()
     assert (ana.asked.count("reply"), ben.asked.count("reply")) == (1, 2)
+
+
+async def test_a_pass_that_is_interrupted_after_the_replies_does_not_repeat_them():
+    twins = [Debater(name, says="I like pizza.", knows="There is an oven.") for name in ("ana", "ben")]
+    room = DebateHarness(ScriptedMediator([PIZZA]), *twins)
+    await room.run()
+
+    events = await room.events()
+    steps = [stored.version for stored in select(events, StepStarted)]
+    before, after = (Debate(RoomHistory(events[: version - 1])) for version in steps[:2])
+    assert [debate.has_to_reply(twin.person) for debate in (before, after) for twin in twins] == [
+        True,
+        True,
+        False,
+        False,
+    ]
 
 
 async def test_a_reply_adds_nothing_to_a_note_that_its_person_has_replaced():

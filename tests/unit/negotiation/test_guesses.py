@@ -14,7 +14,7 @@ from parley.errors import RequestError
 from parley.rooms.debate import Withdrawal
 from parley.rooms.proposals import PrivateQuestion
 from parley.rooms.public import OwnPart
-from parley.rooms.submissions import GuestsAdmitted
+from parley.rooms.submissions import GuestsAdmitted, ProfileChanged
 from serving.erasure.redaction import HiddenWords
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
 
@@ -102,6 +102,14 @@ async def test_own_words_replace_a_guess_for_good_but_in_confidence_only_for_the
     assert await room.list_said() == in_public
 
 
+async def test_the_mediator_gets_no_reply_to_a_guess_that_is_replaced_in_confidence():
+    room = DebateHarness(ScriptedMediator([PIZZA]), Debater("ana", guesses=GUESS), Debater("ben", knows="zqxbakery"))
+    await room.run()
+    await room.send(StatePosition("ana", "I want soup.", is_private=True))
+    await room.pause()
+    assert ["zqxbakery" in repr(briefing) for briefing in room.mediator.briefings] == [True, False]
+
+
 async def test_a_private_objection_leaves_a_guess_as_it_stands():
     room = await start()
     room.twins["ana"].guesses = ""
@@ -110,10 +118,11 @@ async def test_a_private_objection_leaves_a_guess_as_it_stands():
     assert POSTED_GUESS in await room.list_said()
 
 
-async def test_a_withdrawn_guess_is_not_made_again():
+async def test_a_withdrawn_guess_is_not_made_again_and_does_not_return_as_a_position():
     room = await start()
     await room.send(Withdrawal(person="ana", message=(await read_own(room)).guess.id))
-    room.twins["ana"].guesses = "I want bread."
+    room.twins["ana"].guesses = room.twins["ana"].says = "I want bread."
+    await room.send(ProfileChanged(person="ana"))
     await room.send(RequestPass("ben"))
 
     shown = await read_as_ben(room)
@@ -165,8 +174,9 @@ async def test_an_own_position_replaces_the_twins_before_any_proposal():
         await room.send(StatePosition("ana", " "))
 
 
-async def test_words_to_the_mediator_change_nothing_in_public():
-    room = await start(Debater("ana", says="I like pizza."))
+@pytest.mark.parametrize("position", ["I like pizza.", ""])
+async def test_words_to_the_mediator_change_nothing_in_public(position: str):
+    room = await start(Debater("ana", says=position))
     before = await room.list_said()
     room.twins["ana"].says = "I like salad."
     await room.send(StatePosition("ana", "I am off cheese.", is_private=True))
