@@ -189,7 +189,7 @@ class Room:
         return [twin for twin in self._twins if twin.core.person.uid in silent]
 
     def describe_for(self, twin: Twin) -> list[str]:
-        """Return sentences on what the decision, or what leads, means for the person: their share, tasks and price."""
+        """Return sentences on what the decision, or what leads, means for the person: tasks, meetings and costs."""
         uid = self._get_uid(twin)
         self._refresh()
         return run_blocking(self._host.view(uid)).build_state(twin.core.person.timezone).you.for_you
@@ -202,10 +202,13 @@ class Room:
 
     def withdraw_guess(self, twin: Twin) -> None:
         """Take the twin's guess out of the room. To confirm or replace it, use `state_position`."""
-        guess = self.find_guess(twin)
-        if guess is None:
+        uid = self._get_uid(twin)
+        self._refresh()
+        history = self._read_history()
+        guesses = [said for said in history.conversation.list_messages() if (said.kind, said.person) == ("guess", uid)]
+        if not guesses:
             raise ValueError(f"{twin.name}'s twin has no guess in this room.")
-        self._submit(write_withdrawal(self._read_history(), guess.id, self._get_uid(twin)))
+        self._submit(write_withdrawal(history, guesses[0].id, uid))
 
     def state_position(self, twin: Twin, text: str, *, private: bool = False) -> None:
         """Answer a debate's question in the person's own words, in place of their twin. Another pass follows.

@@ -129,10 +129,12 @@ def _add_own_position(card: Card, state: RoomState) -> Card:
         note = f"Your twin has posted this guess: “{own.guess.text}”{sure}"
         buttons["Confirm the guess"] = ("confirm_guess", room, own.guess.id)
         buttons["Put it in my words"] = ("ask_position", room)
-        buttons["Withdraw the guess"] = ("withdraw_guess", room, own.guess.id)
     elif own and own.is_unheard:
         note = "Your twin has posted nothing on this."
         buttons["Say what I think"] = ("ask_position", room)
+    for said in state.conversation:  # It also stands after words for the mediator alone.
+        if said.kind == "guess" and said.is_yours and not said.is_withdrawn:
+            buttons["Withdraw the guess"] = ("withdraw_guess", room, said.id)
     return replace(card, blocks=[*card.blocks, note], buttons=buttons)
 
 

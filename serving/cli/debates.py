@@ -53,6 +53,19 @@ def say(
 
 
 @command()
+def withdraw_guess(person: Person, room_id: RoomId, url: Url = None, as_json: Json = False) -> None:
+    """Take the guess of a person's twin out of a debate."""
+    with open_client(url) as client:
+        person = find_person(client, person)
+        own = [said for said in client.get_room_details(room_id, person=person).conversation if said.author == person]
+        guesses = [said.id for said in own if said.kind == "guess" and not said.is_withdrawn]
+        for guess in guesses:
+            client.withdraw_room_message(room_id, guess)
+    notice = "The guess is withdrawn." if guesses else "Their twin has no guess in this room."
+    report(as_json, {"notice": notice}, notice)
+
+
+@command()
 def agree(person: Person, room_id: RoomId, proposal: ProposalId = None, url: Url = None, as_json: Json = False) -> None:
     """Give a person's own yes to the proposal of an open debate."""
     with open_client(url) as client:

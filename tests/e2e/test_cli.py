@@ -106,6 +106,16 @@ def test_a_reply_names_whom_it_answers_and_people_speak_for_themselves(
     assert [words for words in ("a guess", "Cocoa", "posted nothing") if words in shown] == []
 
 
+def test_a_guess_is_withdrawn(parley: Parley, client: ApiClient, llm: ScriptedEndpoint) -> None:
+    uma, _ = client.create_group("snacks", {"uma": {"a.md": "I love figs."}, "vic": {}}, opted_in=True)
+    llm.play(Scenario(guesses={"Uma": "I'd take figs."}))
+    [room] = re.findall(r"#/rooms/(\w+)", parley("decide 'Figs or nuts?' --project snacks --wait", with_notes=True))
+
+    assert "is withdrawn" in parley(f"withdraw-guess {uma} {room}")
+    assert "take figs" not in parley(f"show {room}", with_notes=True)
+    assert "has no guess" in parley(f"withdraw-guess {uma} {room}")
+
+
 def test_a_proposal_is_revised_and_adopted(
     parley: Parley, client: ApiClient, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

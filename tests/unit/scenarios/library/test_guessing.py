@@ -72,6 +72,14 @@ def test_a_person_withdraws_only_their_own_twins_guess(twins: list[Twin]):
     assert "zqxfree" not in room.decision.debate
 
 
+def test_a_guess_that_is_replaced_in_confidence_stands_until_it_is_withdrawn(twins: list[Twin]):
+    room = Room(QUESTION, twins)
+    room.state_position(twins[0], "I need the income.", private=True)
+    assert "zqxfree" in room.decision.debate
+    room.withdraw_guess(twins[0])
+    assert "zqxfree" not in room.decision.debate
+
+
 def test_a_guess_is_posted_and_not_put_to_the_callback(twins: list[Twin]):
     decision = decide(QUESTION, twins, ask=lambda _, question: pytest.fail(question.text))
     assert f"Ana's twin (a guess): {GUESS}" in decision.debate
