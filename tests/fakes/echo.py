@@ -69,9 +69,6 @@ def echo_answer(prompt: str, schema: str | None, also: Sequence[str] = ()) -> di
             return _mediate(markers)
         case "Judgements":
             return _judge(_read_data(prompt), text)
-        case "Chances":
-            sentences = _read_data(prompt).get("sentences", ())
-            return {"chances": [{"sentence": number, "percent": 100} for number in sentences], "note": []}
         case "InquiryReply":
             return {"cites": [1], "basis": "said", "answer": text}
         case "ComparedViews":

@@ -7,7 +7,7 @@ from typing import Any
 from actors.advising.suggestions import SUGGEST
 from actors.advising.watching import WATCH, WatchRequest
 from actors.answering import PICK_LIKES, WRITE_POSITION, WRITE_REPLY
-from actors.brief import ANSWER_INQUIRY
+from actors.brief import ANSWER_INQUIRY, Inquiry
 from actors.chat.interface import AnswerRequest, CommandTarget
 from actors.chat.job import ANSWER, SELECT_TARGETS, TELL_OUTCOME
 from actors.comparison import COMPARE_VIEWS, ComparisonRequest
@@ -100,7 +100,7 @@ async def prepare_runs(name: str = "Ana", aside: str = "") -> dict[Job[..., Any]
         COMPARE_VIEWS: (ComparisonRequest("Dinner", "", briefs),),
         CONSOLIDATE: ([line._replace(is_new=True) for line in list_lines(group.twins["ben"].memory.fold)],),
         TELL_OUTCOME: ("Forget sushi.", [Receipt(kind="command", text="I've forgotten this: Loves sushi.")]),
-        ANSWER_INQUIRY: (name, "Who likes sushi?", [Source(id="1", text=_SAID)]),
+        ANSWER_INQUIRY: (name, Inquiry("Who likes sushi?"), [Source(id="1", text=_SAID)]),
         SELECT_TARGETS: (chat, forget, [CommandTarget("1", said, frozenset())]),
         SUMMARISE: ([OwnMessage("1", now, said)], name),
         WRITE_POSITION: ({"question": "Dinner?"}, [Source(id="1", text=_SAID)]),

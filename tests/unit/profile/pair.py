@@ -18,6 +18,7 @@ from parley.profile.entries import Statement
 from parley.profile.value_summary import TwinSummary
 from parley.profile.values import ProfileValue
 from serving.jobs import build_extractor, build_matcher
+from tests.fakes.scripted import ScriptedLlm
 from tests.unit.actors.world import TwinWorld
 from tests.unit.privacy.group import Group
 
@@ -26,7 +27,7 @@ VALUE = "I put zqxvalue before speed."
 
 
 class ScriptedModel:
-    """Extracts `claims` once, writes `values`, and fails other jobs. It keeps `prompts`."""
+    """Extracts `claims` once, writes `values`, is sure of all words, and fails other jobs. It keeps `prompts`."""
 
     def __init__(self) -> None:
         self.claims: list[dict[str, Any]] = []
@@ -40,6 +41,8 @@ class ScriptedModel:
             claims = self.claims
             self.claims = []
             return json.dumps({"statements": claims})
+        if schema.__name__ == "Chances":
+            return await ScriptedLlm().complete(messages, schema=schema)
         if self.meanwhile:
             await self.meanwhile()
         if schema.__name__ != "WrittenValues":

@@ -84,7 +84,7 @@ async def test_a_secret_vote_stays_out_of_the_account(pair: Pair) -> None:
     assert "Zqxchair" not in str(pair.model.prompts["WrittenValues"])
 
 
-async def test_unreleased_reasons_and_values_reach_only_their_person_and_the_judge(pair: Pair) -> None:
+async def test_unreleased_reasons_and_values_reach_only_their_person_the_judge_and_the_sealed_call(pair: Pair) -> None:
     await pair.enter(Preference(subject="sushi", score=1), reason="of zqxreason", audience="group")
     await pair.ana.editor.edit_values(None, "I want zqxown.", "own")
     await pair.ana.editor.refresh_values()
@@ -97,6 +97,7 @@ async def test_unreleased_reasons_and_values_reach_only_their_person_and_the_jud
     public.append((await pair.ana.brief(PROJECT, "dinner")).model_dump_json())
     public.append(str(await pair.world.journal.read(f"room/{await pair.decide('sushi', 'soup')}")))
     private.append(str(pair.model.prompts.pop("Judgements")))
+    assert "zqxreason" in str(pair.model.prompts.pop("Chances"))
 
     assert all(marker in text for marker in ("zqxreason", "zqxown", "zqxvalue") for text in private)
     assert all("sushi" in text for text in public[1:])
