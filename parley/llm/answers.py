@@ -21,7 +21,7 @@ UNUSABLE = "The LLM's answer was unusable, also after a repair."
 def compose_prompt(instructions: str, data: str | Mapping[str, object] | Sequence[object]) -> list[ChatMessage]:
     """Return a system message with the instructions, and a user message with the data: a text as it is, else JSON.
 
-    The instructions must be a constant, because providers cache them. All that varies belongs in the data.
+    The instructions must consist of constants, because providers cache them. All that varies belongs in the data.
     """
     content = data if isinstance(data, str) else json.dumps(data, ensure_ascii=False, separators=(",", ":"))
     return [ChatMessage(role="system", content=instructions), ChatMessage(role="user", content=content)]

@@ -5,6 +5,7 @@ import re
 from collections.abc import AsyncIterator, Callable
 from contextlib import AsyncExitStack
 from importlib import import_module
+from itertools import combinations
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -12,6 +13,7 @@ import httpx
 import pytest
 
 from ingestion.entities.llm import GeminiExtractor
+from negotiation.debate.prompts import PROPOSE_RULES, compose_instructions
 from parley.cost import Cost, PricedCost, collect_costs
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.llm.job import Job
@@ -128,12 +130,14 @@ async def measure(model: ProviderModel, streamed: bool) -> PricedCost:
 
 
 def list_instructions() -> tuple[str, ...]:
-    """Return the product's constants that are a job's instructions."""
+    """Return the product's constants that are a job's instructions, and the mediator's with any of its rules."""
     constants = []
     for package in PRODUCT:
         for path in (ROOT / package).rglob("prompts.py"):
             module = import_module(".".join(path.relative_to(ROOT).with_suffix("").parts))
             constants += [text for name, text in vars(module).items() if name.endswith("_PROMPT")]
+    for count in range(len(PROPOSE_RULES) + 1):
+        constants += map(compose_instructions, combinations(PROPOSE_RULES, count))
     return tuple(constants)
 
 

@@ -42,6 +42,7 @@ from serving.workers.hosts import build_projector_dependencies
 from serving.workers.recounts import RECOUNT_TASK, RoomChecks
 from tests.fakes.extraction import ScriptedExtraction, answer_extraction, claim
 from tests.fakes.room_people import ScriptedTwin, make_config, make_list
+from tests.fakes.scripted import ScriptedLlm
 from tests.fakes.twin_handle import make_handle
 from tests.integration.erasure import make_eraser
 from tests.integration.imports import build_file, events, receive
@@ -72,6 +73,8 @@ class FlakyModel(ScriptedExtraction):
             if isinstance(self.consolidation, Exception):
                 raise self.consolidation
             return self.consolidation
+        if schema and schema.__name__ == "Chances":
+            return await ScriptedLlm().complete(messages, schema=schema)
 
         self.prompts.append(prompt := messages[-1].content)
         if self.error and re.search(f"<text [^<]*{self.trigger}", prompt):
