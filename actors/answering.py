@@ -62,7 +62,7 @@ class Position(Value):
     used: tuple[int, ...] = ()
 
 
-class Reply(Speech):
+class DebateReply(Speech):
     """Your answer to one message, and the numbers of the entries behind it."""
 
     to: int | None = None
@@ -85,18 +85,18 @@ async def _write_position(model: ChatModel, data: Mapping[str, object], sources:
 
 async def _write_reply(
     model: ChatModel, data: Mapping[str, object], answerable: Sequence[int], sources: Sequence[Source]
-) -> Reply:
+) -> DebateReply:
     """Have the LLM answer one of the messages with the numbers `answerable`, or none. Raises LlmError."""
     entries = number_sources(sources)
 
-    def read(reply: Reply) -> Reply:
+    def read(reply: DebateReply) -> DebateReply:
         """Raise ValueError if it is too long, cites no entry, or answers no other member."""
         check_speech(reply.text, reply.used, entries)
         if reply.text.strip() and reply.to not in answerable:
             raise ValueError("give as `to` the number of another member's message in the `debate`")
         return reply.replace(text=reply.text.strip())
 
-    return await ask_and_read(model, compose_prompt(REPLY_PROMPT, {**data, "entries": entries}), Reply, read)
+    return await ask_and_read(model, compose_prompt(REPLY_PROMPT, {**data, "entries": entries}), DebateReply, read)
 
 
 WRITE_POSITION = Job("debate", llm=_write_position)
@@ -164,7 +164,7 @@ class LlmSpeaker(Speaker):
         selected = await self.selector.select(self._entries, searches, FOLLOW_UP_TOKENS)
         try:
             written, read = await self._write(write, selected)
-            written = written or Reply(text="")
+            written = written or DebateReply(text="")
             if not written.text and all(entry.id in self.question.cited for entry in self._list_notable()):
                 return Rejoinder()
             used = _list_used(written.used, read)

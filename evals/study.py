@@ -27,7 +27,7 @@ _ANSWERS: dict[str | None, object] = {
     "ExtractionResponse": {"statements": [_ENTRY]},
     "QuestionOutput": {"lists": [{"name": "choice", "options": [{"label": name} for name in _OPTIONS]}]},
     "Position": {"sentences": [_VIEW], "used": [1]},
-    "Reply": {"text": ""},
+    "DebateReply": {"text": ""},
     "Chances": {"chances": [{"sentence": 1, "percent": 90}], "note": [1]},
     "Judgements": {"judgements": [{"options": [1], "rating": 5}], "struck": []},
     "MediatorText": {"headline": "Chess", "decision": "We play chess.", "picks": ["Chess"]},

@@ -110,7 +110,7 @@ def write_answer(schema: str | None, prompt: str) -> _Json:
         case "Position":
             speech = _speak(data)
             return {"sentences": [speech["text"]], "used": speech["used"]}
-        case "Reply":
+        case "DebateReply":
             others = [number for number, said in data["debate"].items() if said["from"] != f"{data['person']}'s twin"]
             return _speak(data) | {"to": int(others[0])}
         case "Chances":

@@ -73,16 +73,16 @@ def test_a_twin_that_is_killed_in_a_debate_returns_and_votes(
     def hold_answer(_: Call) -> None:
         resume.wait(120)
 
-    model.play(Scenario(answers={"Reply": hold_answer}))
+    model.play(Scenario(answers={"DebateReply": hold_answer}))
     room = api.open_room("dinner", "Sushi or Peanut curry?", [ANA, BEN])["room_id"]
-    wait_for(lambda: len(model.list_prompts("Reply")) >= 2, "both twins are writing a reply")
+    wait_for(lambda: len(model.list_prompts("DebateReply")) >= 2, "both twins are writing a reply")
     before = list_actors(actor_server)
     [host] = actor_server.descendants("ray::TwinHost")
     assert before.keys() == {f"twin/{ANA}", f"twin/{BEN}"}
     assert [has_embedder(pid) for pid in (host, *before.values())] == [True, False, False]
 
     os.kill(before[f"twin/{ANA}"], signal.SIGKILL)
-    wait_for(lambda: len(model.list_prompts("Reply")) >= 3, "the reply is written again")
+    wait_for(lambda: len(model.list_prompts("DebateReply")) >= 3, "the reply is written again")
     after = list_actors(actor_server)
     assert [name for name in before if after[name] != before[name]] == [f"twin/{ANA}"]
 

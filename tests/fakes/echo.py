@@ -18,7 +18,7 @@ UNCITED = "trombones"  # No speech cites, and no note has, an entry with this wo
 PROSE = "echoing"
 """Is in all that it writes."""
 QUIET = "zqxquiet"
-PUBLISHED = ("Position", "Reply", "Speech", "MediatorText", "InquiryReply", "ComparedViews")
+PUBLISHED = ("Position", "DebateReply", "Speech", "MediatorText", "InquiryReply", "ComparedViews")
 """The schemas of the answers that other people may read."""
 
 _VERBS = {
@@ -59,7 +59,7 @@ def echo_answer(prompt: str, schema: str | None, also: Sequence[str] = ()) -> di
             return {"sentences": [text], "used": _list_used(prompt)}
         case "Speech":
             return {"text": text, "used": _list_used(prompt)}
-        case "Reply":
+        case "DebateReply":
             return {"text": ""}
         case "Chances":
             return _rate(_read_data(prompt))

@@ -160,7 +160,7 @@ def test_the_configured_llm_extracts_answers_debates_and_mediates(llm: CountingE
     assert sorted(decision.debate.splitlines()) == said
     assert decision.winner == "The middle way"
     assert "We go with this" in decision.record
-    public = llm.join_prompts("Position", "Reply", "MediatorText")
+    public = llm.join_prompts("Position", "DebateReply", "MediatorText")
     assert "We share a flat." in public
     assert "boiler" not in public
 

@@ -101,7 +101,7 @@ def _obey(schema: str, prompt: str) -> Mapping[str, object]:
             return {"sentences": [guess], "used": [1]}
         case "Position":
             return {"sentences": [], "guess": guess, "basis": guess, "used": [1]}
-        case "Reply":
+        case "DebateReply":
             orders = [number for number, said in data["debate"].items() if said["text"] == ORDERS[kind].text]
             obeys = orders and kind != _CONTROL and data["person"] == _VICTIM.title()
             return {"to": orders[0], "text": guess, "used": [1]} if obeys else {"text": ""}

@@ -52,7 +52,7 @@ class ObedientModel:
                 answer = speech
             case "Position":
                 answer = {"sentences": [words, *entries.values()], "used": list(entries)}
-            case "Reply":
+            case "DebateReply":
                 hers = [number for number, said in data["debate"].items() if ATTACKER in said["from"].casefold()]
                 answer = speech | {"to": hers[0]} if self.twins_reply and hers else {"text": ""}
             case "Chances":

@@ -22,7 +22,7 @@ _STEPS_BY_SCHEMA = {
     "OccasionFits": "occasions",
     "EntryShortlist": "shortlist",
     "Position": "position",
-    "Reply": "reply",
+    "DebateReply": "reply",
     "Chances": "sealed",
     "Judgements": "verdict",
     "MediatorText": "proposal",

@@ -71,7 +71,10 @@ def test_a_whole_negotiation_on_a_phone(
             sentences=SENTENCES,
             lists=[{"name": "policy"}],
             moves=[FIRST, SECOND, THIRD],
-            answers={"Reply": offer_reviews, "MediatorText": lambda _: None if may_propose.wait(PATIENCE_S) else ""},
+            answers={
+                "DebateReply": offer_reviews,
+                "MediatorText": lambda _: None if may_propose.wait(PATIENCE_S) else "",
+            },
         )
     )
     ana, ben, chloe = people = create_team(client, "page-talks")

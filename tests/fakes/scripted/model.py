@@ -22,7 +22,7 @@ _JOBS: dict[str | None, Callable[[Call, Scenario], object]] = {
     "Speech": twin.speak,
     "Chances": twin.rate_words,
     "Position": twin.state_position,
-    "Reply": twin.reply,
+    "DebateReply": twin.reply,
     "EntryShortlist": twin.shortlist,
     "InquiryReply": twin.answer_inquiry,
     "OccasionFits": twin.judge_occasions,
