@@ -173,7 +173,7 @@ async def build_review(services: Services, upload: StoredUpload, *, is_all_read:
 
 
 def _present_free(appointments: Sequence[Busy], zone: ZoneInfo) -> list[FreeAppointment]:
-    """Group appointments by their title, as the LLM has read them."""
+    """Group appointments by their title."""
     series: defaultdict[str, list[Interval]] = defaultdict(list)
     for busy in appointments:
         if busy.start < busy.end:

@@ -81,7 +81,7 @@ def test_the_terminal_asks_too(
 def test_an_appointment_that_was_taken_for_free_is_busy_after_all(
     server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
 ) -> None:
-    llm.play(Scenario(answers={"AppointmentReadings": {"free": [1, 2]}}))
+    llm.play(Scenario(answers={"AppointmentReadings": {"free": [1, 2, 4]}}))
     uid = client.create_person("olga-review")
     today = datetime.fromisoformat(JUNE).date()
     client.upload(uid, {"work.ics": write_days(today, {2: "Off", 3: "Audit (OLD DATE)", 4: "Shift", 9: "Off"})})
