@@ -8,7 +8,6 @@ from typing import Protocol
 
 from actors.advising.suggestions import SUGGEST
 from actors.advising.watching import WATCH, WatchRequest
-from actors.answering import LlmSpeaker
 from actors.brief import ANSWER_INQUIRY, BriefJobs, CitedReply, Inquiry
 from actors.comparison import COMPARE_VIEWS, Comparison, ComparisonRequest
 from actors.consolidation.consolidator import Consolidator, StepResult
@@ -22,6 +21,7 @@ from actors.profile.fold import ProfileFold
 from actors.relevance import SHORTLIST, WRITE_SEARCHES, ask_with_fitting
 from actors.selection import EntrySelector
 from actors.speaking import LogSources, Speaker
+from actors.speaking_llm import LlmSpeaker
 from actors.value_summary import WRITE_VALUES, ValueSummaryWriter
 from parley.errors import LlmError, RetrievalError
 from parley.identity import new_transaction

@@ -1,4 +1,4 @@
-"""What a twin says in a room: in a debate, see `actors.answering`, and in a poll a statement and likes.
+"""What a twin says in a room: in a debate, see `actors.speaking_llm`, and in a poll a statement and likes.
 
 Other people read these words. So a prompt that writes them holds nothing of the person but the wordings of their
 `group` entries and their own posts.

@@ -6,7 +6,6 @@ from typing import Any
 
 from actors.advising.suggestions import SUGGEST
 from actors.advising.watching import WATCH, WatchRequest
-from actors.answering import PICK_LIKES, WRITE_POSITION, WRITE_REPLY
 from actors.brief import ANSWER_INQUIRY, Inquiry
 from actors.chat.interface import AnswerRequest, CommandTarget
 from actors.chat.job import ANSWER, SELECT_TARGETS, TELL_OUTCOME
@@ -21,6 +20,7 @@ from actors.profile.summaries import SUMMARISE, OwnMessage
 from actors.prompts import OBJECTION_PROMPT
 from actors.relevance import SHORTLIST, WRITE_SEARCHES
 from actors.speaking import WRITE_OBJECTION, WRITE_TURN
+from actors.speaking_llm import PICK_LIKES, WRITE_POSITION, WRITE_REPLY
 from actors.value_summary import WRITE_VALUES, OwnWords, ValuesMaterial
 from evals.local_endpoint import find_schema_name
 from ingestion.extraction.appointments import READ_APPOINTMENTS

@@ -9,11 +9,11 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from actors.answering import MAX_NOTE_ENTRIES
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.selection import EntrySelector
 from actors.speaking import Speaker
+from actors.speaking_llm import MAX_NOTE_ENTRIES
 from actors.twin import Twin
 from parley.context import BriefedDecision, ProjectBriefing
 from parley.errors import LlmUnavailable
