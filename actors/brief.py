@@ -169,7 +169,7 @@ def join_answer(text: str, quotes: Sequence[str]) -> str:
 
 
 class BriefJobs(Protocol):
-    """What a `Briefer` needs of `actors.jobs.TwinJobs`. Only the first two raise LlmError."""
+    """What a `Briefer` needs of `actors.jobs.TwinJobs`. `shortlist` and `answer_inquiry` raise LlmError."""
 
     async def shortlist(self, topic: str, entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
         """Keep the entries that bear on a topic, the most decisive first. They come with the nearest first."""

@@ -64,7 +64,7 @@ class Faithfulness(Value):
     predictions: int = Field(description="The person's own answers about which the twin had an expectation.")
     hits: int = Field(description="How many of them it had expected.")
     misses: tuple[Miss, ...] = Field(description=f"The latest {_MAX_MISSES} of the others, newest first.")
-    guesses: tuple[CheckedGuess, ...] = Field(default=(), description="The latest guesses of both, newest first.")
+    guesses: tuple[CheckedGuess, ...] = Field(default=(), description="The latest that they confirmed or replaced.")
     is_drifting: bool = Field(description="It has lately been right less often, by more than chance.")
     ratings: Ratings
 

@@ -1,4 +1,4 @@
-"""What a twin says in a room: in a debate, see `actors.speaking_llm`, and in a poll a statement and likes.
+"""What a twin says in a room. A poll gets a statement and likes. For a debate, see `actors.speaking_llm`.
 
 Other people read these words. So a prompt that writes them holds nothing of the person but the wordings of their
 `group` entries and their own posts.

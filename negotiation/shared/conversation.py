@@ -165,10 +165,10 @@ class Conversation:
         return self.openings[person].mode if person in self.openings else None
 
     def has_taken_over(self, person: str) -> bool:
-        """Return whether a person has sent a position, or one of theirs or their twin's guess was withdrawn or hidden.
+        """Return whether a person's twin may post no further position here.
 
-        Their twin then writes none here. It also keeps its position, or its silence, once they have written to the
-        mediator, since a change would show that they have.
+        That is so once they have sent their own, or a position or guess of theirs was withdrawn or hidden. It is also
+        so once they have written to the mediator, since a new position would show that they have.
         """
         positions = self._list_positions(person)
         standing = [position for position in positions if not position.hidden_at]

@@ -692,7 +692,7 @@ class Faithfulness(Model):
     misses: list[Miss]
     """The latest 20 of the others, newest first."""
     guesses: list[CheckedGuess] = Field(default_factory=list)
-    """The latest guesses of both, newest first."""
+    """The latest that they confirmed or replaced."""
     is_drifting: bool
     """It has lately been right less often, by more than chance."""
     ratings: Ratings
