@@ -23,6 +23,9 @@ MAX_OPTIONS = 64
 MAX_FIXED_PERIOD = timedelta(days=27)
 """Anything longer, such as "July", is a period in which the exact days are still to be chosen."""
 
+KEEP_AS_IT_IS = "Keep it as it is"
+"""The label of the option that changes nothing, in a room about lines of the plan."""
+
 type GetName = Callable[[str], str]
 
 
@@ -162,6 +165,7 @@ class Option(Value):
         ends: In a resolution, the IDs of the lines of the plan that it ends.
         stated_in: In a resolution, for each of `Facts.split`, which of the `list_points` of its `details` states it,
             from 1, or else 0. The plan shows the two as one line.
+        keeps_plan: It is "Keep it as it is", which code adds. Adopting it changes nothing.
     """
 
     id: str
@@ -169,6 +173,7 @@ class Option(Value):
     facts: Facts = Facts()
     ends: tuple[str, ...] = Field(default=(), exclude_if=lambda ends: not ends)
     stated_in: tuple[int, ...] = Field(default=(), exclude_if=lambda points: not points)
+    keeps_plan: bool = Field(default=False, exclude_if=lambda keeps: not keeps)
 
     @property
     def label(self) -> str:
