@@ -19,7 +19,7 @@ from pydantic import BaseModel
 from pydantic_core import from_json
 
 from memory.jobs import NewJob, enqueue, migrate_queue
-from memory.stored_format import BASELINE, LAST_OF_BASELINE, describe_too_old
+from memory.stored_format import BASELINE, FOLDED, describe_too_old
 from parley.errors import BookingConflict, ClosingConflict, RequestError, SyncError
 from parley.identity import new_transaction
 from parley.system.concurrency import Batcher, LivenessMonitor, PeerUnresponsive, SingleFlight
@@ -394,12 +394,12 @@ async def migrate(connection: Connection) -> None:
     )
     cursor = await connection.execute("SELECT name FROM migration")
     applied = {name for (name,) in await cursor.fetchall()}
-    if LAST_OF_BASELINE in applied:
-        await connection.execute("DELETE FROM migration WHERE name <> %s", [LAST_OF_BASELINE])
-        await connection.execute("UPDATE migration SET name = %s", [BASELINE])
-        applied = {BASELINE}
+    if applied.issuperset(FOLDED):
+        await connection.execute("DELETE FROM migration WHERE name = ANY(%s)", [list(FOLDED)])
+        await connection.execute("INSERT INTO migration VALUES (%s, %s)", [BASELINE, new_transaction()])
+        applied = applied.difference(FOLDED) | {BASELINE}
     if applied and BASELINE not in applied:
-        raise ServerFailed(describe_too_old("The database"))
+        raise ServerFailed(f"{describe_too_old('The database')} If it comes from a backup, restore that with 0.6.0.")
 
     files = sorted(MIGRATIONS.glob("[0-9]*.sql"))
     if newer := sorted(applied - {file.name for file in files}):

@@ -45,6 +45,7 @@ CREATE TABLE project_member (
     link             text,
     transaction_id   text NOT NULL,
     is_watching      boolean NOT NULL DEFAULT true,
+    -- Their twin has read the news up to the event with this ordinal, last on the day `watched_on` in UTC.
     read_until       bigint NOT NULL DEFAULT 0,
     watched_on       date NOT NULL DEFAULT '-infinity'::date,
     PRIMARY KEY (project, person),
@@ -98,6 +99,8 @@ CREATE INDEX event_disclosed_source ON event USING gin (COALESCE(payload #> '{re
 CREATE INDEX event_subject ON event (subject_of(stream, kind, payload)) WHERE subject_of(stream, kind, payload) IS NOT
     NULL;
 CREATE INDEX event_input_time ON event (stream, occurred_at) WHERE kind IN ('choice_made', 'words_posted');
+CREATE INDEX event_feedback ON event (kind, stream, version) WHERE kind IN ('recommended', 'explained', 'choice_made',
+    'corrected', 'answer_rated', 'values_written', 'prediction_checked', 'forgotten');
 CREATE INDEX event_recommendation ON event (key) WHERE kind = 'recommended';
 CREATE INDEX event_room_milestone ON event (kind, stream, version) WHERE kind IN ('opened', 'result');
 CREATE INDEX event_disclosure ON event (stream, version) WHERE kind = 'disclosed';
@@ -111,6 +114,8 @@ CREATE INDEX event_project_reasoning ON event (COALESCE(payload ->> 'project', p
     '{recommendation,request,project}'), ordinal) WHERE kind IN ('explained', 'recommended');
 CREATE INDEX event_erased ON event (stream, version) WHERE kind = 'erased';
 CREATE INDEX event_awaiting_erasure ON event (stream) WHERE (payload -> 'awaits_erasure') = 'true';
+CREATE INDEX event_news ON event (stream, recorded_at) WHERE kind IN ('message_posted', 'note_added', 'passage_shared',
+    'preference_stated');
 CREATE INDEX event_booking ON event (stream, version) WHERE kind = 'time_booked';
 CREATE INDEX event_kind ON event (stream, kind, file_of(payload));
 CREATE INDEX event_imported_text ON event (stream, version) WHERE kind IN ('chunk_imported', 'item_imported');
@@ -120,10 +125,6 @@ CREATE INDEX event_marks ON event USING gin (list_marks(stream, kind, payload)) 
 CREATE INDEX event_file_name ON event (stream, (payload ->> 'name'), version) WHERE kind = 'document_imported';
 CREATE INDEX event_item_text ON event (((stream || '/') || (payload #>> '{revision,digest}')), occurred_at) WHERE
     ((stream || '/') || (payload #>> '{revision,digest}')) IS NOT NULL;
-CREATE INDEX event_feedback ON event (kind, stream, version) WHERE kind IN ('recommended', 'explained', 'choice_made',
-    'corrected', 'answer_rated', 'values_written', 'prediction_checked', 'forgotten');
-CREATE INDEX event_news ON event (stream, recorded_at) WHERE kind IN ('message_posted', 'note_added', 'passage_shared',
-    'preference_stated');
 CREATE TRIGGER count_erased AFTER UPDATE OF kind ON event FOR EACH ROW WHEN (old.kind IN ('document_imported',
     'message_sent', 'message_answered')) EXECUTE FUNCTION count_sources();
 CREATE TRIGGER count_new AFTER INSERT ON event FOR EACH ROW WHEN (new.kind IN ('document_imported', 'message_sent',
@@ -829,6 +830,7 @@ CREATE INDEX notification_outbox_due ON notification_outbox (next_at) WHERE next
 CREATE TABLE notification (
     id               bigserial,
     person           text NOT NULL,
+    -- NULL if it is about the person's account.
     project          text,
     stream           text,
     kind             text NOT NULL,
@@ -841,15 +843,16 @@ CREATE TABLE notification (
     attempts         integer NOT NULL DEFAULT 0,
     next_at          timestamptz,
     transaction_id   text NOT NULL,
+    -- Each occasion has its own notification, so that none replaces another.
     occasion         text NOT NULL DEFAULT '',
     detail           text NOT NULL DEFAULT '',
     read_by          text[] NOT NULL DEFAULT '{}',
     topic            text GENERATED ALWAYS AS (replace(kind, 'changed', 'decided') || occasion) STORED,
     PRIMARY KEY (id),
+    UNIQUE NULLS NOT DISTINCT (person, project, stream, topic),
     FOREIGN KEY (person) REFERENCES person(uid) ON DELETE CASCADE,
     FOREIGN KEY (project) REFERENCES project(id) ON DELETE CASCADE,
-    FOREIGN KEY (stream) REFERENCES stream(address) ON DELETE CASCADE,
-    UNIQUE NULLS NOT DISTINCT (person, project, stream, topic)
+    FOREIGN KEY (stream) REFERENCES stream(address) ON DELETE CASCADE
 );
 CREATE INDEX notification_stream ON notification (stream);
 CREATE INDEX notification_due ON notification (next_at) WHERE next_at IS NOT NULL AND NOT obsolete;
@@ -1040,7 +1043,7 @@ CREATE TABLE bot_account (
     chat             text NOT NULL,
     linked_at        timestamptz NOT NULL DEFAULT clock_timestamp(),
     transaction_id   text NOT NULL,
-    -- Where a person's next direct messages go, as the name and arguments of one of the bot's actions, and until when.
+    -- Where their next direct messages go, as the name and arguments of one of the bot's actions, and until when.
     awaited          text[] NOT NULL DEFAULT '{}',
     awaited_until    timestamptz,
     PRIMARY KEY (id),
@@ -1066,6 +1069,7 @@ CREATE TABLE bot_group (
     founder          text,
     learns           boolean NOT NULL DEFAULT false,
     transaction_id   text NOT NULL,
+    -- The topic in which it was linked, and hashes of the users who have been removed from its project.
     thread           text NOT NULL DEFAULT '',
     removed          text[] NOT NULL DEFAULT '{}',
     PRIMARY KEY (chat),
@@ -1083,6 +1087,7 @@ CREATE TABLE bot_member (
 );
 
 -- A member's message in a group, and the project's post or the room's comment that it became.
+-- Any message under a room has a row, so that a chain of replies leads to that room: see `GroupPost`.
 CREATE TABLE bot_post (
     chat             text NOT NULL,
     message          text NOT NULL,
@@ -1184,6 +1189,17 @@ FROM upload_file f JOIN upload u ON u.id = f.upload WHERE f.own_names IS NOT NUL
 
 -- FUNCTIONS
 
+-- What an event refers to, so that an erasure finds it without reading the others:
+--   ID                    any journal ID anywhere in it, so that future kinds of events are covered
+--   file/HASH, import/ID  the file that it comes from, and the transaction that imported it
+--   author/UID            who contributed it to a project
+--   person/UID            whom the input of a room may name, and who heard a disclosure
+--   note/MD5              a project's note that a room was opened with
+--   room/ID               the room that a twin's event is about
+--   advice/UID            whom a recommendation is for
+--   twin/UID/ID           the room in which a twin explains its ballot
+--   twin/UID/KEY          the event of the earlier one of two linked files
+--   twin/UID/MD5          the key of a value that a statement supersedes
 CREATE FUNCTION list_refs(stream text, kind text, transaction_id text, payload jsonb) RETURNS text[]
 LANGUAGE plpgsql IMMUTABLE AS $$
 DECLARE
@@ -1602,6 +1618,7 @@ BEGIN ATOMIC
       AND (project IN (SELECT project FROM project_member WHERE person = reader) OR may_read_room(reader, project, stream));
 END;
 
+-- Runs in the submission's transaction, so a guest has access exactly as long as they have a seat.
 CREATE FUNCTION track_seats() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
     change jsonb := NEW.payload -> 'submission';

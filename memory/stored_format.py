@@ -7,9 +7,9 @@ from parley.system.processes import ServerFailed
 FORMAT = 9
 """The format of the state folder. Only migrations may change what is in it."""
 
-BASELINE = "0001_baseline.sql"
-LAST_OF_BASELINE = "0040_chat_bot.sql"
-"""The last of the migrations that 0.5.0 recorded. Together they leave what the `BASELINE` creates."""
+BASELINE = "0002_baseline.sql"
+FOLDED = ("0001_baseline.sql", "0002_options.sql")
+"""The migrations that 0.6.0 recorded. Together they leave what the `BASELINE` creates."""
 
 _MARKER = "format"
 
@@ -39,6 +39,6 @@ def require_format(folder: Path) -> None:
 def describe_too_old(what: str) -> str:
     """Say that `what`, such as "The database", is older than this version can upgrade, and what to do."""
     return (
-        f"{what} was written before Parley 0.5.0, and has not been changed. "
-        "Start it once with 0.5.0, which upgrades it or says how to export it, and then with this version."
+        f"{what} was written before Parley 0.6.0, and has not been changed. "
+        "Start it once with 0.6.0, which upgrades it or says what to do, and then with this version."
     )

@@ -6,17 +6,15 @@ from tempfile import NamedTemporaryFile
 from typing import Self
 
 from pydantic import AwareDatetime, BaseModel, ValidationError, model_validator
-from pydantic_core import from_json
 
 from memory.journal.text_queue import QueuedText
 from parley.identity import twin_address
 from parley.journal import StoredEvent
 from parley.people import Person
 from parley.records import Value
-from parley.upgrade import upgrade_event
 
 FORMAT = 2
-"""The version of the file's layout and events. Those of 0.5.0 have 1, and are still read."""
+"""The version of the file's layout and events."""
 
 
 class _Header(BaseModel):
@@ -78,12 +76,10 @@ def read_twin(path: Path) -> SavedTwin:
 
     if header.parley_twin > FORMAT:
         raise ValueError(f"{path} has format {header.parley_twin}, and this Parley reads {FORMAT}. Upgrade Parley.")
+    if header.parley_twin < FORMAT:
+        raise ValueError(f"{path} was saved before Parley 0.6.0. Load and save it with 0.6.0, or make the twin again.")
 
     try:
-        if header.parley_twin == FORMAT:
-            return SavedTwin.model_validate_json(data)
-        saved = from_json(data)
-        return SavedTwin.model_validate(saved | {"events": [upgrade_event(stored) for stored in saved["events"]]})
-    except (ValueError, LookupError, TypeError, AttributeError):
-        advice = "Load and save it with Parley 0.5.0, or make the twin again."
-        raise ValueError(f"{path} is damaged, or was saved before 0.5.0. {advice}") from None
+        return SavedTwin.model_validate_json(data)
+    except ValidationError:
+        raise ValueError(f"{path} is damaged. Load another copy, or make the twin again.") from None

@@ -47,7 +47,6 @@ from parley.events.twin import (
 from parley.identity import derive_event_id, derive_id, new_transaction, twin_address
 from parley.journal import StoredEvent, select
 from parley.profile.sources import identify_source
-from parley.upgrade import upgrade_event
 from serving.composition import Adapters
 from serving.portability.export import FORMAT, JOURNAL, MANIFEST, ExportedUpload, Manifest, ManifestHeader
 
@@ -65,10 +64,6 @@ _LOCAL_KINDS = {
 }
 """Events that are left out, because a project of the same name here has other members and rooms."""
 _ARCHIVE_ERRORS = (BadZipFile, zlib.error, EOFError, RuntimeError, ValueError, LookupError, TypeError, AttributeError)
-
-_UPGRADED_FORMAT = 4
-"""The `format` in the manifest of an export of version 0.5.0."""
-_IF_OLDER = "If it was made before 0.5.0, import it with 0.5.0 first, and export it again there."
 
 
 class ExportImporter:
@@ -94,7 +89,7 @@ class ExportImporter:
             for events in batched(self._convert_events(), _BATCH_SIZE):
                 _validate_events(uid, events)
         except (*_ARCHIVE_ERRORS, OverflowError) as cause:
-            advice = "Send the zip of GET /people/{uid}/export as it is. " + _IF_OLDER
+            advice = "Send the zip of GET /people/{uid}/export as it is."
             raise RequestError(
                 f"The file is not a valid Parley export ({type(cause).__name__}).", 422, advice
             ) from cause
@@ -222,7 +217,7 @@ class ExportImporter:
         return _ID.sub(lambda id: self._new_ids.get(id[0], id[0]), text)
 
     def _read_events(self) -> Iterator[StoredEvent]:
-        """Yield the exported events in today's format, except those that only apply to the other server."""
+        """Yield the exported events, except those that only apply to the other server."""
         with self._archive.open(JOURNAL) as journal:
             for number, line in enumerate(iter(partial(journal.readline, _MAX_EVENT_BYTES), b"")):
                 if number == _MAX_EVENTS:
@@ -230,10 +225,8 @@ class ExportImporter:
                         f"The export has more than {_MAX_EVENTS} events.", 413, "Upload its files instead."
                     )
 
-                stored = from_json(line)
-                if stored["event"]["kind"] in _LOCAL_KINDS:
-                    continue
-                yield StoredEvent.model_validate_json(line) if self.manifest.format == FORMAT else upgrade_event(stored)
+                if from_json(line)["event"]["kind"] not in _LOCAL_KINDS:
+                    yield StoredEvent.model_validate_json(line)
 
     def _convert_events(self) -> Iterator[StoredEvent]:
         """Yield the exported events as they will be stored here: with local IDs, in the person's stream."""
@@ -270,11 +263,12 @@ class ExportImporter:
 def _parse_manifest(data: bytes) -> Manifest:
     """Parse an export's manifest. Raises RequestError (422) if this version cannot read its format."""
     version = ManifestHeader.model_validate_json(data).format
-    if version not in (_UPGRADED_FORMAT, FORMAT):
+    if version != FORMAT:
         raise RequestError(
-            f"The export has format {version}, and this Parley reads only {_UPGRADED_FORMAT} and {FORMAT}.",
+            f"The export has format {version}, and this Parley reads only {FORMAT}.",
             422,
-            f"{_IF_OLDER} Or unpack it, and upload what is in `files/`.",
+            "If it was made before 0.6.0, import it with 0.6.0 first, and export it again there. "
+            "Or unpack it, and upload what is in `files/`.",
         )
     return Manifest.model_validate_json(data)
 

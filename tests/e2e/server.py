@@ -347,3 +347,10 @@ def assert_problem(response: httpx.Response, status: int) -> dict[str, Any]:
 def find_time(room: dict[str, Any], kind: str) -> str:
     """Return when a room was `opened`, or had its first `result`."""
     return room["config"]["question"]["asked_at"] if kind == "opened" else room["progress"]["rounds"][0]["at"]
+
+
+def run_command(state: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
+    """Run `parley` on a state folder, in a process of its own."""
+    environment = os.environ | {"PARLEY_STATE": str(state), "PARLEY_NOW": JUNE}
+    command = [sys.executable, "-m", "serving", *arguments]
+    return subprocess.run(command, cwd=REPOSITORY, env=environment, capture_output=True, text=True)

@@ -1,8 +1,5 @@
 """Erased data is in no answer and no file of the server, and other data is unchanged."""
 
-import os
-import subprocess
-import sys
 from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
@@ -11,18 +8,17 @@ from typing import Any
 import pytest
 from pyrage import x25519
 
-from parley.settings import REPOSITORY
 from serving.auth.tokens import issue_local_token
 from tests.e2e.choir import DAY_AFTER, RETREAT, Choir
 from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.server import (
-    JUNE,
     SINGLE_PROCESS,
     ApiClient,
     RunningServer,
     assert_accepted,
     assert_problem,
     make_options,
+    run_command,
     running_server,
     summarise_entry,
     wait_for,
@@ -325,11 +321,11 @@ def test_live_backup_restores_into_an_empty_folder(owner: ApiClient, isolated: R
     key = x25519.Identity.generate()
     (tmp_path / "key.txt").write_text(str(key))
 
-    assert serving(isolated.state, "backup", file, "--recipient", str(key.to_public())).returncode == 0
+    assert run_command(isolated.state, "backup", file, "--recipient", str(key.to_public())).returncode == 0
     assert sorted(path.name for path in tmp_path.iterdir()) == ["key.txt", "parley.tar.gz.age"]
-    assert "is not empty" in serving(isolated.state, "restore", file).stderr
-    assert "is encrypted" in serving(state, "restore", file).stderr
-    restored = serving(state, "restore", file, "--identity", str(tmp_path / "key.txt"))
+    assert "is not empty" in run_command(isolated.state, "restore", file).stderr
+    assert "is encrypted" in run_command(state, "restore", file).stderr
+    restored = run_command(state, "restore", file, "--identity", str(tmp_path / "key.txt"))
     assert "Restored" in restored.stdout, restored.stderr
 
     assert search_files(state / "originals", "attic")
@@ -337,12 +333,6 @@ def test_live_backup_restores_into_an_empty_folder(owner: ApiClient, isolated: R
         for path in paths:
             assert client.http.get(path).json() == owner.http.get(path).json()
         assert "attic" in client.ask(lea, "Where are your boots?")["answer"]
-
-
-def serving(state: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
-    environment = os.environ | {"PARLEY_STATE": str(state), "PARLEY_NOW": JUNE}
-    command = [sys.executable, "-m", "serving", *arguments]
-    return subprocess.run(command, cwd=REPOSITORY, env=environment, capture_output=True, text=True)
 
 
 def test_erasure_reaches_every_role_that_a_person_had(owner: ApiClient, isolated: RunningServer) -> None:

@@ -2,12 +2,11 @@
 
 import json
 from hashlib import sha256
-from zipfile import ZipFile
 
 import pytest
 
 from tests.e2e.server import ApiClient, assert_problem, summarise_entry
-from tests.e2e.twin_exports import SAVED_EXPORT, fetch_export, post_import
+from tests.e2e.twin_exports import fetch_export, post_import
 
 NOTES = "I love tea. I love liquorice. The spare key is under the blue pot."
 DIARY = "Nobody knows about Casablanca."
@@ -67,26 +66,8 @@ def test_invalid_export_stores_nothing(client: ApiClient, export: dict[str, str]
 
 
 def test_an_export_of_an_earlier_format_is_refused_with_advice(client: ApiClient, export: dict[str, str]) -> None:
-    refused = post_import(client, "veteran", export | {"parley.json": '{"format": 1}'})
+    refused = post_import(client, "veteran", export | {"parley.json": '{"format": 4}'})
     assert_problem(refused, 422)
-    assert "has format 1" in refused.text
+    assert "has format 4" in refused.text
+    assert "import it with 0.6.0 first" in refused.text
     assert "files/" in refused.text
-
-
-def test_an_export_of_0_5_0_keeps_its_files_entries_corrections_and_choices(client: ApiClient) -> None:
-    client.http.post("/people/ana-old/import", files={"file": SAVED_EXPORT.read_bytes()}).raise_for_status()
-    client.wait_for_projections()
-
-    assert "blue pot" in client.ask("ana-old", "Where is the spare key?")["answer"]
-    entries = {entry["description"] for entry in client.profile("ana-old")["entries"]}
-    assert {"Allergic to peanuts", "Loves hiking", 'I chose "hiking" for "What shall I do on Sunday?".'} <= entries
-    assert "Loves opera" not in entries, "it was disowned"
-
-
-def test_an_export_from_before_0_5_0_is_refused_with_advice(client: ApiClient) -> None:
-    with ZipFile(SAVED_EXPORT) as archive:
-        members = {name: archive.read(name).decode() for name in archive.namelist()}
-    members["journal.jsonl"] = members["journal.jsonl"].replace(',"is_legacy":false', "")
-    refused = post_import(client, "ana-older", members)
-    assert_problem(refused, 422)
-    assert "import it with 0.5.0 first" in refused.text

@@ -5,11 +5,7 @@ from zipfile import ZipFile
 
 import httpx
 
-from parley.settings import REPOSITORY
 from tests.e2e.server import ApiClient
-
-SAVED_EXPORT = REPOSITORY / "tests/releases/export-0.5.0.zip"
-"""Written by 0.5.0 for Ana of the saved state `0.5.0+rooms`. Never edit it."""
 
 
 def fetch_export(client: ApiClient, uid: str) -> dict[str, str]:

@@ -88,10 +88,10 @@ async def test_newer_schema_is_rejected(conninfo: str, migrations: Path) -> None
         await Postgres(conninfo).open()
 
 
-@pytest.mark.parametrize("names", [["0001_format_3.sql"], ["0001_format_9.sql", "0018_project_context.sql"]])
+@pytest.mark.parametrize("names", [["0001_format_3.sql"], ["0001_format_9.sql", "0040_chat_bot.sql"]])
 async def test_a_database_from_before_the_baseline_is_refused(conninfo: str, names: list[str]) -> None:
     with psycopg.connect(conninfo) as connection:
         connection.execute("CREATE TABLE migration AS SELECT unnest(%s::text[]) AS name", [names])
-    with pytest.raises(ServerFailed, match=r"Start it once with 0\.5\.0"):
+    with pytest.raises(ServerFailed, match=r"Start it once with 0\.6\.0"):
         await Postgres(conninfo).open()
     assert list_applied(conninfo) == names

@@ -8,7 +8,7 @@ import psycopg
 from psycopg.types.json import Jsonb
 
 from memory.postgres import MIGRATIONS
-from memory.stored_format import BASELINE, LAST_OF_BASELINE
+from memory.stored_format import BASELINE, FOLDED
 from parley.identity import derive_event_id
 from tests.fakes.events import AT
 
@@ -37,7 +37,7 @@ def store_old_events(conninfo: str, migrations: Collection[str], events: Iterabl
     """Apply a release's migrations to an empty database, and insert events in the JSON form of `StoredEvent`."""
     with psycopg.connect(conninfo) as connection:
         connection.execute("CREATE TABLE migration (name text PRIMARY KEY, transaction_id text NOT NULL)")
-        for name in [BASELINE] if LAST_OF_BASELINE in migrations else migrations:
+        for name in sorted({BASELINE, *migrations}.difference(FOLDED)):
             connection.execute((MIGRATIONS / name).read_bytes())
             connection.execute("INSERT INTO migration VALUES (%s, '')", [name])
 

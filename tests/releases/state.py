@@ -26,15 +26,15 @@ class Release(BaseModel):
     """What a version says about its saved state.
 
     Attributes:
-        rooms: The IDs of its "open" and its "closed" poll, and of any further rooms.
-        debate: The ID of its open debate, if it was saved with an LLM.
+        rooms: The IDs of its "open" and its "closed" poll.
+        debate: The ID of its open debate.
         observed: What `observe` returned.
         migrations: The checksum of each migration, by name.
         events: An event of every kind, as it is stored.
     """
 
     rooms: dict[str, str]
-    debate: str | None = None
+    debate: str
     observed: dict[str, Any]
     migrations: dict[str, str]
     events: list[dict[str, Any]]

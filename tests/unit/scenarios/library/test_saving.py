@@ -10,7 +10,6 @@ import pytest
 
 from parley import Twin, decide
 from parley.errors import LlmError
-from parley.settings import REPOSITORY
 from scenarios.demo.story import CATALOGUE
 from tests.fakes.scripted import ScriptedLlm
 
@@ -138,11 +137,6 @@ def test_a_failed_save_leaves_the_earlier_private_file(file: Path, monkeypatch: 
     assert file.stat().st_mode & 0o777 == 0o600
 
 
-def test_a_twin_that_0_5_0_saved_is_loaded() -> None:
-    ana = Twin.load(REPOSITORY / "tests/releases/ana-0.5.0.twin")
-    assert ana.recommend("Snack?", ["peanuts", "pizza"]).best == "pizza"
-
-
 def drop_first_event(text: str) -> str:
     saved = json.loads(text)
     del saved["events"][0]
@@ -155,6 +149,7 @@ def drop_first_event(text: str) -> str:
         (lambda _: "I love pizza.", "not a saved twin"),
         (lambda text: text[:-20], "cut off"),
         (lambda text: text.replace('"parley_twin":2', '"parley_twin":3'), "Upgrade Parley"),
+        (lambda text: text.replace('"parley_twin":2', '"parley_twin":1'), "Load and save it with 0.6.0"),
         (lambda text: text.replace("preference_stated", "wish_made"), "damaged"),
         (drop_first_event, "damaged"),
     ],

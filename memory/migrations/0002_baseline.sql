@@ -1,4 +1,4 @@
--- The database of 0.5.0. A database that 0.5.0 wrote counts as having had this migration: see memory/stored_format.py.
+-- The database of 0.6.0. A database that 0.6.0 wrote counts as having had this migration: see memory/stored_format.py.
 
 CREATE EXTENSION IF NOT EXISTS vector;
 
@@ -27,10 +27,6 @@ BEGIN
     IF stream ^@ 'project/' THEN
         refs := refs || ('author/' || coalesce(payload ->> 'person', payload ->> 'by', payload #>> '{message,person}'));
     ELSIF kind NOT IN ('chunk_imported', 'item_imported', 'entities_found', 'appointment_imported', 'calendar_covered') THEN
-        -- A room that was only checked against a decision has nothing of it.
-        IF kind IN ('project_context', 'result', 'summary') THEN
-            payload := payload #- '{context,checked}' #- '{summary,proposal,project_context,checked}';
-        END IF;
         refs := refs || ARRAY(
             SELECT DISTINCT id[1] FROM regexp_matches(payload::text, '[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}', 'g') AS id);
     END IF;
@@ -38,11 +34,11 @@ BEGIN
         refs := refs || ARRAY(
             SELECT 'person/' || (uid #>> '{}') FROM jsonb_path_query(payload, 'strict $.** ? (@ like_regex "^[a-z0-9_-]+$")') AS uid
             WHERE length(uid #>> '{}') <= 64
-            UNION SELECT 'note/' || md5(jsonb_array_elements_text(payload #> '{config,proposal,context}')));
+            UNION SELECT 'note/' || md5(jsonb_array_elements_text(payload #> '{config,question,context}')));
     ELSIF kind = 'disclosed' THEN
         refs := refs || ('room/' || (payload #>> '{record,room}'))
                      || ARRAY(SELECT 'person/' || jsonb_array_elements_text(payload #> '{record,audience}'));
-    ELSIF kind IN ('result_remembered', 'time_booked') THEN
+    ELSIF kind IN ('result_remembered', 'time_booked', 'task_marked', 'prediction_checked') THEN
         refs := refs || ('room/' || coalesce(payload ->> 'room', payload #>> '{booking,room}'));
     ELSIF kind = 'files_linked' THEN
         refs := refs || (stream || '/document:' || (payload ->> 'earlier'));
@@ -142,6 +138,10 @@ CREATE TABLE project_member (
     place            integer NOT NULL,
     link             text,
     transaction_id   text NOT NULL,
+    is_watching      boolean NOT NULL DEFAULT true,
+    -- Their twin has read the news up to the event with this ordinal, last on the day `watched_on` in UTC.
+    read_until       bigint NOT NULL DEFAULT 0,
+    watched_on       date NOT NULL DEFAULT '-infinity',
     PRIMARY KEY (project, person),
     FOREIGN KEY (project) REFERENCES project(id),
     FOREIGN KEY (person) REFERENCES person(uid)
@@ -192,7 +192,7 @@ CREATE INDEX event_subject ON event (subject_of(stream, kind, payload)) WHERE su
     NULL;
 CREATE INDEX event_input_time ON event (stream, occurred_at) WHERE kind IN ('choice_made', 'words_posted');
 CREATE INDEX event_feedback ON event (kind, stream, version) WHERE kind IN ('recommended', 'explained', 'choice_made',
-    'corrected', 'answer_rated', 'values_written');
+    'corrected', 'answer_rated', 'values_written', 'prediction_checked', 'forgotten');
 CREATE INDEX event_recommendation ON event (key) WHERE kind = 'recommended';
 CREATE INDEX event_room_milestone ON event (kind, stream, version) WHERE kind IN ('opened', 'result');
 CREATE INDEX event_disclosure ON event (stream, version) WHERE kind = 'disclosed';
@@ -206,7 +206,8 @@ CREATE INDEX event_project_reasoning ON event (COALESCE(payload ->> 'project', p
     '{recommendation,request,project}'), ordinal) WHERE kind IN ('explained', 'recommended');
 CREATE INDEX event_erased ON event (stream, version) WHERE kind = 'erased';
 CREATE INDEX event_awaiting_erasure ON event (stream) WHERE (payload -> 'awaits_erasure') = 'true';
-CREATE INDEX event_importing ON event (stream) WHERE kind = 'ballot' AND payload @@ '($.*."importing" == true)';
+CREATE INDEX event_news ON event (stream, recorded_at)
+WHERE kind IN ('message_posted', 'note_added', 'passage_shared', 'preference_stated');
 CREATE INDEX event_booking ON event (stream, version) WHERE kind = 'time_booked';
 CREATE INDEX event_kind ON event (stream, kind, file_of(payload));
 CREATE INDEX event_imported_text ON event (stream, version) WHERE kind IN ('chunk_imported', 'item_imported');
@@ -481,53 +482,6 @@ CREATE INDEX project_note_current ON project_note (stream, version) WHERE supers
 CREATE INDEX project_note_slot ON project_note (stream, slot) WHERE superseded_by IS NULL;
 CREATE INDEX project_note_successor ON project_note (superseded_by) WHERE superseded_by IS NOT NULL;
 
--- Derived from the journal by memory/decisions/. `source` is a room's address, or the ID of a context entry.
-CREATE TABLE decision (
-    id               text NOT NULL,
-    project          text NOT NULL,
-    source           text NOT NULL,
-    -- orders those of one instant
-    number           bigserial,
-    -- rises with each change
-    revision         bigserial,
-    -- shared by those that replace one another as a whole
-    thread           bigserial,
-    valid_at         timestamptz NOT NULL,
-    ends_at          timestamptz NOT NULL DEFAULT 'infinity'::timestamptz,
-    held             tstzmultirange NOT NULL DEFAULT '{}'::tstzmultirange,
-    entry            jsonb NOT NULL,
-    is_projected     boolean NOT NULL DEFAULT false,
-    transaction_id   text NOT NULL,
-    PRIMARY KEY (id)
-);
-CREATE INDEX decision_source ON decision (source);
-CREATE INDEX decision_revision ON decision (project, revision);
-CREATE INDEX decision_made ON decision (project, valid_at, number);
-CREATE INDEX decision_standing ON decision (project, valid_at, number) WHERE ends_at = 'infinity'::timestamptz;
-CREATE INDEX decision_ended ON decision (project, ends_at) WHERE ends_at < 'infinity'::timestamptz;
-CREATE INDEX decision_thread ON decision (thread, ends_at);
-CREATE INDEX decision_unprojected ON decision (project) WHERE NOT is_projected;
-
--- The `later` decision replaces the `earlier` one or its `item`, or else is only related. The earlier one may be gone.
-CREATE TABLE decision_link (
-    later            text NOT NULL,
-    earlier          text NOT NULL,
-    transaction_id   text NOT NULL,
-    FOREIGN KEY (later) REFERENCES decision(id) ON DELETE CASCADE
-);
-CREATE INDEX decision_link_later ON decision_link (later);
-CREATE INDEX decision_link_earlier ON decision_link (earlier);
-
--- The sources whose rows in `decision` are out of date.
-CREATE TABLE decision_backlog (
-    project          text NOT NULL,
-    number           bigserial,
-    source           text NOT NULL,
-    transaction_id   text NOT NULL,
-    PRIMARY KEY (project, number)
-);
-CREATE INDEX decision_backlog_source ON decision_backlog (source);
-
 CREATE TABLE calendar_feed (
     person           text NOT NULL,
     sha256           text NOT NULL,
@@ -584,7 +538,7 @@ CREATE TABLE model_usage (
     over_budget      integer NOT NULL,
     transaction_id   text NOT NULL,
     id               uuid NOT NULL DEFAULT gen_random_uuid(),
-    program          text,
+    budget           text,
     about_others     boolean NOT NULL DEFAULT false,
     tokens_cached    integer NOT NULL DEFAULT 0,
     dollars          double precision,
@@ -704,7 +658,6 @@ CREATE TABLE room (
     opened_at        timestamptz NOT NULL,
     -- The hash of the program or local owner that opened it.
     opener           text,
-    is_plan          boolean NOT NULL,
     status           text NOT NULL,
     -- `draft`, `open`, and from its first closing on `completed`, `cancelled` or `failed`, even if it is reopened.
     stage            text NOT NULL,
@@ -736,7 +689,6 @@ CREATE TABLE room (
 );
 CREATE INDEX room_project ON room (project, opened_at DESC, stream);
 CREATE INDEX room_proposal ON room (proposal);
-CREATE INDEX room_plan ON room (project, opened_at DESC, stream) WHERE is_plan;
 CREATE INDEX room_open ON room (project) WHERE status = 'open';
 CREATE INDEX room_stage ON room (project, stage_at, stream) INCLUDE (stage);
 CREATE INDEX room_importing ON room (stream) WHERE met_import AND status = 'open';
@@ -913,10 +865,10 @@ CREATE INDEX notification_outbox_due ON notification_outbox (next_at) WHERE next
 CREATE TABLE notification (
     id               bigserial,
     person           text NOT NULL,
-    project          text NOT NULL,
+    -- NULL if it is about the person's account.
+    project          text,
     stream           text,
     kind             text NOT NULL,
-    topic            text GENERATED ALWAYS AS (replace(kind, 'changed', 'decided')) STORED,
     version          bigint NOT NULL DEFAULT 0,
     created_at       timestamptz NOT NULL DEFAULT clock_timestamp(),
     read             boolean NOT NULL DEFAULT false,
@@ -926,6 +878,11 @@ CREATE TABLE notification (
     attempts         integer NOT NULL DEFAULT 0,
     next_at          timestamptz,
     transaction_id   text NOT NULL,
+    -- Each occasion has its own notification, so that none replaces another.
+    occasion         text NOT NULL DEFAULT '',
+    detail           text NOT NULL DEFAULT '',
+    read_by          text[] NOT NULL DEFAULT '{}',
+    topic            text GENERATED ALWAYS AS (replace(kind, 'changed', 'decided') || occasion) STORED,
     PRIMARY KEY (id),
     UNIQUE NULLS NOT DISTINCT (person, project, stream, topic),
     FOREIGN KEY (person) REFERENCES person(uid) ON DELETE CASCADE,
@@ -1122,6 +1079,9 @@ CREATE TABLE bot_account (
     chat             text NOT NULL,
     linked_at        timestamptz NOT NULL DEFAULT clock_timestamp(),
     transaction_id   text NOT NULL,
+    -- Where their next direct messages go, as the name and arguments of one of the bot's actions, and until when.
+    awaited          text[] NOT NULL DEFAULT '{}',
+    awaited_until    timestamptz,
     PRIMARY KEY (id),
     UNIQUE (chat_user),
     UNIQUE (person),
@@ -1145,6 +1105,9 @@ CREATE TABLE bot_group (
     founder          text,
     learns           boolean NOT NULL DEFAULT false,
     transaction_id   text NOT NULL,
+    -- The topic in which it was linked, and hashes of the users who have been removed from its project.
+    thread           text NOT NULL DEFAULT '',
+    removed          text[] NOT NULL DEFAULT '{}',
     PRIMARY KEY (chat),
     UNIQUE (project),
     FOREIGN KEY (project) REFERENCES project(id) ON DELETE CASCADE
@@ -1160,16 +1123,20 @@ CREATE TABLE bot_member (
 );
 
 -- A member's message in a group, and the project's post or the room's comment that it became.
+-- Any message under a room has a row, so that a chain of replies leads to that room: see `GroupPost`.
 CREATE TABLE bot_post (
     chat             text NOT NULL,
     message          text NOT NULL,
-    person           text NOT NULL,
+    person           text,
     room             text NOT NULL,
     post             text NOT NULL,
     transaction_id   text NOT NULL,
+    question         text NOT NULL DEFAULT '',
+    thread           text NOT NULL DEFAULT '',
     PRIMARY KEY (chat, message),
     FOREIGN KEY (person) REFERENCES person(uid) ON DELETE CASCADE
 );
+CREATE INDEX bot_post_question ON bot_post (chat, room) WHERE question <> '';
 
 -- A message of the bot's, without its words: see `SentMessage`. It outlasts its `account`, until it has been deleted.
 CREATE TABLE bot_message (
@@ -1200,8 +1167,28 @@ CREATE TABLE bot_cursor (
     address          text NOT NULL,
     position         text NOT NULL,
     transaction_id   text NOT NULL,
+    -- The bot has handled all that was sent before this time. A room's deadline waits for it.
+    read_until       timestamptz,
     PRIMARY KEY (address)
 );
+
+-- A hash of the addresses to which people's text is sent. It is NULL until a server has started.
+CREATE TABLE destinations (
+    is_only_row      boolean PRIMARY KEY DEFAULT true CHECK (is_only_row),
+    digest           text,
+    transaction_id   text NOT NULL DEFAULT ''
+);
+INSERT INTO destinations DEFAULT VALUES;
+
+-- A project's reminders of tasks are brought up to date at `due_at`, by Parley's clock and not the database's.
+-- Rows are only added and deleted, so a change of the plan during a check leaves one for the next check.
+CREATE TABLE reminder_check (
+    id               bigserial PRIMARY KEY,
+    project          text NOT NULL REFERENCES project(id) ON DELETE CASCADE,
+    due_at           timestamptz NOT NULL DEFAULT '-infinity',
+    transaction_id   text NOT NULL
+);
+CREATE INDEX reminder_check_due ON reminder_check (due_at);
 
 -- VIEWS
 
@@ -1227,19 +1214,6 @@ SELECT project, person FROM link_seat EXCEPT SELECT project, person FROM project
 CREATE VIEW speaker_answer AS
 SELECT u.person, f.sha256, f.speakers, f.own_names, f.answered_at
 FROM upload_file f JOIN upload u ON u.id = f.upload WHERE f.own_names IS NOT NULL AND f.speakers IS NOT NULL;
-
--- `linked` is a `LinkedDecision` as JSON. Each LIMIT keeps a join from reading the whole table.
-CREATE VIEW linked_decision AS
-SELECT d.*, json_build_object(
-    'entry', d.entry,
-    'earlier', ARRAY(
-        SELECT o.entry FROM decision_link l, LATERAL (SELECT * FROM decision WHERE id = l.earlier LIMIT 1) o
-        WHERE l.later = d.id ORDER BY o.valid_at, o.number),
-    'later', ARRAY(
-        SELECT o.entry FROM decision_link l, LATERAL (SELECT * FROM decision WHERE id = l.later LIMIT 1) o
-        WHERE l.earlier = d.id ORDER BY o.valid_at, o.number)
-)::text AS linked
-FROM decision d;
 
 -- FUNCTIONS
 
@@ -1387,21 +1361,6 @@ BEGIN
     RETURN NULL;
 END $$;
 
--- Only rooms make decisions.
-CREATE FUNCTION queue_decisions() RETURNS trigger LANGUAGE plpgsql AS $$
-DECLARE
-    changed event := CASE TG_OP WHEN 'INSERT' THEN NEW ELSE OLD END;
-    opening jsonb := changed.payload;
-BEGIN
-    IF changed.kind <> 'opened' THEN
-        SELECT payload INTO opening FROM event WHERE stream = changed.stream AND version = 1;
-    END IF;
-    INSERT INTO decision_backlog (project, source, transaction_id)
-    SELECT project, changed.stream, changed.transaction_id
-    FROM jsonb_extract_path_text(opening, 'config', 'proposal', 'project') AS project WHERE project IS NOT NULL;
-    RETURN NULL;
-END $$;
-
 -- Runs in the result's transaction, so no crash loses a delivery and no rebuild repeats one.
 CREATE FUNCTION queue_deliveries() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
@@ -1449,11 +1408,10 @@ END $$;
 
 CREATE FUNCTION clear_faithfulness() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
-    changed jsonb := to_jsonb(coalesce(NEW, OLD));
+    changed event := coalesce(NEW, OLD);
 BEGIN
     INSERT INTO faithfulness (person, transaction_id)
-    SELECT uid, changed ->> 'transaction_id' FROM person
-    WHERE uid = coalesce(changed ->> 'person', split_part(changed ->> 'stream', '/', 2))
+    SELECT uid, changed.transaction_id FROM person WHERE changed.stream ^@ 'twin/' AND uid = split_part(changed.stream, '/', 2)
     ON CONFLICT (person) DO UPDATE SET revision = excluded.revision, report = NULL, transaction_id = excluded.transaction_id;
     RETURN NULL;
 END $$;
@@ -1461,17 +1419,17 @@ END $$;
 CREATE FUNCTION heading_of(config jsonb) RETURNS text LANGUAGE sql STABLE
 RETURN (
     SELECT jsonb_object_agg(key, value) || jsonb_build_object('title', config -> 'title')
-    FROM jsonb_each(config -> 'proposal') WHERE key IN ('id', 'room', 'project', 'question', 'asked_at', 'opened_by')
+    FROM jsonb_each(config -> 'question') WHERE key IN ('id', 'room', 'project', 'text', 'asked_at', 'opened_by')
 )::text;
 
 CREATE FUNCTION index_opening(e event) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
-    given jsonb := e.payload #> '{config,proposal}';
+    given jsonb := e.payload #> '{config,question}';
     first_status text := CASE WHEN e.payload #> '{config,confirm}' = 'true' THEN 'draft' ELSE 'open' END;
 BEGIN
-    INSERT INTO room (stream, project, proposal, opened_at, is_plan, status, stage, stage_at, input_version,
+    INSERT INTO room (stream, project, proposal, opened_at, status, stage, stage_at, input_version,
                       evidence_id, evidence_at, opener, asked, transaction_id)
-    VALUES (e.stream, given ->> 'project', given ->> 'id', e.recorded_at, given @? '$.issues[*].plan.items',
+    VALUES (e.stream, given ->> 'project', given ->> 'id', e.recorded_at,
             first_status, first_status, e.occurred_at, e.version,
             e.id, e.occurred_at, e.payload #>> '{config,opener}', heading_of(e.payload -> 'config'), e.transaction_id);
     INSERT INTO room_participant (stream, person, is_current, is_opener, project, opened_at, transaction_id)
@@ -1533,7 +1491,7 @@ CREATE FUNCTION index_seats(address text) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
     r room := (SELECT room FROM room WHERE stream = address);
     summary jsonb := r.summary;
-    asks_all boolean := r.status <> 'closed' OR summary -> 'precedents' <> '[]' OR summary -> 'best_attended' <> '[]';
+    asks_all boolean := r.status <> 'closed' OR summary -> 'best_attended' <> '[]';
     people text[] := ARRAY(
         SELECT person FROM room_participant WHERE stream = address AND asks_all AND (is_current OR is_opener)
         UNION SELECT q ->> 'person' FROM jsonb_array_elements(r.questions::jsonb) q WHERE summary -> 'questions' ? (q ->> 'id'));
@@ -1547,10 +1505,9 @@ CREATE FUNCTION index_room() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
     CASE NEW.kind
         WHEN 'opened' THEN PERFORM index_opening(NEW);
-        WHEN 'submission', 'supersession' THEN PERFORM index_input(NEW);
+        WHEN 'submission' THEN PERFORM index_input(NEW);
         WHEN 'result' THEN PERFORM index_result(NEW); PERFORM index_summary(NEW);
         WHEN 'summary' THEN PERFORM index_summary(NEW);
-        WHEN 'ballot' THEN UPDATE room SET met_import = true WHERE stream = NEW.stream;
     END CASE;
     IF NEW.kind IN ('opened', 'summary') OR NEW.payload ->> 'closed_by' IS NOT NULL
        OR NEW.payload #>> '{submission,kind}' IN ('understanding', 'reopen', 'cancel', 'join', 'leave', 'remove') THEN
@@ -1604,7 +1561,7 @@ BEGIN
     DELETE FROM link_seat WHERE (stream, person) = (NEW.stream, change ->> 'person');
     IF change ->> 'link' IS NOT NULL THEN
         INSERT INTO link_seat (stream, person, project, link, transaction_id)
-        SELECT stream, change ->> 'person', payload #>> '{config,proposal,project}', change ->> 'link', NEW.transaction_id
+        SELECT stream, change ->> 'person', payload #>> '{config,question,project}', change ->> 'link', NEW.transaction_id
         FROM event WHERE stream = NEW.stream AND kind = 'opened';
         UPDATE link_seat SET is_turned_away = false
         WHERE is_turned_away AND (person, link) = (change ->> 'person', change ->> 'link');
@@ -1618,23 +1575,6 @@ BEGIN
     VALUES (OLD.person, OLD.address, NEW.address IS NOT NULL, NEW.transaction_id);
     RETURN NULL;
 END $$;
-
--- A person's notifications that still apply.
-CREATE FUNCTION notifications_of(reader text) RETURNS SETOF notification LANGUAGE sql STABLE
-BEGIN ATOMIC
-    SELECT * FROM notification n
-    WHERE person = reader AND NOT obsolete AND CASE
-        WHEN kind = 'invited' AND stream IS NULL THEN project IN (SELECT project FROM invitation WHERE person = reader)
-        WHEN kind = 'removed'
-            THEN stream IS NOT NULL OR project NOT IN (SELECT project FROM project_member WHERE person = reader)
-        WHEN kind = 'seat' AND NOT EXISTS (SELECT FROM seat_request r WHERE r.stream = n.stream AND NOT r.is_declined)
-            THEN false
-        -- A conflict already leads its person to the room's question about it.
-        WHEN kind = 'question' AND stream IN (SELECT stream FROM notification WHERE person = reader AND kind = 'conflict')
-            THEN false
-        ELSE project IN (SELECT project FROM project_member WHERE person = reader) OR may_read_room(reader, project, stream)
-    END;
-END;
 
 -- A CANCEL is due once the room is gone, or its person may no longer read it.
 CREATE FUNCTION orphan_mailed_events() RETURNS trigger LANGUAGE plpgsql AS $$
@@ -1816,6 +1756,95 @@ CREATE FUNCTION pack(elements anyarray) RETURNS bytea LANGUAGE sql STABLE AS $$
 SELECT substr(array_send(elements), 21);
 $$;
 
+-- The budget that pays for a person's or a program's LLM calls. Anybody who has a link can make and erase accounts, so
+-- all that came by one link share a budget until they are members of a project, and so do all that have been erased.
+CREATE FUNCTION budget_of(payer text) RETURNS text LANGUAGE sql STABLE STRICT
+BEGIN ATOMIC
+    SELECT CASE
+        WHEN starts_with(payer, 'program:') THEN payer
+        WHEN uid IS NULL THEN 'erased:'
+        WHEN invitation IS NULL OR EXISTS (SELECT FROM project_member m WHERE m.person = uid) THEN uid
+        ELSE 'link:' || invitation
+    END
+    FROM (SELECT) AS one LEFT JOIN person ON uid = payer;
+END;
+
+-- Whether a recommendation cites a message that has been withdrawn or hidden.
+CREATE FUNCTION cites_withdrawn(payload jsonb, refs text[]) RETURNS boolean LANGUAGE sql STABLE
+RETURN EXISTS (SELECT FROM unnest(refs) AS ref WHERE (
+    SELECT true FROM event
+    WHERE stream = 'project/' || (cites_withdrawn.payload #>> '{recommendation,request,project}') AND key = 'withdrawn:' || ref));
+
+-- What a twin has noticed, unless that is erased, cites a withdrawn message, or may rest on something forgotten.
+CREATE FUNCTION standing_notice(reader text, notice text) RETURNS SETOF event LANGUAGE sql STABLE ROWS 1 AS $$
+    SELECT * FROM event e
+    WHERE stream = 'twin/' || reader AND key = 'recommendation:' || notice AND kind = 'recommended'
+      AND NOT cites_withdrawn(payload, refs)
+      AND NOT EXISTS (SELECT FROM event WHERE kind = 'forgotten' AND stream = e.stream AND version > e.version)
+$$;
+
+-- Whether the group has taken up a notice: one of its lines of the plan has been ended, or a room is open to change it.
+CREATE FUNCTION is_taken_up(notice event, in_project text) RETURNS boolean LANGUAGE sql STABLE AS $$
+    SELECT EXISTS (
+        SELECT FROM room r, jsonb_array_elements_text(notice.payload #> '{recommendation,lines}') AS line
+        WHERE r.project = in_project AND CASE
+            WHEN r.status = 'open' THEN (
+                SELECT payload #> '{config,question,project_context,ends}' ? line
+                FROM event WHERE stream = r.stream AND version = 1)
+            WHEN r.evidence_at >= notice.occurred_at THEN r.closings::jsonb #> '{-1,ends}' ? line
+        END)
+$$;
+
+-- A person's notifications that still apply.
+CREATE FUNCTION notifications_of(reader text) RETURNS SETOF notification LANGUAGE sql STABLE
+BEGIN ATOMIC
+    SELECT * FROM notification n
+    WHERE person = reader AND NOT obsolete AND CASE
+        WHEN project IS NULL THEN true
+        WHEN kind = 'invited' AND stream IS NULL THEN project IN (SELECT project FROM invitation WHERE person = reader)
+        WHEN kind = 'removed'
+            THEN stream IS NOT NULL OR project NOT IN (SELECT project FROM project_member WHERE person = reader)
+        WHEN kind = 'seat' AND NOT EXISTS (SELECT FROM seat_request r WHERE r.stream = n.stream AND NOT r.is_declined)
+            THEN false
+        WHEN kind = 'noticed' AND (NOT EXISTS (
+            SELECT FROM standing_notice(reader, n.detail) e WHERE NOT is_taken_up(e, n.project)) OR EXISTS (
+            SELECT FROM event e WHERE e.kind = 'choice_made'
+              AND subject_of(e.stream, e.kind, e.payload) = 'twin/' || reader || ' recommendation:' || n.detail))
+            THEN false
+        -- A conflict already leads its person to the room's question about it.
+        WHEN kind = 'question' AND stream IN (SELECT stream FROM notification WHERE person = reader AND kind = 'conflict')
+            THEN false
+        ELSE project IN (SELECT project FROM project_member WHERE person = reader) OR may_read_room(reader, project, stream)
+    END;
+END;
+
+CREATE FUNCTION queue_reminders() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    INSERT INTO reminder_check (project, transaction_id)
+    SELECT id, NEW.transaction_id FROM project
+    WHERE id = coalesce((SELECT project FROM room WHERE stream = NEW.stream), NEW.payload ->> 'project');
+    RETURN NULL;
+END $$;
+
+-- The news of the last 14 days that a member's twin has not read: the project's texts and decisions, and their own
+-- entries. What they wrote to the project wakes nobody of theirs, and neither do the entries from it or from a choice.
+CREATE FUNCTION news_for(reader text, in_project text, read_until bigint, at timestamptz)
+RETURNS TABLE (ordinal bigint, id uuid, kind text, payload jsonb, wakes boolean) LANGUAGE sql STABLE AS $$
+    SELECT ordinal, id, kind, payload, coalesce(payload ->> 'person', payload ->> 'by') IS DISTINCT FROM reader FROM event e
+    WHERE stream = 'project/' || in_project AND kind IN ('message_posted', 'note_added', 'passage_shared')
+      AND recorded_at > at - interval '14 days' AND ordinal > read_until
+      AND (SELECT true FROM event WHERE stream = e.stream AND key = 'withdrawn:' || e.id) IS NULL
+    UNION ALL
+    SELECT ordinal, id, kind, payload, true FROM event
+    WHERE stream = 'twin/' || reader AND kind = 'preference_stated'
+      AND recorded_at > at - interval '14 days' AND ordinal > read_until
+      AND coalesce(payload ->> 'post', payload ->> 'choice', payload ->> 'copy_of') IS NULL
+    UNION ALL
+    SELECT ordinal, id, kind, '{}', true FROM room, LATERAL (SELECT * FROM event WHERE id = evidence_id LIMIT 1) e
+    WHERE project = in_project AND status = 'closed' AND stage_at > at - interval '14 days'
+      AND kind = 'result' AND ordinal > read_until
+$$;
+
 -- TRIGGERS
 
 CREATE TRIGGER drop_abandoned_links AFTER DELETE ON project_member FOR EACH ROW EXECUTE FUNCTION drop_abandoned_links();
@@ -1824,22 +1853,24 @@ CREATE TRIGGER count_erased AFTER UPDATE OF kind ON event FOR EACH ROW WHEN (old
     'message_sent', 'message_answered')) EXECUTE FUNCTION count_sources();
 CREATE TRIGGER count_new AFTER INSERT ON event FOR EACH ROW WHEN (new.kind IN ('document_imported', 'message_sent',
     'message_answered')) EXECUTE FUNCTION count_sources();
-CREATE TRIGGER index_room AFTER INSERT ON event FOR EACH ROW WHEN ((new.kind IN ('opened', 'submission', 'supersession',
-    'result', 'summary')) OR new.kind = 'ballot' AND (new.payload #> '{ballot,importing}') = 'true') EXECUTE FUNCTION
-    index_room();
+CREATE TRIGGER index_room AFTER INSERT ON event FOR EACH ROW
+WHEN (NEW.kind IN ('opened', 'submission', 'result', 'summary')) EXECUTE FUNCTION index_room();
 CREATE TRIGGER index_terms AFTER INSERT ON event FOR EACH ROW WHEN (new.kind IN ('note_added', 'passage_shared',
     'message_posted')) EXECUTE FUNCTION index_terms();
-CREATE TRIGGER mark_importing_room AFTER INSERT ON event FOR EACH ROW WHEN (new.kind = 'position' AND (new.payload #>
-    '{opening,importing}') = 'true') EXECUTE FUNCTION mark_importing_room();
+CREATE TRIGGER mark_importing_room AFTER INSERT ON event FOR EACH ROW
+WHEN (NEW.kind = 'position' AND NEW.payload #> '{opening,importing}' = 'true'
+      OR NEW.kind = 'verdicts' AND NEW.payload #> '{check,is_reading}' = 'true')
+EXECUTE FUNCTION mark_importing_room();
 CREATE TRIGGER notify_of_message AFTER INSERT ON event FOR EACH ROW WHEN (new.kind = 'message_posted' OR new.kind =
     'submission' AND (new.payload #>> '{submission,kind}') = 'comment' AND NOT is_under_review(new.stream)) EXECUTE
     FUNCTION notify_of_message();
 CREATE TRIGGER queue_deliveries AFTER INSERT ON event FOR EACH ROW WHEN (new.kind = 'result' AND (new.payload ->>
     'closed_by') IS NOT NULL) EXECUTE FUNCTION queue_deliveries();
-CREATE TRIGGER queue_erased_decisions AFTER DELETE OR UPDATE ON event FOR EACH ROW WHEN (old.kind IN ('opened',
-    'result')) EXECUTE FUNCTION queue_decisions();
-CREATE TRIGGER queue_new_decisions AFTER INSERT ON event FOR EACH ROW WHEN (new.kind = 'result' AND (new.payload ->>
-    'closed_by') IS NOT NULL) EXECUTE FUNCTION queue_decisions();
+CREATE TRIGGER queue_reminders AFTER INSERT ON event FOR EACH ROW WHEN (
+    NEW.kind = 'task_marked' AND NEW.stream LIKE 'project/%'
+    OR NEW.kind = 'result' AND NEW.payload ->> 'closed_by' IS NOT NULL
+    OR NEW.kind = 'submission' AND NEW.payload #>> '{submission,kind}' IN ('leave', 'remove')
+) EXECUTE FUNCTION queue_reminders();
 CREATE TRIGGER queue_room_notifications AFTER INSERT ON event FOR EACH ROW WHEN ((new.kind IN ('opened', 'submission',
     'result', 'action')) AND new.stream ~~ 'room/%' AND (COALESCE(new.payload #>> '{submission,kind}', '') <> ALL
     (ARRAY['vote', 'comment']))) EXECUTE FUNCTION queue_room_notifications();
@@ -1859,12 +1890,12 @@ CREATE TRIGGER track_added_notes AFTER INSERT ON event FOR EACH ROW WHEN (new.ki
     track_notes();
 CREATE TRIGGER track_calendars AFTER INSERT ON event FOR EACH ROW WHEN (new.kind IN ('calendar_covered', 'retracted',
     'forgotten')) EXECUTE FUNCTION track_calendars();
-CREATE TRIGGER track_erased_feedback AFTER DELETE OR UPDATE ON event FOR EACH ROW WHEN (old.kind IN ('choice_made',
-    'answer_rated')) EXECUTE FUNCTION clear_faithfulness();
+CREATE TRIGGER track_erased_feedback AFTER DELETE OR UPDATE ON event FOR EACH ROW
+    WHEN (old.kind IN ('choice_made', 'prediction_checked', 'answer_rated')) EXECUTE FUNCTION clear_faithfulness();
 CREATE TRIGGER track_erased_notes AFTER DELETE OR UPDATE OF kind ON event FOR EACH ROW WHEN (old.kind = 'note_added')
     EXECUTE FUNCTION track_notes();
-CREATE TRIGGER track_new_feedback AFTER INSERT ON event FOR EACH ROW WHEN (new.kind IN ('choice_made', 'answer_rated'))
-    EXECUTE FUNCTION clear_faithfulness();
+CREATE TRIGGER track_new_feedback AFTER INSERT ON event FOR EACH ROW
+    WHEN (new.kind IN ('choice_made', 'prediction_checked', 'answer_rated', 'forgotten')) EXECUTE FUNCTION clear_faithfulness();
 CREATE TRIGGER track_seats AFTER INSERT ON event FOR EACH ROW WHEN (new.kind = 'submission' AND ((new.payload #>>
     '{submission,kind}') IN ('join', 'leave', 'remove'))) EXECUTE FUNCTION track_seats();
 CREATE TRIGGER mark_earlier AFTER DELETE ON chat_message FOR EACH ROW WHEN (old.is_latest) EXECUTE FUNCTION
@@ -1877,8 +1908,6 @@ CREATE TRIGGER subtract_stored_bytes BEFORE DELETE ON upload_file FOR EACH ROW E
 CREATE TRIGGER track_totals AFTER INSERT OR DELETE OR UPDATE OF source, state, items, done ON upload_file FOR EACH ROW
     EXECUTE FUNCTION track_totals();
 CREATE TRIGGER notify_invited_person AFTER INSERT ON invitation FOR EACH ROW EXECUTE FUNCTION notify_invited_person();
-CREATE TRIGGER track_likeness AFTER INSERT OR UPDATE ON evaluation FOR EACH ROW WHEN (new.measure = 'likeness') EXECUTE
-    FUNCTION clear_faithfulness();
 CREATE TRIGGER orphan_mailed_events AFTER DELETE ON room FOR EACH ROW EXECUTE FUNCTION orphan_mailed_events();
 CREATE TRIGGER orphan_mailed_events AFTER DELETE ON link_seat FOR EACH ROW EXECUTE FUNCTION orphan_mailed_events();
 CREATE TRIGGER keep_former_address AFTER UPDATE OF address ON email_settings FOR EACH ROW WHEN (lower(old.address) <>
