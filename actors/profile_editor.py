@@ -107,20 +107,15 @@ class ProfileEditor:
             events = [new.replace(event=replanned.get(new.id, new.event)) for new in new_events]
             await self._memory.commit(events, transaction)
 
-    async def list_questions(self, closed_at: datetime | None = None) -> list[Question]:
-        """List what the twin asks its person about unread text and, once no import is running, about changes.
-
-        Args:
-            closed_at: When the latest room closed whose result is provisional because of the person's unread text.
-        """
+    async def list_questions(self) -> list[Question]:
+        """List what the twin asks its person about unread text and, once no import is running, about changes."""
         profile = await self._memory.profile()
         reading = await self._memory.check_reading()
         changes = [*ask_about_replacements(profile, self._fold.state.sources.unsettled), *ask_about_links(profile)]
         if changes and await self._dependencies.is_importing(self._uid):
             changes = []
 
-        holds_up_decision = closed_at is not None and not self._fold.state.unread.is_answered_since(closed_at)
-        return [*ask_about_unread(profile, reading.unread, holds_up_decision=holds_up_decision), *changes]
+        return [*ask_about_unread(profile, reading.unread), *changes]
 
     async def list_replacement_questions(self, files: Collection[str]) -> list[Question]:
         """List the open questions on whether these files, given by SHA-256, replace earlier notes."""

@@ -324,10 +324,6 @@ class TwinMemory:
         """Return whether the person has yet to answer a question about unread text."""
         return bool((await self.check_reading()).unread)
 
-    async def has_ended_doubt(self, since: datetime) -> bool:
-        """Return whether the person has answered for unread text `since` then, and none is left."""
-        return not await self.has_unread_text() and self.fold.state.unread.is_answered_since(since)
-
     async def adds_limit(self, ids: Collection[str]) -> bool:
         """Return whether one of the statements with these IDs was the first to state a hard limit that holds now."""
         await self.catch_up()

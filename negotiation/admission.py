@@ -43,13 +43,12 @@ _MAX_SUBMISSIONS = 50
 
 
 def build_input_events(
-    history: RoomHistory, submission: Submission, clock: Clock, *, key: str | None = None, reopen: bool = False
+    history: RoomHistory, submission: Submission, clock: Clock, *, key: str | None = None
 ) -> list[NewEvent]:
     """Build the events to append together for a submission, its own last. There are none if it has no effect.
 
     Args:
         key: Its idempotency key. By default, one is derived. What a person says or takes back has its own.
-        reopen: Reopen the room for it, if it is closed.
 
     Raises:
         RequestError: The room does not accept it in its present state, or its person has sent too many (409).
@@ -57,8 +56,8 @@ def build_input_events(
     if isinstance(submission, CloseRequested):
         check_closing(history, submission)
     if isinstance(submission, Message | WordsConfided | NoteCorrected | Withdrawal):
-        return build_comment_events(history, submission, clock, reopen=reopen)
-    return build_submission_events(history, submission, key or _derive_key(history, submission), clock, reopen=reopen)
+        return build_comment_events(history, submission, clock)
+    return build_submission_events(history, submission, key or _derive_key(history, submission), clock)
 
 
 def build_withdrawal(room: str, withdrawal: Withdrawal, key: str, at: datetime) -> NewEvent:

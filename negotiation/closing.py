@@ -52,7 +52,7 @@ async def commit_result(
         await journal.write(add_summary(ResultReached(round=number, result=result), history, now))
         return
 
-    final = result.replace(questions=list_lasting_questions(result, ending.closed_by))
+    final = result.replace(questions=list_lasting_questions(result))
     closing = ResultReached(round=number, result=final, closed_by=ending.closed_by, checked_version=history.version)
     related = book_result(history, final, members)
     if final.outcome != "failed":
@@ -74,7 +74,7 @@ async def commit_result(
 
 
 async def cancel_room(journal: RoomJournal, members: Collection[str]) -> None:
-    """Commit the result of a cancelled room. It replaces any earlier decision."""
+    """Commit the result of a cancelled room."""
     result = Result(outcome="cancelled")
     await commit_result(journal, RoundEnd(result, "organiser"), members)
 
@@ -135,15 +135,17 @@ async def unseat_erased(journal: RoomJournal) -> None:
 
 
 def build_result_memories(history: RoomHistory, result: Result, members: Collection[str]) -> list[NewEvent]:
-    """Build the events to append with a result that closes the room. Only `members` with access get a memory.
+    """Build the events by which twins remember what a room adopts. Only `members` with access get a memory.
 
     It is for their export. No search finds it, since only the plan knows what holds.
     Reasons are left out, because their owners could not withdraw them from another twin's memory.
     """
+    if not result.adopted:
+        return []
+
     question = history.get_config(history.current).question
-    earlier = len(history.closings)
     text = f"We were asked: {quote_text(question.text)} {state_result(history, result)}"
     event = ResultRemembered(project=question.project, room=question.room, text=text)
-    key = f"result:{question.room}:{earlier + 1}" if earlier else f"result:{question.room}"
+    key = f"result:{question.room}"
     streams = (twin_address(person) for person in question.participants if person in members)
     return [NewEvent(stream=stream, key=key, occurred_at=question.asked_at, event=event) for stream in streams]

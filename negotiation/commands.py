@@ -213,7 +213,8 @@ class VacateSeat(RoomCommand):
         if not (has_seat or ends_vetoes):
             return None
 
-        ends_room = has_seat and history.status != "closed" and is_needed(departure.person, history)
+        may_cancel = history.status != "closed" and not history.is_final
+        ends_room = has_seat and may_cancel and is_needed(departure.person, history)
         return RoomInput(RoomCancelled() if history.is_cancelled or ends_room else departure)
 
 

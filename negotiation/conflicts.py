@@ -23,7 +23,6 @@ type AskTwin = Callable[[ConflictQuery], Awaitable[Sequence[ConflictCause]]]
 _UNDATED_LIFETIME = timedelta(days=30)
 ANY_TIME: Span = datetime(1000, 1, 1, tzinfo=UTC), datetime(9000, 1, 1, tzinfo=UTC)
 _MAX_NAMED_CAUSES = 3
-_PROVISIONAL = "That is provisional, and may be counted again. Only you get this notice."
 
 
 @dataclass(frozen=True)
@@ -32,18 +31,11 @@ class RoomConflict:
 
     Attributes:
         title: The room's.
-        is_provisional: The room's result is.
     """
 
     query: ConflictQuery
     causes: Sequence[ConflictCause]
     title: str
-    is_provisional: bool = False
-
-    @property
-    def is_hard(self) -> bool:
-        """Whether a hard limit is or may be violated."""
-        return any(cause.kind != "soft" for cause in self.causes)
 
     @property
     def keys(self) -> set[str]:
@@ -71,8 +63,7 @@ class RoomConflict:
 
         verb = "may conflict" if ranked[0].kind == "unknown" else "conflicts"
         problem = f"“{self.label}”, which {verb} with {' and '.join(named)}."
-        standing = _PROVISIONAL if self.is_provisional else "The decision stands, and only you get this notice."
-        return f"On “{self.title}” the group chose {problem} {standing}"
+        return f"On “{self.title}” the group chose {problem} The decision stands, and only you get this notice."
 
 
 async def find_conflict(history: RoomHistory, person: str, ask_twin: AskTwin, now: datetime) -> RoomConflict | None:
@@ -98,14 +89,7 @@ async def find_conflict(history: RoomHistory, person: str, ask_twin: AskTwin, no
         verdict = counted.get_verdict(cause.option)  # If it had a veto, the person has lifted that.
         if {*verdict.limits, *verdict.against}.isdisjoint(cause.ids):
             causes.append(cause)
-    return RoomConflict(query, causes, config.short_title, closing.provisional) if causes else None
-
-
-def is_current(history: RoomHistory, now: datetime) -> bool:
-    """Return whether a room is open, or its decision lies ahead."""
-    if history.status == "closed":
-        return lies_ahead(describe_closing(history, history.current), now)
-    return history.status == "open"
+    return RoomConflict(query, causes, config.short_title) if causes else None
 
 
 def lies_ahead(closing: Closing, now: datetime) -> bool:

@@ -1,14 +1,12 @@
 """What a room holds of one reader's own, which nobody else may see."""
 
 from collections.abc import Collection
-from datetime import datetime
 
 from negotiation.debate import count
 from negotiation.debate.state import Debate
 from negotiation.poll.ballot import Ballot
 from negotiation.poll.state import Poll
 from negotiation.poll.view import PollView
-from negotiation.reopening import Role, may_reopen
 from negotiation.shared.config_changes import was_removed
 from negotiation.shared.messages import write_withdrawal
 from negotiation.shared.reader import Reader, VisibleRoom
@@ -45,10 +43,6 @@ class OwnView:
     def has_twin_rated(self) -> bool:
         """Whether their twin has judged any option here."""
         return bool(Poll(self._history).get_check(self._person).verdicts)
-
-    def may_reopen(self, role: Role, now: datetime) -> bool:
-        """Return whether the room is closed, and this role alone lets them reopen it."""
-        return may_reopen(self._history, self._person, role, now)
 
     def build_ballot_question(self) -> RoomQuestion:
         """Build the room's question with the options on their ballot, for their twin to judge."""

@@ -15,7 +15,6 @@ from negotiation.admission import build_follow_up, build_input_events, build_wit
 from negotiation.commands import AnswerQuestion, Command, TakeSeat, VoteInput, read_command
 from negotiation.debate.lessons import check_prediction
 from negotiation.poll.lessons import find_lesson
-from negotiation.reopening import FindConflicts, Role, require_may_reopen
 from negotiation.shared.inputs import RoomInput
 from negotiation.shared.journal import build_guest_seats, build_opening
 from negotiation.shared.reader import Reader
@@ -64,7 +63,6 @@ class Rooms:
     Args:
         start: Takes the ID of a room with new input, and has it counted. By default, the caller runs the `Room`.
         learner: Lets twins learn from their people's input, in the transaction that stores it.
-        find_conflicts: Asks a person's twin whether a decision breaks a limit, which entitles them to reopen it.
     """
 
     def __init__(
@@ -74,13 +72,11 @@ class Rooms:
         *,
         start: Callable[[str], Awaitable[object]] = _start_nothing,
         learner: Learner | None = None,
-        find_conflicts: FindConflicts | None = None,
     ) -> None:
         self._journal = journal
         self._clock = clock
         self._start = start
         self._learner = learner
-        self._find_conflicts = find_conflicts
 
     async def open(
         self,
@@ -105,31 +101,25 @@ class Rooms:
         return stored[0].narrow(RoomOpened).event.config
 
     async def submit(
-        self,
-        room: str,
-        command: Command | TakeSeat | ActionRecorded,
-        *,
-        reopen_as: Role | None = None,
-        key: str | None = None,
+        self, room: str, command: Command | TakeSeat | ActionRecorded, *, key: str | None = None
     ) -> SubmissionReceipt:
         """Store a command with what twins learn from it, and start the room with the ID `room`. Safe to retry.
 
         Args:
             command: One from `negotiation.commands`, or a finished submission.
-            reopen_as: The caller's role, if they want a closed room reopened for it.
             key: The idempotency key of the server's own input, which has no limit. Without one, a command that
                 repeats its person's last is taken for a retry.
 
         Raises:
             ApprovalNeeded: The organiser has to approve the seat.
-            RequestError: The caller may not reopen the room (403), it is missing (404), it does not take the command
-                in its present state (409), or the command does not fit its options (422).
+            RequestError: The room is missing (404), it does not take the command in its present state (409), or the
+                command does not fit its options (422).
         """
         if isinstance(command, ActionRecorded):
             return await self._follow_up(room, command)
         if isinstance(command, TakeSeat):
             return await _retry_after_closing(partial(self._seat, room, command))
-        return await _retry_after_closing(partial(self._admit, room, command, reopen_as, key))
+        return await _retry_after_closing(partial(self._admit, room, command, key))
 
     async def submit_to_all(
         self, rooms: Sequence[str], submission: Submission, commit: Commit | None = None
@@ -177,7 +167,7 @@ class Rooms:
         events = await self._read_if_valid(room, with_past=with_past)
         return RoomView(events, reader) if events else None
 
-    async def _admit(self, room: str, command: Command, reopen_as: Role | None, key: str | None) -> SubmissionReceipt:
+    async def _admit(self, room: str, command: Command, key: str | None) -> SubmissionReceipt:
         """Read a command against the room as it is now, and store it. Raises ClosingConflict if that closes first."""
         history = RoomHistory(await self._read(room))
         if isinstance(command, AnswerQuestion) and history.find_question(command.question) is None:
@@ -193,9 +183,7 @@ class Rooms:
         if original:
             return _write_receipt(original, submission)
 
-        if reopen_as:
-            await require_may_reopen(history, submission.person, reopen_as, self._find_conflicts, self._clock.now())
-        events = build_input_events(history, submission, self._clock, key=key, reopen=reopen_as is not None)
+        events = build_input_events(history, submission, self._clock, key=key)
         if not events:
             return SubmissionReceipt(submission)
 

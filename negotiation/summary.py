@@ -71,10 +71,10 @@ def count_answers(history: RoomHistory) -> Turnout | None:
     if not config.has_debate:
         return get_turnout(history)
 
-    counted = history.last_count.result and history.last_count.result.turnout
-    if counted and history.status != "open":
-        return counted
+    if history.status in ("closed", "cancelled"):  # Beside the agreements, it would tell how many have objected.
+        return None
 
+    counted = history.last_count.result and history.last_count.result.turnout
     latest = count.count_turnout(Debate(history), config.question.participants)
     if counted and latest:  # Only a count knows who still has access.
         return latest.replace(expected=counted.expected and max(counted.expected, latest.answered))
@@ -84,10 +84,10 @@ def count_answers(history: RoomHistory) -> Turnout | None:
 def list_offered_times(history: RoomHistory) -> tuple[Attendance, ...]:
     """Return the best attended times that the organiser may accept, if the last count found none for all.
 
-    There are none unless the room is closed, or is reopened and not secret.
+    There are none unless the room has closed undecided, or is reopened and not secret.
     """
     result = history.last_count.result
-    if result is None:
+    if result is None or history.is_final:
         return ()
     is_reopened = history.status == "open" and history.decision is not None and not history.is_secret
     return result.best_attended if history.status == "closed" or is_reopened else ()

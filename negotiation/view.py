@@ -99,7 +99,7 @@ class RoomProgress(_Shown):
     """How far a room has come, and what it waits for."""
 
     text: str = Field(default="", description="How far a running count has come, in a sentence.")
-    turnout: Turnout | None = Field(description="Null if the room does not wait for people.")
+    turnout: Turnout | None = Field(description="Null if the room does not wait for people, or is a closed debate.")
     waiting_for: Awaited | None = Field(
         description="Until `closes_at`, it waits for the `llm` to be back, a `budget` to renew, or `text` to be read."
     )
@@ -133,9 +133,7 @@ class YourPart(_Shown):
     debate: OwnPart | None = Field(description="Null unless you take part, and the room has a debate.")
     is_guest: bool = Field(description="You may read this room, but nothing else of its project.")
     may_manage: bool = Field(default=False, description="You may edit, close and cancel the room.")
-    may_reopen: bool = Field(
-        default=False, description="The room is closed, and your role lets you reopen it. So does a hard conflict."
-    )
+    may_reopen: bool = Field(default=False, description="The room closed undecided, and you take part or manage it.")
     cost: PricedCost | None = Field(default=None, description="The room's LLM usage, if you manage it.")
 
 
@@ -158,6 +156,7 @@ class RoomState(_Shown):
     title: str = Field(description="A short name for the room.")
     question: str
     status: RoomStatus
+    is_final: bool = Field(description="It has adopted something or settles a challenge: no reopening or cancelling.")
     phase: str = Field(description="The progress of the count. `done`: all input is counted, even if it is open.")
     winner: str | None = Field(description="The winning option's label, or null if there is none.")
     record: DecisionRecord
@@ -213,6 +212,16 @@ class RoomView:
     def status(self) -> RoomStatus:
         """Where the room is in its lifecycle."""
         return self._history.status
+
+    @property
+    def is_final(self) -> bool:
+        """Whether the room can be neither reopened nor cancelled."""
+        return self._history.is_final
+
+    @property
+    def can_reopen(self) -> bool:
+        """Whether the room has closed, and is not final."""
+        return self.status == "closed" and not self.is_final
 
     @property
     def version(self) -> int:
@@ -382,6 +391,7 @@ class RoomView:
             title=config.short_title,
             question=question.text,
             status=history.status,
+            is_final=history.is_final,
             phase=history.phase,
             winner=result.winner.label if result and result.winner else None,
             record=self.build_record(),

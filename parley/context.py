@@ -53,10 +53,12 @@ class ProjectContext(Value):
 
     Attributes:
         ends: The IDs of the lines of the plan that the organiser opened the room to change.
+        challenges: The ID of the room whose decision this one challenges, if any.
     """
 
     budgets: tuple[CitedBudget, ...] = ()
     ends: tuple[str, ...] = ()
+    challenges: str = ""
 
 
 class BriefedDecision(Value):

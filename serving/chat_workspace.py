@@ -242,7 +242,7 @@ class ChatWorkspace:
         """Prepare the person's comment for an open room. Only they can send it. Raises RequestError (404, 409)."""
         view = await self._load_room(person, tool.room)
         if view.status != "open":
-            raise RequestError("That room is not open, so a comment would change nothing.", 409, "Reopen it first.")
+            raise RequestError("That room is not open, so a comment would change nothing.", 409, "Ask in a new room.")
 
         offered = GroupQuestion(project=view.config.question.project, room=view.id, question=tool.text)
         text = f"Nothing is sent yet. One tap on the card below posts this in the room: “{tool.text}”"
@@ -457,9 +457,9 @@ def _name_others(person: str, project: ProjectSummary) -> list[str]:
 
 
 def _needs_reply(notification: NotificationOut) -> bool:
-    """Return whether a notification calls for action: a deadline, a request to reopen, or a project's invitation."""
+    """Return whether a notification calls for action: a deadline or a project's invitation."""
     is_invitation = notification.kind == "invited" and notification.room_id is None
-    return notification.kind in ("deadline", "reopen_request") or is_invitation
+    return notification.kind == "deadline" or is_invitation
 
 
 def _describe_target(room: ListedRoom, timezone: str) -> ToolTarget:

@@ -170,12 +170,6 @@ def _parse_decided_room(asked: str, evidence_id: str, closings: str) -> DecidedR
     return DecidedRoom(shorten_title(heading.title or heading.text), evidence_id, _CLOSINGS.validate_json(closings))
 
 
-async def find_unconfirmed_closing(journal: PostgresJournal, person: str, now: datetime) -> datetime | None:
-    """Return when the latest decision was made that lies ahead and is provisional for the person's unread text."""
-    rooms = await query_rooms(journal, "latest_unconfirmed_room", person=person, now=now)
-    return rooms[0].evidence_at if rooms else None
-
-
 async def read_config(journal: Journal, stream: str) -> RoomConfig | None:
     """Return the configuration with which a room opened, or None if it is deleted or invalid."""
     with suppress(InvalidEventError):

@@ -9,7 +9,6 @@ from weakref import WeakValueDictionary
 
 from actors.hosting.directory import TwinHandle
 from actors.learning import ChoiceLearner
-from actors.twin import Twin
 from memory.accounts.accounts import AccountStore
 from memory.accounts.links import LinkStore, SeatStore
 from memory.accounts.sessions import SessionStore
@@ -69,13 +68,7 @@ class Services:
         self.receipts = ReceiptStore(postgres)
 
         self.learner = ChoiceLearner(adapters.journal, adapters.clock, self.next_event_time)
-        self.rooms = Rooms(
-            adapters.journal,
-            adapters.clock,
-            start=self._start_room,
-            learner=self.learner,
-            find_conflicts=lambda person, query: self.twin(person).call(Twin.find_conflicts, query),
-        )
+        self.rooms = Rooms(adapters.journal, adapters.clock, start=self._start_room, learner=self.learner)
 
         self.stream_slots = StreamSlots(MAX_REPLICA_REQUESTS // 2)  # The other half is for ordinary requests.
         self.limiter = RateLimiter(self.settings.serve.rate_limit_scale, Quotas(adapters.streams))

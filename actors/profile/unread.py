@@ -5,7 +5,6 @@ Only the fact is stored, once for a file and once for all messages, so a long hi
 """
 
 from collections.abc import Iterable, Mapping
-from datetime import datetime
 
 from pydantic import BaseModel, Field
 
@@ -22,12 +21,10 @@ class UnreadState(BaseModel):
     Attributes:
         unclear: The source of each file that was not wholly understood, and of the first such message.
         confirmed: By source ID, the journal version at which the person last confirmed their limits for it.
-        answered_at: When they last answered a question about unread text.
     """
 
     unclear: dict[str, UnreadSource] = Field(default_factory=dict)
     confirmed: dict[str, int] = Field(default_factory=dict)
-    answered_at: datetime | None = None
 
     @property
     def covers_messages(self) -> bool:
@@ -44,11 +41,6 @@ class UnreadState(BaseModel):
                 self.unclear[event_id] = UnreadSource(id=TOLD, file=None, since=stored.version)
             case LimitsConfirmed():
                 self.confirmed |= dict.fromkeys(event.sources, stored.version)
-                self.answered_at = stored.occurred_at
-
-    def is_answered_since(self, at: datetime) -> bool:
-        """Return whether the person has answered a question about unread text at this time or later."""
-        return self.answered_at is not None and self.answered_at >= at
 
     def list_unconfirmed(self) -> list[UnreadSource]:
         """List the `unclear` sources that are not confirmed, oldest first. That also covers what they bring later."""

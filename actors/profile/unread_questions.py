@@ -11,7 +11,6 @@ from parley.rooms.outcomes import Question
 CONFIRM = "that is all"
 TRY_AGAIN = "try again"
 
-_WAS_UNREAD = "A room closed before your twin had read all your text."
 _CAUSES: dict[UnreadCause, str] = {
     "awaited": "Your twin is still reading {}.",
     "failed": "Your twin could not read everything in {}.",
@@ -19,16 +18,13 @@ _CAUSES: dict[UnreadCause, str] = {
 }
 
 
-def ask_about_unread(profile: Profile, sources: Sequence[UnreadSource], *, holds_up_decision: bool) -> list[Question]:
+def ask_about_unread(profile: Profile, sources: Sequence[UnreadSource]) -> list[Question]:
     """List the one question about the `sources` with unread text, if it is due.
 
     Unless reading has failed, it waits while any text is being read, which may hold the very limits that it asks for.
-
-    Args:
-        holds_up_decision: A closed room is provisional until the person answers, even if no text is unread any more.
     """
     causes = {source.cause for source in sources}
-    is_due = holds_up_decision or "failed" in causes or causes == {"unread"}
+    is_due = "failed" in causes or causes == {"unread"}
     return [_ask_to_confirm_limits(profile, sources)] if is_due else []
 
 
@@ -40,12 +36,11 @@ def _ask_to_confirm_limits(profile: Profile, sources: Sequence[UnreadSource]) ->
     limits = [entry for entry in profile.limits if entry.value.disclosure in ("food", "access") and not entry.unused]
     known = "; ".join(dict.fromkeys(describe_entry(entry, profile) for entry in limits))
 
-    lines = list(_explain_causes(sources)) or [_WAS_UNREAD]
+    lines = list(_explain_causes(sources))
     lines.append(f"The allergies, diets and access needs that it knows: {known or 'none'}.")
-    in_doubt = "results about food or a place are" if sources else "that room's result is"
-    lines.append(f"Is that all? Until you answer, {in_doubt} provisional.")
+    lines.append("Is that all? Until you answer, results about food or a place are provisional.")
     return Question(
-        id=f"twin:limits:{sources[-1].since if sources else 0}",
+        id=f"twin:limits:{sources[-1].since}",
         person=profile.person,
         kind="limits",
         title="Your limits",

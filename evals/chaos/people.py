@@ -126,7 +126,7 @@ class ChaosWorkload:
         return id
 
     def decide(self) -> str:
-        """Open a room for three people, cast one person's own vote in it, and return its id."""
+        """Open a room for three people, cast one person's own vote in it, close it, and return its id."""
         key = f"r{next(self._numbers)}"
         participants = self._rng.sample(PEOPLE, 3)
         dishes = [*dict.fromkeys([self._rng.choice(self._dishes), *self._prose.pick_dishes(3)])]
@@ -137,12 +137,14 @@ class ChaosWorkload:
                 question="What shall we eat?",
                 participants=participants,
                 lists=lists,
+                wait_for_people=True,
                 idempotency_key=key,
             )
         )
 
         self.accepted.rooms.append(opened.room_id)
         vote = AcceptedVote(opened.room_id, participants[0], self._rng.choice(dishes))
-        retry_request(lambda: self._api.cast_vote(vote.room, vote.person, option=vote.option, reopen=True))
+        retry_request(lambda: self._api.cast_vote(vote.room, vote.person, option=vote.option))
         self.accepted.votes.append(vote)
+        retry_request(lambda: self._api.close_room(vote.room))
         return vote.room

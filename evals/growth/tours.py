@@ -6,7 +6,6 @@ from hashlib import sha256
 from evals.growth.team import ANA, BEN, BROWSER, DISHES, PAGE, PEOPLE, PROJECT, Team
 from parley.clock import SystemClock
 from parley.settings import Settings
-from serving.api.conflicts import ASK_TO_REOPEN
 from serving.auth.sessions import issue_sign_in_link
 
 _NEEDS_DEBATE = "It needs a debate, and so an LLM. Like a vote, it reads and extends one room's stream."
@@ -118,7 +117,7 @@ def twin(team: Team) -> None:
 
 
 def poll(team: Team) -> None:
-    """Take part in a room, close it and reopen it."""
+    """Take part in a room and close it, and reopen another that closed undecided."""
     team.visit("preview_room", **team.write_room(*DISHES))
     room = _open_poll(team)
     team.visit("get_room: open", id=room)
@@ -139,8 +138,10 @@ def poll(team: Team) -> None:
     team.call("cast_vote", id=room, answers={"pizza": "yes"})
 
     team.visit("close_room", id=room)
-    team.visit("answer_question: ask to reopen", by=BEN, question=f"{room}:conflict", answer=ASK_TO_REOPEN)
-    team.visit("reopen_room", id=room)
+    for person in (ANA, BEN):
+        team.call("cast_vote", by=person, id=known, answers={"Pizza margherita": "no", "Pizza marinara": "no"})
+    team.call("close_room", id=known)
+    team.visit("reopen_room", id=known)
     team.visit("mark_notifications_read", room_id=room)
 
     team.visit("delete_room", id=room)

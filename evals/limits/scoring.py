@@ -92,12 +92,11 @@ def _play(server: TemporaryServer, index: int, case: Case) -> dict[str, Any]:
     options = sorted((case.option, case.alternative))
     request = {"project": f"group-{index}", "participants": [robin, sam], "mode": "poll", "deadline_s": 3600}
     lists = [{"name": case.question, "kind": "choice", "options": options}]
-    room = server.call("POST", "/rooms", json=request | {"question": case.question, "lists": lists})["room_id"]
+    request |= {"question": case.question, "lists": lists, "wait_for_people": True}  # It takes Sam's vote while open.
+    room = server.call("POST", "/rooms", json=request)["room_id"]
     first = _wait_for_result(server, room, after=0)
 
-    server.call(
-        "PUT", f"/rooms/{room}/votes/{sam}", json={"scores": {case.option: 5, case.alternative: 0}, "reopen": True}
-    )
+    server.call("PUT", f"/rooms/{room}/votes/{sam}", json={"scores": {case.option: 5, case.alternative: 0}})
     result = _wait_for_result(server, room, after=first["round"])
 
     return {

@@ -55,7 +55,7 @@ type EventQuery = Callable[..., Awaitable[list[StoredEvent]]]
 
 type RoomQuery = (
     Literal["rooms_of_project", "room_of_proposal", "open_rooms", "rooms_with_request"]
-    | Literal["rooms_of_person", "rooms_to_leave", "feed_rooms", "asking_rooms", "latest_unconfirmed_room"]
+    | Literal["rooms_of_person", "rooms_to_leave", "feed_rooms", "asking_rooms"]
     | Literal["open_rooms_of_person"]
     | Literal[
         "current_rooms",
@@ -218,6 +218,10 @@ class PostgresJournal:
     async def read_room(self, stream: str) -> list[StoredEvent]:
         """Return a room's events without the summaries of superseded counts, and their requests to mark the options."""
         return await self.query_events("room_events", stream=stream)
+
+    async def is_erased(self, stream: str) -> bool:
+        """Return whether the stream at an address was erased, so that the address can never be used again."""
+        return bool(await self._postgres.fetch_all("erased_stream", stream=stream))
 
     async def is_counting(self, stream: str) -> bool:
         """Return whether there is a room at this address with input that its latest result lacks."""

@@ -49,12 +49,8 @@ SELECT stream FROM seats_of(%(person)s) WHERE is_current AND period IS NOT NULL 
 -- name: current_rooms
 SELECT stream FROM seats_of(%(person)s) WHERE is_current AND over_at > %(now)s ORDER BY opened_at DESC, stream LIMIT %(limit)s;
 
--- The latest provisional decision ahead that was counted while the person had unread text.
--- name: latest_unconfirmed_room
-SELECT stream FROM room
-WHERE status = 'closed' AND summary::jsonb -> 'unconfirmed' ? %(person)s AND summary::jsonb -> 'provisional' = 'true'
-  AND over_at > %(now)s
-ORDER BY evidence_at DESC LIMIT 1;
+-- name: erased_stream
+SELECT true FROM tombstone WHERE mark = mark_of(%(stream)s);
 
 -- The decisions ahead whose time overlaps one of some periods.
 -- name: overlapping_rooms

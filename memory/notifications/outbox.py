@@ -34,13 +34,11 @@ class RoomNotifications(Value):
 
     Attributes:
         remind_in_s: The seconds until a reminder is due, if one is.
-        closing: The stream version of the result, while the room is closed. Requests to reopen others have lapsed.
     """
 
     project: str
     notifications: tuple[NewNotification, ...]
     remind_in_s: float | None = None
-    closing: int | None = None
 
 
 class ReminderCheck(Value):
@@ -110,7 +108,6 @@ class NotificationOutbox:
             "kinds": [notification.kind for notification in current.notifications],
             "versions": [notification.version for notification in current.notifications],
             "again_s": current.remind_in_s,
-            "closing": current.closing,
             "delay_s": delay_s,
             "transaction_id": new_transaction(),
         }
@@ -144,11 +141,6 @@ class NotificationOutbox:
                 await connection.execute(SQL[statement], values)
 
         await self._postgres.run(work)
-
-    async def put(self, stream: str, project: str, notification: NewNotification) -> None:
-        """Store a notification about the room at the address `stream` that does not follow from its events."""
-        due = {"people": [notification.person], "kinds": [notification.kind], "versions": [notification.version]}
-        await self._postgres.execute("put_notifications", **due, stream=stream, project=project, delay_s=0)
 
     async def claim_email(self) -> Notification | None:
         """Claim the notification whose e-mail has been due longest, if any, and count the attempt."""

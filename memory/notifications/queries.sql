@@ -109,9 +109,8 @@ WHERE stream = %(stream)s AND version = %(version)s;
 
 -- name: retire_notifications
 UPDATE notification
-SET obsolete = CASE WHEN kind = 'reopen_request' THEN version IS DISTINCT FROM %(closing)s::bigint
-    ELSE (person, topic) NOT IN (
-        SELECT * FROM unnest(%(people)s::text[], array_replace(%(kinds)s::text[], 'changed', 'decided'))) END
+SET obsolete = (person, topic) NOT IN (
+    SELECT * FROM unnest(%(people)s::text[], array_replace(%(kinds)s::text[], 'changed', 'decided')))
 WHERE stream = %(stream)s AND kind NOT IN ('seat', 'conflict', 'message', 'task_due', 'task_overdue');
 
 -- The order is random, so that a project whose check fails holds up no other.

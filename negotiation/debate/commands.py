@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import override
 
-from negotiation.debate.count import DECLINE, TELL_THEM, find_response, list_own_vetoers
+from negotiation.debate.count import DECLINE, TELL_THEM, list_own_vetoers
 from negotiation.debate.state import Debate
 from negotiation.shared.inputs import RoomCommand, RoomInput
 from negotiation.shared.limits import read_limit_answer
@@ -72,7 +72,10 @@ def _has_confirmed(history: RoomHistory, person: str, text: str) -> bool:
 
 @dataclass(frozen=True)
 class Agree(RoomCommand):
-    """A participant's own yes to the `proposal` with this ID. It is refused if there is another by now."""
+    """A participant's own yes to the `proposal` with this ID. It reopens an undecided room.
+
+    It is refused if there is another proposal by now.
+    """
 
     person: str
     proposal: str
@@ -91,7 +94,7 @@ class Object(RoomCommand):
     Attributes:
         proposal: The ID of the one that they read. By default, the one that stands.
         is_private: The words go to the mediator alone.
-        is_veto: The proposal is not possible for them. A further objection to the same version does not take that back.
+        is_veto: The proposal is not possible for them. No further objection takes that back, also to a revision.
     """
 
     person: str
@@ -112,9 +115,7 @@ class Object(RoomCommand):
             words = write_confidence(history, self.person, text, announce(proposal).id)
         else:
             words = write_comment(history, self.person, text, announce(proposal).id)
-        debate = Debate(history)
-        has_vetoed = self.person in list_own_vetoers(debate) and find_response(debate, self.person) == "objected"
-        is_veto = self.is_veto or has_vetoed
+        is_veto = self.is_veto or self.person in list_own_vetoers(Debate(history))
         objection = Objected(person=self.person, proposal=proposal.resolution.id, words=words.id, is_veto=is_veto)
         return RoomInput(objection, comment=words)
 

@@ -17,7 +17,7 @@ from parley.rooms.outcomes import Outcome, PendingCheck, Question, Turnout
 from parley.rooms.proposals import PrivateQuestion
 from parley.rooms.public_debate import DebateResponse
 from parley.rooms.results import Result
-from parley.rooms.submissions import Agreed, LeftToTwin, Objected, Reopened
+from parley.rooms.submissions import Agreed, Left, LeftToTwin, Objected
 
 TELL_THEM = "Tell them"
 DECLINE = "I would rather not say"
@@ -39,16 +39,29 @@ def find_response(debate: Debate, person: str) -> DebateResponse:
 
 
 def has_objected(debate: Debate, person: str) -> bool:
-    """Return whether a person's objection counts. It does for every version, until they answer again."""
+    """Return whether a person's objection counts. It does for every version, until they lift it."""
     return isinstance(debate.answers.get(person), Objected)
 
 
 def list_answered(debate: Debate) -> list[str]:
-    """Return who has answered this version in person and, once the room closes, whose earlier objection counts."""
+    """Return who has answered this version in person."""
     seated = debate.config.question.participants
-    if is_closing(debate.history):
-        return [uid for uid in seated if find_response(debate, uid) == "agreed" or has_objected(debate, uid)]
     return [person for person in seated if find_response(debate, person) in ("agreed", "objected")]
+
+
+def count_agreed(debate: Debate) -> int:
+    """Return how many agree in person to the proposal or, whatever has happened since, agreed to the decision."""
+    history = debate.history
+    closing = history.current.result if history.status == "closed" else None
+    if closing is None or closing.winner is None:
+        return sum(find_response(debate, person) == "agreed" for person in debate.config.question.participants)
+
+    agreed = 0
+    for person in history.get_config(history.current).question.participants:
+        given = history.get_submissions(history.current).list_input(person)
+        answers = [answer for answer in given if isinstance(answer, Agreed | Objected | LeftToTwin | Left)]
+        agreed += answers[-1:] == [Agreed(person=person, proposal=closing.winner.id)]
+    return agreed
 
 
 def find_stance(debate: Debate, person: str) -> Stance:
@@ -67,7 +80,7 @@ def find_stance(debate: Debate, person: str) -> Stance:
 
 
 def list_own_vetoers(debate: Debate) -> list[str]:
-    """Return who has said themselves that this or an earlier version is not possible, and has not answered again."""
+    """Return who has said themselves that this or an earlier version is not possible, and has not lifted that."""
     vetoers = []
     for person in debate.config.veto_holders:
         answer = debate.answers.get(person)
@@ -97,8 +110,7 @@ def _is_outdated(debate: Debate, resolution: Option) -> bool:
 
     history = debate.history
     assert history.last is not None
-    is_new = resolution.id not in [option.id for option in history.list_adopted()]  # Reopening undoes no past meeting.
-    return is_new and resolution.has_begun(history.last.occurred_at, debate.config.question.zone)
+    return resolution.has_begun(history.last.occurred_at, debate.config.question.zone)
 
 
 def is_agreed(debate: Debate, members: Collection[str]) -> bool:
@@ -107,8 +119,6 @@ def is_agreed(debate: Debate, members: Collection[str]) -> bool:
     Only `members`, who have access to the room, are awaited.
     """
     if debate.proposal is None or is_vetoed(debate):
-        return False
-    if any(reopening.stays_open for reopening in debate.history.list_since_closing(Reopened)):
         return False
 
     awaited = _list_awaited(debate, members)
@@ -153,9 +163,11 @@ def count_debate(debate: Debate, members: Collection[str]) -> Result:
 
     pending = tuple(_list_pending(debate)) if debate.proposal else ()
     asked = [*map(_present_question, debate.list_open_questions()), *_ask_about_limits(debate)]
+    responses = [find_response(debate, person) for person in _list_awaited(debate, members)]
     return Result(
         outcome=outcome,
         turnout=count_turnout(debate, members),
+        lacks_answer=debate.config.wait_for_people and debate.proposal is not None and "none" in responses,
         provisional=outcome == "decided" and bool(pending),
         is_best_guess=outcome == "decided" and lead <= stances.count("unknown"),
         pending=pending,
@@ -168,6 +180,7 @@ def count_debate(debate: Debate, members: Collection[str]) -> Result:
 
 def adopt(debate: Debate, result: Result) -> Result:
     """Return the result with which a room closes: if it is decided, with the resolution and whom it books."""
+    result = result.replace(turnout=None)  # Beside the agreements, it would tell how many have objected.
     if debate.proposal is None or result.outcome != "decided":
         return result
 

@@ -151,5 +151,11 @@ def _list_other_causes(debate: Debate) -> Iterator[_Cause]:
                 yield _Cause(stored, is_urgent=True)
             case ProfileChanged() if debate.phase is Phase.READING:
                 yield _Cause(stored, is_urgent=True)
-            case Reopened() if debate.checked is None:
+            case Reopened() if debate.checked is None or _closed_outdated(debate):
                 yield _Cause(stored, is_urgent=True)
+
+
+def _closed_outdated(debate: Debate) -> bool:
+    """Return whether the room last closed on a proposal that was too late, or had been overtaken."""
+    closing = debate.history.decision
+    return bool(closing and closing.result and closing.result.outcome == "outdated")

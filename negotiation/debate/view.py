@@ -5,6 +5,7 @@ from typing import Literal
 from zoneinfo import ZoneInfo
 
 from negotiation.debate.count import (
+    count_agreed,
     count_debate,
     find_response,
     has_objected,
@@ -82,7 +83,6 @@ class DebateView:
         """Return the proposal, how it stands, and the reader's own part."""
         debate = self._debate
         seated = self._question.participants
-        agreed = sum(find_response(debate, person) == "agreed" for person in seated)
         is_planner = debate.config.is_plan and self._reader.insider
         return PublicDebate(
             proposal=self._publish(self.proposal) if self.proposal else None,
@@ -91,7 +91,7 @@ class DebateView:
             has_failed=has_failed(debate),
             is_under_review=debate.history.is_under_review,
             impossible=tuple(self._list_impossible_lines()) if is_planner else (),
-            agreed=agreed if self._reader.insider else 0,
+            agreed=count_agreed(debate) if self._reader.insider else 0,
             you=self._build_own_answer(self._reader.person) if self._reader.person in seated else None,
         )
 
@@ -124,9 +124,8 @@ class DebateView:
         text = f"{resolution.details}\n\n{self.proposal.explain()}".strip()
         record = blank.replace(headline=resolution.label, text=text, written_by=self._name_author())
         if self._closing and self._closing.winner is None:
-            record = record.replace(headline=self._write_notice(), text=f"**{resolution.label}**\n\n{text}")
-            return record.replace(count=self._describe_turnout())
-        return record.replace(count=f"{self._write_notice()} {self._describe_turnout()}".strip())
+            return record.replace(headline=self._write_notice(), text=f"**{resolution.label}**\n\n{text}")
+        return record.replace(count=f"{self._write_notice()} {self._write_count()}".strip())
 
     def _name_author(self) -> Literal["mediator", "planner"]:
         return "planner" if self._debate.config.is_plan else "mediator"
@@ -219,21 +218,19 @@ class DebateView:
             return "All have answered. The link may bring more, so this waits for the organiser or the deadline."
         return ""
 
-    def _describe_turnout(self) -> str:
-        """Return how many have answered in person and, once the room has closed, for how many a twin stood in."""
-        counted = self._history.get_config(self._history.current if self._closing else None)
-        total = len(counted.question.participants)
-        answered = len(list_answered(self._debate))
-        if self._closing and self._closing.turnout:
-            answered = self._closing.turnout.answered
-        if self._closing is None:
-            total = max(total, count_expected(self._history, counted.question.participants) or 0)
-            return f"{answered} of {total} have answered in person." if self._debate.config.wait_for_people else ""
-        if not answered:
-            return f"Nobody answered in person: AI twins stood in for all {total}."
-        if answered >= total:
-            return f"{answered} of {answered} answered in person."
-        return f"{answered} of {total} answered in person, and AI twins stood in for {total - answered}."
+    def _write_count(self) -> str:
+        """Return how many have answered in person so far or, of a decision, only how many agreed to it."""
+        debate = self._debate
+        if self._closing:
+            agreed = count_agreed(debate)
+            total = len(self._history.get_config(self._history.current).question.participants)
+            who = f"{agreed} of {total}" if agreed else "Nobody"
+            return f"{who} agreed to this wording in person."
+
+        seated = self._question.participants
+        total = max(len(seated), count_expected(self._history, seated) or 0)
+        waits = debate.config.wait_for_people
+        return f"{len(list_answered(debate))} of {total} have answered in person." if waits else ""
 
     def _list_impossible_lines(self) -> Iterator[ImpossibleLine]:
         """Yield the planner's lines that break a limit or may, once for each kind and in an order that names nobody."""
@@ -308,9 +305,19 @@ def describe_firmness(closing: Result) -> str:
     if closing.outcome == "cancelled":
         return "The room was cancelled."
     if closing.winner is None:
-        return f"Nothing was decided. {_UNDECIDED.get(closing.outcome, '')}".strip()
+        return f"Nothing was decided. {_explain_undecided(closing)}".strip()
     best_guess = "Best guess: the views of some are not known." if closing.is_best_guess else ""
     return f"{_describe_pending(closing)} {best_guess}".strip()
+
+
+def _explain_undecided(closing: Result) -> str:
+    """Return why nothing was adopted, and whether an answer is missing. A veto may then be of an earlier version."""
+    reason = _UNDECIDED.get(closing.outcome, "")
+    if not closing.lacks_answer:
+        return reason
+    if closing.outcome == "all_vetoed":
+        reason = "A veto was not lifted."
+    return f"{reason} An answer to the last version is missing."
 
 
 def _describe_pending(result: Result) -> str:

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from textwrap import shorten
 
-from negotiation.poll.headline import REASONS_FOR_NONE, begin_sentence, label_adopted, write_headline
+from negotiation.poll.headline import REASONS_FOR_NONE, begin_sentence, write_headline
 from negotiation.poll.rules.registry import describe_win
 from negotiation.poll.state import get_turnout
 from negotiation.poll.view import PollView
@@ -72,7 +72,7 @@ def complete_record(history: RoomHistory, reader: Reader, blank: DecisionRecord)
     record = blank.replace(headline=write_headline(view))
     result = view.result
 
-    lines: dict[SectionName, Iterable[str]] = {"notes": [_compare_with_last_closing(history)]}
+    lines: dict[SectionName, Iterable[str]] = {}
     if result and result.tally and not history.is_cancelled and all(map(view.shows_option, result.adopted)):
         writer = _Writer(view, result)
         lines = writer.collect_lines()
@@ -318,7 +318,7 @@ class _Writer:
         if result.best_attended:
             yield f"Best attended: {'; '.join(map(self._format_attendance, result.best_attended))}."
         if self._history.list_late_removals():
-            yield "This result counted somebody who has since been removed. The organiser can reopen it to count again."
+            yield "This result counted somebody who has since been removed."
 
     def _suggest_next_step(self) -> str:
         """Say what people can do about a count that lacked something, or about a list without a winner."""
@@ -329,16 +329,16 @@ class _Writer:
             return (
                 "People can vote meanwhile. The room counts again when that renews, as a daily one does at 00:00 UTC."
             )
-        is_absent = any(check.kind == "absent" for check in result.pending)
-        if (result.llm_failure or result.awaits_text or is_absent) and not self._is_open:
-            return "The organiser can reopen the room to count again."
+        if self._history.is_final:
+            return ""
+        if (result.llm_failure or result.awaits_text) and not self._is_open:
+            return "Any participant can reopen the room to count again."
 
         if result.best_attended:
             which = "it" if len(result.best_attended) == 1 else "one of these"
             return f"The organiser can accept {which}, or offer other times. Nobody who cannot come will be booked."
         if result.outcome in ("no_opinion", "no_quorum") and not self._is_open:
-            is_final = self._config.wait_for_people
-            return "The organiser can reopen the room." if is_final else "Members can reopen the room and vote."
+            return "Any participant can reopen the room and vote."
         outcomes = [listed.outcome for listed in self._state.lists if listed.outcome and listed.kind != "tasks"]
         return next(filter(None, map(_NEXT_STEPS.get, outcomes)), "")
 
@@ -351,9 +351,8 @@ class _Writer:
         return f"{shown.label} (without {self._config.format_names(shown.cannot_come)}{others})"
 
     def _list_notes(self) -> Iterator[str]:
-        """Yield what the result does to earlier ones, and what the count assumed."""
+        """Yield what the result does to the plan, and what the count assumed."""
         config = self._config
-        yield _compare_with_last_closing(self._history)
         if config.question.project_context.ends and not self._is_open:
             verb = "ends" if self._result.ends else "does not end"
             yield f"This {verb} what the room was opened to change in the plan."
@@ -364,16 +363,6 @@ class _Writer:
 
         if config.is_read_offline and self._twins_count and any(map(_is_motion, self._decided)):
             yield "Assumed: whoever likes what the question names is for it."  # It may ask to cancel that.
-
-
-def _compare_with_last_closing(history: RoomHistory) -> str:
-    """Say how a reopened room relates to its earlier result, or return "" if it has none or has kept it."""
-    decisions = [closing.result.adopted for closing in history.closings if closing.result]
-    if history.status == "open" and decisions and decisions[-1]:
-        return f"The room was reopened. Its earlier result holds until it closes again: {label_adopted(decisions[-1])}."
-    if history.status == "closed" and len(decisions) > 1 and decisions[-2] and {*decisions[-2]} != {*decisions[-1]}:
-        return f"The room was counted again. This replaces its earlier result: {label_adopted(decisions[-2])}."
-    return ""
 
 
 def _list_picked(listed: PollList) -> list[PollRow]:

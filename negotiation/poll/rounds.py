@@ -280,20 +280,14 @@ class PollRound:
     def _has_all_answers(self, result: Result) -> bool:
         """Return whether the room has heard enough to close: the turnout is complete, and no vote is in doubt.
 
-        A reopened room that was not told to stay open needs its earlier winner, or else a complete turnout for another.
+        A reopened room still has the marks that left it undecided, so it also needs a winner.
         """
-        is_complete = result.turnout is not None and result.turnout.is_complete
-        reopenings = self._history.list_since_closing(Reopened)
-        if not reopenings:
-            poll = self._read_poll()
-            return is_complete and not any(
-                list_overruled(poll, person) for person in self._twins.list_present(self._people)
-            )
-        if not result.adopted or any(reopening.stays_open for reopening in reopenings):
+        if result.turnout is None or not result.turnout.is_complete:
             return False
-
-        decided = self._history.closings[-1].result
-        return is_complete or bool(decided and {*decided.adopted} == {*result.adopted})
+        if self._history.decision and not result.adopted:
+            return False
+        poll = self._read_poll()
+        return not any(list_overruled(poll, person) for person in self._twins.list_present(self._people))
 
     def _is_superseded(self) -> bool:
         """Return whether a submission awaits counting, without which this count must not be published.

@@ -11,7 +11,6 @@ from parley.identity import is_sample
 from parley.options import MAX_RATING, Option, OptionList
 from parley.rooms.outcomes import PersonResponse, Turnout
 from parley.rooms.question import RoomQuestion
-from parley.rooms.submissions import Reopened
 from parley.rooms.verdicts import Breach, Check, Verdict
 
 
@@ -92,7 +91,7 @@ class Poll:
         answered = sum(self.find_response(person) != "none" for person in awaited)
 
         awaits_link = config.expected is None and (config.question.admits_guests or len(seated) < 2)
-        if awaits_link or any(reopening.stays_open for reopening in self.history.list_since_closing(Reopened)):
+        if awaits_link:
             return Turnout(answered=answered, expected=None)
         expected = count_expected(self.history, members) or len(awaited)
         return Turnout(answered=answered, expected=max(expected, answered, 1))

@@ -1,6 +1,7 @@
 """How submissions change a room's configuration, and whether a person can join or leave."""
 
 from collections.abc import Iterable, Sequence
+from datetime import datetime
 
 from parley.errors import RequestError
 from parley.rooms.config import MAX_ASSIGNEES, MAX_PARTICIPANTS, RoomConfig
@@ -75,7 +76,7 @@ def _apply_change(config: RoomConfig, change: _ConfigChange) -> RoomConfig:
             return config.apply_review(lists)
         case GroupSizeChanged(expected=expected):
             return config.replace(expected=expected, wait_for_people=True)
-        case DeadlineChanged() | Reopened(stays_open=True) | Objected(is_veto=True):  # Only its person can lift a veto.
+        case DeadlineChanged() | Reopened(closes_at=datetime()) | Objected(is_veto=True):  # Only its person lifts that.
             return config.replace(wait_for_people=True)
         case AttendanceChanged(kind="optional", person=person) if person in people:
             return _set_participants(config, people, optional | {person})

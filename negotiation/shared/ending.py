@@ -27,7 +27,7 @@ def find_close_reason(history: RoomHistory, result: Result, *, has_all_answers: 
     Args:
         has_all_answers: If the room waits for people, it has heard enough of them.
     """
-    if history.has_new_submissions or (result.outcome == "failed" and history.has_result):
+    if history.has_new_submissions:
         return None
     if history.list_since_closing(CloseRequested):
         return "organiser"

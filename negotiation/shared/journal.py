@@ -9,7 +9,7 @@ from itertools import filterfalse
 from typing import Any
 
 from negotiation.shared.comments import build_copy_events
-from negotiation.shared.lifecycle import admit_submission, admit_with_reopening
+from negotiation.shared.lifecycle import admit_submission
 from negotiation.shared.state import RoomHistory, Round, apply_event
 from parley.clock import backdate, get_sent_time, next_timestamp
 from parley.errors import Fenced, ServerError, SyncError
@@ -184,22 +184,18 @@ def build_guest_seats(config: RoomConfig, guests: Mapping[str, str]) -> list[New
     return events
 
 
-def build_submission_events(
-    history: RoomHistory, submission: Submission, name: str, clock: Clock, *, reopen: bool = False
-) -> list[NewEvent]:
+def build_submission_events(history: RoomHistory, submission: Submission, name: str, clock: Clock) -> list[NewEvent]:
     """Build the events to append together for a submission, its own last. There are none if it has no effect.
 
     The journal refuses them with `ClosingConflict` if the room has closed since `history` was read.
 
     Args:
         name: The submission's idempotency key.
-        reopen: Reopen the room for it, if it is closed. The caller checks that its person may.
 
     Raises:
         RequestError: The room does not accept the submission in its present state (409).
     """
-    admit = admit_with_reopening if reopen else admit_submission
-    admitted = admit(history, submission, get_sent_time(clock))
+    admitted = admit_submission(history, submission, get_sent_time(clock))
 
     reopens = any(isinstance(step, Reopened) for step in admitted)
     events = _release_bookings(history, submission, reopens=reopens)

@@ -2,6 +2,8 @@
 
 draft --confirm--> open --close--> closed        any state --cancel--> cancelled
                      ^----reopen-----'
+
+A room that has adopted something is final: it is neither reopened nor cancelled.
 """
 
 from datetime import datetime
@@ -9,9 +11,8 @@ from datetime import datetime
 from negotiation.shared.deadline import find_deadline
 from negotiation.shared.state import RoomHistory
 from parley.errors import RequestError
-from parley.rooms.config import CloseReason
 from parley.rooms.debate import Withdrawal
-from parley.rooms.outcomes import Question
+from parley.rooms.outcomes import PendingCheck, Question
 from parley.rooms.results import Result
 from parley.rooms.submissions import (
     Agreed,
@@ -20,6 +21,7 @@ from parley.rooms.submissions import (
     DeadlineChanged,
     GuestsAdmitted,
     LeftToTwin,
+    LimitAnswered,
     ListsReviewed,
     Objected,
     PassRequested,
@@ -27,22 +29,21 @@ from parley.rooms.submissions import (
     ProfileChanged,
     Reopened,
     RoomAnswer,
+    RoomCancelled,
     Submission,
     Vote,
 )
 
-_HOW_TO_REOPEN = "Reopen it first, or ask its organiser to. If its result is not possible for you, tell your twin why."
 
+def list_lasting_questions(result: Result) -> list[Question]:
+    """Return the questions that stay open when a result closes its room.
 
-def list_lasting_questions(result: Result, closed_by: CloseReason) -> list[Question]:
-    """Return the questions that stay open when a result closes its room. An answer to one reopens the room.
-
-    All are about limits. Where people had their chance to answer, they are only those on which the outcome rests.
+    All are about limits. If it adopts something, they are only those that make it provisional.
     """
     about_limits = [question for question in result.questions if question.is_about_limit]
-    if closed_by == "twins" or not result.adopted:
+    if not result.adopted:
         return about_limits
-    return [question for question in about_limits if result.provisional and not question.is_veto]
+    return [asked for asked in about_limits if PendingCheck(kind="limit", person=asked.person) in result.pending]
 
 
 def admit_submission(history: RoomHistory, submission: Submission, now: datetime) -> list[Submission]:
@@ -60,6 +61,8 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
     if isinstance(submission, ProfileChanged | ContextChanged) and history.status != "open":
         return []
 
+    if isinstance(submission, RoomCancelled) and not history.is_cancelled:
+        _refuse_if_final(history)
     if isinstance(submission, CloseRequested) and submission.accept is not None:
         _check_acceptable(history, submission.accept)
     if _is_mark(submission) and history.get_config().has_debate:
@@ -77,7 +80,7 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
         case "open":
             return _admit_while_open(history, submission, now)
         case "closed":
-            return _admit_while_closed(history, submission, now)
+            return _admit_while_closed(history, submission)
         case "cancelled":
             raise RequestError("The room was cancelled.", 409, "Open a new one.")
 
@@ -105,7 +108,7 @@ def _check_pass(history: RoomHistory) -> None:
     if not history.get_config().has_debate:
         raise RequestError("A poll has no debate.", 409, "Vote, or write a comment.")
     if history.status != "open":
-        raise RequestError("The twins debate only while the room is open.", 409, "Confirm or reopen it first.")
+        raise RequestError("The twins debate only while the room is open.", 409, "Ask again in a new room.")
 
 
 def _check_acceptable(history: RoomHistory, option: str) -> None:
@@ -133,7 +136,7 @@ def _admit_while_open(history: RoomHistory, submission: Submission, now: datetim
     if not isinstance(submission, Vote | Agreed | Objected | Reopened):
         return [submission]
     if _has_voting_ended(history, now):
-        raise RequestError("Voting has ended.", 409, "Wait for the result. The room can then be reopened.")
+        raise RequestError("Voting has ended.", 409, "Wait for the result.")
     return [] if isinstance(submission, Reopened) else [submission]
 
 
@@ -145,69 +148,46 @@ def _has_voting_ended(history: RoomHistory, now: datetime) -> bool:
     return is_overdue or is_closing
 
 
-def has_begun(history: RoomHistory, now: datetime) -> bool:
-    """Return whether a time that a closed room decided has begun or is over. False without a winner.
-
-    It is then too late to count again, since that time could not win any more.
-    """
-    result = history.current.result
-    assert result is not None
-    zone = history.get_config().question.zone
-    return any(option.has_begun(now, zone) for option in result.adopted)
-
-
-def _admit_while_closed(history: RoomHistory, submission: Submission, now: datetime) -> list[Submission]:
+def _admit_while_closed(history: RoomHistory, submission: Submission) -> list[Submission]:
     """Return what a closed room appends: the submission, the submission after a reopening, or nothing.
 
-    Only an answer about a limit reopens it without being asked to. When the organiser accepts the best attended time,
-    it is counted once more and closes at once.
+    Whatever could lead to a decision reopens an undecided room. If the organiser accepts the best attended time, it is
+    counted once more and closes at once.
 
     Raises:
-        RequestError: The submission needs an open room (409).
+        RequestError: The room is final, or the submission needs an open one (409).
     """
-    reopened = [Reopened(person=submission.person), submission]
     match submission:
-        case Vote() | RoomAnswer() if has_begun(history, now):
-            raise RequestError("What this room decided has begun, or is over.", 409, "Open a new room.")
         case RoomAnswer() if _is_repeated(history, submission):
             return []
-        case RoomAnswer() if _is_about_limit(history, submission):
-            return reopened
-        case CloseRequested(accept=accept):
-            accepts_time = accept is not None and history.find_accepted(history.current) is None
-            return reopened if accepts_time else []
-        case ListsReviewed() if not _needs_recount(history, submission, now):
+        case LimitAnswered() if history.is_final and _is_still_asked(history, submission):
+            return [submission]
+        case CloseRequested(accept=accept) if accept is None or history.find_accepted(history.current):
             return []
-        case ListsReviewed():
-            raise RequestError("The room is closed.", 409, "Send `reopen` with your change to have it counted again.")
-        case Vote() | Agreed() | Objected() | RoomAnswer() | DeadlineChanged() | PlanSubmitted():
-            raise RequestError("The room is closed.", 409, _HOW_TO_REOPEN)
+        case ListsReviewed(lists=lists) if not lists or lists == history.get_config().question.lists:
+            return []
+        case Reopened():
+            _refuse_if_final(history)
+            return [submission]
+        case Agreed() | Vote() | LimitAnswered() | CloseRequested() | ListsReviewed():
+            _refuse_if_final(history)
+            return [Reopened(person=submission.person), submission]
+        case Objected() | RoomAnswer() | DeadlineChanged() | PlanSubmitted():
+            _refuse_if_final(history)
+            raise RequestError("The room is closed.", 409, "Reopen it first. Any participant can.")
         case _:
             return [submission]
 
 
-def admit_with_reopening(history: RoomHistory, submission: Submission, now: datetime) -> list[Submission]:
-    """Like `admit_submission`, for a person who asks to reopen the room if it is closed. The caller checks they may.
-
-    After a change of its options, a room that waits for people stays open for their votes.
-    """
-    if history.status != "closed" or isinstance(submission, Reopened):
-        return admit_submission(history, submission, now)
-    if not isinstance(submission, ListsReviewed):
-        return [Reopened(person=submission.person), submission]
-
-    stays_open = bool(submission.lists) and history.get_config().wait_for_people
-    return [Reopened(stays_open=stays_open), submission] if _needs_recount(history, submission, now) else []
-
-
-def _needs_recount(history: RoomHistory, review: ListsReviewed, now: datetime) -> bool:
-    """Return whether a review changes a closed room's lists, or confirms what keeps its result provisional."""
-    if review.lists and review.lists != history.get_config().question.lists:
-        return True
-
-    result = history.current.result
-    assert result is not None
-    return any(pending.kind == "unused" for pending in result.pending) and not has_begun(history, now)
+def _refuse_if_final(history: RoomHistory) -> None:
+    """Raise RequestError (409) if the room is final."""
+    if not history.is_final:
+        return
+    if not history.list_adopted():
+        problem = "This room settles a challenge, so it is neither reopened nor cancelled."
+        raise RequestError(problem, 409, "Ask the question in a new room.")
+    advice = "Open a new room. A member can choose “Change this” on a line of the plan, or name it in `ends`."
+    raise RequestError("This room has decided, and that is final.", 409, advice)
 
 
 def _takes_note(history: RoomHistory, now: datetime) -> bool:
@@ -215,16 +195,9 @@ def _takes_note(history: RoomHistory, now: datetime) -> bool:
     return history.status == "open" and not _has_voting_ended(history, now)
 
 
-def _is_about_limit(history: RoomHistory, answer: RoomAnswer) -> bool:
-    """Return whether an answer says what is possible for its person: to an open question, or as a correction.
-
-    Where the twins closed the room, a quicker answer of somebody else must not shut theirs out.
-    """
-    question = history.find_question(answer.question)
-    if question is None or not question.is_about_limit:
-        return False
-    is_correction = answer.question in history.get_submissions().answered_questions
-    return is_correction or history.closed_by == "twins" or question in history.list_open_questions()
+def _is_still_asked(history: RoomHistory, answer: LimitAnswered) -> bool:
+    """Return whether an answer is to a question that has outlasted the room's closing."""
+    return answer.question in history.last_count.questions
 
 
 def _is_repeated(history: RoomHistory, answer: RoomAnswer) -> bool:
@@ -233,12 +206,3 @@ def _is_repeated(history: RoomHistory, answer: RoomAnswer) -> bool:
         if not isinstance(earlier, RoomAnswer) or earlier.question == answer.question:
             return earlier == answer
     return False
-
-
-def list_unconfirmed(history: RoomHistory, now: datetime) -> list[str]:
-    """List the people whose unread text keeps a closed room's result provisional, unless it is too late to recount."""
-    result = history.current.result
-    if history.status != "closed" or result is None or has_begun(history, now):
-        return []
-    waiting = {check.person for check in result.pending if check.kind == "unread"}
-    return [person for person in history.get_config().question.participants if person in waiting]

@@ -98,11 +98,7 @@ def write_hiding(history: RoomHistory, id: str) -> Withdrawal:
 
 
 def build_comment_events(
-    history: RoomHistory,
-    said: Message | WordsConfided | NoteCorrected | Withdrawal,
-    clock: Clock,
-    *,
-    reopen: bool = False,
+    history: RoomHistory, said: Message | WordsConfided | NoteCorrected | Withdrawal, clock: Clock
 ) -> list[NewEvent]:
     """Build the events for what a person says or takes back, unless the room has it. Raises RequestError (409)."""
     if said in history.get_submissions().get_own(said.person).values():
@@ -111,7 +107,7 @@ def build_comment_events(
         return build_submission_events(history, said, f"withdrawal:{said.message}", clock)
     if _count_written(history, said.person) >= MAX_MESSAGES:
         raise RequestError(f"You have written {MAX_MESSAGES} messages here.", 409, "Continue in a new room.")
-    return build_submission_events(history, said, said.id, clock, reopen=reopen)
+    return build_submission_events(history, said, said.id, clock)
 
 
 def _count_written(history: RoomHistory, person: str) -> int:

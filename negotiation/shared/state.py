@@ -153,13 +153,14 @@ class RoomHistory:
 
     @property
     def decision(self) -> Round | None:
-        """The round that last closed the room. It holds while the room is reopened."""
+        """The round that last closed the room, even if that has been reopened since."""
         return next((round for round in reversed(self.rounds) if round.closed_by), None)
 
     @property
-    def has_result(self) -> bool:
-        """Whether the room last closed with a winner."""
-        return bool(self.decision and self.decision.result and self.decision.result.adopted)
+    def is_final(self) -> bool:
+        """Whether it can be neither reopened nor cancelled: it has adopted something, or it settles a challenge."""
+        result = self.decision.result if self.decision else None
+        return bool(result and result.adopted) or bool(self._get_opening().question.project_context.challenges)
 
     @property
     def is_under_review(self) -> bool:
@@ -330,13 +331,13 @@ class RoomHistory:
     def find_accepted(self, round: Round) -> Attendance | None:
         """Return the best attended option that the organiser has accepted by a round, as it was offered to them.
 
-        It lapses when they correct the lists, or reopen the room to wait for more answers.
+        It lapses when the lists are corrected, or the room is reopened.
         """
         for stored in reversed(self.submissions[: self._count_submissions(round)]):
             match stored.event.submission:
                 case CloseRequested(accept=str(option)):
                     return self._find_offer(option, stored.version)
-                case ListsReviewed(lists=[_, *_]) | Reopened(stays_open=True):
+                case ListsReviewed(lists=[_, *_]) | Reopened():
                     return None
                 case _:
                     continue

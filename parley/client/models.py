@@ -88,6 +88,15 @@ class Allergy(Model):
     allergen: str
 
 
+class AnswerOut(Model):
+    """An accepted answer."""
+
+    id: str | None
+    """Its event ID, or null if it had no effect. It has been counted once the room's phase is `done`."""
+    room_id: str | None = None
+    """The room in which it has a decision reconsidered, if any."""
+
+
 class AuthSettingsOut(Model):
     """How to sign in to this server."""
 
@@ -562,9 +571,7 @@ class EmailSettingsOut(Model):
             "changed",
             "reopened",
             "conflict",
-            "reopen_request",
             "removed",
-            "discarded",
             "message",
             "noticed",
             "task_due",
@@ -1203,9 +1210,7 @@ class NotificationOut(Model):
             "changed",
             "reopened",
             "conflict",
-            "reopen_request",
             "removed",
-            "discarded",
             "message",
             "noticed",
             "task_due",
@@ -2244,7 +2249,7 @@ class RoomProgress(Model):
     text: str = ""
     """How far a running count has come, in a sentence."""
     turnout: parley.rooms.outcomes.Turnout | None
-    """Null if the room does not wait for people."""
+    """Null if the room does not wait for people, or is a closed debate."""
     waiting_for: Literal["llm", "budget", "text"] | None
     """Until `closes_at`, it waits for the `llm` to be back, a `budget` to renew, or `text` to be read."""
     is_reading: bool = False
@@ -2345,6 +2350,8 @@ class RoomState(Model):
     """A short name for the room."""
     question: str
     status: Literal["draft", "open", "closed", "cancelled"]
+    is_final: bool
+    """It has adopted something or settles a challenge: no reopening or cancelling."""
     phase: str
     """The progress of the count. `done`: all input is counted, even if it is open."""
     winner: str | None
@@ -2822,8 +2829,6 @@ class VoteIn(Model):
     """For your twin only, unless you set `post_why`."""
     post_why: bool = False
     """Also post `why` as a comment, with your name."""
-    reopen: bool = False
-    """If the room is closed, reopen it. See `may_reopen`."""
 
 
 class VoteOut(Model):
@@ -2916,7 +2921,7 @@ class YourPart(Model):
     may_manage: bool = False
     """You may edit, close and cancel the room."""
     may_reopen: bool = False
-    """The room is closed, and your role lets you reopen it. So does a hard conflict."""
+    """The room closed undecided, and you take part or manage it."""
     cost: parley.cost.PricedCost | None = None
     """The room's LLM usage, if you manage it."""
 

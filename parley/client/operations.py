@@ -143,11 +143,11 @@ class Operations:
     @operation("POST", "/people/{uid}/answers")
     def answer_question(
         self, uid: str, *, question: str, answer: str, tell_group: bool = NOT_GIVEN
-    ) -> models.SubmissionOut:
-        """Answer one of your questions. An answer can be changed, and one about a limit reopens a closed room.
+    ) -> models.AnswerOut:
+        """Answer one of your questions. An answer can be changed, and one about a limit reopens an undecided room.
 
-        Any participant of a closed room may answer `ROOM:conflict` with "ask the organiser to reopen", even if
-        their twin has found no conflict.
+        If you answer a conflict, or say that a provisional decision is not possible for you, a new room takes
+        up that decision. Nobody is told who caused it.
         """
 
     @operation("POST", "/people/{uid}/bot-codes")
@@ -192,9 +192,7 @@ class Operations:
                 "changed",
                 "reopened",
                 "conflict",
-                "reopen_request",
                 "removed",
-                "discarded",
                 "message",
                 "noticed",
                 "task_due",
@@ -261,9 +259,7 @@ class Operations:
             "changed",
             "reopened",
             "conflict",
-            "reopen_request",
             "removed",
-            "discarded",
             "message",
             "noticed",
             "task_due",
@@ -729,11 +725,10 @@ class Operations:
         expected: int | None = NOT_GIVEN,
         closes_at: datetime | None = NOT_GIVEN,
         cancelled: Literal[True] | None = NOT_GIVEN,
-        reopen: bool = NOT_GIVEN,
     ) -> models.Understanding:
         """Confirm or correct a room's lists, change its deadline or its expected size, or cancel it.
 
-        Returns how the room now understands its question.
+        Other lists reopen an undecided room. Returns how the room now understands its question.
         """
 
     @operation("POST", "/rooms/{id}/actions")
@@ -747,6 +742,7 @@ class Operations:
         """Say yes to the proposal of a debate. If it has changed, or the room is a poll: 409.
 
         It lifts no veto or doubt, and holds only for this proposal. The others see how many agree, but not who.
+        It reopens a room that closed undecided.
         """
 
     @operation("GET", "/rooms/{id}/ballots/{uid}", query=["reasons"])
@@ -845,8 +841,8 @@ class Operations:
     ) -> models.SubmissionOut:
         """Say no to the proposal of a debate, and why. If it has changed, or the room is a poll: 409.
 
-        You count against until you answer again. Your twin learns from your words, and a pass follows after a
-        short pause.
+        You count against every revision, until you agree or leave it to your twin. Your twin learns from your
+        words, and a pass follows after a short pause.
         """
 
     @operation("DELETE", "/rooms/{id}/participants/{uid}", query=["discard_vetoes", "voluntary"])
@@ -919,10 +915,10 @@ class Operations:
 
     @operation("POST", "/rooms/{id}/reopen")
     def reopen_room(self, id: str, *, closes_at: datetime | None = NOT_GIVEN) -> models.SubmissionOut:
-        """Count a closed room again, with what the twins know now. Its decision holds until it closes again.
+        """Open a room again that closed undecided. Any participant may, and so may its organiser.
 
-        Its organiser may, and so may a participant who has a hard conflict with the decision. If the twins
-        closed it without waiting, any member with a seat may. Reopening an open room has no effect.
+        A room that has adopted something is final (409): to change its lines, open a room with `ends`.
+        Reopening an open room has no effect.
         """
 
     @operation("PUT", "/rooms/{id}/votes/{uid}")
@@ -938,9 +934,8 @@ class Operations:
         accepted: Sequence[str] = NOT_GIVEN,
         why: str | None = NOT_GIVEN,
         post_why: bool = NOT_GIVEN,
-        reopen: bool = NOT_GIVEN,
     ) -> models.SubmissionOut:
-        """Vote in person, while the room is open. The vote replaces your twin's and any earlier one of yours.
+        """Vote in person, in place of your twin's vote and any earlier one. That reopens an undecided poll.
 
         Unless the poll is `secret`, everybody in the room sees it, with your name.
         """

@@ -51,7 +51,7 @@ CONCURRENT_TWINS = 32
 WEEK_S = 7 * 24 * 3600
 
 RoomStatus = Literal["draft", "open", "closed", "cancelled"]
-"""A `draft` awaits its opener's confirmation. An `open` room counts; a `closed` one changes only if it is reopened."""
+"""A `draft` awaits its opener's confirmation. An `open` room counts; only an undecided `closed` one can reopen."""
 
 CloseReason = Literal["twins", "answered", "organiser", "deadline"]
 """The twins have finished, the expected people have answered, the organiser asked for it, or the time is up."""

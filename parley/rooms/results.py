@@ -60,7 +60,8 @@ class Result(Value):
         adopted: In a poll, what the lists pick, with an owner for each task. A debate has its resolution here once it
             has closed, because until then that can be withdrawn.
         tally: Set in a poll.
-        turnout: Set if the room waits for people.
+        turnout: Set if the room waits for people, except when a debate closes.
+        lacks_answer: A debate that waits for people has no answer of one of them to its proposal's last version.
         provisional: The winner may be impossible for somebody who has not confirmed it.
         is_best_guess: Unknown ratings could change the winner.
         pending: Why the result is provisional.
@@ -77,6 +78,7 @@ class Result(Value):
     adopted: tuple[Option, ...] = ()
     tally: Tally | None = None
     turnout: Turnout | None = None
+    lacks_answer: bool = False
     provisional: bool = False
     is_best_guess: bool = False
     pending: tuple[PendingCheck, ...] = ()

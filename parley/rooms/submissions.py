@@ -267,18 +267,16 @@ class CloseRequested(_AboutRoom):
 
 
 class Reopened(Value):
-    """A closed room is counted again. Its decision and booked times hold until it closes again.
+    """A room that closed undecided is open again.
 
     Attributes:
         person: Who reopened it, if that is known. Readers are not told, because it may reveal a limit.
-        closes_at: The new deadline, if the organiser chose one.
-        stays_open: Only the organiser or the deadline closes it. Otherwise the same result does, or people's answers.
+        closes_at: The new deadline, if the organiser chose one. The room then waits for people.
     """
 
     kind: Literal["reopen"] = "reopen"
     person: str | None = None
     closes_at: AwareDatetime | None = None
-    stays_open: bool = False
 
 
 class RoomCancelled(_AboutRoom):

@@ -15,7 +15,6 @@ from negotiation.debate.mediator import Mediator
 from negotiation.debate.phases import Phase
 from negotiation.debate.schedule import awaits_answers, find_next_pass
 from negotiation.debate.state import Debate
-from negotiation.reopening import Role
 from negotiation.room import Room
 from negotiation.rooms import Rooms
 from negotiation.shared.journal import RoomJournal
@@ -124,12 +123,12 @@ class VolatileRoomHost:
         await self._rooms.open(config, plan=plan)
         return await self.refresh()
 
-    async def submit(self, *commands: Command, reopen_as: Role | None = None) -> RoomView:
+    async def submit(self, *commands: Command) -> RoomView:
         """Submit commands to the room as it stands now, and count them together."""
         async with self._lock:
             await self._settle()
             for command in commands:
-                receipt = await self._rooms.submit(self._id, command, reopen_as=reopen_as)
+                receipt = await self._rooms.submit(self._id, command)
                 if isinstance(command, PostComment | StatePosition | Object | AnswerQuestion) and receipt.at:
                     author = self._twins[command.person]  # What they say next must outrank these words.
                     author.spoke_at = max(author.tick(), receipt.at)

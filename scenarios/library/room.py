@@ -13,7 +13,6 @@ from negotiation.debate.state import Debate
 from negotiation.poll.rules.registry import load_rule
 from negotiation.poll.state import Poll
 from negotiation.records import format_markdown
-from negotiation.reopening import Role
 from negotiation.shared.messages import write_withdrawal
 from negotiation.shared.state import RoomHistory
 from negotiation.summary import list_silent
@@ -269,7 +268,7 @@ class Room:
         return run_blocking(self._host.list_questions(uid))
 
     def answer(self, question: Question, answer: str, *, tell_group: bool = False) -> None:
-        """Give a person's answer to one of `list_questions`. One about a limit reopens a closed poll.
+        """Give a person's answer to one of `list_questions`. One about a limit reopens an undecided room.
 
         Args:
             answer: One of its `answers`. The mediator's questions also take any words.
@@ -302,8 +301,13 @@ class Room:
         return build_decision(self._host, self._submit(CloseRequested(proposal=self._find_last_shown())))
 
     def reopen(self) -> None:
-        """Open a closed room again, until you `close` it."""
-        self._submit(Reopened(stays_open=True), reopen_as="organiser")
+        """Open a room again that closed undecided. It then waits for people's answers, or until you `close` it.
+
+        A room that has adopted something is final, so that raises `ValueError`: ask again in a new `Room`.
+        """
+        if self._refresh().is_final:
+            raise ValueError("This room has decided, and that is final. Ask again in a new Room.")
+        self._submit(Reopened(closes_at=self._twins[0].core.clock.now() + DEFAULT_WAIT))
 
     @override
     def __repr__(self) -> str:
@@ -334,9 +338,9 @@ class Room:
         self._refresh()
         return run_blocking(self._host.read_history())
 
-    def _submit(self, command: Command, reopen_as: Role | None = None) -> RoomView:
+    def _submit(self, command: Command) -> RoomView:
         with explain_bad_input():
-            return run_blocking(self._host.submit(command, reopen_as=reopen_as))
+            return run_blocking(self._host.submit(command))
 
 
 def _build_host(twins: Sequence[Twin]) -> VolatileRoomHost:

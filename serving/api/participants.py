@@ -107,7 +107,7 @@ async def remove_participant(
         await access.spend("rooms")
         if uid in config.question.participants and view.status in ("draft", "open"):
             check_can_remove(config, uid)
-        if uid in config.question.participants and view.status != "cancelled":  # A closed room can be reopened.
+        if uid in config.question.participants and (view.status in ("draft", "open") or view.can_reopen):
             await _require_no_maker(uid, view, services)
         departure = Removed(person=uid, discards_vetoes=discard_vetoes)
 

@@ -175,7 +175,7 @@ async def depart(project: str, departure: Left | Removed, services: Services) ->
 
 
 async def _leave_rooms(project: str, departure: Left | Removed, services: Services) -> None:
-    """Vacate a person's seats in a project. A removal that discards their vetoes cancels the rooms they opened."""
+    """Vacate a person's seats in a project. A removal that discards their vetoes cancels their undecided rooms."""
     cancels_own_rooms = isinstance(departure, Removed) and departure.discards_vetoes
     journal = services.adapters.journal
     person = departure.person
@@ -185,7 +185,7 @@ async def _leave_rooms(project: str, departure: Left | Removed, services: Servic
         view = await services.rooms.find(parse_owner(stream))
         if view is None:
             continue
-        if cancels_own_rooms and view.config.opened_by == person:
+        if cancels_own_rooms and view.config.opened_by == person and not view.is_final:
             await services.rooms.submit(view.id, RoomCancelled())
         else:
             await vacate_seat(departure, view.id, services)

@@ -123,7 +123,7 @@ async def revise_plan(services: Services, access: Access, id: Uid, body: PlanTex
     asked = (await _require_plan(id, services, "Cancel it, and submit the new proposal.")).question
     if body.ends and asked.admits_guests:
         raise RequestError("This room admits guests, and only members can change the plan.", 409, "Submit it anew.")
-    await require_endable(asked.project, body.ends, asked.participants, services, id)
+    await require_endable(asked.project, body.ends, asked.participants, services)
     receipt = await services.rooms.submit(id, body.to_submission())
     return SubmissionOut(id=receipt.id)
 

@@ -183,7 +183,7 @@ async def _list_room_notices(uid: str, room: ListedRoom, profile: Profile, servi
         text = (
             f"The room chose “{winner.label}”, which may conflict with "
             f"“{descriptions.get(entry.id, '')}”. That did not count there, and nobody else was told. "
-            "If you let your twin use it again, you may reopen the decision."
+            "If you let your twin use it again, you can ask the group to reconsider."
         )
         notices.append(
             Notice(kind="conflict", room_id=question.room, project=question.project, entry=entry.id, text=text)
@@ -200,6 +200,6 @@ async def _report_overruled(uid: str, entry: str, room: ListedRoom, winner: Opti
     text = (
         f"On “{room.title}”, "
         f"the room chose “{winner.label}”, which is not possible for you{cause}. "
-        "Nothing is booked for you. If it is possible after all, ask the organiser to reopen the room."
+        "Nothing is booked for you."
     )
     return Notice(kind="overruled", room_id=question.room, project=question.project, entry=entry, text=text)

@@ -33,7 +33,6 @@ from parley.rooms.debate import Source
 from parley.rooms.outcomes import Question
 from serving.api.schema import Schema
 from serving.composition import Adapters
-from serving.room_index import find_unconfirmed_closing
 from serving.services import Services
 
 PROJECT_DESCRIPTION = "The ID of the only project in which it holds. Allergies, diets and access needs hold in all."
@@ -217,9 +216,8 @@ def present_entry(
 
 
 async def list_twin_questions(services: Services, person: str) -> list[Question]:
-    """List what a twin asks its person about their profile, with a confirmation of limits that a decision awaits."""
-    closed_at = await find_unconfirmed_closing(services.adapters.journal, person, services.adapters.clock.now())
-    return await services.twin(person).call(ProfileEditor.list_questions, closed_at)
+    """List what a twin asks its person about their profile."""
+    return await services.twin(person).call(ProfileEditor.list_questions)
 
 
 async def load_evidence(adapters: Adapters, uid: str, ids: Iterable[str]) -> list[Evidence]:

@@ -19,18 +19,18 @@ from parley.errors import RequestError, VoteError
 from parley.events.imports import FilesLinked
 from parley.rooms.outcomes import Question, QuestionKind
 from parley.text.quotation import join_sentences
-from serving.api.conflicts import ASK_TO_REOPEN, ask_about_conflict, ask_to_reopen, check_room
+from serving.api.conflicts import RECONSIDER, ask_about_conflict, check_room
 from serving.api.import_review import describe_authorship, group_speakers
 from serving.api.operation import operation, route
 from serving.api.participants import add_participant, remove_participant
 from serving.api.profile_view import list_twin_questions, load_evidence
 from serving.api.releases import answer_release, ask_about_releases
-from serving.api.rooms import SubmissionOut
 from serving.api.schema import Offset, PageSize, Uid
-from serving.api.submissions.changes import CloseIn, close_room, reopen_room
+from serving.api.submissions.changes import CloseIn, close_room
 from serving.api.submissions.seats import name_waiting
 from serving.api.submissions.stale_limits import STALE_NOTICE, find_stale_limits
-from serving.api.submissions.votes import AnswerIn, answer_room
+from serving.api.submissions.votes import AnswerIn, AnswerOut, answer_room
+from serving.api.unnamed_rooms import reconsider
 from serving.api.uploads import DocumentChangeIn, change_document
 from serving.auth.access import Access
 from serving.auth.rules import if_present, in_room, is_self
@@ -75,11 +75,11 @@ async def list_questions(
 
 @route("POST /people/{uid}/answers", status=202, errors=[404, 409], core=True)
 @operation(is_self("uid"))
-async def answer_question(services: Services, access: Access, uid: Uid, body: AnswerIn) -> SubmissionOut:
-    """Answer one of your questions. An answer can be changed, and one about a limit reopens a closed room.
+async def answer_question(services: Services, access: Access, uid: Uid, body: AnswerIn) -> AnswerOut:
+    """Answer one of your questions. An answer can be changed, and one about a limit reopens an undecided room.
 
-    Any participant of a closed room may answer `ROOM:conflict` with "ask the organiser to reopen", even if their twin
-    has found no conflict.
+    If you answer a conflict, or say that a provisional decision is not possible for you, a new room takes up that
+    decision. Nobody is told who caused it.
     """
     await services.adapters.registry.get_person(uid)
     match body.question.split(":"):
@@ -90,14 +90,16 @@ async def answer_question(services: Services, access: Access, uid: Uid, body: An
             await services.twin(uid).call(ProfileEditor.confirm_limits, int(version))
         case ["twin", "changes", _]:
             await services.twin(uid).call(ProfileEditor.answer_changes, body.question, body.answer)
-        case [room, "conflict"] if body.answer == ASK_TO_REOPEN:
-            await ask_to_reopen(services, access, room, uid)
+        case [room, "conflict"]:
+            _require_answer(body, (RECONSIDER,))
+            await _find_question(body.question, uid, services, access)
+            return AnswerOut(id=None, room_id=await reconsider(room, uid, services, access))
         case [room, id] if id not in get_args(QuestionKind):
             return await answer_room(services, access, room, uid, body)
         case _:
             question = await _find_question(body.question, uid, services, access)
             await _carry_out(question, _require_answer(body, question.answers), services, access)
-    return SubmissionOut(id=None)
+    return AnswerOut(id=None)
 
 
 async def _read_again(person: str, services: Services) -> None:
@@ -134,7 +136,7 @@ async def _ask_in_rooms(
         questions = []
         try:
             if room.stream in conflicts and (conflict := await check_room(room, person, services)):
-                questions.append(await ask_about_conflict(conflict, person, services, access))
+                questions.append(await ask_about_conflict(conflict, person, services))
         except VoteError as error:
             log.warning("questions are listed without a conflict", exc_info=error)
 
@@ -233,8 +235,6 @@ async def _carry_out(question: Question, answer: str, services: Services, access
     person = question.person
 
     match question.id.split(":"), answer:
-        case [room, "conflict"], _:
-            await reopen_room(services, access, room)
         case [room, "seat", newcomer], "approve":
             await add_participant(services, access, room, newcomer)
         case [room, "seat", newcomer], _:

@@ -53,14 +53,13 @@ def require_group(request: RoomRequest) -> RoomRequest:
 
 
 async def require_endable(
-    project: str, ends: Collection[str], participants: Collection[str], services: Services, room: str = ""
+    project: str, ends: Collection[str], participants: Collection[str], services: Services
 ) -> None:
     """Raise RequestError (409) unless these lines of the plan hold, and the members who decided them take part.
 
     Args:
         ends: Line IDs.
         participants: The IDs of the people in the room that would end them.
-        room: Its ID, if it exists. Once reopened, it may name again the lines that it has ended.
     """
     if not ends:
         return
@@ -69,7 +68,7 @@ async def require_endable(
     lines = plan.lines
     makers: set[str] = set()
     for id in ends:
-        if id not in lines or not (lines[id].state == "holds" or lines[id].ended_by == room):
+        if id not in lines or lines[id].state != "holds":
             advice = f"Take the IDs for `ends` from `decisions` in GET /projects/{project}/plan."
             raise RequestError(f"The plan has no line {id!r} that still holds.", 409, advice)
         makers.update(plan.get_decision(lines[id]).makers)

@@ -19,7 +19,6 @@ from memory.notifications.inbox import InboxStore
 from memory.postgres import Connection
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.records import format_markdown
-from negotiation.reopening import Role
 from negotiation.shared.reader import Reader
 from negotiation.shared.seats import require_seat
 from negotiation.shared.understanding import Understanding, describe_understanding
@@ -446,12 +445,12 @@ async def get_room_details(
         timezone = (await services.adapters.registry.get_person(view.reader.person)).timezone
 
     state = view.build_state(timezone)
-    role = await identify_role(view.config, access)
-    state.you.may_manage = role == "organiser"
+    state.you.may_manage = await access.manages_room(id)
     if state.you.may_manage:
         cost = await services.adapters.ledger.get_room_cost(id)
         state.you.cost = cost if access.caller.owner else cost.round_up()
-    state.you.may_reopen = not as_of and view.own.may_reopen(role, services.adapters.clock.now())
+    takes_part = view.reader.person in view.config.question.participants
+    state.you.may_reopen = not as_of and view.can_reopen and (state.you.may_manage or takes_part)
     if state.debate and not (access.caller.owner or _is_opener(view.config, access)):
         state.debate = state.debate.replace(impossible=())  # Who knows the members could tell whose limit it is.
     if state.debate and state.debate.proposal:
@@ -634,13 +633,6 @@ def _is_opener(config: RoomConfig, access: Access) -> bool:
     """Return whether the caller is the person or the program that opened a room."""
     caller = access.caller
     return config.opened_by == caller.person if caller.person else config.opener == identify_caller(caller)
-
-
-async def identify_role(config: RoomConfig, access: Access) -> Role:
-    """Return the role of a caller who may read a room."""
-    if await access.manages_room(config.question.room):
-        return "organiser"
-    return "guest" if await access.is_guest(config.question.project) else "member"
 
 
 async def load_own_room(person: str, id: str, services: Services) -> RoomView:

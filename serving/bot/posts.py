@@ -35,7 +35,9 @@ async def add_comment(member: BotMember, update: Incoming, room: str, answered: 
     await remember(member, update, room, post=comment.id)
 
     if state.status == "closed":  # Said once, since people go on talking under a decision.
-        advice = "You have replied under a closed question. Comments no longer change it. Whoever asked can /reopen it."
+        advice = "You have replied under a closed question. Comments no longer change it."
+        if not state.is_final:
+            advice += " Any participant can /reopen it."
         await member.screen.note(f"closed {room}", Card([member.bot.spell(advice)]))
     return "Your words are a comment. In the group I read no picture or file." if update.download else ""
 
@@ -70,7 +72,7 @@ async def withdraw_post(member: BotMember, group: LinkedGroup, post: GroupPost) 
     result = "Your message is withdrawn, and your twin has forgotten it. I delete my messages that may repeat it."
     if post.question:
         if (await member.call(get_room_details, post.room)).status == "closed":  # Others may rely on it by now.
-            advice = member.bot.spell("Ask again in a new message. To undo the decision, reply to it with /cancel.")
+            advice = "Ask again in a new message."
             raise RequestError("That question is closed, so nothing has changed.", 409, advice)
         await member.call(cancel_room, post.room)
         result = "Your question is cancelled."

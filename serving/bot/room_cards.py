@@ -338,11 +338,16 @@ async def _build_decision(bot: ChatBot, state: RoomState, on_reply: BotAction) -
     if state.winner and state.debate and (proposal := state.debate.proposal):
         blocks = [Titled(f"Decided: {proposal.headline}"), Markdown(proposal.decision)]
 
+    buttons: dict[str, BotAction] = {}
+    if not state.is_final and state.debate and state.debate.proposal and not state.debate.is_under_review:
+        buttons["Agree, and reopen it"] = ("agree", state.room_id, state.debate.proposal.id)
+
     file = None
     with suppress(RequestError):  # It has no time.
         file = ChatFile("decision.ics", await get_room_calendar(bot.services, bot.authorise(OWNER), state.room_id))
     return Card(
         [state.title, *blocks, _describe_own_facts(state) if state.winner else "", state.record.count],
+        buttons,
         on_reply=on_reply,
         file=file,
         is_past=not _has_just_closed(bot, state),

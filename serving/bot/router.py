@@ -92,7 +92,8 @@ As a reply to a question, or to any message under it:
 Your words in the group are a comment. In your direct chat, begin one with /tell.
 /veto says that the proposal is not possible for you.
 /withdraw takes back what you and your twin said. As a reply to your own message, it takes back that one.
-/close, /cancel, /reopen and /retry are for whoever asked. In a debate, /close is a reply to the proposal.
+/close, /cancel and /retry are for whoever asked. In a debate, /close is a reply to the proposal.
+/reopen is for a question that closed without a decision.
 
 In your direct chat with me:
 Talk to your twin, ask it for advice, or send it files and voice notes.
@@ -134,7 +135,7 @@ def _explain_refusal(update: Incoming) -> str:
     if update.command == "learn" or update.text == identify_button(groups.LEARN):
         return "Only the group's owner can do that."
     if update.command == "reopen":
-        return "Whoever asked can reopen it. If the result is not possible for you, tell your twin why, and try again."
+        return "Only those who take part in that question can reopen it."
     if update.command in ("close", "cancel"):
         return "Only whoever asked the question, or the group's owner, can do that."
     return "You cannot do that. It may have been erased, or you may no longer take part."

@@ -39,7 +39,6 @@ def vote(
     if_need_be: Labels = None,
     no: Labels = None,
     comment: Annotated[str | None, Option(help="Posted in the room, with their name.")] = None,
-    reopen: Annotated[bool, Option("--reopen", help="If the room is closed, reopen it.")] = False,
     url: Url = None,
     as_json: Json = False,
 ) -> None:
@@ -53,14 +52,7 @@ def vote(
         ballot = client.get_ballot(room_id, person)
         answers = _match_answers(ballot, {"yes": yes, "if_need_be": if_need_be, "no": no})
         show_and_confirm(["Your ballot so far:", *_describe_ballot(ballot, room), ballot.notice], "Send your new vote?")
-        client.cast_vote(
-            room_id,
-            person,
-            answers=answers,
-            why=comment,
-            post_why=bool(comment),
-            reopen=reopen,
-        )
+        client.cast_vote(room_id, person, answers=answers, why=comment, post_why=bool(comment))
         room = wait_for_count(client, room_id)
     report(as_json, room, f"You have voted. {room.record.headline}")
 
@@ -93,7 +85,7 @@ def delegate(person: Person, room_id: RoomId, url: Url = None, as_json: Json = F
 
 @command()
 def reopen(room_id: RoomId, url: Url = None, as_json: Json = False) -> None:
-    """Count a closed room again, with what the twins know now. Its decision holds until it closes again."""
+    """Open a room again that closed undecided. One that has adopted something is final."""
     with open_client(url) as client:
         client.reopen_room(room_id)
         room = wait_for_count(client, room_id)

@@ -163,7 +163,7 @@ class _Handler(RequestHandler):
         with _convert_errors():
             task = await load_task(params.id, self._call)
             if task.status.state not in (*OPEN_STATES, types.TaskState.TASK_STATE_CANCELED):
-                raise errors.TaskNotCancelableError("The task has ended. The skill cancel_room withdraws its result.")
+                raise errors.TaskNotCancelableError("The task has ended.")
             await cancel_room(self._call.services, self._call.access, task.id)
             return await self._wait(task.id)
 

@@ -58,7 +58,6 @@ class _Vote(Schema):
 
     answers: list[_RowAnswer] = Field([], max_length=512, description="Options left out keep the twin's score.")
     why: FreeText | None = Field(None, max_length=2_000, description="Their reason. Only their twin reads it.")
-    reopen: bool = Field(False, description="If the room is closed, reopen it. Ask them first.")
 
     @model_validator(mode="after")
     def _require_an_answer(self) -> Self:
@@ -126,7 +125,7 @@ async def _read_inbox(services: Services, access: Access, uid: Uid) -> Json:
 
 async def _cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body: _Vote) -> SubmissionOut:
     """Cast a person's vote."""
-    vote = VoteIn(answers={row.option: row.answer for row in body.answers}, why=body.why, reopen=body.reopen)
+    vote = VoteIn(answers={row.option: row.answer for row in body.answers}, why=body.why)
     return await votes.cast_vote(services, access, id, uid, vote)
 
 
@@ -240,7 +239,7 @@ COMMON_TOOLS = {
     "cancel_room": AgentTool(
         changes.cancel_room,
         "replaces",
-        "Cancel a room and its calendar events for good, even if closed.",
+        "Cancel a room for good, unless it has decided.",
         ["room_id"],
     ),
 }
@@ -340,7 +339,7 @@ ASSISTANT_TOOLS = {
         "replaces",
         "Pass on your person's own answers to the `ballot` in get_room, after telling them its `notice` and the "
         "room's `ends`. They replace any earlier vote. No to a time rules it out. Never vote in their place.",
-        ["room_id", "answers.option", "answers.answer", "why", "reopen", "person"],
+        ["room_id", "answers.option", "answers.answer", "why", "person"],
     ),
     "accept_ballot": AgentTool(
         _accept_ballot,
@@ -360,7 +359,7 @@ ASSISTANT_TOOLS = {
     "reopen_room": AgentTool(
         changes.reopen_room,
         "replaces",
-        "Reopen a closed room, only if your person asks for it. Its decision holds until it closes again.",
+        "Reopen a room that closed undecided, only if your person asks for it. A decision is final.",
         ["room_id"],
     ),
     "list_sources": AgentTool(

@@ -25,7 +25,6 @@ from parley.ports import Journal
 from parley.records import Value
 from parley.rooms.public_debate import ENDS
 from parley.rooms.summary import Closing
-from serving.notifications.calendar_events import RoomCalendar
 from serving.room_index import ListedRoom, read_listed_room
 
 _REMOVED_FROM_PROJECT = (
@@ -66,11 +65,6 @@ _FIXED_WORDS = {
         "Please check",
         "Something that your twin knows may conflict with this decision. "
         "Only you are told. The room shows you what it is, and what you can do.",
-    ),
-    "reopen_request": ("Asked to reopen", "A participant asks you to reopen this decision. It stands unless you do."),
-    "discarded": (
-        "Count again?",
-        "This result counted somebody whose answers have since been discarded. It stands unless you reopen it.",
     ),
 }
 _WAITS = {
@@ -208,7 +202,7 @@ def _describe_room(notification: Notification, room: ListedRoom, timezone: str) 
         case "deadline":
             return "Deadline near", describe_wait(summary.closes_at, timezone)
         case "reopened":
-            return "Reopened", "You can change your answer. Anything that was booked stays until the room closes again."
+            return "Reopened", "It closed without a decision, and is open again. You can change your answer."
         case "decided" | "changed" if room.closings:
             return _describe_result(notification, room, timezone)
         case "invited" if person in summary.voters:
@@ -244,7 +238,7 @@ def _describe_result(notification: Notification, room: ListedRoom, timezone: str
     if summary.status == "cancelled":
         return "Cancelled", "This has been called off."
 
-    *earlier, closing = room.closings
+    closing = room.closings[-1]
     if not closing.winner:
         if summary.status == "closed" and person == room.asked.opened_by and summary.best_attended:
             return "Question for you", _ACCEPT
@@ -252,22 +246,16 @@ def _describe_result(notification: Notification, room: ListedRoom, timezone: str
             text += " The organiser can still accept the best attended time, or offer others."
         return "No decision", text
 
-    events = RoomCalendar(room).list_events(person)
     text = "\n".join([text, *_describe_own_part(closing, closing.winner, person, ZoneInfo(timezone))])
     if person not in (*closing.question.participants, room.asked.opened_by):
         text += " You got your seat after it closed, so no vote of yours was counted and nothing is booked for you."
         text += " If it is not possible, tell your twin why."
-    elif any(event.status == "TENTATIVE" for event in events):
-        text += " It is confirmed in your calendar once it is firm."
-    if notification.kind == "changed" and earlier:
-        text = "\n".join([text, *_compare_closings(earlier[-1], closing, ZoneInfo(timezone))])
 
     if closing.provisional:
         return "Provisional", text
     if closing.is_best_guess:
         return "Best guess", text
-    is_change = any(past.winner and (not past.provisional or past.winner != closing.winner) for past in earlier)
-    return "Changed" if notification.kind == "changed" and is_change else "Decided", text
+    return "Decided", text
 
 
 def _describe_own_part(closing: Closing, winner: Option, person: str, zone: ZoneInfo) -> list[str]:
@@ -277,21 +265,3 @@ def _describe_own_part(closing: Closing, winner: Option, person: str, zone: Zone
     lines = [f"For you: {line}" for line in describe_for_person(closing.question, winner, closing.absent, person, zone)]
     is_absent = any(person in absent for absent in closing.absent.values())
     return [*lines, _WITHOUT_YOU] if is_absent and not closing.list_meetings(person) else lines
-
-
-def _compare_closings(before: Closing, after: Closing, zone: ZoneInfo) -> list[str]:
-    """Return lines on how a room's decision differs from its previous one. There are none if either has no winner."""
-    old = _list_adopted_lines(before, zone)
-    new = _list_adopted_lines(after, zone)
-    if not (old and new):
-        return []
-
-    labels = [option.label for option in after.adopted]  # The notification opens with them.
-    added = [line for line in new if line not in (*old, *labels)]
-    return [*_list_changes("New", added), *_list_changes("Dropped", [line for line in old if line not in new])]
-
-
-def _list_adopted_lines(closing: Closing, zone: ZoneInfo) -> list[str]:
-    """Return the distinct lines of the texts and facts that a room has adopted."""
-    lines = (line for option in closing.adopted for line in option.list_lines(closing.question.get_name, zone))
-    return list(dict.fromkeys(lines))

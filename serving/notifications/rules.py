@@ -4,7 +4,6 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
 
 from memory.notifications.outbox import NewNotification, RoomNotifications
-from negotiation.conflicts import is_current
 from negotiation.debate.schedule import has_failed
 from negotiation.debate.state import Debate
 from negotiation.poll.state import Poll
@@ -30,12 +29,8 @@ _MAX_REMINDER_LEAD = timedelta(days=1)
 _GONE = "gone"
 
 
-def derive_notifications(events: Sequence[StoredEvent], now: datetime, owner: str | None = None) -> RoomNotifications:
-    """Return the notifications that apply after all of a room's events. The store tells `changed` from `decided`.
-
-    Args:
-        owner: The UID of the project's owner, if it has one.
-    """
+def derive_notifications(events: Sequence[StoredEvent], now: datetime) -> RoomNotifications:
+    """Return the notifications that apply after all of a room's events. The store tells `changed` from `decided`."""
     history = RoomHistory(events)
     project = history.get_config().question.project
     if history.open_since is None or history.is_under_review:  # The first is a draft, even if it was cancelled.
@@ -48,7 +43,7 @@ def derive_notifications(events: Sequence[StoredEvent], now: datetime, owner: st
         proposals = list(_propose(history) if history.get_config().has_debate else _tell_of_lead(history))
         notifications += proposals
         notifications += _ask(events, history, {proposal.person for proposal in proposals})
-    notifications += [*_tell_removed(history), *_offer_reopening(history, owner, now)]
+    notifications += _tell_removed(history)
 
     remind_in_s = None
     deadline = find_deadline(history)
@@ -59,13 +54,7 @@ def derive_notifications(events: Sequence[StoredEvent], now: datetime, owner: st
         elif now < deadline:
             notifications += _remind(history)
 
-    closing = history.current.result_event if history.status == "closed" else None
-    return RoomNotifications(
-        project=project,
-        notifications=tuple(notifications),
-        remind_in_s=remind_in_s,
-        closing=closing.version if closing else None,
-    )
+    return RoomNotifications(project=project, notifications=tuple(notifications), remind_in_s=remind_in_s)
 
 
 def _find_latest(history: RoomHistory, *kinds: type) -> int:
@@ -213,22 +202,9 @@ def _tell_removed(history: RoomHistory) -> Iterator[NewNotification]:
         yield NewNotification(person=person, kind="removed", version=removed[person])
 
 
-def _offer_reopening(history: RoomHistory, owner: str | None, now: datetime) -> Iterator[NewNotification]:
-    """Yield notifications for the organisers if a closed room counted somebody whose answers were since discarded.
-
-    They are told once per decision, unless it is over.
-    """
-    closing = history.current.result_event
-    if closing is None or not any(removal.discards_vetoes for removal in history.list_late_removals()):
-        return
-    if is_current(history, now) or not history.has_result:
-        for person in filter(None, {history.get_config().opened_by, owner}):
-            yield NewNotification(person=person, kind="discarded", version=closing.version)
-
-
 def _announce(events: Sequence[StoredEvent], history: RoomHistory) -> Iterator[NewNotification]:
     """Yield each person's notification of the result, dated from the event that last changed it for them."""
-    latest: dict[str, tuple[object, int]] = {}
+    latest: dict[str, tuple[str | None, int]] = {}
     for version, person, result in _replay_results(events, history):
         if person not in latest or latest[person][0] != result:
             latest[person] = result, version
@@ -239,7 +215,7 @@ def _announce(events: Sequence[StoredEvent], history: RoomHistory) -> Iterator[N
             yield NewNotification(person=person, kind=kind, version=version)
 
 
-def _replay_results(events: Sequence[StoredEvent], history: RoomHistory) -> Iterator[tuple[int, str, object]]:
+def _replay_results(events: Sequence[StoredEvent], history: RoomHistory) -> Iterator[tuple[int, str, str | None]]:
     """Yield a stream version, a person and their result at each closing, joining, removal or leaving.
 
     The result is only for comparing with their previous one. None means that there is nothing to tell them.
@@ -249,11 +225,11 @@ def _replay_results(events: Sequence[StoredEvent], history: RoomHistory) -> Iter
 
     for stored in events:
         match stored.event:
-            case ResultReached(closed_by=str()):
+            case ResultReached(closed_by=str(), result=result):
                 is_closed = True
                 has_closed = True
-                for person, result in _identify_results(history, history.find_round(stored.version)):
-                    yield stored.version, person, result
+                for person in _list_readers(history, history.find_round(stored.version)):
+                    yield stored.version, person, result.outcome
             case Submitted(submission=Reopened()):
                 is_closed = False
             case Submitted(submission=Joined(person=person)):
@@ -268,17 +244,3 @@ def _list_readers(history: RoomHistory, round: Round | None = None) -> set[str]:
     """Return the UIDs of a room's participants and its opener, at the count `round` or else now."""
     config = history.get_config(round)
     return set(filter(None, (*config.question.participants, config.opened_by)))
-
-
-def _identify_results(history: RoomHistory, round: Round) -> Iterator[tuple[str, object]]:
-    """Yield each participant and the opener at a closing, with a value that changes only if their result does.
-
-    It stands for what happens, how firmly, and what they attend.
-    """
-    result = round.result
-    assert result is not None
-
-    outcome = {option.id for option in result.adopted} or result.outcome
-    for person in _list_readers(history, round):
-        missed = {number for number, absent in result.absent.items() if person in absent}
-        yield person, (outcome, result.provisional, missed)

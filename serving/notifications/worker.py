@@ -12,7 +12,6 @@ from memory.notifications.addresses import AddressStore, EmailSettings
 from memory.notifications.inbox import InboxStore, Notification
 from memory.notifications.outbox import EventCancellation, FormerAddress, NotificationOutbox, OrphanedEvent
 from memory.postgres import Postgres
-from parley.events.room import RoomOpened
 from parley.identity import room_address
 from parley.settings import Settings
 from parley.system.concurrency import Backoff
@@ -80,9 +79,7 @@ class NotificationWorker:
             if (room := await self._outbox.claim_room()) is None:
                 break
             if events := await read_listed_room(self._journal, room.stream):
-                opening = events[0].narrow(RoomOpened).event
-                project = await self._registry.get_project(opening.config.question.project)
-                current = derive_notifications(events, self._settings.clock.now(), project.owner)
+                current = derive_notifications(events, self._settings.clock.now())
                 await self._outbox.settle_room(room, current, _MERGE_DELAY_S * self._settings.pause_scale)
 
         if self._mailer.is_configured and (self.sending is None or self.sending.done()):

@@ -11,7 +11,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property, partial
-from itertools import batched, filterfalse
+from itertools import batched
 
 from actors.hosting.directory import TwinHandle
 from actors.profile.obstacles import may_cause_conflict
@@ -22,7 +22,6 @@ from memory.notifications.conflicts import ConflictStore
 from negotiation.conflicts import ANY_TIME, add_margin
 from negotiation.debate.state import Debate
 from negotiation.rooms import Rooms
-from negotiation.shared.lifecycle import list_unconfirmed
 from negotiation.shared.panel import ProjectRecords, load_briefing
 from negotiation.shared.state import RoomHistory
 from negotiation.shared.turns import list_heard
@@ -54,10 +53,10 @@ from parley.ports import Clock
 from parley.posts import derive_post_id
 from parley.profile.agenda import Span
 from parley.profile.unread import ReadingStatus
-from parley.rooms.submissions import Joined, Left, ProfileChanged, Removed, Reopened
+from parley.rooms.submissions import Joined, Left, ProfileChanged, Removed
 from parley.rooms.verdicts import Check, Draft, Verdict
 from parley.system.concurrency import BATCH_SIZE, Batcher, share_calls
-from serving.room_index import ListedRoom, load_listed_rooms, query_rooms, read_listed_room
+from serving.room_index import ListedRoom, load_listed_rooms, read_listed_room
 
 log = logging.getLogger(__name__)
 
@@ -237,8 +236,6 @@ class RecountScheduler:
 
         if stream.startswith("room/"):
             await self.conflicts.follow_room(learned)
-            if any(map(_closes_unconfirmed, relevant)):
-                await self._reopen_for_missed_answer(stream)
             return
 
         person = parse_owner(stream)
@@ -254,12 +251,6 @@ class RecountScheduler:
                     await self._review(room, person, relevant, learned[-1])
         await self.conflicts.follow_twin(person, relevant, informed)
 
-        if any(isinstance(event, LimitsConfirmed) for event in relevant):
-            current = await query_rooms(self.journal, "current_rooms", person=person, now=self.clock.now(), limit=None)
-            for listed in reversed(current):
-                if listed.summary.provisional:
-                    await self._reopen_for_answer(await self._load_room(listed.stream), person)
-
     async def _can_wait(self, person: str, learned: Sequence[StoredEvent]) -> bool:
         """Return whether rooms need not hear of what a twin has read until it has finished a long history.
 
@@ -273,7 +264,7 @@ class RecountScheduler:
         """Tell a person's rooms that their twin has begun a long history, or that unread text has come or gone.
 
         The text queue changes without an event. Decisions are checked against the dislikes that a long history has held
-        back, but stay closed: only a person reopens a room.
+        back.
         """
         twin = self.twin(person)
         reading = await twin.call(TwinMemory.check_reading)
@@ -310,23 +301,6 @@ class RecountScheduler:
         draft = Draft(options=tuple(options), is_proposal=history.get_config().has_debate)
         is_in_doubt = has_unread and await self.twin(check.person).call(Twin.may_need_unread, question, draft)
         return check.has_unread != is_in_doubt
-
-    async def _reopen_for_missed_answer(self, room: str) -> None:
-        """Have a room that has just closed count again, if somebody's confirmation of limits missed its last count."""
-        history = await self._load_room(room)
-        for person in filterfalse(is_pseudonym, list_unconfirmed(history, self.clock.now())):
-            asked_at = history.get_config().question.asked_at
-            if await self.twin(person).call(TwinMemory.has_ended_doubt, asked_at):
-                await self._reopen_for_answer(history, person)
-                return
-
-    async def _reopen_for_answer(self, history: RoomHistory, person: str) -> None:
-        """Have a closed room count again after a person's answer, if their unread text made it provisional.
-
-        The reopening names nobody, because members do not learn whose doubt it was.
-        """
-        if person in list_unconfirmed(history, self.clock.now()):
-            await self._submit(history.get_config().question.room, Reopened(), f"confirmed:{history.current.number}")
 
     async def _review(self, room: str, person: str, news: Sequence[Event], change: StoredEvent) -> None:
         """Request a recount of an open room if the person's twin missed its count, or would now answer differently.
@@ -366,13 +340,9 @@ class RecountScheduler:
                         await self._request_recount(stored.stream, opening.person, stored.id.hex)
 
     async def _request_recount(self, stream: str, person: str, key: str) -> None:
-        """Tell the room at an address that a person's profile has changed, so that it counts again."""
-        await self._submit(parse_owner(stream), ProfileChanged(person=person), key)
-
-    async def _submit(self, room: str, submission: ProfileChanged | Reopened, key: str) -> None:
-        """Submit something once per `key`, unless the room is gone or no longer takes it. The projector starts it."""
-        with suppress(RequestError, InvalidEventError):
-            await Rooms(self.journal, self.clock).submit(room, submission, key=key)
+        """Tell the room at an address that a person's profile has changed, once per `key`. The projector starts it."""
+        with suppress(RequestError, InvalidEventError):  # The room is gone, or no longer takes it.
+            await Rooms(self.journal, self.clock).submit(parse_owner(stream), ProfileChanged(person=person), key=key)
 
     async def _may_change_verdict(self, debate: Debate, person: str, news: Sequence[Event]) -> bool:
         """Return whether a twin's news can matter to a debate. Whatever is missed here is checked before it closes.
@@ -436,13 +406,6 @@ def _comes_from_reading(event: Event) -> bool:
     if isinstance(event, PreferenceStated):
         return event.is_held
     return isinstance(event, EntriesLinked)
-
-
-def _closes_unconfirmed(event: Event) -> bool:
-    """Return whether an event closes a room with a result that somebody's unread text makes provisional."""
-    if not (isinstance(event, ResultReached) and event.closed_by):
-        return False
-    return any(check.kind == "unread" for check in event.result.pending)
 
 
 def has_changed(before: Check, now: Check) -> bool:

@@ -4,10 +4,11 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 
+from negotiation.reopening import Role
+
 from negotiation.commands import Command
 from negotiation.debate.mediator import Briefing, Move
 from negotiation.debate.schedule import PAUSE
-from negotiation.reopening import Role
 from negotiation.room import Room
 from negotiation.rooms import Rooms
 from negotiation.shared.journal import RoomJournal

@@ -43,7 +43,6 @@ class VoteIn(Schema):
     )
     why: FreeText | None = Field(None, max_length=2_000, description="For your twin only, unless you set `post_why`.")
     post_why: bool = Field(default=False, description="Also post `why` as a comment, with your name.")
-    reopen: bool = Field(default=False, description="If the room is closed, reopen it. See `may_reopen`.")
 
     @model_validator(mode="after")
     def _require_one_form(self) -> Self:
@@ -56,7 +55,7 @@ class VoteIn(Schema):
     async def read(self, person: str, question: RoomQuestion, parser: QuestionParser) -> CastVote:
         """Return it as this person's vote on a question, with the facts of their ideas."""
         ideas = dict(zip(self.ideas, await _read_ideas(list(self.ideas.values()), question, parser), strict=True))
-        return CastVote(person, ideas=ideas, **self.model_dump(exclude={"ideas", "reopen"}))
+        return CastVote(person, ideas=ideas, **self.model_dump(exclude={"ideas"}))
 
 
 async def _read_ideas(labels: Sequence[str], question: RoomQuestion, parser: QuestionParser) -> Sequence[Option]:

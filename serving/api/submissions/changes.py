@@ -18,7 +18,7 @@ from parley.rooms.submissions import (
     RoomCancelled,
 )
 from serving.api.operation import operation, route
-from serving.api.rooms import SubmissionOut, identify_reader, identify_role
+from serving.api.rooms import SubmissionOut, identify_reader
 from serving.api.schema import Schema, Uid
 from serving.api.submissions.seats import seat_latecomers
 from serving.auth.access import Access
@@ -38,13 +38,12 @@ class RoomChangeIn(Schema):
         None, ge=2, le=MAX_PARTICIPANTS, description="The size of the group, with those who have yet to join."
     )
     closes_at: AwareDatetime | None = Field(None, description="The new deadline.")
-    cancelled: Literal[True] | None = Field(None, description="Ends the room permanently, even if it has closed.")
-    reopen: bool = Field(default=False, description="With `lists` or `confirmed`: reopen a closed room.")
+    cancelled: Literal[True] | None = Field(None, description="Ends the room permanently, unless it has decided.")
 
     @model_validator(mode="after")
     def _require_one(self) -> Self:
         """Require exactly one change."""
-        if len(self.model_dump(exclude={"reopen"}, exclude_none=True)) != 1:
+        if len(self.model_dump(exclude_none=True)) != 1:
             raise ValueError("give exactly one of lists, confirmed, expected, closes_at and cancelled")
         return self
 
@@ -81,14 +80,14 @@ _PLAIN_REOPENING = ReopenIn()
 async def change_room(services: Services, access: Access, id: Uid, body: RoomChangeIn) -> Understanding:
     """Confirm or correct a room's lists, change its deadline or its expected size, or cancel it.
 
-    Returns how the room now understands its question.
+    Other lists reopen an undecided room. Returns how the room now understands its question.
     """
     view = await services.rooms.view(id)
     config = view.config
     if body.confirmed or body.lists is not None:
         await access.spend("rooms")
         lists = await read_correction(config, body.lists, services.parser) if body.lists else ()
-        await services.rooms.submit(id, ListsReviewed(lists=lists), reopen_as="organiser" if body.reopen else None)
+        await services.rooms.submit(id, ListsReviewed(lists=lists))
         await seat_latecomers(id, services)
         return describe_understanding(config.apply_review(lists))
 
@@ -106,7 +105,7 @@ async def change_room(services: Services, access: Access, id: Uid, body: RoomCha
 
 @operation(manages_room("id"))
 async def cancel_room(services: Services, access: Access, id: Uid) -> SubmissionOut:
-    """Cancel a room permanently, even if it has closed."""
+    """Cancel a room permanently. If it has adopted something: 409."""
     receipt = await services.rooms.submit(id, RoomCancelled())
     return SubmissionOut(id=receipt.id)
 
@@ -129,20 +128,18 @@ async def close_room(services: Services, access: Access, id: Uid, body: CloseIn 
 @route("POST /rooms/{id}/reopen", status=202, errors=[404, 409])
 @operation(in_room("id"), limit="rooms")
 async def reopen_room(services: Services, access: Access, id: Uid, body: ReopenIn = _PLAIN_REOPENING) -> SubmissionOut:
-    """Count a closed room again, with what the twins know now. Its decision holds until it closes again.
+    """Open a room again that closed undecided. Any participant may, and so may its organiser.
 
-    Its organiser may, and so may a participant who has a hard conflict with the decision. If the twins closed it
-    without waiting, any member with a seat may. Reopening an open room has no effect.
+    A room that has adopted something is final (409): to change its lines, open a room with `ends`. Reopening an open
+    room has no effect.
     """
-    view = await services.rooms.view(id)
-    role = await identify_role(view.config, access)
-    is_organiser = role == "organiser"
-    if body.closes_at and not is_organiser:
-        raise RequestError("Only the organiser sets a room's deadline.", 403, "Leave out `closes_at`.")
+    if not await access.manages_room(id):
+        if access.caller.person not in (await services.rooms.view(id)).config.question.participants:
+            raise RequestError("You take no part in this room.", 403, "Ask a participant to reopen it.")
+        if body.closes_at:
+            raise RequestError("Only the organiser sets a room's deadline.", 403, "Leave out `closes_at`.")
     check_deadline(body.closes_at, services.adapters.clock.now())
 
-    waits = view.config.wait_for_people or body.closes_at is not None
-    reopening = Reopened(person=access.caller.person, closes_at=body.closes_at, stays_open=is_organiser and waits)
-    receipt = await services.rooms.submit(id, reopening, reopen_as=role)
+    receipt = await services.rooms.submit(id, Reopened(person=access.caller.person, closes_at=body.closes_at))
     await seat_latecomers(id, services)
     return SubmissionOut(id=receipt.id)

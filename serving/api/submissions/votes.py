@@ -5,13 +5,16 @@ from pydantic import ConfigDict, Field
 from negotiation.commands import AnswerQuestion
 from negotiation.debate.commands import Agree, Object
 from negotiation.shared.seats import NotSeated
+from parley.identity import RoomId
 from parley.rooms.debate import MAX_MESSAGE_LENGTH
+from parley.rooms.submissions import LimitAnswered
 from serving.api.operation import operation, route
-from serving.api.rooms import SubmissionOut, identify_role, load_own_room
+from serving.api.rooms import SubmissionOut, load_own_room
 from serving.api.schema import FreeText, Schema, Uid
 from serving.api.submissions.ballots import VoteIn
 from serving.api.submissions.seats import seat_member
 from serving.api.submissions.stale_limits import settle_stale_limits
+from serving.api.unnamed_rooms import reconsider
 from serving.auth.access import Access
 from serving.auth.rules import in_room, is_self
 from serving.services import Services
@@ -31,6 +34,12 @@ class AnswerIn(Schema):
         "A `private` question of the mediator also takes your own words.",
     )
     tell_group: bool = Field(default=False, description="Post those words. Otherwise only the mediator reads them.")
+
+
+class AnswerOut(SubmissionOut):
+    """An accepted answer."""
+
+    room_id: RoomId | None = Field(None, description="The room in which it has a decision reconsidered, if any.")
 
 
 class AgreementIn(Schema):
@@ -56,6 +65,7 @@ async def agree(services: Services, access: Access, id: Uid, uid: Uid, body: Agr
     """Say yes to the proposal of a debate. If it has changed, or the room is a poll: 409.
 
     It lifts no veto or doubt, and holds only for this proposal. The others see how many agree, but not who.
+    It reopens a room that closed undecided.
     """
     if await _may_seat_self(uid, id, services):
         await seat_member(uid, id, services, is_approved=False)
@@ -68,7 +78,8 @@ async def agree(services: Services, access: Access, id: Uid, uid: Uid, body: Agr
 async def object_to_proposal(services: Services, access: Access, id: Uid, uid: Uid, body: ObjectionIn) -> SubmissionOut:
     """Say no to the proposal of a debate, and why. If it has changed, or the room is a poll: 409.
 
-    You count against until you answer again. Your twin learns from your words, and a pass follows after a short pause.
+    You count against every revision, until you agree or leave it to your twin. Your twin learns from your words, and a
+    pass follows after a short pause.
     """
     if await _may_seat_self(uid, id, services):
         await seat_member(uid, id, services, is_approved=False)
@@ -80,7 +91,7 @@ async def object_to_proposal(services: Services, access: Access, id: Uid, uid: U
 @route("PUT /rooms/{id}/votes/{uid}", status=202, errors=[404, 409], core=True)
 @operation(is_self("uid") & in_room("id"))
 async def cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body: VoteIn) -> SubmissionOut:
-    """Vote in person, while the room is open. The vote replaces your twin's and any earlier one of yours.
+    """Vote in person, in place of your twin's vote and any earlier one. That reopens an undecided poll.
 
     Unless the poll is `secret`, everybody in the room sees it, with your name.
     """
@@ -88,14 +99,13 @@ async def cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body:
     if body.ideas:  # An LLM may have to read them.
         await access.spend("comments")
     command = await body.read(uid, config.question, services.parser)
-    role = await identify_role(config, access) if body.reopen else None
     try:
-        receipt = await services.rooms.submit(id, command, reopen_as=role)
+        receipt = await services.rooms.submit(id, command)
     except NotSeated:
         if not await _may_seat_self(uid, id, services):
             raise
         await seat_member(uid, id, services, is_approved=False)
-        receipt = await services.rooms.submit(id, command, reopen_as=role)
+        receipt = await services.rooms.submit(id, command)
     return SubmissionOut(id=receipt.id)
 
 
@@ -106,11 +116,16 @@ async def _may_seat_self(person: str, room: str, services: Services) -> bool:
 
 
 @operation(is_self("uid") & in_room("id"))
-async def answer_room(services: Services, access: Access, id: Uid, uid: Uid, body: AnswerIn) -> SubmissionOut:
-    """Answer a room's question, or change an answer. One about a limit reopens a closed room."""
+async def answer_room(services: Services, access: Access, id: Uid, uid: Uid, body: AnswerIn) -> AnswerOut:
+    """Answer a room's question, or change an answer.
+
+    One about a limit reopens an undecided room. If a decision is not possible for you, a new room takes it up.
+    """
     asked = body.question.removeprefix(f"{id}:")
     question = (await load_own_room(uid, id, services)).own.find_question(asked)
     receipt = await services.rooms.submit(id, AnswerQuestion(uid, asked, body.answer, body.tell_group))
     if question:
         await settle_stale_limits(question, body.answer, services)
-    return SubmissionOut(id=receipt.id)
+
+    is_refusal = isinstance(receipt.submission, LimitAnswered) and not receipt.submission.is_possible
+    return AnswerOut(id=receipt.id, room_id=await reconsider(id, uid, services, access) if is_refusal else None)

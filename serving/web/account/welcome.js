@@ -19,7 +19,7 @@ const STEPS = [
   ],
   [
     "Get a result you can check",
-    "See which option won, and why. Once the room has closed, it changes only if somebody reopens it.",
+    "See which option won, and why. A decision is final: only a new one changes it.",
   ],
 ];
 

@@ -17,11 +17,9 @@ const KINDS = [
   ["noticed", "My twin notices something"],
   ["decided", "Something is decided, with a calendar invitation"],
   ["changed", "A decision changes, with a calendar update"],
-  ["reopened", "A decision is reopened"],
+  ["reopened", "An undecided room is reopened"],
   ["conflict", "My twin finds a conflict with a decision or with my vote"],
-  ["reopen_request", "Somebody asks me to reopen a decision"],
   ["removed", "I am removed from a decision or a project"],
-  ["discarded", "A decision that I manage counted answers that are now discarded"],
 ];
 
 /** @param {Session} me @param {Api.EmailSettingsOut} settings */

@@ -11,6 +11,9 @@ import { renderChangesQuestion } from "../twin/links.js";
 
 /** @typedef {(answer: Omit<Api.AnswerIn, "question">) => Promise<unknown>} Send */
 
+const NO_ASKS_AGAIN = "If you say no, the group is asked again in a new room, without your name or your reason.";
+const ANSWER_REOPENS = "Your answer reopens the room, and may change the result.";
+
 /** @param {Api.Question} question */
 function writeHeading({ kind }) {
   if (kind === "conflict") return "A decision may not work for you";
@@ -30,8 +33,9 @@ export function renderQuestion(question, onAnswered, room) {
   const { id, person, kind, title } = question;
   /** @type {Send} */
   const send = async (answer) => {
-    await post("/people/{uid}/answers", { uid: person, body: { question: id, ...answer } });
-    return finish("Answer submitted.");
+    const { room_id } = await post("/people/{uid}/answers", { uid: person, body: { question: id, ...answer } });
+    await finish(room_id ? "The group is asked again, without your name or your reason." : "Answer submitted.");
+    if (room_id) navigate(path`#/rooms/${room_id}`);
   };
   const finish = (receipt = "Saved.") => {
     element.remove();
@@ -53,9 +57,7 @@ export function renderQuestion(question, onAnswered, room) {
     renderBody(),
     kind === "conflict" && h("small", "Only you see this. Nobody is told your name or your reason."),
     kind === "limits" && room && h("small", "Only you see this."),
-    ["unknown", "limits"].includes(kind) &&
-      room?.status === "closed" &&
-      h("small", "Your answer reopens the room, and may change the result."),
+    kind === "unknown" && room?.status === "closed" && h("small", room.is_final ? NO_ASKS_AGAIN : ANSWER_REOPENS),
   );
   return element;
 }
@@ -119,7 +121,7 @@ function renderAnswers(question, send, room) {
  */
 export function showConflicts(conflicts, onClose = () => {}) {
   if (!conflicts.length) return onClose();
-  const cards = conflicts.map((conflict) => renderQuestion(conflict, () => navigate(path`#/rooms/${conflict.room}`)));
+  const cards = conflicts.map((conflict) => renderQuestion(conflict, () => {}));
   const dialog = openDialog(
     "Saved, but there is a conflict",
     h(".stack", cards, actions(button("Not now", () => dialog.close()))),

@@ -78,10 +78,10 @@ const removePerson = (id, people, load) =>
       del("/projects/{id}/members/{uid}", { id, uid: data.get("uid"), discard: data.has("discard") }).then(load),
     personField("Who", people),
     h("p", "They lose access, and their votes no longer count. What is impossible for them stays ruled out."),
-    checkbox("Discard that too, and cancel the questions that they asked, with any bookings", { name: "discard" }),
+    checkbox("Discard that too, and cancel their undecided questions", { name: "discard" }),
     h(
       "small",
-      "Other closed decisions stay until you reopen them. The project’s link stops working, and whoever uses an existing link to a question needs approval.",
+      "Decisions stay. The project’s link stops working, and whoever uses an existing link to a question needs approval.",
     ),
     actions(h("button.primary.bad", "Remove")),
   );

@@ -9,8 +9,7 @@ import { renderProposal } from "./proposal.js";
 import { announceChange, isActive, isBusy } from "./status.js";
 
 /** @param {Room} state @param {Api.RoomChangeIn} body */
-export const changeRoom = ({ room_id, status }, body) =>
-  patch("/rooms/{id}", { id: room_id, body: { ...body, reopen: status === "closed" } }).then(announceChange);
+export const changeRoom = ({ room_id }, body) => patch("/rooms/{id}", { id: room_id, body }).then(announceChange);
 
 /** @param {Room} state @param {Api.CloseIn} body */
 export const closeRoom = ({ room_id }, body) => post("/rooms/{id}/close", { id: room_id, body }).then(announceChange);
@@ -38,8 +37,7 @@ export function renderControls(state) {
   const managesOpenRoom = may_manage && status === "open";
   return [
     may_reopen && button("Reopen the room", () => openReopenDialog(state)),
-    status === "closed" && state.isParticipant && !may_reopen && renderReopenRequest(state),
-    may_manage && isActive(state) && button("Change the options", () => openCorrectionDialog(state)),
+    (managesOpenRoom || (may_manage && may_reopen)) && button("Change the options", () => openCorrectionDialog(state)),
     managesOpenRoom && config.wait_for_people && button("Change when it closes", () => openClosingTermsDialog(state)),
     may_manage &&
       isActive(state) &&
@@ -157,17 +155,16 @@ function describeClosing(debate) {
 
 /** @param {Room} state */
 function openReopenDialog({ room_id, may_manage, config }) {
-  const waits = may_manage && config.wait_for_people;
   openFormDialog(
     "Reopen the room?",
     (data) => post("/rooms/{id}/reopen", { id: room_id, body: { closes_at: readDeadline(data) } }).then(announceChange),
     h(
       "p",
-      waits
-        ? "People can change their answers until you close it again, or until the deadline. Meanwhile, calendars stay as they are."
+      config.wait_for_people
+        ? "People can change their answers. It closes when they lead to a decision, or at the deadline."
         : "It is counted again with what the twins know now, so the result may change.",
     ),
-    waits && deadlineField(),
+    may_manage && config.wait_for_people && deadlineField(),
     submitButton("Reopen it"),
   );
 }
@@ -192,11 +189,9 @@ function openClosingTermsDialog(state) {
  * @param {Room} state @param {(request: () => Promise<Api.ErasureReceipt>) => unknown} remove
  */
 export function renderEndings(state, remove) {
-  const ends = state.poll?.ends ?? state.debate?.proposal?.ends ?? [];
-  const revival = ends.length > 0 && " Any lines of the plan that it has ended will hold again.";
   /** @param {string} title @param {string} consequence @param {string} label @param {Action} action */
   const confirm = (title, consequence, label, action) =>
-    openFormDialog(title, action, h("p", consequence, revival), actions(h("button.primary.bad", label)));
+    openFormDialog(title, action, h("p", consequence), actions(h("button.primary.bad", label)));
   const cancel = async () => {
     await changeRoom(state, { cancelled: true });
     toast("The room is being cancelled.");
@@ -204,10 +199,11 @@ export function renderEndings(state, remove) {
   return h(
     ".actions",
     state.status !== "cancelled" &&
+      !state.is_final &&
       quietButton("Cancel the room", () =>
         confirm(
           "Cancel this room?",
-          "Any decision is withdrawn, and nobody can vote again. The room stays in the project’s list.",
+          "Nobody can answer or reopen it again. The room stays in the project’s list.",
           "Cancel permanently",
           cancel,
         ),
@@ -215,7 +211,7 @@ export function renderEndings(state, remove) {
     quietButton("Delete the room", () =>
       confirm(
         "Delete this room?",
-        "Its question, votes, debate and record are erased for everybody.",
+        "Its question, votes, debate and record are erased for everybody. What it has decided stays in the plan.",
         "Delete permanently",
         () => remove(() => del("/rooms/{id}", { id: state.room_id })),
       ),
@@ -236,12 +232,3 @@ export const renderDeletionReceipt = ({ remains }) => [
       ),
     ),
 ];
-
-/** @param {Room} state */
-function renderReopenRequest({ me, room_id }) {
-  return button("Ask the organiser to reopen", async () => {
-    const body = { question: `${room_id}:conflict`, answer: "ask the organiser to reopen" };
-    await post("/people/{uid}/answers", { uid: me.uid, body });
-    toast("The organiser was asked, without your name or your reason.");
-  });
-}

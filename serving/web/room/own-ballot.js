@@ -36,8 +36,7 @@ export function createOwnBallot(first) {
 
   /** @param {Api.VoteIn} vote */
   const cast = async (vote) => {
-    const body = { ...vote, reopen: current.status !== "open" };
-    await put("/rooms/{id}/votes/{uid}", { ...ids, body }).finally(announceChange);
+    await put("/rooms/{id}/votes/{uid}", { ...ids, body: vote }).finally(announceChange);
     ballot.clearIdeas();
     toast("Your answer is in.");
   };

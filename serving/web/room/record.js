@@ -113,7 +113,7 @@ function renderSection({ name, title, lines }) {
  * @param {Room} state
  */
 function renderRemedies(state) {
-  if (!state.result || !isActive(state)) return null;
+  if (!state.result || !(state.status === "open" || state.may_reopen)) return null;
   const pending = state.result.pending.map(({ kind }) => kind);
   const confirm = () => changeRoom(state, { confirmed: true });
   /** @param {Api.PublicAttendance} attendance */

@@ -20,7 +20,7 @@ import { isAgainst, renderChanges, renderTwinView } from "./proposal.js";
 const ASKED_AGAIN = "This has changed since you answered, so you are asked again.";
 /** @type {Partial<Record<Api.OwnAnswer["response"], string>>} */
 const STILL_COUNTS = {
-  objected: "This has changed since you objected. Your objection holds until you answer again.",
+  objected: "This has changed since you objected. Your objection holds until you agree or leave it to your twin.",
   agreed: "This earlier version has come back, and your agreement to it counts again.",
 };
 const VETO_HOLDS =
@@ -100,6 +100,18 @@ export function renderResponse({ room_id: id, debate: { proposal, you }, convers
   ];
 }
 
+/**
+ * An undecided room still takes the agreement of whoever has not given it.
+ * @param {Room} state @param {Action} reload
+ */
+export function renderLateAgreement({ room_id: id, me, may_reopen, debate }, reload) {
+  if (!(may_reopen && debate?.proposal && debate.you) || debate.is_under_review) return null;
+  if (debate.you.response === "agreed") return null;
+  const body = { proposal: debate.proposal.id };
+  const agree = () => put("/rooms/{id}/agreements/{uid}", { id, uid: me.uid, body }).finally(reload);
+  return actions(button("Agree", agree), h("small", "That reopens the room. It is adopted once all have agreed."));
+}
+
 /** @param {string} room @param {string} suggested What the reader's twin would write. @param {boolean} isPrivate */
 export function renderObjectionFields(room, suggested = "", isPrivate = false) {
   const box = textBox(drafts.get(room) ?? suggested, { rows: 4, oninput: () => drafts.set(room, box.value) });
@@ -113,7 +125,7 @@ export function renderObjectionFields(room, suggested = "", isPrivate = false) {
       "Everybody in this room sees it with your name, unless you tick “Only to the mediator”.",
     ),
     tick("private", "Only to the mediator", "The mediator, an AI, reads these words. No other member does.", isPrivate),
-    tick("veto", "Not possible for me", "Then neither this nor a revision is adopted until you answer again."),
+    tick("veto", "Not possible for me", "Then neither this nor a revision is adopted until you agree or leave it to your twin."),
   ];
 }
 

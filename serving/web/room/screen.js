@@ -21,7 +21,7 @@ import { renderOrigin } from "../projects/messages.js";
 import { createOwnPosition } from "./position.js";
 import { renderHeadline, renderOutcome } from "./record.js";
 import { createReleaseOffers } from "./release-offers.js";
-import { mayAnswer, renderOwnNotice, renderResponse } from "./response.js";
+import { mayAnswer, renderLateAgreement, renderOwnNotice, renderResponse } from "./response.js";
 import { announceChange, isActive, renderStatus } from "./status.js";
 import { renderTitle } from "./title.js";
 
@@ -49,7 +49,7 @@ export function createScreen(first, remove) {
   const position = createOwnPosition();
   const offers = createReleaseOffers();
   const why = createWhy();
-  // What a comment brings up, such as an offer to reopen, appears where its author is looking.
+  // What a comment brings up, such as a conflict, appears where its author is looking.
   const debate = createDebate(first, () => debate.belowMessages.append(privateCard));
   const seatRequests = h(".stack");
   const record = h(".card.stack.record", { role: "region", "aria-label": "Record" }, [
@@ -163,8 +163,9 @@ function createSharedParts(remove) {
     redraw(parts.ended, state.ended, () => state.ended.length > 0 && renderEndedSince(state));
     redraw(parts.headline, [record, result, state.for_you, debate], () => renderHeadline(state));
     const answer = mayAnswer(state) && [debate.proposal.id, debate.you];
-    redraw(parts.response, [answer, debate?.you?.notice], () => [
+    redraw(parts.response, [answer, state.may_reopen, debate?.you?.notice], () => [
       answer && renderResponse(state, state.me.uid, announceChange),
+      renderLateAgreement(state, announceChange),
       renderOwnNotice(debate?.you),
     ]);
     const progress = [state.actions, state.closed_by, state.next_pass_at, state.waiting_for, isDebating(state)];

@@ -5,10 +5,11 @@ from copy import deepcopy
 from datetime import timedelta
 from typing import Any
 
+from negotiation.reopening import Role
+
 from negotiation.admission import build_withdrawal
 from negotiation.commands import Command, TakeSeat
 from negotiation.debate.mediator_llm import LlmMediator
-from negotiation.reopening import Role
 from negotiation.room import Room
 from negotiation.rooms import Rooms
 from negotiation.shared.journal import RoomJournal
