@@ -24,7 +24,7 @@ async def test_a_room_reads_the_same_without_its_superseded_counts(journal: Post
     twins = [ScriptedTwin(person) for person in PEOPLE]
     votes = [CastVote("ana", film) for film in ("up", "heat", "up", "heat")]
     await room.room(*twins).run()
-    for submission in (*votes[:2], CloseRequested(), Reopened(stays_open=True), *votes[2:], RoomCancelled()):
+    for submission in (*votes[:2], CloseRequested(), Reopened(), *votes[2:], RoomCancelled()):
         await room.submit(submission)
         await room.room(*twins).run()
 

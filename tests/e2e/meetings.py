@@ -41,7 +41,7 @@ class Team:
         return self.wait(room)
 
     def vote(self, room: State, person: str, option: str) -> State:
-        return self.send(room, "PUT", f"votes/{person}", option=option, reopen=True)
+        return self.send(room, "PUT", f"votes/{person}", option=option)
 
     def change(self, room: State, **body: Any) -> State:
         self.client.http.patch(f"/rooms/{room['room_id']}", json=body).raise_for_status()

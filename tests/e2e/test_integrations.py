@@ -279,7 +279,7 @@ async def test_a_feed_follows_a_decision_until_it_is_revoked(
             return event.start, event.status, event.sequence
 
         assert read_feed() == (date(2026, 6, 13), "CONFIRMED", 0)
-        client.api.cast_vote(room, BEN, option="Sunday 14 June", reopen=True)
+        client.api.cast_vote(room, BEN, option="Sunday 14 June")
         await ana.wait_for_result(room)
         assert read_feed() == (date(2026, 6, 14), "CONFIRMED", 1)
         await ana.change_room(room, cancelled=True)

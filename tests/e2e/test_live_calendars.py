@@ -137,7 +137,7 @@ def test_caldav_is_read_and_decisions_are_written_on_request(
     connect(calendar="ana/home", write_back=True)
     first = read(client.http, export)
     wait_for(lambda: read() == own | first, "the decision is written")
-    team.send(room, "PUT", f"votes/{team.ana}", option=LATE, reopen=True)
+    team.send(room, "PUT", f"votes/{team.ana}", option=LATE)
     wait_for(lambda: read(client.http, export) != first, "the room, which waits for the calendar's import, has closed")
     moved = read(client.http, export)
     assert moved.keys() == first.keys()

@@ -343,7 +343,7 @@ async def test_a_vote_reopens_a_firm_result_only_if_asked(server: RunningServer,
         ballot = (await call_tool(ben, "get_room", room_id=room))["you"]["ballot"]
         assert ballot["options"][0] == {"option": "Grilled corn", "twin_suggests": "yes"}
         assert "409" in await call_expecting_error(ben, "cast_vote", **vote)
-        await call_tool(ben, "cast_vote", **vote, reopen=True)
+        await call_tool(ben, "cast_vote", **vote)
     assert list_answers(client, room, team.ben) == {"soup": "yes"}
 
 

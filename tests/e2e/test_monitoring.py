@@ -115,5 +115,5 @@ def test_own_votes_resolve_a_room_whose_twins_are_late(client: ApiClient) -> Non
     room = client.decide("late", "What?", uids, lists=lists, mode="poll", deadline_s=1e-9)
     assert room["result"]["outcome"] == "incomplete"
     for uid in uids:
-        client.api.cast_vote(room["room_id"], uid, option="Rowing", reopen=True)
+        client.api.cast_vote(room["room_id"], uid, option="Rowing")
     assert client.api.wait_for_result(room["room_id"]).winner == "Rowing"

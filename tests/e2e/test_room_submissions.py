@@ -43,7 +43,7 @@ def test_corrections_and_votes_recount_and_history_stays_readable(client: ApiCli
     client.api.correct_entry(ben, entry["id"], change="not_any_more")
     assert "This replaces its earlier result: pizza." in str(client.reopen(room)["record"])
     assert_problem(client.http.put(f"/rooms/{room}/votes/{ana}", json={"option": "Soup"}), 422)
-    votes = [client.api.cast_vote(room, ana, option="Burgers", reopen=True) for _ in range(2)]
+    votes = [client.api.cast_vote(room, ana, option="Burgers") for _ in range(2)]
     assert votes[0] == votes[1]
     assert [count["winner"] for count in wait_for_phase(client, room)["progress"]["rounds"]] == [
         "pizza",

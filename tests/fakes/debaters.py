@@ -4,8 +4,6 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from negotiation.reopening import Role
-
 from negotiation.commands import Command
 from negotiation.debate.mediator import Briefing, Move
 from negotiation.debate.schedule import PAUSE
@@ -198,8 +196,8 @@ class DebateHarness(RoomHarness):
         await Room(self.config, self.twins, journal, mediator=self.mediator).run()
         return await self.read(reader)
 
-    async def send(self, command: Command, reopen_as: Role | None = None) -> PublicDebate:
-        await self.rooms.submit("r1", command, reopen_as=reopen_as)
+    async def send(self, command: Command) -> PublicDebate:
+        await self.rooms.submit("r1", command)
         return await self.run()
 
     async def pause(self) -> PublicDebate:

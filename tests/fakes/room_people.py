@@ -189,12 +189,12 @@ class RoomHarness:
     async def history(self) -> RoomHistory:
         return RoomHistory(await self.events())
 
-    async def submit(self, command: Command, *, reopen: bool = True) -> None:
-        """Store a submission, or what a command is read as. Without `reopen`, a closed room may refuse or ignore it."""
+    async def submit(self, command: Command) -> None:
+        """Store a submission, or what a command is read as. A closed room may refuse or ignore it."""
         await self.journal.append([build_opening(self.config)], "t")
         history = await self.history()
         if given := read_command(history, command):
-            events = build_submission_events(history, given.submission, str(history.version), self.clock, reopen=reopen)
+            events = build_submission_events(history, given.submission, str(history.version), self.clock)
             await self.journal.append(events, "t")
 
     def advance(self, **duration: float) -> None:

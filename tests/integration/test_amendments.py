@@ -262,7 +262,7 @@ async def test_the_organiser_cannot_remove_a_member_whose_decision_the_proposal_
 async def test_a_reopened_room_reads_the_lines_that_it_has_ended_and_not_its_own(team: Team) -> None:
     ids = await team.decide("day", propose(MONDAYS))
     await team.decide("new", propose("We meet on Fridays.", ends=[ids[MONDAYS]]))
-    await team.rooms.submit("new", Reopened(), reopen_as="organiser")
+    await team.rooms.submit("new", Reopened())
     assert list((await team.brief()).lines.values()) == [MONDAYS]
 
 

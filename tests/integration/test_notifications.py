@@ -206,11 +206,11 @@ async def test_a_removed_guest_is_told_and_gets_one_cancellation(group: Group) -
     await group.count("fri")
     await MembershipStore(group.postgres).leave(group.id, group.ben)
     await group.confirm(group.ben)
-    await group.room.submit(Joined(person=group.ben, name="Ben", link="link"), reopen=False)
+    await group.room.submit(Joined(person=group.ben, name="Ben", link="link"))
     await group.deliver()
-    await group.room.submit(Removed(person=group.ben), reopen=False)
+    await group.room.submit(Removed(person=group.ben))
     assert summarise(await group.deliver()) == [("Removed", "CANCEL", 12, "CANCELLED")]
-    await group.room.submit(Removed(person=group.ben, discards_vetoes=True), reopen=False)
+    await group.room.submit(Removed(person=group.ben, discards_vetoes=True))
     assert summarise(await group.deliver()) == [("Count again?",), ("Removed",)]
     assert await group.deliver() == []
 
@@ -291,7 +291,7 @@ async def test_reopening_is_announced_and_the_same_result_is_not(group: Group) -
     group.configure(wait_for_people=True)
     await group.count("fri", submission=CloseRequested())
     await group.deliver()
-    await group.count("sun", submission=Reopened(person=group.ben, stays_open=True))
+    await group.count("sun", submission=Reopened(person=group.ben))
     assert summarise(await group.deliver()) == [("Reopened",)]
     assert await group.list_kinds(group.ben) == ["decided"]
     for person in (group.ana, group.ben):
@@ -347,7 +347,7 @@ async def test_latecomer_is_told_the_decision_but_not_booked(group: Group) -> No
     await group.confirm(cy)
     await group.count("fri")
     await group.deliver()
-    await group.room.submit(Joined(person=cy, name="Cy"), reopen=False)
+    await group.room.submit(Joined(person=cy, name="Cy"))
     assert summarise(await group.deliver()) == [("Decided",)]
 
 
@@ -365,7 +365,7 @@ async def test_departure_concerns_only_its_person(group: Group, departure: Any, 
     await group.confirm(group.ben)
     await group.count("fri")
     await group.deliver()
-    await group.room.submit(departure(person=group.ben), reopen=False)
+    await group.room.submit(departure(person=group.ben))
     assert summarise(await group.deliver()) == expected
 
 

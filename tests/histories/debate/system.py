@@ -5,8 +5,6 @@ from copy import deepcopy
 from datetime import timedelta
 from typing import Any
 
-from negotiation.reopening import Role
-
 from negotiation.admission import build_withdrawal
 from negotiation.commands import Command, TakeSeat
 from negotiation.debate.mediator_llm import LlmMediator
@@ -67,11 +65,11 @@ class System:
         await self._rooms.open(config.replace(is_plan=group.is_plan), plan=plan)
         await self._catch_up()
 
-    async def submit(self, command: Command | TakeSeat, reopen_as: Role | None = None, key: str | None = None) -> bool:
+    async def submit(self, command: Command | TakeSeat, key: str | None = None) -> bool:
         """Store a command without running the room, and return whether it was accepted."""
         self.clock.advance(timedelta(seconds=1))
         try:
-            await self._rooms.submit(_ROOM, command, reopen_as=reopen_as, key=key)
+            await self._rooms.submit(_ROOM, command, key=key)
         except RequestError as error:
             assert error.status == 409, error
             return False

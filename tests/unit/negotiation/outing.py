@@ -28,7 +28,7 @@ class Outing(RoomHarness):
         for twin in self.twins:
             twin.asked.clear()
         for submission in submissions:
-            await self.submit(submission, reopen=False)
+            await self.submit(submission)
         return await self.room(*self.twins, chat=self.chat, **parts).run()
 
     async def record(self) -> str:

@@ -39,7 +39,7 @@ class ScriptedPoll(RoomHarness):
 
     async def count(self, *commands: Command) -> Result:
         for command in commands:
-            await self.submit(command, reopen=False)
+            await self.submit(command)
         return await self.room(*self.twins.values()).run()
 
     async def vote(self, ballots: str) -> Result:

@@ -177,7 +177,7 @@ async def test_a_further_objection_lifts_no_veto():
 
 async def test_a_veto_makes_a_room_wait_for_the_answer_to_its_revision():
     room = await start(PIZZA, SUSHI, wait_for_people=False)
-    await room.send(VETO, reopen_as="member")
+    await room.send(VETO)
     await room.pause()
     assert (await room.show()).status == "open"
 

@@ -40,7 +40,7 @@ async def test_a_motion_ends_lines_unless_it_is_refused(group: Group, answer: st
     assert [line.id for line in (await group.read(room, "ana")).poll.ends] == ["line"]
     for person in group.twins:
         await group.vote(room, person, option=answer)
-    result = await group.submit(room, CloseRequested(), reopen=False)
+    result = await group.submit(room, CloseRequested())
 
     assert (result.winner.label, result.ends) == (answer, ("line",) if is_ended else ())
     assert ("This ends what the room" in str((await group.read(room, "ana")).record)) == is_ended
@@ -84,10 +84,10 @@ async def test_an_ended_meeting_is_free_for_a_leaver_until_its_ending_is_cancell
     for person in ("ana", "ben"):
         await group.vote(room, person, option="Park")
     for step in steps if leaves == "before" else reversed(steps):
-        await group.submit(room, step, reopen=False)
+        await group.submit(room, step)
     assert [await count_booked(group, person) for person in ("ana", "cy")] == [0, 0]
 
-    await group.submit(room, RoomCancelled(), reopen=False)
+    await group.submit(room, RoomCancelled())
     assert [await count_booked(group, person) for person in ("ana", "cy")] == [1, 1]
 
 

@@ -165,7 +165,7 @@ async def test_a_closed_plan_keeps_its_hours_until_it_is_reopened_or_cancelled()
     await group.world.journal.append(reopening, "test")
     assert (await group.submit(second, Reopened())).winner
     assert not (await group.submit(first)).winner
-    await group.submit(second, RoomCancelled(), reopen=False)
+    await group.submit(second, RoomCancelled())
     assert (await group.submit(first, Reopened())).winner
 
 
@@ -186,7 +186,7 @@ async def test_a_room_takes_over_the_hours_of_the_task_that_it_ends_until_it_is_
     assert await fits(group, third)
 
     for room in (second, third):
-        await group.submit(room, RoomCancelled(), reopen=False)
+        await group.submit(room, RoomCancelled())
     assert not await fits(group, await plan(group, "roof", 5))
 
 

@@ -47,7 +47,7 @@ class Rehearsal(RoomHarness):
 
     async def count(self, *submissions: Command) -> RoomHistory:
         for submission in submissions:
-            await self.submit(submission, reopen=False)
+            await self.submit(submission)
         with suppress(RoomSuspended):
             await self.room(*self.twins.values()).run()
         return await self.history()
@@ -89,7 +89,7 @@ async def test_without_an_expected_number_only_the_organiser_or_the_deadline_clo
     assert (await room.vote("cleo", "early")).status == "open"
     assert (await room.count(CloseRequested())).closed_by == "organiser"
     room.advance(days=4)
-    assert (await room.count(Reopened(stays_open=True))).status == "open"
+    assert (await room.count(Reopened())).status == "open"
     await room.count(DeadlineChanged(closes_at=room.clock.now() + HOUR))
     room.advance(hours=1)
     with pytest.raises(RequestError, match="Voting has ended"):
@@ -167,7 +167,7 @@ async def test_a_room_that_the_twins_could_not_decide_asks_nothing_and_takes_a_v
     assert not (await room.count()).list_open_questions()
     with pytest.raises(RequestError, match="closed"):
         await room.vote("ana", "late")
-    await room.submit(CastVote("ana", "late"), reopen=True)
+    await room.submit(CastVote("ana", "late"))
     assert get_decided(await room.count()) == "late"
 
 
@@ -178,7 +178,7 @@ async def test_a_closed_room_takes_other_options_only_if_reopened() -> None:
     change = ListsReviewed(lists=(when.replace(options=when.options[:1]),))
     with pytest.raises(RequestError, match="closed"):
         await room.count(change)
-    await room.submit(change, reopen=True)
+    await room.submit(change)
     assert (await room.count()).status == "open"
 
 
@@ -188,7 +188,7 @@ async def test_vote_that_arrives_as_the_room_closes_is_counted(monkeypatch: pyte
 
     async def vote_first(events: Any, *arguments: Any, **options: Any) -> Any:
         if select(events, ResultReached) and not (await room.history()).submissions:
-            await room.submit(CastVote("ana", "late"), reopen=False)
+            await room.submit(CastVote("ana", "late"))
         return await append(events, *arguments, **options)
 
     monkeypatch.setattr(room.journal, "append", vote_first)

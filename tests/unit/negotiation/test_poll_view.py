@@ -103,7 +103,7 @@ async def test_an_option_goes_with_the_words_that_proposed_it_unless_it_was_adop
     await poll.count(*[CloseRequested()] * is_adopted)
 
     position = (await poll.history()).conversation.openings["ana"].position
-    await poll.submit(Withdrawal(person="ana", message=position.id), reopen=False)
+    await poll.submit(Withdrawal(person="ana", message=position.id))
     assert ("Zardoz" in await read_everything(poll, "ben")) == is_adopted
     await poll.count()
     assert ("Zardoz" in await read_everything(poll, "ben")) == is_adopted
@@ -193,7 +193,7 @@ async def test_tasks_are_listed_by_person() -> None:
 async def test_a_reopened_room_says_what_holds_and_what_it_replaces() -> None:
     poll = ScriptedPoll().rate("43 43 43")
     await poll.count(CloseRequested())
-    await poll.count(Reopened(stays_open=True), CastVote("ana", "Heat"), CastVote("ben", "Heat"))
+    await poll.count(Reopened(), CastVote("ana", "Heat"), CastVote("ben", "Heat"))
     assert "Its earlier result holds until it closes again: Alien." in await poll.record()
     await poll.count(CloseRequested())
     assert "This replaces its earlier result: Alien." in await poll.record()

@@ -139,7 +139,7 @@ async def test_news_reaches_the_rooms_that_are_still_open(group: Group, rooms: R
     closing = await group.decide("Pizza", "Sushi", expected=5)
 
     async def close_and_commit(events: Sequence[NewEvent]) -> list[StoredEvent]:
-        await group.submit(closing, CloseRequested(), reopen=False)
+        await group.submit(closing, CloseRequested())
         return await group.world.journal.append(events, "test")
 
     stored = await rooms.submit_to_all([closing, "deleted", room], ContextChanged(), close_and_commit)

@@ -31,7 +31,7 @@ async def test_it_equals_what_the_events_give_after_each_result() -> None:
     for submission in (
         CastVote("ana", "up"),
         CloseRequested(),
-        Reopened(stays_open=True),
+        Reopened(),
         RoomCancelled(),
     ):
         await room.submit(submission)

@@ -81,7 +81,7 @@ async def test_what_somebody_cannot_afford_waits_for_the_closing(group: PayingGr
     result = await group.submit(room, CloseRequested())
     assert (group.payers, result.outcome, result.provisional) == (["ana"] * 3, "decided", False)
 
-    result = await group.submit(room, Reopened(person="cara"), reopen=False)
+    result = await group.submit(room, Reopened(person="cara"))
     state = await group.read(room, "ben")
     assert (group.payers, state.status, result.provisional) == ([], "closed", False)
 

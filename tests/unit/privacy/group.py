@@ -133,19 +133,19 @@ class Group:
         return RoomHistory(await self.world.journal.read(room_address(room), limit=10_000))
 
     async def submit(self, room: str, *submissions: Submission, reopen: bool = True) -> Result:
-        """Store the submissions and count again. Without `reopen`, a closed room may refuse or ignore them."""
+        """Store the submissions and count again. A closed room may refuse or ignore them."""
         world = self.world
         for submission in submissions:
             history = await self.get_history(room)
-            events = build_submission_events(history, submission, str(history.version), world.clock, reopen=reopen)
+            events = build_submission_events(history, submission, str(history.version), world.clock)
             await world.journal.append(events, "test")
         history = await self.get_history(room)
         return await self.run(history.opening)
 
     async def vote(self, room: str, person: str, **body: Any) -> Result:
-        """Cast a vote with the fields of `CastVote`, if the room takes it without being reopened."""
+        """Cast a vote with the fields of `CastVote`."""
         vote = CastVote(person, **body).parse(await self.get_history(room)).submission
-        return await self.submit(room, vote, reopen=False)
+        return await self.submit(room, vote)
 
     async def view(self, room: str, person: str, *, insider: bool = True) -> RoomView:
         events = await self.world.journal.read(room_address(room))

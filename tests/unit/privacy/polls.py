@@ -42,7 +42,7 @@ class Poll:
         await self.submit(AnswerQuestion(person, question.id, text).read(history).submission)
 
     async def submit(self, submission: Submission) -> None:
-        await self.group.submit(self.room, submission, reopen=False)
+        await self.group.submit(self.room, submission)
 
     async def read(self, person: str) -> RoomState:
         return await self.group.read(self.room, person, insider=person in self.group.twins)

@@ -78,7 +78,7 @@ async def open_room(group: Group, **terms: Any) -> str:
 async def comment(group: Group, room: str, text: str, person: str = "ana", replies_to: str | None = None) -> Message:
     group.world.clock.advance(timedelta(seconds=1))
     message = write_comment(await group.get_history(room), person, text, replies_to)
-    await group.submit(room, message, reopen=False)
+    await group.submit(room, message)
     return message
 
 
@@ -278,7 +278,7 @@ async def test_a_comment_is_read_with_its_room_and_without_secrets(group: Group,
     await comment(group, room, "Is there a bus?", "ben")
     await comment(group, room, "Not me!", replies_to=asked.id)
     if is_withdrawn:
-        await group.submit(room, write_withdrawal(await group.get_history(room), asked.id, "ben"), reopen=False)
+        await group.submit(room, write_withdrawal(await group.get_history(room), asked.id, "ben"))
 
     await group.list_quotes("ana")
     assert "What shall we have for dinner?" in model.prompt

@@ -94,16 +94,16 @@ class Table(Group):
 
     async def comment(self, text: str) -> Message:
         comment = write_comment(await self.get_history(self.room), "ana", text)
-        await self.submit(self.room, comment, reopen=False)
+        await self.submit(self.room, comment)
         return comment
 
     async def take_back(self, how: str, marker: str = "zqxsaid") -> None:
         if how == "withdraw":
             position = (await self.get_history(self.room)).conversation.openings["ana"].position
             withdrawal = write_withdrawal(await self.get_history(self.room), position.id, "ana")
-            await self.submit(self.room, withdrawal, reopen=False)
+            await self.submit(self.room, withdrawal)
         elif how == "leave":
-            await self.submit(self.room, Left(person="ana"), reopen=False)
+            await self.submit(self.room, Left(person="ana"))
         elif how == "forget":
             await self.chat("ana", f"Forget what I said about {marker}.")
         elif how == "only_vote":
@@ -198,7 +198,7 @@ async def test_taking_back_an_entry_that_was_only_read_is_no_event_in_a_room(how
 async def test_only_an_erasure_hides_what_does_not_cite_its_entry(is_erasure: bool, shown: set[str]) -> None:
     table = await debate_without_citing_jazz()
     jazz = await table.find_entry("ana", "jazz")
-    await table.submit(table.room, Withdrawal(person="ana", sources=[jazz], is_erasure=is_erasure), reopen=False)
+    await table.submit(table.room, Withdrawal(person="ana", sources=[jazz], is_erasure=is_erasure))
     assert await table.find_shown() == shown
 
 
@@ -239,7 +239,7 @@ async def test_a_withdrawn_comment_takes_later_prose_with_it_but_not_what_was_sa
     await table.submit(room, PassRequested())
     await table.submit(room, CloseRequested())
     assert "zqxcomment" in str((await table.read(room, "ben")).record)
-    await table.submit(room, Withdrawal(person="ana", message=comment.id), reopen=False)
+    await table.submit(room, Withdrawal(person="ana", message=comment.id))
     assert await table.find_shown() == {"zqxsaid"}
     assert [message for message in (await table.read(room, "ben")).conversation if message.text] == earlier
 
@@ -264,7 +264,7 @@ async def test_ordinary_life_takes_nothing_back() -> None:
     await table.take_back("not_any_more")
     await table.take_back("group", "zqxquiet")
     await table.allow("cleo", mode="speak_for_me")
-    await table.submit(room, Withdrawal(person="ana", message=(await table.comment("Thanks!")).id), reopen=False)
+    await table.submit(room, Withdrawal(person="ana", message=(await table.comment("Thanks!")).id))
     after = await table.read(room, "ben")
     assert (after.conversation[:-1], after.record) == (before.conversation, before.record)
 
@@ -274,7 +274,7 @@ async def test_admitting_guests_hides_what_was_written_from_posts() -> None:
     await post(table, "ana", "Dinner with pizza is zqxposted.")
     room = await table.debate(wait_for_people=True)
     assert "zqxposted" in await table.find_shown()
-    await table.submit(room, GuestsAdmitted(), reopen=False)
+    await table.submit(room, GuestsAdmitted())
     assert await table.find_shown(GUEST) == {"zqxsaid"}
 
 
@@ -288,7 +288,7 @@ async def test_redaction_leaves_the_result_and_a_room_that_reopens() -> None:
     used = [
         id for contribution in (await table.get_history(room)).conversation.contributions for id in contribution.ids
     ]
-    await table.submit(room, Withdrawal(person="ana", sources=used), reopen=False)
+    await table.submit(room, Withdrawal(person="ana", sources=used))
 
     events = await table.list_events()
     hidden = HiddenWords(RoomHistory(events), "ana")

@@ -180,7 +180,7 @@ async def test_a_vote_cannot_test_which_options_lead_in_secret() -> None:
 async def test_a_secret_poll_shows_only_its_closings_even_afterwards() -> None:
     poll = await Poll.open(FILMS, secret=True)
     await poll.vote(ana="ny", ben="y~", cem="y~")
-    await poll.submit(Reopened(person="cem", stays_open=True))
+    await poll.submit(Reopened(person="cem"))
     await poll.vote(cem="ny")
     await poll.submit(CloseRequested())
     view = await poll.group.view(poll.room, "ben")
@@ -219,7 +219,7 @@ async def test_only_a_second_result_says_what_changed() -> None:
     poll = await Poll.open(FILMS)
     await poll.vote(ana="y~", ben="y~", cem="~y")
     assert "earlier result" not in str(await poll.read_text("cem"))
-    await poll.submit(Reopened(person="ana", stays_open=True))
+    await poll.submit(Reopened(person="ana"))
     await poll.vote(ben="~y")
     headline, *_, note = await poll.read_text("cem")
     assert headline == "Heat leads. 3 have answered."

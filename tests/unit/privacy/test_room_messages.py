@@ -174,7 +174,7 @@ async def test_comments_have_a_limit(group: Group) -> None:
 
 async def test_a_removal_silences_nobody(group: Group) -> None:
     room = await group.decide("sushi", "pizza")
-    await group.submit(room, Removed(person="ana"), reopen=False)
+    await group.submit(room, Removed(person="ana"))
     for reader, insider in (("ana", False), ("ben", True)):
         assert "Ana's twin" in {
             x.label for x in (await group.read(room, reader, insider=insider)).conversation if x.text

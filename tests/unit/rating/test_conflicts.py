@@ -133,7 +133,7 @@ async def test_a_latecomer_brings_their_constraints(group: Group) -> None:
     await tell(group, "cy", ALLERGY)
     room = await decide(group, DINNER, participants=("ana", "ben"))
     assert await check(group, room, "cy") is None
-    await group.submit(room, Joined(person="cy", name="Cy"), reopen=False)
+    await group.submit(room, Joined(person="cy", name="Cy"))
     assert (await check(group, room, "cy")).is_hard
 
 

@@ -56,7 +56,7 @@ def make_room(*moves: Any, **ana: Any) -> DebateHarness:
 async def erase_ana(room: DebateHarness) -> list[StoredEvent]:
     """Return the room's events as an erasure of Ana's entries leaves them."""
     sources = ("ana-view", "ana-note", "ana-secret", "no-pizza")
-    await room.submit(Withdrawal(person="ana", sources=sources, is_erasure=True), reopen=False)
+    await room.submit(Withdrawal(person="ana", sources=sources, is_erasure=True))
     hidden = HiddenWords(await room.history())
     return [stored.with_event(remove_evidence(hidden.redact(stored), "ana", sources)) for stored in await room.events()]
 

@@ -33,7 +33,7 @@ class Poll(RoomHarness):
 
     async def count(self, *commands: Command) -> None:
         for command in commands or [ContextChanged()]:
-            await self.submit(command, reopen=False)
+            await self.submit(command)
             await self.room(*self.twins).run()
 
     async def list_told(self) -> set[str]:
@@ -63,7 +63,7 @@ async def test_a_poll_does_not_announce_what_leads(terms: dict[str, Any]) -> Non
 
 async def test_a_changed_result_names_the_one_before() -> None:
     poll = Poll(DINNER, TASTES, TASTES)
-    await poll.count(CloseRequested(), Reopened(stays_open=True))
+    await poll.count(CloseRequested(), Reopened())
     await poll.count(CastVote("ana", "sushi"), CastVote("ben", "sushi"), CloseRequested())
     assert (await poll.read_notice("changed", "cem"))[1:] == ["Dropped: pizza"]
 
