@@ -129,8 +129,6 @@ CREATE TRIGGER count_erased AFTER UPDATE OF kind ON event FOR EACH ROW WHEN (old
     'message_sent', 'message_answered')) EXECUTE FUNCTION count_sources();
 CREATE TRIGGER count_new AFTER INSERT ON event FOR EACH ROW WHEN (new.kind IN ('document_imported', 'message_sent',
     'message_answered')) EXECUTE FUNCTION count_sources();
-CREATE TRIGGER index_room AFTER INSERT ON event FOR EACH ROW WHEN (new.kind IN ('opened', 'submission', 'result',
-    'summary')) EXECUTE FUNCTION index_room();
 CREATE TRIGGER index_terms AFTER INSERT ON event FOR EACH ROW WHEN (new.kind IN ('note_added', 'passage_shared',
     'message_posted')) EXECUTE FUNCTION index_terms();
 CREATE TRIGGER mark_importing_room AFTER INSERT ON event FOR EACH ROW WHEN (new.kind = 'position' AND (new.payload #>
@@ -147,8 +145,6 @@ CREATE TRIGGER queue_reminders AFTER INSERT ON event FOR EACH ROW WHEN (new.kind
 CREATE TRIGGER queue_room_notifications AFTER INSERT ON event FOR EACH ROW WHEN ((new.kind IN ('opened', 'submission',
     'result', 'action')) AND new.stream ~~ 'room/%' AND (COALESCE(new.payload #>> '{submission,kind}', '') <> ALL
     (ARRAY['vote', 'comment']))) EXECUTE FUNCTION queue_room_notifications();
-CREATE TRIGGER redact_room AFTER UPDATE OF payload ON event FOR EACH ROW WHEN (old.kind IN ('opened', 'result',
-    'summary')) EXECUTE FUNCTION redact_room();
 CREATE TRIGGER refuse_crossed_closing AFTER INSERT ON event FOR EACH ROW WHEN (new.kind IN ('submission', 'result'))
     EXECUTE FUNCTION refuse_crossed_closing();
 CREATE TRIGGER refuse_erased AFTER INSERT ON event REFERENCING NEW TABLE AS written FOR EACH STATEMENT EXECUTE FUNCTION
@@ -611,7 +607,7 @@ CREATE TABLE message_receipt (
 );
 CREATE INDEX message_receipt_task ON message_receipt (task) WHERE context <> '';
 
--- An index of rooms, by which lists find and show them without their events. Triggers write it in the transaction that
+-- An index of rooms, by which lists find and show them without their events. It is written in the transaction that
 -- appends or redacts an event.
 CREATE TABLE room (
     stream           text NOT NULL,
@@ -634,8 +630,7 @@ CREATE TABLE room (
     handled_version  bigint NOT NULL DEFAULT 0,
     -- how much the summary includes;
     summary_version  bigint,
-    -- and the events from which `summary` and `closings`, and `questions`, are copied.
-    summary_source   bigint,
+    -- and the result from which `questions` are copied.
     result_version   bigint,
     -- The event that stands for it as evidence: its latest result, or else its opening.
     evidence_id      uuid NOT NULL,
@@ -1482,114 +1477,6 @@ BEGIN
     INSERT INTO faithfulness (person, transaction_id)
     SELECT uid, changed.transaction_id FROM person WHERE changed.stream ^@ 'twin/' AND uid = split_part(changed.stream, '/', 2)
     ON CONFLICT (person) DO UPDATE SET revision = excluded.revision, report = NULL, transaction_id = excluded.transaction_id;
-    RETURN NULL;
-END $$;
-
-CREATE FUNCTION heading_of(config jsonb) RETURNS text LANGUAGE sql STABLE
-RETURN (
-    SELECT jsonb_object_agg(key, value) || jsonb_build_object('title', config -> 'title')
-    FROM jsonb_each(config -> 'question') WHERE key IN ('id', 'room', 'project', 'text', 'asked_at', 'opened_by')
-)::text;
-
-CREATE FUNCTION index_opening(e event) RETURNS void LANGUAGE plpgsql AS $$
-DECLARE
-    given jsonb := e.payload #> '{config,question}';
-    first_status text := CASE WHEN e.payload #> '{config,confirm}' = 'true' THEN 'draft' ELSE 'open' END;
-BEGIN
-    INSERT INTO room (stream, project, proposal, opened_at, status, stage, stage_at, input_version,
-                      evidence_id, evidence_at, opener, asked, transaction_id)
-    VALUES (e.stream, given ->> 'project', given ->> 'id', e.recorded_at,
-            first_status, first_status, e.occurred_at, e.version,
-            e.id, e.occurred_at, e.payload #>> '{config,opener}', heading_of(e.payload -> 'config'), e.transaction_id);
-    INSERT INTO room_participant (stream, person, is_current, is_opener, project, opened_at, transaction_id)
-    SELECT e.stream, uid, given -> 'participants' ? uid, uid IS NOT DISTINCT FROM given ->> 'opened_by',
-           given ->> 'project', e.recorded_at, e.transaction_id
-    FROM (SELECT jsonb_array_elements_text(given -> 'participants') UNION SELECT given ->> 'opened_by') AS named (uid)
-    WHERE uid IS NOT NULL;
-END $$;
-
--- The status changes as in negotiation/state.py.
-CREATE FUNCTION index_input(e event) RETURNS void LANGUAGE plpgsql AS $$
-DECLARE
-    change text := e.payload #>> '{submission,kind}';
-BEGIN
-    UPDATE room SET input_version = e.version WHERE stream = e.stream AND change IS DISTINCT FROM 'comment';
-    IF change = 'understanding' THEN
-        UPDATE room SET status = 'open', stage = 'open', stage_at = e.occurred_at WHERE stream = e.stream AND status = 'draft';
-    ELSIF change = 'reopen' THEN
-        UPDATE room SET status = 'open', over_at = 'infinity' WHERE stream = e.stream AND status = 'closed';
-    ELSIF change = 'cancel' THEN
-        UPDATE room SET status = 'cancelled', stage = replace(stage, 'draft', 'open'), over_at = '-infinity' WHERE stream = e.stream;
-    ELSIF change IN ('join', 'leave', 'remove') THEN
-        INSERT INTO room_participant (stream, person, is_current, was_removed, project, opened_at, transaction_id)
-        SELECT stream, e.payload #>> '{submission,person}', change = 'join', change = 'remove', project, opened_at, e.transaction_id
-        FROM room WHERE stream = e.stream
-        ON CONFLICT (stream, person) DO UPDATE SET is_current = excluded.is_current, was_removed = excluded.was_removed;
-    END IF;
-END $$;
-
-CREATE FUNCTION index_result(e event) RETURNS void LANGUAGE plpgsql AS $$
-DECLARE
-    outcome text := e.payload #>> '{result,outcome}';
-BEGIN
-    UPDATE room
-    SET result_version = e.version, questions = e.payload #>> '{result,questions}', evidence_id = e.id, evidence_at = e.occurred_at
-    WHERE stream = e.stream;
-    IF e.payload ->> 'closed_by' IS NOT NULL THEN
-        UPDATE room
-        SET status = replace(status, 'open', 'closed'), stage_at = e.occurred_at,
-            stage = CASE WHEN outcome IN ('cancelled', 'failed') THEN outcome ELSE 'completed' END
-        WHERE stream = e.stream;
-    END IF;
-END $$;
-
-CREATE FUNCTION index_summary(e event) RETURNS void LANGUAGE plpgsql AS $$
-DECLARE
-    given jsonb := nullif(e.payload -> 'summary', 'null');
-BEGIN
-    UPDATE room
-    SET summary = given - '{closings,over_at,period}'::text[], closings = given ->> 'closings',
-        summary_version = (given ->> 'version')::bigint, summary_source = e.version,
-        over_at = CASE WHEN status = 'closed' THEN coalesce(given ->> 'over_at', 'infinity')::timestamptz ELSE over_at END,
-        period = CASE WHEN given ->> 'period' IS NOT NULL
-            THEN tstzrange((given #>> '{period,0}')::timestamptz, (given #>> '{period,1}')::timestamptz) END
-    WHERE stream = e.stream;
-END $$;
-
-CREATE FUNCTION index_seats(address text) RETURNS void LANGUAGE plpgsql AS $$
-DECLARE
-    r room := (SELECT room FROM room WHERE stream = address);
-    summary jsonb := r.summary;
-    asks_all boolean := r.status <> 'closed' OR summary -> 'best_attended' <> '[]';
-    people text[] := ARRAY(
-        SELECT person FROM room_participant WHERE stream = address AND asks_all AND (is_current OR is_opener)
-        UNION SELECT q ->> 'person' FROM jsonb_array_elements(r.questions::jsonb) q WHERE summary -> 'questions' ? (q ->> 'id'));
-BEGIN
-    UPDATE room_participant SET is_asked = person = ANY(people), is_open = r.status = 'open', over_at = r.over_at, period = r.period
-    WHERE stream = address
-      AND (is_asked, is_open, over_at, period) IS DISTINCT FROM (person = ANY(people), r.status = 'open', r.over_at, r.period);
-END $$;
-
-CREATE FUNCTION index_room() RETURNS trigger LANGUAGE plpgsql AS $$
-BEGIN
-    CASE NEW.kind
-        WHEN 'opened' THEN PERFORM index_opening(NEW);
-        WHEN 'submission' THEN PERFORM index_input(NEW);
-        WHEN 'result' THEN PERFORM index_result(NEW); PERFORM index_summary(NEW);
-        WHEN 'summary' THEN PERFORM index_summary(NEW);
-    END CASE;
-    IF NEW.kind IN ('opened', 'summary') OR NEW.payload ->> 'closed_by' IS NOT NULL
-       OR NEW.payload #>> '{submission,kind}' IN ('understanding', 'reopen', 'cancel', 'join', 'leave', 'remove') THEN
-        PERFORM index_seats(NEW.stream);
-    END IF;
-    RETURN NULL;
-END $$;
-
-CREATE FUNCTION redact_room() RETURNS trigger LANGUAGE plpgsql AS $$
-BEGIN
-    UPDATE room SET asked = coalesce(heading_of(NEW.payload -> 'config'), '{}') WHERE stream = NEW.stream AND OLD.kind = 'opened';
-    UPDATE room SET questions = NEW.payload #>> '{result,questions}' WHERE stream = NEW.stream AND result_version = NEW.version;
-    PERFORM index_summary(NEW) FROM room WHERE stream = NEW.stream AND summary_source = NEW.version;
     RETURN NULL;
 END $$;
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property, lru_cache
 
-from pydantic import BaseModel, TypeAdapter, ValidationError
+from pydantic import TypeAdapter, ValidationError
 
 from memory.journal.events import PostgresJournal, RoomQuery
 from negotiation.conflicts import AskTwin, RoomConflict, build_decision_query, find_conflict, lies_ahead
@@ -24,24 +24,12 @@ from parley.ports import Journal
 from parley.rooms.config import RoomConfig, shorten_title
 from parley.rooms.outcomes import Question
 from parley.rooms.recommendations import ConflictCause, ConflictQuery
-from parley.rooms.summary import Closing, Standing
+from parley.rooms.summary import Closing, Heading, Standing
 
 log = logging.getLogger(__name__)
 
 _CLOSINGS = TypeAdapter(tuple[Closing, ...])
 _QUESTIONS = TypeAdapter(tuple[Question, ...])
-
-
-class Heading(BaseModel, frozen=True):
-    """A room's title, and some fields of the `RoomQuestion` with which it opened."""
-
-    id: str
-    room: str
-    project: str
-    text: str
-    asked_at: datetime
-    opened_by: str | None
-    title: str
 
 
 @dataclass(frozen=True)
@@ -65,7 +53,7 @@ class ListedRoom:
         summary = summarise_room(history)
         result = history.last_count.result_event
 
-        asked = Heading(**dict(config.question), title=config.title)
+        asked = Heading.from_config(config)
         closings = _CLOSINGS.dump_json(summary.closings)
         questions = _QUESTIONS.dump_json(result.event.result.questions if result else ())
         cited = result or events[0]

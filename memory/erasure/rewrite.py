@@ -12,6 +12,7 @@ from psycopg import AsyncCursor
 from memory.erasure.inventory import PERSONAL_TABLES
 from memory.jobs import enqueue
 from memory.journal.events import append_within
+from memory.journal.room_rows import RoomRow
 from memory.journal.rows import encode_payload, normalise_event, parse_stored_event, parse_valid_events
 from memory.journal.text_queue import move_texts
 from memory.journal.uploads import FileKey
@@ -158,6 +159,7 @@ class JournalRewrite(EventRewrite):
 
         updated = original.replace(event=normalise_event(event))
         rows = await self.fetch_all("replace", id=original.id, payload=encode_payload(event))
+        await RoomRow(self._connection, updated).copy_content()
         for stream, ordinal, id, kind in rows:
             self.touched[stream][id] = kind
             self.since = min(self.since, ordinal)

@@ -12,6 +12,7 @@ from typing import Any, Literal, cast, get_args
 from psycopg.errors import UniqueViolation
 from psycopg.types.json import Jsonb
 
+from memory.journal.room_rows import changes_row, index_events
 from memory.journal.rows import encode_payload, normalise_event, parse_stored_event, parse_valid_events
 from memory.postgres import SQL, Connection, Postgres
 from parley.errors import Fenced, RequestError
@@ -410,7 +411,7 @@ class _EventWriter:
     at: datetime
 
     async def append(self, connection: Connection, batch: _EventBatch, locked: str | None = None) -> list[StoredEvent]:
-        """Write the new events in the caller's transaction, and return the stored events of all.
+        """Write the new events and their rooms' rows in the caller's transaction, and return the stored events of all.
 
         `locked` is the address of a stream that the transaction has locked already.
         """
@@ -419,13 +420,18 @@ class _EventWriter:
 
         stored = await _fetch_by_key(connection, list(batch.first))
         if new_events := [new for name, new in batch.first.items() if name not in stored]:
-            stored |= await self._write(connection, new_events, ())
+            written = await self._write(connection, new_events, ())
+            await index_events(connection, written.values())
+            stored |= written
         return batch.order_like_events(stored)
 
     async def try_fast_append(
         self, batch: _EventBatch, fences: Sequence[Fence], connection: Connection
     ) -> list[StoredEvent]:
-        """Append in one round trip. Write and return nothing if a key exists or a fence is stale."""
+        """Append in one round trip. Do nothing if a key exists, a fence is stale, or a room's row has to change too."""
+        if any(changes_row(new.event) for new in batch.events):
+            return []
+
         try:
             written = await self._write(connection, list(batch.first.values()), fences)
         except UniqueViolation:  # a concurrent writer used one of the keys

@@ -1,4 +1,66 @@
--- Finding rooms. Triggers keep the tables `room` and `room_participant` in step with the journal.
+-- Writing the index of rooms: see room_rows.py.
+
+-- name: insert_room
+INSERT INTO room (stream, project, proposal, opened_at, opener, status, stage, stage_at, input_version,
+                  evidence_id, evidence_at, asked, transaction_id)
+VALUES (%(stream)s, %(project)s, %(proposal)s, %(recorded_at)s, %(opener)s, 'draft', 'draft', %(occurred_at)s, %(version)s,
+        %(id)s, %(occurred_at)s, '{}', %(transaction_id)s);
+
+-- name: insert_room_seats
+INSERT INTO room_participant (stream, person, is_current, is_opener, project, opened_at, transaction_id)
+SELECT DISTINCT stream, uid, uid = ANY(%(participants)s), uid IS NOT DISTINCT FROM %(opened_by)s, project, opened_at, transaction_id
+FROM room, unnest(%(participants)s::text[] || %(opened_by)s::text) AS uid
+WHERE stream = %(stream)s AND uid IS NOT NULL;
+
+-- name: put_room_seat
+INSERT INTO room_participant (stream, person, is_current, was_removed, project, opened_at, transaction_id)
+SELECT stream, %(person)s, %(is_current)s, %(was_removed)s, project, opened_at, %(transaction_id)s
+FROM room WHERE stream = %(stream)s
+ON CONFLICT (stream, person) DO UPDATE SET is_current = excluded.is_current, was_removed = excluded.was_removed;
+
+-- name: room_status
+SELECT status FROM room WHERE stream = %(stream)s;
+
+-- name: set_room_status
+UPDATE room SET status = %(status)s, over_at = %(over_at)s WHERE stream = %(stream)s;
+
+-- name: set_room_stage
+UPDATE room SET stage = %(stage)s, stage_at = %(occurred_at)s WHERE stream = %(stream)s;
+
+-- name: set_room_input
+UPDATE room SET input_version = %(version)s WHERE stream = %(stream)s;
+
+-- name: set_room_heading
+UPDATE room SET asked = %(asked)s WHERE stream = %(stream)s;
+
+-- name: set_room_result
+UPDATE room SET result_version = %(version)s, questions = %(questions)s, evidence_id = %(id)s, evidence_at = %(occurred_at)s
+WHERE stream = %(stream)s AND coalesce(result_version, 0) <= %(version)s;
+
+-- name: set_room_summary
+UPDATE room
+SET summary_version = %(summary_version)s, summary = %(summary)s, closings = %(closings)s, period = %(period)s,
+    over_at = CASE WHEN status = 'closed' THEN coalesce(%(over_at)s::timestamptz, 'infinity') ELSE over_at END
+WHERE stream = %(stream)s AND coalesce(summary_version, 0) <= %(summary_version)s;
+
+-- A room may have a question for anybody, until it has closed without a time for the organiser to accept.
+-- name: copy_room_to_seats
+WITH r AS MATERIALIZED (
+    SELECT status = 'open' AS is_open, over_at, period,
+           status <> 'closed' OR summary::jsonb -> 'best_attended' <> '[]' AS asks_all,
+           ARRAY(SELECT q ->> 'person' FROM jsonb_array_elements(questions::jsonb) q
+                 WHERE q ->> 'id' IN (SELECT jsonb_array_elements_text(summary::jsonb -> 'questions'))) AS asked
+    FROM room WHERE stream = %(stream)s
+), seat AS (
+    SELECT person, (asks_all AND (is_current OR is_opener) OR person = ANY(asked)) IS true AS is_asked
+    FROM room_participant, r WHERE stream = %(stream)s
+)
+UPDATE room_participant p SET is_asked = seat.is_asked, is_open = r.is_open, over_at = r.over_at, period = r.period
+FROM seat, r
+WHERE p.stream = %(stream)s AND p.person = seat.person
+  AND (p.is_asked, p.is_open, p.over_at, p.period) IS DISTINCT FROM (seat.is_asked, r.is_open, r.over_at, r.period);
+
+-- Finding rooms.
 
 -- The summary is NULL unless it includes all of the room's input.
 -- name: listed_rooms

@@ -649,7 +649,7 @@ CREATE TABLE message_receipt (
 );
 CREATE INDEX message_receipt_task ON message_receipt (task) WHERE context <> '';
 
--- An index of rooms, by which lists find and show them without their events. Triggers write it in the transaction that
+-- An index of rooms, by which lists find and show them without their events. It is written in the transaction that
 -- appends or redacts an event.
 CREATE TABLE room (
     stream           text NOT NULL,
@@ -672,8 +672,9 @@ CREATE TABLE room (
     handled_version  bigint NOT NULL DEFAULT 0,
     -- how much the summary includes;
     summary_version  bigint,
-    -- and the events from which `summary` and `closings`, and `questions`, are copied.
+    -- the event from which `summary` is copied.
     summary_source   bigint,
+    -- and the result from which `questions` are copied.
     result_version   bigint,
     -- The event that stands for it as evidence: its latest result, or else its opening.
     evidence_id      uuid NOT NULL,

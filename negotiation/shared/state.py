@@ -36,6 +36,7 @@ from parley.events.room import (
     Submitted,
     VerdictsGiven,
     WordsRefused,
+    advance_status,
 )
 from parley.journal import StoredEvent
 from parley.options import MAX_OPTIONS, Option
@@ -50,7 +51,6 @@ from parley.rooms.submissions import (
     PlanSubmitted,
     Removed,
     Reopened,
-    RoomCancelled,
     Submission,
     Vote,
 )
@@ -441,17 +441,10 @@ def apply_event(history: RoomHistory, stored: StoredEvent) -> None:
 
 def _advance_status(history: RoomHistory, stored: StoredEvent) -> None:
     """Open, close or cancel the room if the event does so."""
-    match history.status, stored.event:
-        case "draft", RoomOpened(config=RoomConfig(confirm=False)) | Submitted(submission=ListsReviewed()):
-            history.status = "open"
-            history.open_since = stored.occurred_at
-        case "closed", Submitted(submission=Reopened()):
-            history.status = "open"
-            history.open_since = stored.occurred_at
-        case "open", ResultReached(closed_by=str()):
-            history.status = "closed"
-        case _, Submitted(submission=RoomCancelled()):
-            history.status = "cancelled"
+    status = advance_status(history.status, stored.event)
+    if status == "open" and history.status != "open":
+        history.open_since = stored.occurred_at
+    history.status = status
 
 
 def _track_summary(history: RoomHistory, stored: StoredEvent) -> None:

@@ -6,11 +6,11 @@ from parley.context import ProjectContext
 from parley.errors import LlmFailure
 from parley.events.base import Event
 from parley.options import Option
-from parley.rooms.config import CloseReason, RoomConfig
+from parley.rooms.config import CloseReason, RoomConfig, RoomStatus
 from parley.rooms.debate import Message, Opening, Source, Step
 from parley.rooms.proposals import PrivateQuestion, Proposal
 from parley.rooms.results import Result
-from parley.rooms.submissions import Submission
+from parley.rooms.submissions import ListsReviewed, Reopened, RoomCancelled, Submission
 from parley.rooms.summary import Summary
 from parley.rooms.verdicts import Check
 
@@ -208,3 +208,18 @@ RoomEvent = (
     | Submitted
     | RoundStarted
 )
+
+
+def advance_status(status: RoomStatus, event: Event) -> RoomStatus:
+    """Return a room's status after its next event. Before its first, it is a draft."""
+    match status, event:
+        case "draft", RoomOpened(config=RoomConfig(confirm=False)) | Submitted(submission=ListsReviewed()):
+            return "open"
+        case "closed", Submitted(submission=Reopened()):
+            return "open"
+        case "open", ResultReached(closed_by=str()):
+            return "closed"
+        case _, Submitted(submission=RoomCancelled()):
+            return "cancelled"
+        case _:
+            return status

@@ -1,12 +1,32 @@
 """What a room stores with every result, so that lists, the inbox and calendars need not read its events."""
 
+from typing import Self
+
 from pydantic import AwareDatetime, Field
 
 from parley.options import Facts, Meeting, Option, join_options
 from parley.records import Value
-from parley.rooms.config import CloseReason, RoomStatus
+from parley.rooms.config import CloseReason, RoomConfig, RoomStatus
 from parley.rooms.outcomes import Attendance, Awaited, Outcome, Turnout
 from parley.rooms.question import RoomQuestion
+
+
+class Heading(Value):
+    """A room's title, and some fields of the `RoomQuestion` with which it opened."""
+
+    id: str
+    room: str
+    project: str
+    text: str
+    asked_at: AwareDatetime
+    opened_by: str | None
+    title: str
+
+    @classmethod
+    def from_config(cls, config: RoomConfig) -> Self:
+        """Take the heading from the configuration with which a room opened."""
+        fields = config.question.model_dump(include=set(cls.model_fields))
+        return cls.model_validate(fields | {"title": config.title})
 
 
 class Departure(Value):
