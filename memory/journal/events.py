@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
-from itertools import count
+from itertools import count, groupby
 from typing import Any, Literal, cast, get_args
 
 from psycopg.errors import UniqueViolation
@@ -419,8 +419,10 @@ class _EventWriter:
             await _lock_streams(connection, sorted(streams), self.transaction_id)
 
         stored = await _fetch_by_key(connection, list(batch.first))
-        if new_events := [new for name, new in batch.first.items() if name not in stored]:
-            written = await self._write(connection, new_events, ())
+        new_events = [new for name, new in batch.first.items() if name not in stored]
+        # An opening is written on its own, because the triggers on the events after it read its room's row.
+        for _, events in groupby(new_events, lambda new: isinstance(new.event, RoomOpened)):
+            written = await self._write(connection, list(events), ())
             await index_events(connection, written.values())
             stored |= written
         return batch.order_like_events(stored)

@@ -1,6 +1,6 @@
 """Write the index of rooms, the tables `room` and `room_participant`, in the transaction that writes their events.
 
-The triggers on `event` run before this, and so see a room's rows as they were before the append.
+The triggers on `event` run before this, and so see a room's rows as they were before their statement.
 """
 
 from collections.abc import Iterable
