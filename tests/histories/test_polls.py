@@ -68,10 +68,10 @@ def test_a_planted_defect_breaks_a_veto_rule(defect: str, topic: str, play: Call
         play(room)
 
 
-def test_a_limit_that_comes_after_the_closing_brings_a_notice_and_counts_once_the_room_is_reopened() -> None:
+def test_a_limit_that_comes_after_the_closing_brings_a_notice_and_changes_nothing() -> None:
     with open_room("dish") as room:
         room.close(twin_down=None)
         room.add_limit(who=0, which=0, is_announced=True)
         assert list(room.system.inbox) == room.seated[:1]
-        room.reopen(stays_open=True)
-        assert room.system.history.current.result.winner.label != "Curry"
+        room.reopen()
+        assert room.system.history.current.result.winner.label == "Curry"

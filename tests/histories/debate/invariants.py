@@ -108,8 +108,6 @@ class Referee:
             if group.is_plan and self.shown:
                 assert self.shown == group.texts[-1], "a plan stands that its planner has replaced"
             self._check_waiting(state)
-        if has_closed:
-            group.stays_open = False
         self._status, self._version, self._closings = history.status, history.version, len(history.closings)
         self._shown_at_rest = self.shown
         self.may_reopen = self.must_close = False
@@ -273,9 +271,10 @@ class Referee:
         elif not (group.removed or self._has_missed_check()):
             assert not result.provisional, "provisional without a cause"
 
-        answered = sum(person.find_response(text) in ("agreed", "objected") for person in people)
-        assert (f"{answered} of {len(people)} answered" if answered else "Nobody answered") in state.record.count
-        assert ("stood in" in state.record.count) == (answered < len(people)), "the record hides that twins stood in"
+        agreed = sum(person.find_response(text) == "agreed" for person in people)
+        who = f"{agreed} of {len(people)}" if agreed else "Nobody"
+        assert state.record.count.endswith(f"{who} agreed to this wording in person."), "the record miscounts"
+        assert state.progress.turnout is None, "a decision gives another count"
         if any(person.is_possible.get((text, limit.word)) for person in people for limit in person.limits):
             self.seen.add("adopted after a limit was lifted")
 

@@ -456,15 +456,18 @@ class DebateMachine(RoomMachine):
         self._play(act, during, intents)
 
     @in_state("closed")
-    @rule(stays_open=st.booleans(), intents=_INTENTS)
-    def reopen(self, stays_open: bool, intents: Sequence[Intent] = ()) -> None:
+    @rule(intents=_INTENTS)
+    def reopen(self, intents: Sequence[Intent] = ()) -> None:
         async def act() -> None:
-            assert await self._submit(Reopened(stays_open=stays_open))
-            self._note_reopening()
-            self.group.stays_open = stays_open
-            self.group.waits |= stays_open
+            is_accepted = await self._submit(Reopened())
+            assert is_accepted != self._has_adopted(), "only an undecided room can be reopened"
+            if is_accepted:
+                self._note_reopening()
 
         self._play(act, None, intents)
+
+    def _has_adopted(self) -> bool:
+        return bool(self.system.history.list_adopted())
 
     def _note_reopening(self) -> None:
         self.referee.may_reopen = True
@@ -478,8 +481,10 @@ class DebateMachine(RoomMachine):
     @rule(during=_DURING)
     def cancel(self, during: int | None = None) -> None:
         async def act() -> None:
-            assert await self._submit(RoomCancelled())
-            self.referee.seen.add("cancelled")
+            is_accepted = await self._submit(RoomCancelled())
+            assert is_accepted != self._has_adopted(), "only an undecided room can be cancelled"
+            if is_accepted:
+                self.referee.seen.add("cancelled")
 
         self._play(act, during)
 

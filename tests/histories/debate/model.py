@@ -171,7 +171,6 @@ class Group:
     waits: bool = True
     admits_guests: bool = False
     expected: int | None = None
-    stays_open: bool = False
     texts: list[Text] = field(default_factory=list)
     words: dict[str, Word] = field(default_factory=dict)
     withdrawn: set[str] = field(default_factory=set)
@@ -202,7 +201,7 @@ class Group:
         """Whether all have come and answered, somebody is for it, and nobody is against it."""
         if self.admits_guests and self.expected is None:
             return False
-        if self.stays_open or self.is_vetoed(text) or len(self.seated) < (self.expected or 0):
+        if self.is_vetoed(text) or len(self.seated) < (self.expected or 0):
             return False
         people = self.list_seated()
         has_consent = all(

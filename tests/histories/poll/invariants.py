@@ -96,7 +96,7 @@ class Referee:
         """Check that only a closing books time, and only for those who have a seat."""
         booked = await self._system.list_bookings()
         assert booked.keys() <= self._seated.keys()
-        if not self._system.history.has_result:
+        if not self._system.history.list_adopted():
             assert not booked
         if has_closed and is_firm(result) and any(item.is_time for item in self._list_winners(result)):
             assert booked.keys() == self._seated.keys()

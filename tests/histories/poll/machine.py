@@ -222,9 +222,10 @@ class PollMachine(RoomMachine):
         self._settle(None if twin_down is None else pick(self.seated, twin_down))
 
     @in_state("closed")
-    @rule(stays_open=st.booleans())
-    def reopen(self, stays_open: bool) -> None:
-        self._submit(Reopened(stays_open=stays_open))
+    @rule()
+    def reopen(self) -> None:
+        has_adopted = bool(self.system.history.list_adopted())
+        assert self._submit(Reopened()) != has_adopted, "only an undecided room can be reopened"
         self._settle()
 
     @rule(days=st.sampled_from([1, 4]))

@@ -6,9 +6,9 @@ import pytest
 
 from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.registry import find_parser
-from negotiation.commands import CastVote
 from parley.options import Facts, Meeting
 from parley.rooms.requests import OptionRequest
+from parley.rooms.submissions import CloseRequested
 from tests.fakes.room_people import make_list
 from tests.unit.parsers.builders import make_parse_options
 from tests.unit.privacy.group import Group
@@ -29,8 +29,9 @@ async def judge(name: str, text: str, when: Meeting = HOUR) -> str:
     await group.world.upload("ana", name, text)
     group.twins["ana"] = await group.world.twin("ana")
     times = make_list("when", OptionRequest(text="Wednesday", facts=Facts(meetings=(when,))), kind="times")
-    room = await group.decide(question="When do we meet?", lists=[times])
-    result = await group.submit(room, CastVote("ben", "Wednesday").parse(await group.get_history(room)).submission)
+    room = await group.decide(question="When do we meet?", lists=[times], wait_for_people=True)
+    await group.vote(room, "ben", option="Wednesday")
+    result = await group.submit(room, CloseRequested())
     if result.winner is None:
         return result.outcome
     if result.provisional:

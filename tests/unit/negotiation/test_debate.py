@@ -131,7 +131,7 @@ async def test_nobody_rates_listed_options_and_the_mediator_may_depart_from_them
     assert mediator.briefings[0].free_times == []  # The question involves no time.
     state = await room.show()
     assert (state.status, state.winner) == ("closed", "We have both.")
-    assert state.record.count == "Nobody answered in person: AI twins stood in for all 2."
+    assert state.record.count == "Nobody agreed to this wording in person."
 
 
 @pytest.mark.parametrize(
@@ -518,4 +518,4 @@ async def test_a_plan_is_revised_in_its_room_and_binds_nobody_until_it_is_put_to
     await room.send(DeadlineChanged(closes_at=OPENED_AT + timedelta(days=2)))
     await room.send(Agree("ana", debate.proposal.id))
     await room.send(CloseRequested())
-    assert (await room.show()).record.count == "1 of 2 answered in person, and AI twins stood in for 1."
+    assert (await room.show()).record.count == "1 of 2 agreed to this wording in person."

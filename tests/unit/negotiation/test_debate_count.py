@@ -35,7 +35,7 @@ async def test_the_room_closes_when_everybody_is_for_it_and_counts_only_answers_
     await room.send(LeaveToTwin("ben"))
     state = await room.show()
     assert (state.status, state.progress.closed_by) == ("closed", "answered")
-    assert state.record.count == "1 of 2 answered in person, and AI twins stood in for 1."
+    assert state.record.count == "1 of 2 agreed to this wording in person."
 
 
 @pytest.mark.parametrize(("rating", "status"), [(1.6, "open"), (2.5, "closed"), (None, "closed")])
@@ -87,7 +87,7 @@ async def test_an_agreement_survives_a_new_explanation_but_no_room_closes_before
     assert (await room.show()).status == "open"
 
     await room.pause()
-    assert (await room.show()).record.count == "2 of 2 answered in person."
+    assert (await room.show()).record.count == "2 of 2 agreed to this wording in person."
 
 
 async def test_an_objector_counts_against_a_later_version_until_they_answer_again():
@@ -99,7 +99,7 @@ async def test_an_objector_counts_against_a_later_version_until_they_answer_agai
 
     state = await room.show()
     assert state.winner is None
-    assert state.record.headline == "Nothing was decided. No more were for the proposal than against it."
+    assert state.record.headline.startswith("Nothing was decided. No more were for the proposal than against it.")
 
 
 async def test_a_change_of_mind_counts_each_time():
@@ -125,7 +125,7 @@ async def test_a_private_veto_rules_the_proposal_out_and_names_nobody():
     assert (await room.show()).winner is None
 
 
-async def test_agree_lifts_no_doubt_and_the_answer_makes_the_decision_firm():
+async def test_agree_lifts_no_doubt_whose_question_outlasts_the_closing():
     room = await start(Debater("ana", doubts=("Luigi",)), Debater("ben"))
     await room.send(Agree("ana", ID))
     await room.send(Agree("ben", ID))
@@ -134,7 +134,8 @@ async def test_agree_lifts_no_doubt_and_the_answer_makes_the_decision_firm():
     [question] = (await room.history()).list_open_questions()
     assert (question.person, question.text) == ("ana", "Is this possible for you? “At Luigi”")
     await room.send(AnswerQuestion("ana", question.id, "Yes"))
-    assert (await room.show()).record.count == "2 of 2 answered in person."
+    history = await room.history()
+    assert (len(history.closings), history.status, history.list_open_questions()) == (1, "closed", [])
 
 
 @pytest.mark.parametrize(

@@ -17,7 +17,7 @@ from parley.llm.cause import current_cause
 from parley.options import Dish, Facts, Meeting, Task
 from parley.rooms.debate import Withdrawal
 from parley.rooms.proposals import PrivateQuestion, Proposal
-from parley.rooms.submissions import CloseRequested, DeadlineChanged, LeftToTwin, PlanSubmitted, Reopened
+from parley.rooms.submissions import CloseRequested, DeadlineChanged, Left, LeftToTwin, PlanSubmitted, Reopened
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator, make_proposal
 from tests.fakes.room_people import OPENED_AT
 
@@ -155,13 +155,13 @@ async def test_a_server_that_was_off_adopts_no_meeting_that_is_past():
     assert (state.status, state.result.outcome) == ("closed", "outdated")
 
 
-async def test_reopening_undoes_no_meeting_that_has_taken_place():
-    room = await start(meet_in(24))
-    await close(room)
+async def test_a_room_that_closed_on_a_past_meeting_gets_a_new_proposal_when_it_is_reopened():
+    room = await start(meet_in(24), SUSHI)
     room.advance(hours=30)
-    await room.send(Reopened())
+    await room.run()
+    await room.send(Reopened(person="ben"))
 
-    assert await close(room) == "We meet."
+    assert await close(room) == "We have sushi."
 
 
 # A person's own no
@@ -176,13 +176,57 @@ async def test_a_further_objection_lifts_no_veto():
 
 
 async def test_a_veto_makes_a_room_wait_for_the_answer_to_its_revision():
-    room = await start(PIZZA, SUSHI, wait_for_people=False)
+    twins = [Debater(person, rates={"pizza": 2.5}) for person in ("ana", "ben", "cleo")]
+    room = DebateHarness(ScriptedMediator([PIZZA, SUSHI]), *twins, wait_for_people=False)
+    await room.run()
+    await room.submit(Reopened(person="ben"))
     await room.send(VETO)
     await room.pause()
     assert (await room.show()).status == "open"
 
     await agree(room, SUSHI, "ana", "ben", "cleo")
     assert (await room.show()).winner == "We have sushi."
+
+
+async def test_an_objection_to_a_revision_lifts_no_veto():
+    room = await start(PIZZA, SUSHI)
+    await room.send(VETO)
+    await room.pause()
+    await room.send(Object("ben", "It is still the same evening."))
+    await room.pause()
+    await agree(room, SUSHI, "ana", "cleo")
+    assert await close(room) is None
+
+    await agree(room, SUSHI, "ben")
+    assert (await room.show()).winner == "We have sushi."
+
+
+async def test_a_veto_that_was_met_leaves_the_room_undecided_until_a_late_agreement():
+    room = await start(PIZZA, SUSHI)
+    await room.send(VETO)
+    await room.pause()
+    await agree(room, SUSHI, "ana", "cleo")
+    await close(room)
+    record = (await room.show("ana")).record
+    assert record.headline == "Nothing was decided. A veto was not lifted. An answer to the last version is missing."
+    assert record.count == ""
+
+    await agree(room, SUSHI, "ben")
+    state = await room.show()
+    assert (state.winner, state.progress.closed_by) == ("We have sushi.", "answered")
+    assert state.record.count == "3 of 3 agreed to this wording in person."
+
+
+async def test_a_decision_counts_only_the_agreements_with_which_it_closed():
+    room = await start(PIZZA)
+    await agree(room, PIZZA, "ana", "cleo")
+    await room.send(Object("ben", "Too greasy.", is_private=True))
+    await close(room)
+    await room.send(Left(person="cleo"))
+
+    state = await room.show("ana")
+    assert (state.record.count, state.debate.agreed) == ("2 of 3 agreed to this wording in person.", 2)
+    assert (state.progress.turnout, state.result.turnout) == (None, None)
 
 
 async def test_an_agreement_to_a_withdrawn_version_lifts_no_veto():

@@ -9,7 +9,7 @@ from negotiation.shared.reader import Reader
 from negotiation.view import RoomView
 from parley.errors import RequestError
 from parley.plan import list_plan_lines
-from parley.rooms.submissions import CloseRequested, Left, RoomCancelled
+from parley.rooms.submissions import CloseRequested, Left
 from serving.notifications.calendar_events import Removal, RoomCalendar
 from serving.room_index import ListedRoom
 from tests.unit.negotiation.polls import is_firm
@@ -75,7 +75,7 @@ async def test_a_meeting_does_not_stand_in_the_way_of_the_room_that_ends_it(grou
 
 
 @pytest.mark.parametrize("leaves", ["before", "after"])
-async def test_an_ended_meeting_is_free_for_a_leaver_until_its_ending_is_cancelled(group: Group, leaves: str) -> None:
+async def test_an_ended_meeting_is_free_for_a_leaver(group: Group, leaves: str) -> None:
     lines = await list_lines(group, await decide(group, WHEN))
     room = await open_room(group, PLACE, ends=lines)
     assert await count_booked(group, "cy") == 1
@@ -86,9 +86,6 @@ async def test_an_ended_meeting_is_free_for_a_leaver_until_its_ending_is_cancell
     for step in steps if leaves == "before" else reversed(steps):
         await group.submit(room, step)
     assert [await count_booked(group, person) for person in ("ana", "cy")] == [0, 0]
-
-    await group.submit(room, RoomCancelled())
-    assert [await count_booked(group, person) for person in ("ana", "cy")] == [1, 1]
 
 
 async def test_only_the_lines_that_hold_can_conflict(group: Group) -> None:

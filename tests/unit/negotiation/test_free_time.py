@@ -7,7 +7,6 @@ import pytest
 
 from actors.profile.selection import select_for_project
 from actors.profile.validity import resolve_entries
-from negotiation.shared.journal import build_submission_events
 from parley.events.project import TaskMarked
 from parley.journal import NewEvent
 from parley.plan import list_plan_lines
@@ -19,7 +18,7 @@ from parley.profile.tastes import Preference
 from parley.profile.time import Availability
 from parley.profile.work import Capacity
 from parley.rooms.requests import ListRequest
-from parley.rooms.submissions import CloseRequested, Reopened, RoomCancelled
+from parley.rooms.submissions import CloseRequested
 from parley.schedule import Interval, Period, Recurrence, load_zone
 from tests.fakes.events import make_time_booked
 from tests.unit.negotiation.task_plans import task
@@ -153,20 +152,12 @@ async def test_a_booked_meeting_takes_its_hours_from_tasks() -> None:
     assert await fits(group, await plan(group, "roof", 32, WEEK))
 
 
-async def test_a_closed_plan_keeps_its_hours_until_it_is_reopened_or_cancelled() -> None:
+async def test_a_closed_plan_keeps_its_hours() -> None:
     group = await gather(10)
-    first = await plan(group, "zebra backend", 20)
-    assert (await group.submit(first, Reopened())).winner
+    assert await fits(group, await plan(group, "zebra backend", 20))
     second = await plan(group, "backend tests", 20)
     assert not await fits(group, second)
     assert "zebra" not in await group.read_everything(second, "ben")
-
-    reopening = build_submission_events(await group.get_history(first), Reopened(), "again", group.world.clock)
-    await group.world.journal.append(reopening, "test")
-    assert (await group.submit(second, Reopened())).winner
-    assert not (await group.submit(first)).winner
-    await group.submit(second, RoomCancelled())
-    assert (await group.submit(first, Reopened())).winner
 
 
 async def find_line(group: Group, room: str) -> str:
@@ -175,18 +166,14 @@ async def find_line(group: Group, room: str) -> str:
     return line.id
 
 
-async def test_a_room_takes_over_the_hours_of_the_task_that_it_ends_until_it_is_cancelled() -> None:
+async def test_a_room_takes_over_the_hours_of_the_task_that_it_ends() -> None:
     group = await gather(10)
     line = await find_line(group, await plan(group, "backend", 20))
     assert not await fits(group, await plan(group, "backend tests", 5))
 
     second = await plan(group, "backend tests", 5, ends=[line])
     assert (await group.submit(second, CloseRequested())).ends == (line,)
-    third = await plan(group, "maps", 15)
-    assert await fits(group, third)
-
-    for room in (second, third):
-        await group.submit(room, RoomCancelled())
+    assert await fits(group, await plan(group, "maps", 15))
     assert not await fits(group, await plan(group, "roof", 5))
 
 

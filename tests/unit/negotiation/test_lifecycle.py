@@ -8,15 +8,16 @@ from unittest.mock import AsyncMock
 import pytest
 
 from negotiation.closing import MAX_FAILURES
-from negotiation.commands import CastVote, Command
+from negotiation.commands import CastVote, Command, VacateSeat
 from negotiation.room import Room
 from negotiation.shared.deadline import find_deadline
-from negotiation.shared.journal import RoomJournal, RoomSuspended
+from negotiation.shared.journal import RoomJournal, RoomSuspended, build_submission_event
 from negotiation.shared.state import RoomHistory
 from parley.clock import FixedClock
+from parley.context import ProjectContext
 from parley.errors import RequestError
 from parley.events.room import ResultReached
-from parley.events.twin import TimeBooked
+from parley.events.twin import ResultRemembered, TimeBooked
 from parley.journal import select
 from parley.rooms.outcomes import Question
 from parley.rooms.submissions import (
@@ -34,6 +35,7 @@ from parley.schedule import Period
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, answer, make_config, make_list, make_time
 
 HOUR = timedelta(hours=1)
+BOTH = {"early": 5, "late": 5}
 
 
 class Rehearsal(RoomHarness):
@@ -87,6 +89,8 @@ async def test_without_an_expected_number_only_the_organiser_or_the_deadline_clo
     room = Rehearsal(wait_for_people=True)
     await room.vote("ben", "early")
     assert (await room.vote("cleo", "early")).status == "open"
+    room.twins["ben"].rules_out = frozenset({"late"})
+    await room.count(CastVote("cleo", scores={"early": 0}), ProfileChanged(person="ben"))
     assert (await room.count(CloseRequested())).closed_by == "organiser"
     room.advance(days=4)
     assert (await room.count(Reopened())).status == "open"
@@ -133,53 +137,79 @@ async def test_closed_room_changes_its_seats_but_not_its_decision() -> None:
     room = Rehearsal(expected=3)
     closed = await room.count(CloseRequested())
     room.twins["ben"].rules_out = frozenset({"early"})
-    with pytest.raises(RequestError, match="closed"):
-        await room.vote("ben", "late")
     later = (ProfileChanged(person="ben"), Left(person="cleo"), Joined(person="dev", name="Dev"), CloseRequested())
     assert (await room.count(*later)).current.number == closed.current.number
     assert [await room.is_booked(twin) for twin in room.twins] == [True, True, False, False]
-    assert get_decided(await room.count(Reopened(person="ben"), CloseRequested())) == "late"
-    await room.count(RoomCancelled())
-    assert not any([await room.is_booked(twin) for twin in room.twins])
 
 
-async def test_person_who_returns_is_booked_again() -> None:
+async def close_undecided(**terms: Any) -> Rehearsal:
+    """Return a room in which all have answered, and Ben has said No to both times."""
+    room = Rehearsal(expected=3, **terms)
+    votes = CastVote("ana", scores=BOTH), CastVote("cleo", scores=BOTH), CastVote("ben", scores={"early": 0, "late": 0})
+    history = await room.count(*votes)
+    assert (history.closed_by, history.decision.result.outcome) == ("answered", "all_vetoed")
+    return room
+
+
+@pytest.mark.parametrize("terms", [{}, {"expected": 3}])
+@pytest.mark.parametrize("change", [Reopened(person="ben"), RoomCancelled(), CastVote("ben", "late")])
+async def test_a_room_that_has_adopted_something_is_final(terms: dict[str, Any], change: Command) -> None:
+    room, _ = await close_in_doubt("ben", **terms)
+    with pytest.raises(RequestError, match="final") as refused:
+        await room.count(change)
+    assert (refused.value.status, "Change this" in refused.value.what_to_do) == (409, True)
+    assert await room.is_booked("ana")
+
+
+async def test_a_decision_that_an_earlier_version_has_reopened_is_still_read() -> None:
     room = Rehearsal()
-    await room.count()
-    await room.count(Left(person="cleo"), Joined(person="cleo", name="Cleo"), Reopened())
-    assert await room.is_booked("cleo")
+    history = await room.count()
+    await room.journal.append([build_submission_event(Reopened(), "old", history, room.clock)], "t")
+    history = await room.count()
+    assert (len(history.closings), get_decided(history)) == (2, "early")
 
 
-@pytest.mark.parametrize(("text", "decided"), [("yes", "early"), ("no", "late")])
-async def test_answer_to_an_open_question_reopens_a_provisional_result(text: str, decided: str) -> None:
-    room = Rehearsal()
-    room.twins["ben"].unchecked = frozenset({"early"})
-    history = await room.count(CloseRequested())
-    [question] = history.list_open_questions()
-    assert history.decision.result.provisional
-    history = await room.count(answer(question, text))
-    assert (history.status, get_decided(history), history.decision.result.provisional) == ("closed", decided, False)
+async def test_the_room_of_a_challenge_is_neither_reopened_nor_cancelled() -> None:
+    room = Rehearsal(expected=3)
+    room.config = room.config.replace(question=room.config.question.with_context(ProjectContext(challenges="r0")))
+    room.twins["ben"].rules_out = frozenset({"early", "late"})
+    with pytest.raises(RequestError, match="challenge"):
+        await room.count(RoomCancelled())
+    assert (await room.count(VacateSeat(Left(person="ana")), VacateSeat(Left(person="cleo")))).status == "open"
+    await room.count(CloseRequested())
+    with pytest.raises(RequestError, match="challenge"):
+        await room.count(Reopened())
 
 
-async def test_a_room_that_the_twins_could_not_decide_asks_nothing_and_takes_a_vote_only_if_reopened() -> None:
+async def test_a_reopened_poll_waits_until_the_marks_decide_it() -> None:
+    room = await close_undecided()
+    assert (await room.count(Reopened(person="cleo"))).status == "open"
+    history = await room.count(CastVote("ben", scores={"early": 0, "late": 5}))
+    assert (history.closed_by, get_decided(history)) == ("answered", "late")
+    [memory] = select(await room.journal.read("twin/ana"), ResultRemembered)
+    assert "late" in memory.event.text
+
+
+async def test_a_vote_reopens_a_room_that_the_twins_could_not_decide() -> None:
     room = Rehearsal()
     room.twins["ana"].likes = {}
     assert not (await room.count()).list_open_questions()
-    with pytest.raises(RequestError, match="closed"):
-        await room.vote("ana", "late")
-    await room.submit(CastVote("ana", "late"))
-    assert get_decided(await room.count()) == "late"
+    assert get_decided(await room.vote("ana", "late")) == "late"
 
 
-async def test_a_closed_room_takes_other_options_only_if_reopened() -> None:
-    room = Rehearsal(expected=3)
-    await room.count(CloseRequested())
+async def test_other_options_reopen_an_undecided_room() -> None:
+    room = await close_undecided()
     [when] = room.config.question.lists
-    change = ListsReviewed(lists=(when.replace(options=when.options[:1]),))
-    with pytest.raises(RequestError, match="closed"):
-        await room.count(change)
-    await room.submit(change)
-    assert (await room.count()).status == "open"
+    assert (await room.count(ListsReviewed(lists=(when,)))).status == "closed"
+    assert (await room.count(ListsReviewed(lists=(when.replace(options=when.options[:1]),)))).status == "open"
+
+
+async def test_the_best_attended_time_can_be_accepted_once_and_for_all() -> None:
+    room = await close_undecided()
+    offer = (await room.history()).decision.result.best_attended[0]
+    for _ in range(2):
+        history = await room.count(CloseRequested(accept=offer.option))
+    assert (len(history.closings), history.is_final, await room.is_booked("ben")) == (2, True, False)
 
 
 async def test_vote_that_arrives_as_the_room_closes_is_counted(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -203,11 +233,10 @@ async def fail_count(room: Rehearsal) -> None:
             await Room(room.config, {}, journal, load_twins=AsyncMock(side_effect=ValueError)).run()
 
 
-@pytest.mark.parametrize("wait_for_people", [True, False])
-async def test_failed_count_is_retried_with_growing_pauses_even_after_the_deadline(wait_for_people: bool) -> None:
-    room = Rehearsal(wait_for_people=wait_for_people)
-    await room.count(CloseRequested())
-    await room.submit(Reopened(stays_open=wait_for_people))
+async def test_failed_count_is_retried_with_growing_pauses_even_after_the_deadline() -> None:
+    room = Rehearsal(wait_for_people=True)
+    await room.count()
+    await room.submit(ProfileChanged(person="ana"))
     room.clock = FixedClock(room.clock.now() + 73 * HOUR)
     for _ in range(2):
         await fail_count(room)
@@ -218,30 +247,6 @@ async def test_failed_count_is_retried_with_growing_pauses_even_after_the_deadli
     assert (history.status, get_decided(history)) == ("closed", "early")
 
 
-async def test_failed_count_of_a_reopened_room_keeps_the_decision() -> None:
-    room = Rehearsal()
-    await room.count()
-    await room.submit(Reopened())
-    await fail_count(room)
-    history = await room.history()
-    assert (history.current.result.outcome, get_decided(history)) == ("failed", "early")
-    assert await room.is_booked("ana")
-    assert (await room.count(CloseRequested())).status == "closed"
-
-
-async def test_a_result_that_a_twin_could_not_check_can_become_firm() -> None:
-    room = Rehearsal()
-    room.twins |= {
-        "ben": ScriptedTwin("ben", {"early": 5}),
-        "cleo": ScriptedTwin("cleo", fails_in=frozenset({"judge"})),
-    }
-    history = await room.count(CloseRequested())
-    assert (history.status, history.decision.result.provisional) == ("closed", True)
-    room.twins["cleo"] = ScriptedTwin("cleo")
-    history = await room.count(Reopened())
-    assert (history.status, history.decision.result.provisional) == ("closed", False)
-
-
 async def close_in_doubt(*people: str, **terms: Any) -> tuple[Rehearsal, list[Question]]:
     room = Rehearsal(**terms)
     for person in people:
@@ -250,25 +255,16 @@ async def close_in_doubt(*people: str, **terms: Any) -> tuple[Rehearsal, list[Qu
 
 
 @pytest.mark.parametrize("departure", [Left, Removed])
-async def test_a_departure_reopens_nothing_but_counts_once_somebody_does(departure: type[Left | Removed]) -> None:
+async def test_a_departure_changes_no_decision(departure: type[Left | Removed]) -> None:
     room, _ = await close_in_doubt("ben", expected=3)
-    assert len((await room.count(departure(person="ben"))).closings) == 1
-    history = await room.count(Reopened())
-    assert (history.status, get_decided(history), history.decision.result.provisional) == ("closed", "early", False)
+    history = await room.count(VacateSeat(departure(person="ben")), VacateSeat(departure(person="cleo")))
+    assert (history.status, len(history.closings), get_decided(history)) == ("closed", 1, "early")
     assert (await room.is_booked("ana"), await room.is_booked("ben")) == (True, False)
 
 
-async def test_late_answer_or_departure_does_not_move_what_has_begun() -> None:
-    room, [question] = await close_in_doubt("ben", expected=3)
-    room.advance(hours=240.5)
-    with pytest.raises(RequestError, match="begun"):
-        await room.count(answer(question, "yes"))
-    assert get_decided(await room.count(Left(person="ben"))) == "early"
-
-
-async def test_only_a_changed_answer_reopens_a_second_time() -> None:
+@pytest.mark.parametrize("text", ["yes", "no"])
+async def test_an_answer_about_a_provisional_decision_is_kept_once_and_reopens_nothing(text: str) -> None:
     room, [question] = await close_in_doubt("ben")
-    yes, no = (answer(question, text) for text in ("yes", "no"))
-    await room.count(yes)
-    assert len((await room.count(yes)).closings) == 2
-    assert get_decided(await room.count(no)) == "late"
+    history = await room.count(answer(question, text), answer(question, text))
+    assert (history.status, len(history.closings), get_decided(history)) == ("closed", 1, "early")
+    assert (history.list_open_questions(), len(history.list_submitted("ben", "answer"))) == ([], 1)

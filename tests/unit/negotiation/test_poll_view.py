@@ -2,13 +2,13 @@
 
 import pytest
 
-from negotiation.commands import CastVote, PostComment
+from negotiation.commands import PostComment
 from negotiation.shared.reader import Reader
 from negotiation.view import RoomView
 from parley.options import Facts, Task
 from parley.rooms.debate import Withdrawal
 from parley.rooms.requests import OptionRequest
-from parley.rooms.submissions import CloseRequested, Reopened
+from parley.rooms.submissions import CloseRequested
 from tests.fakes.room_people import make_list, view_openly
 from tests.unit.negotiation.polls import MOTION, TIMES, ScriptedPoll
 
@@ -188,15 +188,6 @@ async def test_tasks_are_listed_by_person() -> None:
         ["Ana (3 h): site", "Ben (3 h): logo"],
         "Site: it suits Ana.",
     )
-
-
-async def test_a_reopened_room_says_what_holds_and_what_it_replaces() -> None:
-    poll = ScriptedPoll().rate("43 43 43")
-    await poll.count(CloseRequested())
-    await poll.count(Reopened(), CastVote("ana", "Heat"), CastVote("ben", "Heat"))
-    assert "Its earlier result holds until it closes again: Alien." in await poll.record()
-    await poll.count(CloseRequested())
-    assert "This replaces its earlier result: Alien." in await poll.record()
 
 
 async def test_comments_are_quoted_briefly_and_without_markup() -> None:

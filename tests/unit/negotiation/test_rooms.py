@@ -118,10 +118,7 @@ async def test_the_last_seat_is_given_once(group: Group, rooms: Rooms, room: str
     assert (await group.get_history(room)).get_config().expected == 4
 
 
-@pytest.mark.parametrize(("role", "refusal"), [(None, "is closed"), ("guest", "may not reopen")])
-async def test_a_vote_that_a_closing_overtakes_is_judged_again(
-    group: Group, rooms: Rooms, room: str, role: str | None, refusal: str
-) -> None:
+async def test_a_vote_that_a_closing_overtakes_is_judged_again(group: Group, rooms: Rooms, room: str) -> None:
     journal = group.world.journal
     while_open = await journal.read_all(room_address(room))
     await group.submit(room, CloseRequested())
@@ -129,9 +126,9 @@ async def test_a_vote_that_a_closing_overtakes_is_judged_again(
 
     with (
         patch.object(journal, "read_room", side_effect=[while_open, closed]),
-        pytest.raises(RequestError, match=refusal),
+        pytest.raises(RequestError, match="final"),
     ):
-        await rooms.submit(room, CastVote("ana", option="Sushi"), reopen_as=role)
+        await rooms.submit(room, CastVote("ana", option="Sushi"))
     assert await list_choices(group, "ana") == []
 
 

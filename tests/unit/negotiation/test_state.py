@@ -6,7 +6,7 @@ from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make
 
 
 async def test_keys_carry_no_state_and_name_nobody() -> None:
-    harness = RoomHarness(make_config(["ana", "ben"], {"lists": [make_list("film", "a", "b")]}))
+    harness = RoomHarness(make_config(["ana", "ben"], {"lists": [make_list("film", "a", "b")], "expected": 2}))
     twins = ScriptedTwin("ana", {"a": 5}), ScriptedTwin("ben", {"b": 4})
     await harness.room(*twins).run()
     await harness.submit(CastVote("ana", "b"))

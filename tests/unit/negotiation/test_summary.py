@@ -1,10 +1,12 @@
 """The summary that a room stores with every result."""
 
-from negotiation.commands import CastVote
+from negotiation.commands import CastVote, Command
 from negotiation.summary import summarise_room
 from parley.rooms.submissions import CloseRequested, Reopened, RoomCancelled
 from parley.rooms.summary import Summary
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list
+
+NEITHER = {"up": 0, "heat": 0}
 
 
 def open_room(*options: str, **terms: object) -> RoomHarness:
@@ -23,22 +25,35 @@ async def count(room: RoomHarness, ana: ScriptedTwin) -> Summary:
     return stored.event.summary
 
 
-async def test_it_equals_what_the_events_give_after_each_result() -> None:
+@pytest.mark.parametrize(
+    ("steps", "expected"),
+    [
+        ([CastVote("ana", "up"), CloseRequested()], [("open", "up"), ("closed", "up")]),
+        (
+            [
+                CastVote("ana", scores=NEITHER),
+                CastVote("ben", scores=NEITHER),
+                CloseRequested(),
+                Reopened(),
+                RoomCancelled(),
+            ],
+            [("open", "up"), ("open", None), ("closed", None), ("open", None), ("cancelled", None)],
+        ),
+    ],
+)
+async def test_it_equals_what_the_events_give_after_each_result(
+    steps: list[Command], expected: list[tuple[str, str | None]]
+) -> None:
     room = open_room("up", "heat")
     statuses = []
     # A summary is written before its closing gets its exact time, from which `over_at` follows.
     exclude = {"version": True, "over_at": True, "closings": {"__all__": {"at"}}}
-    for submission in (
-        CastVote("ana", "up"),
-        CloseRequested(),
-        Reopened(),
-        RoomCancelled(),
-    ):
+    for submission in steps:
         await room.submit(submission)
         stored = await count(room, ScriptedTwin("ana", {"up": 5, "heat": 1}))
         assert stored.model_dump(exclude=exclude) == summarise_room(await room.history()).model_dump(exclude=exclude)
         statuses.append((stored.status, stored.winner))
-    assert statuses == [("open", "up"), ("closed", "up"), ("open", "up"), ("cancelled", None)]
+    assert statuses == expected
 
 
 async def test_it_has_no_words_of_a_twin_until_its_option_is_adopted() -> None:

@@ -14,7 +14,7 @@ from parley.ports import ChatMessage
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Withdrawal
 from parley.rooms.results import Result
-from parley.rooms.submissions import CloseRequested, Joined, ProfileChanged, Reopened, Submission, Vote
+from parley.rooms.submissions import CloseRequested, Joined, ProfileChanged, Submission, Vote
 from serving.jobs import build_matcher, build_twin_jobs
 from tests.fakes.scripted import ScriptedLlm
 from tests.unit.privacy.group import Group
@@ -80,10 +80,6 @@ async def test_what_somebody_cannot_afford_waits_for_the_closing(group: PayingGr
 
     result = await group.submit(room, CloseRequested())
     assert (group.payers, result.outcome, result.provisional) == (["ana"] * 3, "decided", False)
-
-    result = await group.submit(room, Reopened(person="cara"))
-    state = await group.read(room, "ben")
-    assert (group.payers, state.status, result.provisional) == ([], "closed", False)
 
 
 @pytest.mark.parametrize("mode", ["poll", "debate"])

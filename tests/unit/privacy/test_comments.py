@@ -24,7 +24,6 @@ from parley.profile.food import Allergy
 from parley.profile.money import PriceLimit
 from parley.rooms.debate import Message
 from parley.rooms.requests import OptionRequest
-from parley.rooms.submissions import Reopened
 from serving.jobs import build_extractor
 from tests.fakes.extraction import claim
 from tests.fakes.scripted import Call, Scenario, entry
@@ -340,13 +339,13 @@ async def test_a_conflict_in_a_closed_room_is_its_authors_alone(group: Group, op
         await group.vote(room, person, option=option.text)
     await comment(group, room, text)
     await wait(group, room)
-    assert (await check(group, room)).is_hard
+    assert (await check(group, room)).causes[0].kind != "soft"
     assert await check(group, room, "ben") is None
     assert (await group.get_history(room)).status == "closed"
 
 
 @pytest.mark.parametrize("is_dated", [False, True])
-async def test_somebody_who_can_no_longer_work_can_give_their_tasks_back(is_dated: bool) -> None:
+async def test_somebody_who_can_no_longer_work_is_told_of_the_conflict_with_their_tasks(is_dated: bool) -> None:
     group = await Group.create(ana="I am good at design.", ben="I am good at testing.")
     today = group.world.clock.now().date()
     period = {"start": today + timedelta(days=45), "end": today + timedelta(days=75)} if is_dated else None
@@ -361,7 +360,4 @@ async def test_somebody_who_can_no_longer_work_can_give_their_tasks_back(is_date
         group, {"kind": "capacity", "amount": 0, "quote": "do any work", "audience": "mediator", "more": more}
     )
     await comment(group, room, "I start a new job on Monday and can't do any work for three months.")
-    assert (await check(group, room)).is_hard
-
-    result = await group.submit(room, Reopened(person="ana"))
-    assert {task.owner for task in result.winner.facts.tasks} == {"ben"}
+    assert (await check(group, room)).causes[0].kind != "soft"

@@ -23,7 +23,7 @@ from parley.profile.base import Audience
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.results import Result
-from parley.rooms.submissions import CloseRequested, GuestsAdmitted, Left, PassRequested, ProfileChanged, Reopened
+from parley.rooms.submissions import CloseRequested, GuestsAdmitted, Left, PassRequested, ProfileChanged
 from serving.erasure.redaction import HiddenWords, Pseudonym
 from serving.jobs import build_extractor, build_matcher, build_mediator, build_twin_jobs
 from tests.fakes.echo import UNCITED, EchoModel, find_markers
@@ -36,6 +36,7 @@ ANAS = (
     "I am allergic to lupins, ever since zqxillness.",
     "The dinner at the zqxraw reunion went on until dawn.",
 )
+WAYS_TO_TAKE_BACK = ["withdraw", "self", "do_not_use", "not_me", "forget", "only_vote", "leave"]
 BEN = Reader("ben", insider=True)
 GUEST = Reader("cleo", insider=True, is_guest=True)
 
@@ -137,8 +138,8 @@ async def test_a_cause_that_extraction_releases_gets_out() -> None:
     assert "zqxcareless" in await table.find_shown(GUEST)
 
 
-@pytest.mark.parametrize("how", ["withdraw", "self", "do_not_use", "not_me", "forget", "only_vote", "leave"])
-async def test_what_is_taken_back_leaves_a_closed_room_and_its_later_prompts(how: str) -> None:
+@pytest.mark.parametrize("how", WAYS_TO_TAKE_BACK)
+async def test_what_is_taken_back_leaves_a_closed_room(how: str) -> None:
     table = await Table.seat()
     room = await table.debate()
     assert await table.find_shown() == {"zqxsaid"}
@@ -149,7 +150,14 @@ async def test_what_is_taken_back_leaves_a_closed_room_and_its_later_prompts(how
     assert (after.status, after.winner) == ("closed", "It is settled.")
     assert [(message.author, message.kind) for message in after.conversation if message.text] == [("ben", "position")]
 
-    await table.submit(room, Reopened())
+
+@pytest.mark.parametrize("how", WAYS_TO_TAKE_BACK)
+async def test_what_is_taken_back_leaves_the_later_prompts(how: str) -> None:
+    table = await Table.seat()
+    room = await table.debate(wait_for_people=True)
+    await table.take_back(how)
+
+    await table.submit(room, ProfileChanged(person="ana"), PassRequested())
     note = Debate(await table.get_history(room)).get_note("ana")
     kept = [source.is_open for source in note if "zqxsaid" in source.text]
     assert kept == ([False] if how == "withdraw" else [])
@@ -278,7 +286,7 @@ async def test_admitting_guests_hides_what_was_written_from_posts() -> None:
     assert await table.find_shown(GUEST) == {"zqxsaid"}
 
 
-async def test_redaction_leaves_the_result_and_a_room_that_reopens() -> None:
+async def test_redaction_leaves_the_result_and_a_room_that_can_be_read() -> None:
     table = await Table.seat()
     room = await table.debate(wait_for_people=True)
     await table.comment("Is the pizza place zqxcomment?")
@@ -301,8 +309,7 @@ async def test_redaction_leaves_the_result_and_a_room_that_reopens() -> None:
 
     copy = await Table.seat()
     await copy.world.journal.append(redacted, "copy")
-    await copy.submit(room, Reopened())
-    assert (await copy.submit(room, CloseRequested())).winner
+    assert (await copy.submit(room, CloseRequested())).winner == before.winner
 
 
 async def test_a_verdict_sees_all_that_the_position_and_the_note_rest_on() -> None:

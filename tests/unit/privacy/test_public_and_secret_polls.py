@@ -179,7 +179,7 @@ async def test_a_vote_cannot_test_which_options_lead_in_secret() -> None:
 
 async def test_a_secret_poll_shows_only_its_closings_even_afterwards() -> None:
     poll = await Poll.open(FILMS, secret=True)
-    await poll.vote(ana="ny", ben="y~", cem="y~")
+    await poll.vote(ana="ny", ben="nn", cem="nn")
     await poll.submit(Reopened(person="cem"))
     await poll.vote(cem="ny")
     await poll.submit(CloseRequested())
@@ -213,16 +213,3 @@ async def test_a_secret_veto_of_a_task_leaves_no_trace() -> None:
     assert state.result
     assert [(row.marks, row.mean_rating, row.set_aside) for row in list_rows(state)] == [({}, None, None)]
     assert "ana" not in f"{state.result} {state.poll} {state.record.sections}".lower()
-
-
-async def test_only_a_second_result_says_what_changed() -> None:
-    poll = await Poll.open(FILMS)
-    await poll.vote(ana="y~", ben="y~", cem="~y")
-    assert "earlier result" not in str(await poll.read_text("cem"))
-    await poll.submit(Reopened(person="ana"))
-    await poll.vote(ben="~y")
-    headline, *_, note = await poll.read_text("cem")
-    assert headline == "Heat leads. 3 have answered."
-    assert note.endswith("holds until it closes again: Up.")
-    await poll.submit(CloseRequested())
-    assert (await poll.read_text("cem"))[-1] == "The room was counted again. This replaces its earlier result: Up."

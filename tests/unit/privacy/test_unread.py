@@ -70,8 +70,8 @@ def test_the_question_waits_while_other_text_is_being_read() -> None:
     profile = Profile(person="ana", name="Ana")
     unread = UnreadSource(id="u1", file="chat.txt", since=1)
     awaited = UnreadSource(id="u2", file="notes.md", since=2, cause="awaited")
-    assert ask_about_unread(profile, [unread], holds_up_decision=False)
-    assert not ask_about_unread(profile, [unread, awaited], holds_up_decision=False)
+    assert ask_about_unread(profile, [unread])
+    assert not ask_about_unread(profile, [unread, awaited])
 
 
 async def test_only_a_new_source_asks_again(group: Group) -> None:

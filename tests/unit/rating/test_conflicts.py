@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from actors.judging.conflicts import drop_plain_views
-from negotiation.conflicts import is_current
+from negotiation.conflicts import describe_closing, lies_ahead
 from parley.attributes import Price
 from parley.options import Expense, Facts, Task
 from parley.profile.calendars import derive_event_uid
@@ -116,17 +116,19 @@ async def test_an_appointment_conflicts_unless_it_is_the_decision_itself(group: 
     await import_appointment(group)
     conflict = await check(group, room)
     assert "“Audit” in your calendar" in conflict.describe()
-    assert conflict.is_hard == (not optional)
+    assert (conflict.causes[0].kind == "soft") == bool(optional)
 
 
-@pytest.mark.parametrize(("lists", "entitles"), [((WHEN, DINNER), False), ((DINNER,), True)])
-async def test_nobody_is_told_about_an_old_decision(group: Group, lists: Any, entitles: bool) -> None:
+@pytest.mark.parametrize(("lists", "is_told"), [((WHEN, DINNER), False), ((DINNER,), True)])
+async def test_nobody_is_told_about_an_old_decision(group: Group, lists: Any, is_told: bool) -> None:
     room = await decide(group, *lists)
     clock = group.world.clock
-    assert is_current(await group.get_history(room), clock.now())
-    assert not is_current(await group.get_history(room), clock.advance(timedelta(days=31)))
+    history = await group.get_history(room)
+    closing = describe_closing(history, history.current)
+    assert lies_ahead(closing, clock.now())
+    assert not lies_ahead(closing, clock.advance(timedelta(days=31)))
     await tell(group, "ana", ALLERGY)
-    assert bool(await check(group, room)) == entitles
+    assert bool(await check(group, room)) == is_told
 
 
 async def test_a_latecomer_brings_their_constraints(group: Group) -> None:
@@ -134,7 +136,7 @@ async def test_a_latecomer_brings_their_constraints(group: Group) -> None:
     room = await decide(group, DINNER, participants=("ana", "ben"))
     assert await check(group, room, "cy") is None
     await group.submit(room, Joined(person="cy", name="Cy"))
-    assert (await check(group, room, "cy")).is_hard
+    assert (await check(group, room, "cy")).causes[0].kind == "violated"
 
 
 async def test_a_new_limit_on_work_conflicts_with_ones_own_tasks() -> None:

@@ -6,7 +6,6 @@ from typing import Any
 import pytest
 from icalendar import Calendar
 
-from negotiation.commands import AnswerQuestion
 from parley.events.room import ResultReached
 from parley.journal import select
 from parley.options import Facts, Meeting
@@ -78,21 +77,15 @@ async def test_decision_without_a_time_gives_no_event() -> None:
     assert found[None] == []
 
 
-async def test_a_time_is_tentative_until_an_unknown_constraint_is_settled() -> None:
+@pytest.mark.parametrize(("unchecked", "status"), [({"sat"}, "TENTATIVE"), (set(), "CONFIRMED")])
+async def test_a_provisional_time_is_tentative(unchecked: set[str], status: str) -> None:
     harness = RoomHarness(make_config(["ana", "ben"], {"lists": [WHEN]}))
-    people = (
-        ScriptedTwin("ana", rules_out=frozenset({"eve"}), unchecked=frozenset({"sat"})),
-        ScriptedTwin("ben", {"sat": 4}),
-    )
-    [question] = (await harness.room(*people).run()).questions
-    for answer, status in ((None, "TENTATIVE"), ("yes", "CONFIRMED"), ("no", "CANCELLED")):
-        if answer:
-            await harness.submit(AnswerQuestion(question.person, question.id, answer))
-            await harness.room(*people).run()
-        events = await harness.events()
-        assert [event.status for event in RoomCalendar(ListedRoom.from_events(events)).list_events()] == [status]
-        result = select(events, ResultReached)[-1]
-        assert _build_event(result, harness.config).data.provisional == (answer is None)
+    ana = ScriptedTwin("ana", rules_out=frozenset({"eve"}), unchecked=frozenset(unchecked))
+    await harness.room(ana, ScriptedTwin("ben", {"sat": 4})).run()
+
+    events = await harness.events()
+    assert [event.status for event in RoomCalendar(ListedRoom.from_events(events)).list_events()] == [status]
+    assert _build_event(select(events, ResultReached)[-1], harness.config).data.provisional == bool(unchecked)
 
 
 async def test_a_series_given_as_a_rule_starts_on_its_first_date_and_ends_in_utc() -> None:

@@ -21,7 +21,7 @@ from parley.profile.calendars import Slot
 from parley.profile.tastes import Preference
 from parley.rooms.debate import Withdrawal
 from parley.rooms.proposals import PrivateQuestion
-from parley.rooms.submissions import CloseRequested, DeadlineChanged, Reopened
+from parley.rooms.submissions import CloseRequested, DeadlineChanged
 from parley.schedule import Period
 from scenarios.simulation.room import build_stored_event
 from serving.erasure.redaction import HiddenWords, Pseudonym, remove_evidence
@@ -153,22 +153,6 @@ async def test_an_invitation_quotes_the_question_behind_a_title() -> None:
     room.config = room.config.replace(title="Dinner")
     await room.run()
     assert "The question: “Which one?”" in await read_notice(room, "invited")
-
-
-async def test_a_changed_decision_says_what_is_new_and_what_was_dropped() -> None:
-    room = make_room(PIZZA, SUSHI)
-    await room.run()
-    await room.submit(CloseRequested())
-    await room.run()
-    await room.submit(Reopened())
-    await room.send(Object("ben", "Too greasy."))
-    await room.pause()
-    await room.send(Agree("ben", SUSHI.resolution.id))
-    await room.submit(CloseRequested())
-    await room.run()
-
-    lines = await read_notice(room, "changed")
-    assert lines[:4] == ["We have sushi.", "New: It is fresh.", "Dropped: We have pizza.", "Dropped: It costs little."]
 
 
 async def test_only_its_person_hears_of_a_private_question() -> None:

@@ -8,7 +8,7 @@ import pytest
 from negotiation.commands import CastVote, Command
 from parley.options import Expense, Facts, Task
 from parley.rooms.requests import ListRequest, OptionRequest
-from parley.rooms.submissions import CloseRequested, ContextChanged, ListsReviewed, Reopened
+from parley.rooms.submissions import CloseRequested, ContextChanged, ListsReviewed
 from serving.notifications.content import describe_notification
 from serving.notifications.rules import derive_notifications
 from serving.room_index import ListedRoom
@@ -59,13 +59,6 @@ async def test_a_poll_does_not_announce_what_leads(terms: dict[str, Any]) -> Non
     poll = Poll(DINNER, **terms)
     await poll.count(CastVote("ben", "pizza"))
     assert await poll.list_told() == set()
-
-
-async def test_a_changed_result_names_the_one_before() -> None:
-    poll = Poll(DINNER, TASTES, TASTES)
-    await poll.count(CloseRequested(), Reopened())
-    await poll.count(CastVote("ana", "sushi"), CastVote("ben", "sushi"), CloseRequested())
-    assert (await poll.read_notice("changed", "cem"))[1:] == ["Dropped: pizza"]
 
 
 async def test_everybody_reads_only_their_own_tasks() -> None:

@@ -12,7 +12,7 @@ from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make
 
 
 async def test_stream_continues_past_a_result_while_a_submission_is_uncounted() -> None:
-    harness = RoomHarness(make_config(("ana", "ben"), {"lists": [make_list("film", "a", "b")]}))
+    harness = RoomHarness(make_config(("ana", "ben"), {"lists": [make_list("film", "a", "b")], "expected": 2}))
     people = ScriptedTwin("ana", {"a": 5}), ScriptedTwin("ben", {"a": 4})
 
     async def watch(*_: object) -> AsyncGenerator[None]:

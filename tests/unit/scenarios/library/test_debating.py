@@ -27,7 +27,7 @@ def test_a_decision_has_the_proposal_and_the_verdicts(llm: ScriptedLlm, twins: l
     assert [pick.lower() for pick in decision.picks] == ["pizza"]
     assert {name: verdict.rating for name, verdict in decision.verdicts.items()} == {"Ana": 5, "Ben": 4}
     assert "Ana's twin: I love pizza." in decision.debate
-    assert "Nobody answered in person" in decision.record
+    assert "Nobody agreed to this wording in person" in decision.record
     assert "Ana's birthday" in llm.list_prompts("MediatorText")[0]
     assert not llm.has_seen("Really?")
 

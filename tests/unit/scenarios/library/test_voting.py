@@ -77,16 +77,24 @@ def test_a_person_reads_their_task_and_leaves_it_to_their_twin() -> None:
     assert room.waiting_for == [gil]
 
 
-def test_a_closed_room_takes_a_vote_only_once_it_is_reopened(room: Room, ana: Twin) -> None:
-    first = room.close()
-    with pytest.raises(ValueError, match="closed") as caught:
+def test_a_decision_is_final(room: Room, ana: Twin) -> None:
+    room.close()
+    with pytest.raises(ValueError, match="final") as caught:
         room.vote(ana, "pizza")
     assert "POST" not in str(caught.value)
+    with pytest.raises(ValueError, match="new Room"):
+        room.reopen()
+
+
+def test_an_undecided_room_can_be_reopened(room: Room, ana: Twin, ben: Twin) -> None:
+    for twin in (ana, ben):
+        room.vote(twin, {"satay": 0, "pizza": 0})
+    assert room.close().winner is None
 
     room.reopen()
-    room.vote(ana, {"satay": 0, "pizza": 5})
+    for twin in (ana, ben):
+        room.vote(twin, {"satay": 0, "pizza": 5})
     assert room.close().winner == "pizza"
-    assert first.winner == "satay"
 
 
 def test_a_new_limit_changes_an_open_room(room: Room, ana: Twin) -> None:
