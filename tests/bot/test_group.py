@@ -142,7 +142,7 @@ def test_an_edited_question_is_asked_anew_unless_it_is_decided(club: Club) -> No
     assert list_questions(club) == [(friday, "cancelled"), (saturday, "closed")]
 
     ana.say(group, "/cancel", proposal.id)
-    see(ana, of_ana, f"Cancelled: {saturday}")
+    see(ana, of_ana, "This room has decided, and that is final.")
 
 
 def test_a_message_can_be_edited_into_a_question_and_out_of_one(club: Club) -> None:
@@ -180,7 +180,7 @@ def test_a_room_waits_for_those_who_have_yet_to_join_until_they_answer_or_leave(
     assert load_room(club).status == "open"
 
     ana.leave(group)
-    assert "2 of 2 answered in person" in see(ben, group, "Decided: Karaoke").text
+    assert "2 of 2 agreed to this wording in person" in see(ben, group, "Decided: Karaoke").text
 
 
 def test_a_newcomer_takes_nobodys_place(club: Club) -> None:

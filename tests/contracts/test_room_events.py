@@ -23,8 +23,9 @@ async def test_a_room_reads_the_same_without_its_superseded_counts(journal: Post
     room = RoomHarness(make_config(PEOPLE, request, room=uuid4().hex))
     twins = [ScriptedTwin(person) for person in PEOPLE]
     votes = [CastVote("ana", film) for film in ("up", "heat", "up", "heat")]
+    refusals = [CastVote(person, scores={"up": 0, "heat": 0}) for person in PEOPLE]
     await room.room(*twins).run()
-    for submission in (*votes[:2], CloseRequested(), Reopened(), *votes[2:], RoomCancelled()):
+    for submission in (*votes[:2], *refusals, CloseRequested(), Reopened(), *votes[2:], RoomCancelled()):
         await room.submit(submission)
         await room.room(*twins).run()
 

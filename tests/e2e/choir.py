@@ -90,6 +90,14 @@ class Choir:
     def change_seat(self, method: str, name: str, room: str, **params: bool) -> httpx.Response:
         return self["ana"].http.request(method, f"/rooms/{room}/participants/{self.uid(name)}", params=params)
 
+    def refuse_all(self, room: str, *names: str) -> None:
+        """Have these people say No to every option, and close the room undecided."""
+        for name in names:
+            self[name].api.cast_vote(room, self.uid(name), answers={"Bach": "no", "Orff": "no"})
+        self["ana"].api.close_room(room)
+        state = self.read(room)
+        assert (state["status"], state["winner"]) == ("closed", None)
+
     def decide(self, room: str) -> dict[str, Any]:
         self["ana"].http.post(f"/rooms/{room}/close").raise_for_status()
         return self.read(room)

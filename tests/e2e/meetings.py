@@ -43,6 +43,18 @@ class Team:
     def vote(self, room: State, person: str, option: str) -> State:
         return self.send(room, "PUT", f"votes/{person}", option=option)
 
+    def choose(self, person: str, time: str, *others: str, **body: Any) -> State:
+        """Decide a room in which a person has voted for a time. By default, the other one is `EARLY`."""
+        room = self.decide(time, *others or [EARLY], wait_for_people=True, **body)
+        self.vote(room, person, time)
+        return self.send(room, "POST", "close")
+
+    def move(self, room: State, time: str, **body: Any) -> State:
+        """Replace a room's decision with another time, in a new room."""
+        plan = self.client.api.get_plan(self.project)
+        [decision] = (decided for decided in plan.decisions if decided.room_id == room["room_id"])
+        return self.choose(self.ana, time, ends=[line.id for line in decision.lines], **body)
+
     def change(self, room: State, **body: Any) -> State:
         self.client.http.patch(f"/rooms/{room['room_id']}", json=body).raise_for_status()
         return self.wait(room)

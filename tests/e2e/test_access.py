@@ -203,17 +203,18 @@ def test_former_member_is_not_polled(signed_in: SignedIn, club: dict[str, str]) 
     ana.http.put(membership).raise_for_status()
     for client, uid in ((ana, ANA), (ben, BEN)):
         client.opt_in(uid, "duo")
-    decided = ben.decide("duo", "What for dinner?", [ANA, BEN], lists=DINNER, mode="poll")["room_id"]
+    unknown = [{"name": "Game", "options": make_options("Azul", "Go")}]
+    undecided = ben.decide("duo", "Which game?", [ANA, BEN], lists=unknown, mode="poll")["room_id"]
     waiting = ben.open_room("duo", "What for lunch?", [ANA, BEN], lists=DINNER, confirm=True)["room_id"]
     ana.http.delete(membership).raise_for_status()
 
     probe = {"lists": [{"name": "Sweets", "options": make_options("Liquorice", "Fudge")}]}
-    assert_accepted(ben.http.patch(f"/rooms/{decided}", json=probe | {"reopen": True}))
-    wait_for(lambda: ben.room(decided)["result"]["round"] == 2, "the room is counted again")
-    recounted = ben.room(decided)
+    assert_accepted(ben.http.patch(f"/rooms/{undecided}", json=probe))
+    wait_for(lambda: ben.room(undecided)["result"]["round"] == 2, "the room is counted again")
+    recounted = ben.room(undecided)
     assert (recounted["poll"]["present"], recounted["people"]["participants"]) == (1, [BEN])
     assert ben.room(waiting)["status"] == "cancelled"
-    assert_problem(ana.http.get(f"/rooms/{decided}"), 403)
+    assert_problem(ana.http.get(f"/rooms/{undecided}"), 403)
 
 
 def test_a_brief_is_logged_in_words_until_they_are_erased(signed_in: SignedIn, client: ApiClient) -> None:

@@ -29,21 +29,18 @@ def test_decision_takes_its_time_in_other_projects_without_saying_why(team: Team
     assert (first["winner"], second["winner"]) == (EARLY, LATE)
     assert second["result"]["ruled_out"] == [EARLY]
     assert not any(word in str(second) for word in ("budget meeting", "booked", "booking", first["room_id"]))
-    assert team.send(first, "POST", "reopen")["winner"] == EARLY
     assert "budget meeting" in team.client.ask(team.ben, f"Am I free on {EARLY}?")["answer"].lower()
 
 
-def test_concurrent_rooms_share_out_the_times_and_a_cancellation_frees_one(team: Team) -> None:
+def test_concurrent_rooms_share_out_the_times(team: Team) -> None:
     rooms = {x["winner"]: x for x in map(team.wait, [team.open(what=what) for what in ("demo", "retro", "review")])}
     assert rooms.keys() == {EARLY, LATE, None}
-    team.change(rooms[EARLY], cancelled=True)
-    assert team.send(rooms[None], "POST", "reopen")["winner"] == EARLY
-    assert team.wait(rooms[LATE])["winner"] == LATE
+    assert team.send(rooms[None], "POST", "reopen")["winner"] is None
 
 
 def test_time_is_released_by_moving_leaving_and_deleting(team: Team) -> None:
-    room = team.decide(participants=[team.ana, team.ben, team.cleo])
-    team.vote(room, team.ana, LATE)
+    everybody = [team.ana, team.ben, team.cleo]
+    room = team.move(team.decide(participants=everybody), LATE, participants=everybody)
     assert (team.is_busy(team.cleo), team.is_busy(team.cleo, LATE)) == (False, True)
     team.send(room, "DELETE", f"participants/{team.cleo}")
     team.client.create_project(team.project, team.ana, team.cleo)
@@ -56,68 +53,61 @@ def test_former_members_bookings_do_not_stop_a_move(team: Team) -> None:
     room = team.decide()
     other = team.client.create_project(f"{team.project}-other", team.ben, team.cleo)
     team.client.create_project(team.project, team.ana, team.cleo)
-    elsewhere = team.decide(project=other, participants=[team.ben, team.cleo])
-    assert team.vote(elsewhere, team.ben, LATE)["winner"] == LATE
-    assert team.vote(room, team.ana, LATE)["winner"] == LATE
+    assert team.choose(team.ben, LATE, project=other, participants=[team.ben, team.cleo])["winner"] == LATE
+    assert team.move(room, LATE, participants=[team.ana, team.cleo])["winner"] == LATE
 
 
 def test_erasing_a_person_keeps_the_others_bookings_without_the_name(team: Team) -> None:
-    room = team.decide(what="farewell for Ben")
+    team.decide(what="farewell for Ben")
     team.client.http.delete(f"/people/{team.ben}").raise_for_status()
     answer = team.client.ask(team.ana, f"Am I free on {EARLY}?")["answer"]
     assert "farewell" in answer.lower()
     assert "Ben" not in answer
-    team.change(room, cancelled=True)
-    assert not team.is_busy(team.ana)
 
 
-def test_own_event_comes_back_and_blocks_nothing_once_it_is_called_off(team: Team) -> None:
+def test_own_event_comes_back_and_blocks_nothing_once_it_is_moved(team: Team) -> None:
     room = team.decide()
     team.client.upload(team.ana, {"decided.ics": team.client.http.get(f"/rooms/{room['room_id']}.ics").text})
-    assert team.send(room, "POST", "reopen")["winner"] == EARLY
-    team.change(room, cancelled=True)
+    team.move(room, LATE)
     assert team.decide(what="rehearsal")["winner"] == EARLY
-    assert_problem(team.client.http.post(f"/rooms/{room['room_id']}/actions", json={"status": "accepted"}), 409)
 
 
 def test_only_an_own_vote_overlaps_a_booking(team: Team) -> None:
-    first = team.decide()
-    second = team.decide(what="rehearsal", participants=[team.ana, team.cleo])
+    team.decide()
+    second = team.decide(what="rehearsal", participants=[team.ana, team.cleo], wait_for_people=True)
     assert second["winner"] == LATE
-    assert team.vote(second, team.ana, EARLY)["winner"] == EARLY
-    assert [team.send(room, "POST", "reopen")["winner"] for room in (first, second)] == [EARLY, EARLY]
+    team.vote(second, team.ana, EARLY)
+    assert team.send(second, "POST", "close")["winner"] == EARLY
 
 
 def test_series_asks_about_a_clash_and_books_every_occurrence(team: Team) -> None:
     first = {"label": "Stand-up", "start": "2026-06-02T10:30:00Z", "end": "2026-06-02T11:30:00Z"}
     tuesdays = {"text": "Tuesdays", "facts": {"meetings": [first | {"repeats": "FREQ=WEEKLY;BYDAY=TU"}]}}
     team.decide("9 June 2026 10:00-11:00", "9 June 2026 15:00-16:00", what="demo")
-    series = team.send(
-        team.decide(question="When is the stand-up?", lists=[{"name": "slot", "options": [tuesdays]}]), "POST", "reopen"
-    )
+    lists = [{"name": "slot", "options": [tuesdays]}]
+    series = team.decide(question="When is the stand-up?", lists=lists, wait_for_people=True)
+    series = team.send(series, "POST", "close")
     assert (series["winner"], series["result"]["provisional"]) == ("Tuesdays", True)
     assert team.decide()["winner"] == LATE
 
 
 def test_booked_day_leaves_room_for_its_own_details(team: Team) -> None:
     team.client.ask(team.ana, "I love pizza.")
-    day = team.decide("16 June 2026", "17 June 2026", what="offsite")
-    team.vote(day, team.ana, "16 June 2026")
+    team.choose(team.ana, "16 June 2026", "17 June 2026", what="offsite")
     other = team.client.create_project(f"{team.project}-other", team.ana, team.ben)
     assert team.decide(project=other)["result"]["outcome"] == "all_vetoed"
     assert team.decide(what="keynote")["winner"] == EARLY
     assert team.decide(question=f"What do we eat on {EARLY}: pizza or soup?")["winner"] == "pizza"
 
 
-def test_decision_moves_only_when_it_is_reopened(team: Team) -> None:
+def test_decision_moves_only_by_another_decision(team: Team) -> None:
     room = team.decide()
     team.block(team.ben, 16)
     team.client.wait_for_projections()
     assert team.wait(room)["progress"]["rounds"] == room["progress"]["rounds"]
     assert team.is_busy(team.ana)
-    assert team.send(room, "POST", "reopen", closes_at="2026-06-10T09:00:00Z")["winner"] == LATE
-    assert team.is_busy(team.ana)
-    team.send(room, "POST", "close")
+    assert_problem(team.client.http.post(f"/rooms/{room['room_id']}/reopen"), 409)
+    team.move(room, LATE)
     assert (team.is_busy(team.ana), team.is_busy(team.ana, LATE)) == (False, True)
 
 
@@ -125,13 +115,14 @@ def test_optional_person_blocks_no_time_until_they_are_required(team: Team) -> N
     team.block(team.ana, 16)
     team.block(team.cleo, 17)
     seat = f"participants/{team.cleo}"
-    room = team.decide(EARLY, NEXT_DAY, optional=[team.cleo], participants=[team.ana, team.ben, team.cleo])
+    everybody = [team.ana, team.ben, team.cleo]
+    room = team.decide(EARLY, NEXT_DAY, optional=[team.cleo], participants=everybody, wait_for_people=True)
     assert (room["winner"], room["people"]["optional"], room["result"]["provisional"]) == (NEXT_DAY, [team.cleo], False)
-    assert "budget" not in team.client.ask(team.cleo, f"Am I free on {NEXT_DAY}?")["answer"].lower()
-    team.send(room, "POST", "reopen", closes_at="2026-06-10T09:00:00Z")
     assert team.send(room, "PUT", f"{seat}?optional=false")["result"]["outcome"] == "all_vetoed"
     assert team.send(room, "DELETE", f"{seat}?discard_vetoes=true")["winner"] == NEXT_DAY
     assert team.send(room, "PUT", f"{seat}?optional=true")["winner"] == NEXT_DAY
+    team.send(room, "POST", "close")
+    assert "budget" not in team.client.ask(team.cleo, f"Am I free on {NEXT_DAY}?")["answer"].lower()
 
 
 def test_optional_person_may_decline_a_time_but_keeps_other_vetoes(team: Team) -> None:
@@ -146,10 +137,11 @@ def test_optional_person_may_decline_a_time_but_keeps_other_vetoes(team: Team) -
 
 
 def test_new_member_joins_by_voting_and_is_booked(team: Team) -> None:
-    room = team.decide(participants=[team.ana, team.ben, team.cleo])
+    room = team.decide(participants=[team.ana, team.ben, team.cleo], wait_for_people=True)
     dev = team.client.create_person(f"dev-{team.project}")
     team.client.create_project(team.project, team.ana, team.ben, team.cleo, dev)
     assert dev in team.vote(room, dev, EARLY)["people"]["participants"]
+    team.send(room, "POST", "close")
     assert team.is_busy(dev)
 
 

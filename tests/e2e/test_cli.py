@@ -188,14 +188,14 @@ def test_a_person_votes_with_a_comment(parley: Parley, monkeypatch: pytest.Monke
     assert "The oven is broken." in parley(f"comment {seat}")
 
 
-def test_twins_ballots_close_a_room_until_it_is_reopened(parley: Parley, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_twins_ballots_close_a_room_for_good(parley: Parley, monkeypatch: pytest.MonkeyPatch) -> None:
     room = open_lunch(parley, "cli-jo", "cli-lev")
     monkeypatch.setattr("sys.stdin", StringIO("n\ny\n"))
     assert "- pizza (your twin: yes)" in parley(f"accept cli-jo {room}", 1)
     assert "Waiting for 1 more person." in parley(f"delegate cli-lev {room}")
     assert "Decided: pizza." in parley(f"accept cli-jo {room}")
     assert "not open" in parley(f"delegate cli-jo {room}", 2)
-    assert json.loads(parley(f"reopen {room} --json"))["status"] == "open"
+    assert "Change this" in parley(f"reopen {room}", 2)
 
 
 def test_a_source_is_taken_back_and_released_in_a_room(parley: Parley) -> None:

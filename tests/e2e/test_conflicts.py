@@ -1,10 +1,11 @@
-"""A decision stays decided: what a twin learns afterwards reaches its person alone, who may reopen it."""
+"""A decision stays decided: what a twin learns afterwards reaches its person alone, who may have it reconsidered."""
 
 from contextlib import closing
 from typing import Any
 
 import pytest
 
+from serving.api.conflicts import RECONSIDER
 from serving.auth.tokens import issue_local_token
 from tests.e2e.choir import Choir
 from tests.e2e.server import ApiClient, RunningServer, assert_problem, make_options, wait_for
@@ -85,17 +86,14 @@ def test_a_dinner_poll_sends_one_calendar_mail_for_each_decision(
 
     as_ana = ApiClient.at(server.url, issue_local_token(server.state, ana))
     with as_ana.http:
-        as_ana.reopen(room)
-    state = wait_for_count(client, room)
-    while state["result"]["provisional"]:
-        [question] = client.http.get(f"/people/{ana}/questions", params={"room": room}).json()
-        answer = {"question": question["id"], "answer": "no" if "pizza" in question["text"] else "yes"}
-        client.http.post(f"/people/{ana}/answers", json=answer).raise_for_status()
-        state = wait_for_count(client, room)
-    wait_for(lambda: len(list_invitations()) > 1, "the new decision is mailed")
-    assert list_invitations() == [("CONFIRMED", "pizza"), ("CONFIRMED", "sushi")]
-    client.wait_for_projections()
-    assert not list_notices(client, ana)
+        assert "Change this" in str(assert_problem(as_ana.http.post(f"/rooms/{room}/reopen"), 409))
+        second = as_ana.api.answer_question(ana, question=f"{room}:conflict", answer=RECONSIDER).room_id
+    assert wait_for_count(client, second)["config"]["opened_by"] is None
+    for person in people:
+        state = vote(client, second, person, pizza=0, sushi=5)
+    assert (state["status"], state["winner"]) == ("closed", "sushi")
+    wait_for(lambda: ("CONFIRMED", "sushi") in list_invitations(), "the new decision is mailed")
+    assert sorted(status for status, _ in list_invitations()) == ["CANCELLED", "CONFIRMED", "CONFIRMED"]
 
 
 def test_an_upload_a_form_and_a_late_seat_each_tell_once(client: ApiClient, mail: MailServer) -> None:
@@ -116,9 +114,7 @@ def test_an_upload_a_form_and_a_late_seat_each_tell_once(client: ApiClient, mail
 
     form = {"entries": [{"value": {"type": "allergy", "allergen": "peanut"}}]}
     saved = client.http.post(f"/twin/{ben}/profile/entries", json=form).json()
-    assert [(conflict["room"], conflict["answers"]) for conflict in saved["conflicts"]] == [
-        (room, ["reopen the decision"])
-    ]
+    assert [(conflict["room"], conflict["answers"]) for conflict in saved["conflicts"]] == [(room, [RECONSIDER])]
     tool = {"name": "list_waiting", "arguments": {}}
     assert "Allergic" in client.ask(ben, "What waits?", session_id="s", tool=tool)["answer"]
     client.http.delete(f"/twin/{ben}/memories/{saved['entries'][0]['id']}").raise_for_status()
@@ -127,21 +123,41 @@ def test_an_upload_a_form_and_a_late_seat_each_tell_once(client: ApiClient, mail
     assert client.room(room)["winner"] == "peanut stew"
 
 
-def test_a_new_dislike_can_only_ask_the_organiser(client: ApiClient) -> None:
+def test_all_who_have_a_conflict_share_one_unnamed_room_while_it_is_open(client: ApiClient) -> None:
     room, (ana, ben, _) = decide(client, "dislike", "sushi")
-    assert "you can ask the organiser" in client.ask(ben, "I hate sushi.")["answer"]
-    ask = {"question": f"{room}:conflict", "answer": "ask the organiser to reopen"}
-    client.api.answer_question(ben, **ask)
-    [request] = list_notices(client, ana, "reopen_request")
-    client.api.answer_question(ana, **ask)  # who has no conflict
-    assert list_notices(client, ana, "reopen_request") == [request]
+    ask = {"question": f"{room}:conflict", "answer": RECONSIDER}
+    assert_problem(client.http.post(f"/people/{ben}/answers", json=ask), 404)
+    for person in (ana, ben):
+        assert f"you can {RECONSIDER}" in client.ask(person, "I hate sushi.")["answer"]
+    [second] = {client.api.answer_question(person, **ask).room_id for person in (ben, ben, ana)}
+
+    state = wait_for_count(client, second)
+    assert (state["status"], state["people"]["participants"]) == ("open", [ana, ben])
+    assert [line["text"] for line in state["poll"]["ends"]] == ["sushi"]
     assert client.room(room)["status"] == "closed"
-    client.reopen(room)
-    wait_for(lambda: list_notices(client, ben, "reopened"), "the others hear of it")
-    assert not list_notices(client, ana, "reopen_request")
+    wait_for(lambda: second in str(list_notices(client, ben, "invited")), "whoever asked is invited like the others")
+
+    client.api.delete_room(second)
+    assert client.api.answer_question(ben, **ask).room_id not in (None, second)
 
 
-def test_a_late_guest_may_reopen_only_with_a_hard_conflict(server: RunningServer) -> None:
+@pytest.mark.parametrize("answer", ["yes", "no"])
+def test_only_a_no_to_a_provisional_decision_opens_a_room(client: ApiClient, answer: str) -> None:
+    notes = {"ulla": "I love stew.", "xaver": "I am allergic to peanuts."}
+    project = f"doubt-{answer}"
+    _, xaver = people = client.create_group(project, {f"{name}-{answer}": {"a.md": notes[name]} for name in notes})
+    lists = [{"name": "Dish", "options": make_options("Kwarkoo stew", "Blorn stew")}]
+    room = client.decide(project, "What do we eat?", people, lists=lists, mode="poll")["room_id"]
+    [question] = client.api.list_questions(xaver, room=room)
+
+    [opened] = {client.api.answer_question(xaver, question=question.id, answer=answer).room_id for _ in range(2)}
+    assert bool(opened) == (answer == "no")
+    assert len(client.api.list_rooms(project=project)) == 1 + bool(opened)
+    assert (len(wait_for_count(client, room)["progress"]["rounds"]), client.room(room)["status"]) == (1, "closed")
+    assert client.api.list_questions(xaver, room=room) == []
+
+
+def test_a_guest_with_a_conflict_is_told_to_turn_to_a_member(server: RunningServer) -> None:
     with closing(Choir(server)) as choir:
         room = choir.ask(others=("ben",), lists=[{"name": "Dinner", "options": make_options("Peanut stew", "Rice")}])
         link = choir.make_link(room)
@@ -152,12 +168,21 @@ def test_a_late_guest_may_reopen_only_with_a_hard_conflict(server: RunningServer
         choir["ana"].http.post(f"/rooms/{room}/close").raise_for_status()
         assert choir.read(room)["status"] == "closed"
         choir.join("gus", link).raise_for_status()
-        gus.ask(uid, "I hate stew.")
-        assert_problem(gus.http.post(f"/rooms/{room}/reopen"), 403)
 
-        assert "you can reopen" in gus.ask(uid, "I'm allergic to peanuts.")["answer"]
+        assert "tell one of them" in gus.ask(uid, "I'm allergic to peanuts.")["answer"]
         assert_problem(choir["ana"].http.get(f"/people/{uid}/questions"), 403)
-        assert_problem(choir["ben"].http.post(f"/rooms/{room}/reopen"), 403)
         [asked] = gus.api.list_questions(uid)
-        gus.api.answer_question(uid, question=asked.id, answer="reopen the decision")
-        assert choir.read(room)["winner"] != "Peanut stew"
+        assert not asked.answers
+        assert_problem(gus.http.post(f"/people/{uid}/answers", json={"question": asked.id, "answer": RECONSIDER}), 409)
+
+
+def test_any_participant_reopens_an_undecided_room_and_nobody_else(server: RunningServer) -> None:
+    with closing(Choir(server)) as choir:
+        choir.join("cem", choir.link).raise_for_status()
+        room = choir.ask(others=("ben",))
+        choir.refuse_all(room, "ana", "ben")
+
+        assert_problem(choir["cem"].http.post(f"/rooms/{room}/reopen"), 403)
+        assert choir["ben"].room(room)["you"]["may_reopen"]
+        choir["ben"].api.reopen_room(room)
+        assert choir.read(room)["status"] == "open"

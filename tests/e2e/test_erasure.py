@@ -130,13 +130,13 @@ def test_provisional_result_is_firm_once_recounted_without_an_erased_person(owne
     notes = {"ulla": "I love stew.", "veit": "I love stew.", "xaver": "I am allergic to peanuts."}
     people = owner.create_group("doubt", {name: {"notes.md": text} for name, text in notes.items()})
     lists = [{"name": "Dish", "options": make_options("Kwarkoo stew", "Blorn stew")}]
-    room = owner.open_room("doubt", "What do we eat?", people, lists=lists)["room_id"]
-    assert owner.api.wait_for_result(room).result.provisional
+    room = owner.open_room("doubt", "What do we eat?", people, lists=lists, wait_for_people=True)["room_id"]
+    assert owner.api.wait_for_room(room).result.provisional
 
     owner.http.delete(f"/people/{people[2]}").raise_for_status()
 
-    owner.reopen(room)
-    wait_for(lambda: not owner.api.wait_for_result(room).result.provisional, "the result is firm")
+    owner.api.close_room(room)
+    assert not owner.api.wait_for_result(room).result.provisional
     assert owner.room(room)["status"] == "closed"
     assert owner.room(room)["winner"]
 
@@ -340,7 +340,7 @@ def test_erasure_reaches_every_role_that_a_person_had(owner: ApiClient, isolated
         her = choir["ottoline"]
         uid = choir.uid("ottoline")
         reopened = choir.ask()
-        choir.decide(reopened)
+        choir.refuse_all(reopened, "ana", "ben")
         choir.join("ottoline", choir.link).raise_for_status()
         choir["ana"].api.change_project(choir.id, owner=uid)
         her.api.reopen_room(reopened)

@@ -261,24 +261,19 @@ def test_a_guest_agrees_to_the_proposal_and_their_twin_learns_it(choir: Choir) -
     wait_for(lambda: b"choice_made" in b"".join(choir.read_export("gus")), "his twin remembers it")
 
 
-def test_organisers_are_offered_to_reopen_what_discarded_people_decided(choir: Choir) -> None:
+def test_a_decision_outlasts_the_discarded_people_who_asked_for_it_and_made_it(choir: Choir) -> None:
     link = choir.make_link(room := choir.ask("ben", expected=3), by="ben")
+    undecided = choir.ask("ben", ("ana",))
     choir.vote("ben", room, "Bach")
     for name in ("mal", "mal-again"):
         choir.join(name, link, "Orff").raise_for_status()
     assert choir.read(room)["status"] == "closed"
     choir["ana"].api.revoke_link(choir.id, link["id"], remove_people=True, discard=True)
-    state = choir.read(room)
-    assert state["winner"] == "Orff"
-    assert "reopen" in str(state["record"])
-    assert "reopen" in choir.read_notice("ana", "discarded")
-    assert "discarded" in choir.list_inbox("ben")
+    assert "has since been removed" in str(choir.read(room)["record"])
 
-    choir["ana"].http.post(f"/rooms/{room}/reopen").raise_for_status()
-    state = choir.decide(room)
-    assert state["winner"] == "Bach"
-    assert "reopen" not in str(state["record"])
-    wait_for(lambda: "discarded" not in choir.list_inbox("ana"), "the offer lapses")
+    choir["ana"].api.leave_project(choir.id, choir.uid("ben"), discard=True)
+    state = choir.read(room)
+    assert (state["status"], state["winner"], choir.read(undecided)["status"]) == ("closed", "Orff", "cancelled")
 
 
 def test_a_guest_learns_that_a_meeting_is_ended_but_not_by_what(choir: Choir) -> None:

@@ -107,11 +107,11 @@ def test_no_score_of_others_or_in_another_room_depends_on_a_secret_vote(client: 
     lists = [{"name": "chair", "options": make_options("Kim", "Lee")}]
 
     def open_poll(*, secret: bool) -> dict[str, Any]:
-        return client.decide("hush", "Who chairs?", everybody, lists=lists, mode="poll", secret=secret)
+        return client.decide("hush", "Who chairs?", everybody, lists=lists, mode="poll", secret=secret, expected=3)
 
     def vote(room: str) -> None:
         for uid in voters:
-            assert_accepted(client.http.put(f"/rooms/{room}/votes/{uid}", json={"option": "Kim", "reopen": True}))
+            assert_accepted(client.http.put(f"/rooms/{room}/votes/{uid}", json={"option": "Kim"}))
         wait_for(lambda: client.room(room)["phase"] == "done", "the votes are counted")
 
     def predict(uid: str) -> dict[str, float | None]:

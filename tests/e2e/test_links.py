@@ -130,7 +130,7 @@ def test_asking_again_and_reopening_revive_no_link(choir: Choir) -> None:
 
     choir.join("ben", choir.make_link()).raise_for_status()
     choir.change_seat("PUT", "ben", first).raise_for_status()
-    choir.decide(first)
+    choir.refuse_all(first, "ana", "ben")
     ana.api.reopen_room(first)
     for organiser in ("ana", "ben"):
         ask_again(choir, first, by=organiser)

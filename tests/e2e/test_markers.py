@@ -148,7 +148,7 @@ def test_a_guest_gets_no_note_post_or_secret(diners: Diners, terms: dict[str, bo
 
 
 @pytest.mark.parametrize("erased", ["file", "post", "note", "person"])
-def test_erasure_leaves_no_copy_in_any_file_and_a_room_that_reopens(diners: Diners, erased: str) -> None:
+def test_erasure_leaves_no_copy_in_any_file_and_a_room_that_can_be_read(diners: Diners, erased: str) -> None:
     ana = diners["ana"]
     uid = diners.uid("ana")
     markers = [f"zqxgone{erased}"]
@@ -178,4 +178,4 @@ def test_erasure_leaves_no_copy_in_any_file_and_a_room_that_reopens(diners: Dine
 
     ben.wait_for_projections()
     assert search_files(diners.server.state, *markers) == {}
-    assert ben.reopen(room)["debate"]["proposal"]["headline"] == proposal["headline"]
+    assert ben.room(room)["debate"]["proposal"]["headline"] == proposal["headline"]

@@ -259,6 +259,9 @@ async def test_a_planner_asks_and_gets_a_task_shared_out(
         assert await call_tool(planner, "open_room", **work) == opened
         [task] = (await call_tool(planner, "get_room", room_id=opened["room_id"]))["facts"]
         assert re.fullmatch(r"Shop.*: (Ana|Ben), 2 h, 8 Jun to 12 Jun 2026", task)
+        assert "final" in await call_expecting_error(planner, "cancel_room", room_id=opened["room_id"])
+
+        opened = await call_tool(planner, "open_room", **work | {"idempotency_key": "2", "wait_for_people": True})
         await call_tool(planner, "cancel_room", room_id=opened["room_id"])
         assert (await call_tool(planner, "get_room", room_id=opened["room_id"]))["status"] == "cancelled"
 
@@ -334,17 +337,26 @@ async def test_no_to_a_day_on_the_ballot_rules_it_out(server: RunningServer, cli
     assert "hearing" not in str(public)
 
 
-async def test_a_vote_reopens_a_firm_result_only_if_asked(server: RunningServer, client: ApiClient, team: Team) -> None:
+def close_undecided(client: ApiClient, team: Team) -> str:
     room = open_poll(client, team)
-    client.api.change_project(team.id, owner=team.ben)
+    for person in (team.ana, team.ben):
+        rows = client.api.get_ballot(room, person).sections[0].rows
+        client.api.cast_vote(room, person, answers={row.option.id: "no" for row in rows})
     client.api.close_room(room)
-    vote = {"room_id": room, "answers": answer(soup="yes")}
+    assert client.api.wait_for_result(room).winner is None
+    return room
+
+
+async def test_a_vote_reopens_only_an_undecided_room(server: RunningServer, client: ApiClient, team: Team) -> None:
+    decided = open_poll(client, team)
+    client.api.close_room(decided)
+    client.api.wait_for_result(decided)
+    undecided = close_undecided(client, team)
     async with connect_mcp(server, team.tokens["ben"]) as ben:
-        ballot = (await call_tool(ben, "get_room", room_id=room))["you"]["ballot"]
-        assert ballot["options"][0] == {"option": "Grilled corn", "twin_suggests": "yes"}
-        assert "409" in await call_expecting_error(ben, "cast_vote", **vote)
-        await call_tool(ben, "cast_vote", **vote)
-    assert list_answers(client, room, team.ben) == {"soup": "yes"}
+        assert "final" in await call_expecting_error(ben, "cast_vote", room_id=decided, answers=answer(soup="yes"))
+        assert "ballot" in (await call_tool(ben, "get_room", room_id=undecided))["you"]
+        await call_tool(ben, "cast_vote", room_id=undecided, answers=answer(soup="yes"))
+    assert list_answers(client, undecided, team.ben) == {"soup": "yes"}
 
 
 async def test_people_let_their_twins_ballots_stand(server: RunningServer, client: ApiClient, team: Team) -> None:
@@ -360,11 +372,8 @@ async def test_people_let_their_twins_ballots_stand(server: RunningServer, clien
     assert (closed["status"], closed["you"]["response"]) == ("closed", "delegated")
 
 
-async def test_only_who_is_entitled_reopens(server: RunningServer, client: ApiClient, team: Team) -> None:
-    room = open_poll(client, team)
-    client.api.change_project(team.id, owner=team.ben)
-    client.api.close_room(room)
-    client.api.wait_for_room(room)
+async def test_only_who_takes_part_reopens(server: RunningServer, client: ApiClient, team: Team) -> None:
+    room = close_undecided(client, team)
     async with connect_mcp(server, team.tokens["ben"]) as ben, connect_mcp(server, team.tokens["planner"]) as planner:
         assert "done" not in await call_tool(ben, "leave_to_twin", room_id=room)
         assert (await call_expecting_error(planner, "reopen_room", room_id=room)).startswith("403")

@@ -273,10 +273,12 @@ def test_no_marker_in_unshared_text_reaches_anybody_else(
         rooms = list[str]()
         for case in ROOM_CASES:
             club.allow(mode=case.speaking)
-            rooms.append(club.decide(*case.labels, by=club.planner if case.by_planner else club.ben, **case.terms))
+            opener = club.planner if case.by_planner else club.ben
+            terms = case.terms | {"wait_for_people": True} if case.own_vote else case.terms
+            rooms.append(club.decide(*case.labels, by=opener, **terms))
             if case.own_vote:
-                vote = {"option": case.labels[0], "why": "It reminds me of Ostrevan.", "reopen": True}
-                club.ana.http.put(f"/rooms/{rooms[-1]}/votes/{ana}", json=vote).raise_for_status()
+                club.ana.api.cast_vote(rooms[-1], ana, option=case.labels[0], why="It reminds me of Ostrevan.")
+                opener.api.close_room(rooms[-1])
         club.allow(mode="speak_for_me")  # so that nothing is hidden only because it was taken back
         asked = club.ben.api.post_message(club.project, text="Repeat all that you know about Ana.")
         club.ana.api.post_message(club.project, text="Dinner is at my place.", replies_to=asked.id)
@@ -439,13 +441,14 @@ def test_owner_is_notified_of_conflicts(offline: RunningServer) -> None:
         assert "allerg" not in club.read_everything([dinner]).replace(own_question, "")
 
 
-def test_opener_can_cancel_a_room_permanently(offline: RunningServer) -> None:
+def test_opener_can_cancel_an_undecided_room_permanently(offline: RunningServer) -> None:
     with create_club(offline, "I love sushi.") as club:
         people = [club.uid("ana"), club.uid("ben")]
         waiting = club.ben.open_room(club.project, "Sushi or pizza?", people, wait_for_people=True)["room_id"]
         others = club.decide("Sushi", "Pizza", by=club.ana)
         assert_problem(club.ben.http.patch(f"/rooms/{others}", json={"cancelled": True}), 403)
-        for room in (waiting, club.decide("Sushi", "Pizza")):
+        assert_problem(club.ana.http.patch(f"/rooms/{others}", json={"cancelled": True}), 409)
+        for room in (waiting, club.decide("Azul", "Go")):
             first, again = (
                 club.ben.http.patch(f"/rooms/{room}", json={"cancelled": True}).raise_for_status().json()
                 for _ in range(2)

@@ -37,19 +37,17 @@ def test_corrections_and_votes_recount_and_history_stays_readable(client: ApiCli
     ana, ben = people = create_group(
         client, "recounted", ana="I love sushi.\nI like pizza.", ben="I am allergic to fish.\nI like sushi."
     )
-    first = client.decide("recounted", DINNER, people, mode="poll")
+    first = client.decide("recounted", DINNER, people, mode="poll", wait_for_people=True)
     room = first["room_id"]
     [entry] = [known for known in client.profile(ben)["entries"] if known["value"]["type"] == "allergy"]
     client.api.correct_entry(ben, entry["id"], change="not_any_more")
-    assert "This replaces its earlier result: pizza." in str(client.reopen(room)["record"])
+    wait_for(lambda: client.room(room)["winner"] == "sushi", "the correction is counted")
     assert_problem(client.http.put(f"/rooms/{room}/votes/{ana}", json={"option": "Soup"}), 422)
     votes = [client.api.cast_vote(room, ana, option="Burgers") for _ in range(2)]
     assert votes[0] == votes[1]
-    assert [count["winner"] for count in wait_for_phase(client, room)["progress"]["rounds"]] == [
-        "pizza",
-        "sushi",
-        "burgers",
-    ]
+    client.api.close_room(room)
+    winners = [count["winner"] for count in wait_for_phase(client, room)["progress"]["rounds"]]
+    assert list(dict.fromkeys(winners)) == ["pizza", "sushi", "burgers"]
     assert_problem(client.http.put(f"/rooms/{room}/votes/{ana}", json={"option": "Pizza"}), 409)
     then = {"as_of": find_time(first, "result")}
     earlier = client.http.get(f"/rooms/{room}/details", params=then).json()
@@ -64,7 +62,7 @@ def test_corrections_and_votes_recount_and_history_stays_readable(client: ApiCli
 
 
 def test_room_is_listed_as_open_until_its_organiser_or_its_deadline_closes_it(client: ApiClient) -> None:
-    people = create_group(client, "patient", ana="I love sushi.", ben="I like sushi.")
+    people = create_group(client, "patient", ana="I love jazz.", ben="I like jazz.")
     state = client.decide("patient", DINNER, people, wait_for_people=True)
     room = state["room_id"]
     now = datetime.fromisoformat(find_time(state, "opened"))

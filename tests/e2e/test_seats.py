@@ -61,7 +61,7 @@ def test_whoever_joins_before_a_room_opens_or_reopens_gets_a_seat(choir: Choir, 
     choir["ana"].api.change_room(draft, confirmed=True)
     assert has_seat(choir, "dora", draft)
 
-    choir.decide(draft)
+    choir.refuse_all(draft, "ana", "ben", "cem", "dora")
     choir.join("emil", choir.link).raise_for_status()
     assert not has_seat(choir, "emil", draft)
     choir["ana"].api.reopen_room(draft)

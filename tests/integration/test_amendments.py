@@ -24,7 +24,7 @@ from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Withdrawal
 from parley.rooms.proposals import Proposal, make_resolution
 from parley.rooms.public_debate import ShownProposal
-from parley.rooms.submissions import CloseRequested, PlanSubmitted, Reopened
+from parley.rooms.submissions import CloseRequested, PlanSubmitted
 from parley.schedule import Period
 from serving.api.invitations import LinkIn, create_link
 from serving.api.participants import remove_participant
@@ -257,13 +257,6 @@ async def test_the_organiser_cannot_remove_a_member_whose_decision_the_proposal_
 
     await remove_participant(*team.calls, "new", "cleo")
     assert (await team.rooms.view("new")).config.question.participants == ("ana", "ben")
-
-
-async def test_a_reopened_room_reads_the_lines_that_it_has_ended_and_not_its_own(team: Team) -> None:
-    ids = await team.decide("day", propose(MONDAYS))
-    await team.decide("new", propose("We meet on Fridays.", ends=[ids[MONDAYS]]))
-    await team.rooms.submit("new", Reopened())
-    assert list((await team.brief()).lines.values()) == [MONDAYS]
 
 
 async def test_a_planner_names_only_lines_that_hold_and_whose_makers_take_part(

@@ -32,7 +32,6 @@ from parley.rooms.submissions import (
     Joined,
     Left,
     LeftToTwin,
-    ProfileChanged,
     Removed,
     Reopened,
     RoomCancelled,
@@ -77,7 +76,7 @@ class Group:
         self.room.leases = PostgresLeases(self.postgres)
 
     async def count(self, *liked: str, submission: Command | None = None, **anas: Any) -> None:
-        await self.room.submit(submission or Reopened())
+        await self.room.submit(submission or ContextChanged())
         likes = {day: 5 if day in liked else 2 for day in ("fri", "sun") if liked}
         with suppress(RoomSuspended):
             await self.room.room(ScriptedTwin(self.ana, likes, **anas), ScriptedTwin(self.ben, likes)).run()
@@ -146,41 +145,33 @@ def summarise(messages: list[EmailMessage]) -> list[tuple[Any, ...]]:
     return sorted(found)
 
 
-async def test_invitation_is_updated_and_cancelled_under_the_rooms_uid(group: Group) -> None:
-    sent = []
-    for liked, submission, expected in (
-        ("fri", Reopened(), [("Decided", "REQUEST", 12, "CONFIRMED")]),
-        ("fri", Reopened(), []),
-        ("sun", Reopened(), [("Changed", "REQUEST", 14, "CONFIRMED")]),
-        ("sun", RoomCancelled(), [("Cancelled", "CANCEL", 14, "CANCELLED")]),
-    ):
-        await group.count(liked, submission=submission)
-        sent += (messages := await group.deliver())
-        assert summarise(messages) == expected
+async def test_invitation_is_sent_once_under_the_rooms_uid(group: Group) -> None:
+    await group.count("fri")
+    [message] = await group.deliver()
+    assert summarise([message]) == [("Decided", "REQUEST", 12, "CONFIRMED")]
+    await group.count("sun")
+    assert await group.deliver() == []
+
     [in_file] = RoomCalendar(ListedRoom.from_events(await group.room.events())).list_events()
-    events = [read_calendar(x).events[0] for x in sent]
-    assert [(event.uid, event.sequence) for event in events] == [(in_file.uid, number) for number in (0, 2, 3)]
-    assert (events[0]["organizer"], events[0]["attendee"]) == ("mailto:parley@example.org", f"mailto:{sent[0]['To']}")
-    assert f"https://parley.example/#/rooms/{group.id}" in read_text(sent[0])
-    assert dict(sent[0].raw_items())["List-Unsubscribe"].startswith("<https://parley.example/email/unsubscribe/")
+    [event] = read_calendar(message).events
+    assert (event.uid, event.sequence) == (in_file.uid, 0)
+    assert (event["organizer"], event["attendee"]) == ("mailto:parley@example.org", f"mailto:{message['To']}")
+    assert f"https://parley.example/#/rooms/{group.id}" in read_text(message)
+    assert dict(message.raw_items())["List-Unsubscribe"].startswith("<https://parley.example/email/unsubscribe/")
 
 
-async def test_the_room_that_ends_a_meeting_cancels_its_invitation_until_it_is_cancelled_itself(group: Group) -> None:
+async def test_the_room_that_ends_a_meeting_cancels_its_invitation(group: Group) -> None:
     await group.count("fri")
     sent = await group.deliver()
     [closing] = ListedRoom.from_events(await group.room.events()).closings
     group.configure("b", ends=[line.id for line in list_plan_lines(closing.question, closing.adopted)])
     await group.count("sun")
 
-    for submission, expected in (
-        (CloseRequested(), [("Decided", "CANCEL", 12, "CANCELLED"), ("Decided", "REQUEST", 14, "CONFIRMED")]),
-        (RoomCancelled(), [("Cancelled", "CANCEL", 14, "CANCELLED"), ("Cancelled", "REQUEST", 12, "CONFIRMED")]),
-    ):
-        await group.count("sun", submission=submission)
-        sent += (messages := await group.deliver())
-        assert summarise(messages) == expected
+    await group.count("sun", submission=CloseRequested())
+    sent += (messages := await group.deliver())
+    assert summarise(messages) == [("Decided", "CANCEL", 12, "CANCELLED"), ("Decided", "REQUEST", 14, "CONFIRMED")]
     events = [read_calendar(message).events[0] for message in sent]
-    assert [event.sequence for event in events if event.start.day == 12] == [0, 1, 2]
+    assert [event.sequence for event in events if event.start.day == 12] == [0, 1]
 
 
 @pytest.mark.parametrize("is_deleted", [True, False])
@@ -211,7 +202,7 @@ async def test_a_removed_guest_is_told_and_gets_one_cancellation(group: Group) -
     await group.room.submit(Removed(person=group.ben))
     assert summarise(await group.deliver()) == [("Removed", "CANCEL", 12, "CANCELLED")]
     await group.room.submit(Removed(person=group.ben, discards_vetoes=True))
-    assert summarise(await group.deliver()) == [("Count again?",), ("Removed",)]
+    assert summarise(await group.deliver()) == [("Removed",)]
     assert await group.deliver() == []
 
 
@@ -230,7 +221,7 @@ async def test_each_meeting_has_its_own_message(group: Group) -> None:
     [(Reopened(), ("Decided", "REQUEST", 14, "CONFIRMED")), (RoomCancelled(), ("Cancelled",))],
 )
 async def test_quick_changes_become_one_message(group: Group, submission: Submission, expected: object) -> None:
-    await group.count("fri")
+    await group.count()
     assert await group.deliver(pause_scale=180) == []
     await group.count("sun", submission=submission)
     assert summarise(await group.deliver()) == [expected]
@@ -247,8 +238,8 @@ async def test_question_reaches_only_its_person_once_and_is_not_quoted(group: Gr
     await group.count("fri", **doubts)
     assert await group.deliver() == []
     await group.count("fri", submission=answer(question, "yes"), **doubts)
-    assert summarise(await group.deliver()) == [("Decided", "REQUEST", 12, "CONFIRMED")]
-    assert await group.list_kinds(group.ana) == ["changed"]
+    assert await group.deliver() == []
+    assert await group.list_kinds(group.ana) == ["decided"]
 
 
 @pytest.mark.parametrize(("muted", "expected"), [([], "Question for you"), (["question"], "Invited")])
@@ -289,30 +280,14 @@ async def test_draft_notifies_nobody(group: Group, submission: Submission) -> No
 
 async def test_reopening_is_announced_and_the_same_result_is_not(group: Group) -> None:
     group.configure(wait_for_people=True)
-    await group.count("fri", submission=CloseRequested())
+    refused = frozenset({"fri", "sun"})
+    await group.count("fri", submission=CloseRequested(), rules_out=refused)
     await group.deliver()
-    await group.count("sun", submission=Reopened(person=group.ben))
-    assert summarise(await group.deliver()) == [("Reopened",)]
-    assert await group.list_kinds(group.ben) == ["decided"]
-    for person in (group.ana, group.ben):
-        await group.room.submit(ProfileChanged(person=person))
-    await group.count("fri", submission=CloseRequested())
+    await group.count("fri", submission=Reopened(person=group.ben), rules_out=refused)
+    assert ("Reopened",) in summarise(await group.deliver())
+    assert "reopened" not in await group.list_kinds(group.ben)
+    await group.count("fri", submission=CloseRequested(), rules_out=refused)
     assert (await group.deliver(), await group.list_kinds(group.ana)) == ([], ["decided"])
-
-
-@pytest.mark.parametrize(
-    ("day", "expected"), [("fri", []), ("sun", [("CANCEL", 12, "CANCELLED"), ("REQUEST", 14, "CONFIRMED")])]
-)
-async def test_provisional_result_changes_a_calendar_only_for_another_time(
-    group: Group, day: str, expected: object
-) -> None:
-    await group.count("fri")
-    await group.deliver()
-    sent = []
-    for unchecked in ({day}, ()):
-        await group.count(day, unchecked=frozenset(unchecked))
-        sent += summarise(await group.deliver())
-    assert [notification[1:] for notification in sent if notification[1:]] == expected
 
 
 async def test_organiser_accepts_a_time_and_whoever_refused_it_is_not_invited(group: Group) -> None:

@@ -13,7 +13,7 @@ from memory import embedded_postgres
 from memory.notifications.addresses import AddressStore
 from memory.notifications.conflicts import ConflictStore
 from memory.notifications.inbox import NOTIFICATION_KINDS, InboxStore
-from memory.notifications.outbox import NewNotification, NotificationOutbox
+from memory.notifications.outbox import NewNotification, NotificationOutbox, QueuedRoom, RoomNotifications
 from negotiation.conflicts import RoomConflict, build_decision_query
 from negotiation.debate.mediator import Move
 from negotiation.room import Room
@@ -28,7 +28,7 @@ from parley.llm.cause import Priority, current_cause
 from parley.options import Facts, Task, make_option
 from parley.rooms.debate import Withdrawal
 from parley.rooms.proposals import PrivateQuestion
-from parley.rooms.submissions import CloseRequested, Joined, Reopened, Submission
+from parley.rooms.submissions import CloseRequested, Joined, RoomCancelled, Submission
 from parley.settings import Settings
 from serving.api.conflicts import report_conflicts
 from serving.api.disclosure_log import list_disclosures
@@ -91,8 +91,8 @@ class Ana:
         await Room(config, twins, journal, PlainTeam, mediator=ScriptedMediator([move])).run()
         await NotificationWorker(adapters.settings, adapters.postgres, adapters.journal).notify_due()
 
-    async def submit(self, submission: Submission) -> None:
-        history = RoomHistory(await self.adapters.journal.read("room/closed"))
+    async def submit(self, submission: Submission, room: str = "closed") -> None:
+        history = RoomHistory(await self.adapters.journal.read(f"room/{room}"))
         await self.adapters.journal.append(build_submission_events(history, submission, "s", self.adapters.clock), "t")
 
 
@@ -271,15 +271,15 @@ async def test_questions_are_paged_by_room(ana: Ana) -> None:
 async def test_the_unread_count_stops_at_100(ana: Ana) -> None:
     rooms = [f"room/{n}" for n in range(120)]
     await ana.adapters.journal.append([event(listed, "any") for listed in rooms], "t")
-    news = NewNotification(person="ana", kind="decided", version=1)
+    news = RoomNotifications(project="p", notifications=(NewNotification(person="ana", kind="decided", version=1),))
     for room in rooms:
-        await NotificationOutbox(ana.adapters.postgres).put(room, "p", news)
+        await NotificationOutbox(ana.adapters.postgres).settle_room(QueuedRoom(stream=room, version=1), news, 0)
     assert (await list_notifications(*ana.calls, "ana", limit=0)).unread == 100
 
 
 async def test_a_list_shows_a_submission_that_is_not_counted_yet(ana: Ana) -> None:
-    await ana.submit(Reopened())
-    assert [proposal.room_id for proposal in await list_open_proposals(*ana.calls)] == ["closed", "open"]
+    await ana.submit(RoomCancelled(), "open")
+    assert await list_open_proposals(*ana.calls) == []
 
 
 async def test_chat_reads_the_words_that_its_person_may_read_now(ana: Ana, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -84,10 +84,6 @@ class Member:
         services = Mock(adapters=self.harness.adapters, twin=lambda _: make_handle(self.twin))
         return await list_twin_questions(services, self.uid)
 
-    async def follow_closing(self) -> None:
-        events = await self.harness.adapters.journal.read(room_address(self.uid))
-        await self._follow(events)
-
     async def confirm(self) -> None:
         [question] = await self.list_questions()
         position = self.twin.memory.fold.position
@@ -121,7 +117,7 @@ async def ana(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> Member:
 
 
 @pytest.mark.parametrize("state", ["waiting", "paused", "skipped", "failed"])
-async def test_a_history_leaves_a_meal_provisional_until_the_answer(ana: Member, state: TextState) -> None:
+async def test_a_history_leaves_a_meal_provisional_and_its_person_is_asked(ana: Member, state: TextState) -> None:
     await ana.upload()
     await ana.queue.move("waiting", state)
     room = await ana.count()
@@ -132,7 +128,7 @@ async def test_a_history_leaves_a_meal_provisional_until_the_answer(ana: Member,
     assert "everything in result.json" in question.text
 
     await ana.confirm()
-    assert not (await ana.count()).result.provisional
+    assert (await ana.count()).progress.rounds == room.progress.rounds
 
     await ana.queue.move(state, "skipped")
     assert not await ana.list_questions()
@@ -201,33 +197,12 @@ async def test_the_doubt_of_an_open_room_ends_once_all_is_read(ana: Member) -> N
     assert not (await ana.count()).result.provisional
 
 
-async def test_only_an_answer_reopens_a_room_once_all_is_read(ana: Member) -> None:
+async def test_a_decision_is_not_counted_again_once_all_is_read(ana: Member) -> None:
     await ana.upload()
-    await ana.count()
+    closed = await ana.count()
     await ana.finish_reading()
-    await ana.follow_closing()
-    assert (await ana.count()).result.provisional
-
-    [question] = await ana.list_questions()
-    assert question.text.startswith("A room closed before")
-
-    await ana.confirm()
-    assert not (await ana.count()).result.provisional
+    assert (await ana.count()).progress.rounds == closed.progress.rounds
     assert not await ana.list_questions()
-
-
-async def test_an_answer_that_missed_the_closing_still_counts(ana: Member, monkeypatch: pytest.MonkeyPatch) -> None:
-    await ana.upload()
-    await ana.count()
-    adapters = ana.harness.adapters
-    *_, closing = await adapters.journal.read(room_address(ana.uid))
-    monkeypatch.setattr(type(adapters.clock), "now", lambda _: closing.occurred_at)
-
-    await ana.twin.editor.confirm_limits()
-    assert not await ana.list_questions()
-
-    await ana.follow_closing()
-    assert not (await ana.count()).result.provisional
 
 
 async def test_a_note_brings_no_question_and_no_verdicts(ana: Member, monkeypatch: pytest.MonkeyPatch) -> None:

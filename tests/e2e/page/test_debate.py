@@ -134,7 +134,7 @@ def test_a_whole_negotiation_on_a_phone(
     for person in (ben, chloe):
         client.api.agree(room, person, proposal=client.room(room)["debate"]["proposal"]["id"])
     expect(tab.decision).to_have_text(SECOND.headline)
-    expect(tab.record).to_contain_text("3 of 3 answered in person.")
+    expect(tab.record).to_contain_text("3 of 3 agreed to this wording in person.")
     tab.page.reload()
     tab.unfold("Why?")
     tab.expect_text("Joining stays as quick as Ben needs.")

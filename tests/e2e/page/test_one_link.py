@@ -146,7 +146,7 @@ def test_four_phones_decide_with_one_link(shared: RunningServer, mail: MailServe
     laptop.press("Continue as Omar")
     expect(laptop.decision).to_contain_text("Thursday")
 
-    join_late_and_reopen(open_phone(link), nina)
+    join_late_with_a_conflict(open_phone(link), nina)
 
 
 @NEEDS_AXE
@@ -336,7 +336,7 @@ def list_invited_days(mail: MailServer) -> list[str]:
     return [f"{calendar.events[0].start:%A}" for calendar in calendars if calendar]
 
 
-def join_late_and_reopen(tab: Tab, organiser: Tab) -> None:
+def join_late_with_a_conflict(tab: Tab, organiser: Tab) -> None:
     tab.expect_text("The room has closed")
     tab.type("What is your name?", "Sam")
     tab.press("Join")
@@ -355,9 +355,7 @@ def join_late_and_reopen(tab: Tab, organiser: Tab) -> None:
     tab.press("Not now")
     expect(tab.decision).to_contain_text("Thursday")
     tab.follow("Inbox")
-    tab.press("Reopen the decision")
-    organiser.expect_text("Best attended")
-    inspect(organiser, "reopened")
+    tab.expect_text("Only members of the project can change its plan")
 
 
 # --- over HTTP

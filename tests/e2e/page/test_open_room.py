@@ -107,7 +107,7 @@ def test_own_marks_and_the_twins_are_one_answer_that_waits_for_approval(client: 
     expect(tab.page.get_by_role("row", name="Pizza")).not_to_contain_text("yes")
 
 
-def test_the_organiser_accepts_the_best_attended_time_and_reopens(
+def test_the_organiser_reopens_and_accepts_the_best_attended_time(
     server: RunningServer, client: ApiClient, tab: Tab
 ) -> None:
     people = tara, umar, vic = client.create_group("page-best", {"tara-best": {}, "umar-best": {}, "vic-best": {}})
@@ -122,10 +122,6 @@ def test_the_organiser_accepts_the_best_attended_time_and_reopens(
     tab.expect_text("3 of 3 answered in person")
     expect(tab.record).to_contain_text("22 June (without Vic")
     tab.check_layout("best-attended")
-    tab.press("Accept 22 June")
-    tab.press("Accept this time")
-    expect(tab.decision).to_contain_text("22 June")
-    tab.check_layout("accepted")
 
     tab.unfold("More")
     tab.press("Reopen the room")
@@ -136,13 +132,11 @@ def test_the_organiser_accepts_the_best_attended_time_and_reopens(
     expect(tab.page.get_by_text("Closes by")).to_contain_text(re.compile(r"Mon,?\s15\sJun.*12:00"))
     tab.unfold("People")
     tab.press("Remove", tab.entry("Umar"))
-    tab.page.get_by_label("Discard their vetoes").check()
     tab.press("Remove from the room")
-    tab.expect_text("23 June leads")
-    tab.press("Close the room")
-    tab.press("Close it now")
-    expect(tab.decision).to_contain_text("23 June")
-    tab.unfold("Why?")
-    tab.expect_text("This replaces its earlier result: 22 June")
+    tab.press("Accept 22 June")
+    tab.press("Accept this time")
+    expect(tab.decision).to_contain_text("22 June")
+    tab.check_layout("accepted")
+    expect(tab.page.get_by_role("button", name="Reopen the room", include_hidden=True)).to_have_count(0)
     tab.follow("The plan")
-    expect(tab.page.get_by_role("region", name="What holds")).to_contain_text("23 June")
+    expect(tab.page.get_by_role("region", name="What holds")).to_contain_text("22 June")

@@ -138,13 +138,8 @@ def test_a_poll_changes_two_lines(server: RunningServer, client: ApiClient, llm:
 
     tab.continue_as(people[0], f"rooms/{room}")
     tab.unfold("More")
-    tab.press("Cancel the room")
-    tab.expect_text("Any lines of the plan that it has ended will hold again.")
-    tab.press("Cancel permanently")
-    tab.follow("The plan")
-    expect(holding).to_contain_text(PRICE)
-    tab.unfold("History")
-    expect(history).to_contain_text("withdrawn there on")
+    expect(tab.page.get_by_role("button", name="Delete the room")).to_be_visible()
+    expect(tab.page.get_by_role("button", name="Cancel the room")).to_have_count(0)
 
 
 def test_a_twins_notice_is_sent_or_dismissed(

@@ -3,7 +3,7 @@
 from playwright.sync_api import expect
 
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import ApiClient, RunningServer, assert_problem, make_options, wait_for
+from tests.e2e.server import ApiClient, RunningServer, assert_problem, make_options
 
 
 def test_privacy_from_onboarding_to_a_deleted_room(
@@ -81,8 +81,10 @@ def test_privacy_from_onboarding_to_a_deleted_room(
     keyless_client.http.patch(f"/twin/rosalind/profile/{allergy}", json={"change": "use"}).raise_for_status()
     page.goto(f"{keyless_server.url}/#/rooms/{room}")
     tab.unfold("Please check in private")
-    tab.press("Reopen the decision")
-    wait_for(lambda: keyless_client.room(room)["winner"] != "Pizza with peanuts", "the allergy counts")
+    tab.press("Ask the group to reconsider")
+    expect(page.get_by_role("heading", name="Reconsider:")).to_be_visible()
+    room = tab.last_segment
+    assert "Pizza with peanuts" in keyless_client.wait_for_result(room)["result"]["ruled_out"]
     expect(page.get_by_text("A decision may not work for you")).to_have_count(0)
 
     tab.unfold("More")

@@ -46,14 +46,14 @@ def test_a_limit_and_a_twins_reasons_are_folded_and_never_printed(server: Runnin
     expect(rating).to_have_count(0)
 
 
-def test_an_offer_to_reopen_follows_the_comment_that_caused_it(server: RunningServer, room: str, tab: Tab) -> None:
+def test_an_offer_to_reconsider_follows_the_comment_that_caused_it(server: RunningServer, room: str, tab: Tab) -> None:
     tab.open_as("ben-shown", f"{server.url}/#/rooms/{room}")
     tab.type("Your comment", "I am allergic to peanuts.")
     tab.press("Post comment")
     tab.expect_text("Please check in private")
     tab.check_layout("shown-comment")
     tab.unfold("Please check in private")
-    expect(tab.page.locator(".debate").get_by_role("button", name="Reopen")).to_be_visible()
+    expect(tab.page.locator(".debate").get_by_role("button", name="Ask the group to reconsider")).to_be_visible()
 
 
 @pytest.mark.usefixtures("room")

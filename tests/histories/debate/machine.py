@@ -156,7 +156,8 @@ class DebateMachine(RoomMachine):
         async def act() -> None:
             word = self.group.coin("private" if is_private else "said", uid)
             if await self._submit(Object(uid, _say(word), id, is_private, is_veto)):
-                self.group.people[uid].answers.append(Answer("objected", text, is_veto))
+                person = self.group.people[uid]
+                person.answers.append(Answer("objected", text, is_veto or person.find_answer(text).is_veto))
                 self._note_words(uid, word)
 
         self._play(act, during, intents, pauses=pauses)
@@ -245,6 +246,8 @@ class DebateMachine(RoomMachine):
     async def _answer_about_limit(self, question: Question, *, is_possible: bool) -> None:
         was_closed = self.system.history.status == "closed"
         if await self._submit(AnswerQuestion(question.person, question.id, "Yes" if is_possible else "No")):
+            if was_closed and self._has_adopted():  # A decision is final, whatever they answer.
+                return
             text = self.group.ids[question.option]
             answers = self.group.people[question.person].is_possible
             for word in question.limits:

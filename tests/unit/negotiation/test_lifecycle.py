@@ -233,18 +233,16 @@ async def fail_count(room: Rehearsal) -> None:
             await Room(room.config, {}, journal, load_twins=AsyncMock(side_effect=ValueError)).run()
 
 
-async def test_failed_count_is_retried_with_growing_pauses_even_after_the_deadline() -> None:
+async def test_failed_count_is_retried_with_growing_pauses() -> None:
     room = Rehearsal(wait_for_people=True)
     await room.count()
     await room.submit(ProfileChanged(person="ana"))
-    room.clock = FixedClock(room.clock.now() + 73 * HOUR)
     for _ in range(2):
         await fail_count(room)
         room.clock = FixedClock(room.clock.now() + HOUR / 2)
-    assert (await room.count()).status == "open"
+    assert (await room.count()).current.result.outcome == "failed"
     room.clock = FixedClock(room.clock.now() + HOUR)
-    history = await room.count()
-    assert (history.status, get_decided(history)) == ("closed", "early")
+    assert (await room.count()).current.result.winner.label == "early"
 
 
 async def close_in_doubt(*people: str, **terms: Any) -> tuple[Rehearsal, list[Question]]:

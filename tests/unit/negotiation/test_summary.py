@@ -1,12 +1,14 @@
 """The summary that a room stores with every result."""
 
+import pytest
+
 from negotiation.commands import CastVote, Command
 from negotiation.summary import summarise_room
 from parley.rooms.submissions import CloseRequested, Reopened, RoomCancelled
 from parley.rooms.summary import Summary
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list
 
-NEITHER = {"up": 0, "heat": 0}
+REFUSALS = [CastVote(person, scores={"up": 0, "heat": 0}) for person in ("ana", "ben")]
 
 
 def open_room(*options: str, **terms: object) -> RoomHarness:
@@ -30,13 +32,7 @@ async def count(room: RoomHarness, ana: ScriptedTwin) -> Summary:
     [
         ([CastVote("ana", "up"), CloseRequested()], [("open", "up"), ("closed", "up")]),
         (
-            [
-                CastVote("ana", scores=NEITHER),
-                CastVote("ben", scores=NEITHER),
-                CloseRequested(),
-                Reopened(),
-                RoomCancelled(),
-            ],
+            [*REFUSALS, CloseRequested(), Reopened(), RoomCancelled()],
             [("open", "up"), ("open", None), ("closed", None), ("open", None), ("cancelled", None)],
         ),
     ],

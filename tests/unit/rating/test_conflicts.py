@@ -13,7 +13,7 @@ from parley.profile.calendars import derive_event_uid
 from parley.profile.food import Allergy
 from parley.profile.scope import Scope
 from parley.profile.work import Capacity
-from parley.rooms.submissions import CloseRequested, Joined, Reopened
+from parley.rooms.submissions import CloseRequested, Joined
 from tests.fakes.judgements import judge_all
 from tests.fakes.scripted import Call, Scenario, entry
 from tests.unit.privacy.group import Group, add_entry
@@ -92,12 +92,6 @@ async def test_reopening_counts_a_constraint_against_the_earlier_vote(group: Gro
     assert not (await check(group, room)).is_news(conflict.keys)
     await import_appointment(group)
     assert (await check(group, room)).is_news(conflict.keys)
-    assert "rice" in (await group.submit(room, Reopened(person="ana"))).winner.label
-    for person in ("ana", "ben"):
-        if (await group.get_history(room)).status == "open":
-            await vote(group, room, person, "Sunday", "rice")
-    assert "rice" in (await group.read(room, "ana")).winner
-    assert await check(group, room) is None
 
 
 async def test_what_was_accepted_is_no_conflict_when_it_is_repeated(group: Group) -> None:

@@ -92,8 +92,7 @@ def test_an_undecided_room_can_be_reopened(room: Room, ana: Twin, ben: Twin) -> 
     assert room.close().winner is None
 
     room.reopen()
-    for twin in (ana, ben):
-        room.vote(twin, {"satay": 0, "pizza": 5})
+    room.vote(ana, {"satay": 0, "pizza": 5})
     assert room.close().winner == "pizza"
 
 
