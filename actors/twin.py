@@ -18,7 +18,7 @@ from actors.chat.stopwatch import Stopwatch
 from actors.dependencies import Principal, TwinDependencies
 from actors.discretion import Utterances
 from actors.faithfulness import replay_votes
-from actors.judging.conflicts import check_unused, describe_evidence, drop_plain_views, find_conflicts, list_binding
+from actors.judging.conflicts import check_unused, describe_evidence, drop_plain_views, find_conflicts
 from actors.judging.fingerprints import digest_limits, digest_stated_limits
 from actors.judging.times import list_busy_times
 from actors.profile.disclosure import DisclosurePolicy
@@ -435,8 +435,7 @@ class Twin:
         """List what has come to speak against a decision, for the person's eyes only. Raises VoteError."""
         async with self._enter_room(query.question, Draft(options=query.options), for_conflicts=True) as policy:
             policy.whole = drop_plain_views(policy.whole)
-            options = list_binding(query, self._fold.state.find_gone_lines())
-            return await find_conflicts(self._judge, policy.profile, query.replace(options=options)) if options else []
+            return await find_conflicts(self._judge, policy.profile, query)
 
     async def digest_limits(self) -> str:
         """Return a hash that changes with all that can rule an option out: limits, appointments, work and unread text.
@@ -448,9 +447,8 @@ class Twin:
         profile = await self.memory.profile()
         stated = digest_stated_limits(profile, self._fold.state.forgotten_answers)
         unread = profile.has_unread, bool(reading.unread), reading.is_running
-        gone = self._fold.state.find_gone_lines()
-        work = [line for booking in self._fold.state.bookings.values() for line in booking.work if line not in gone]
-        return derive_id("all_limits", stated, digest_limits(profile), unread, *work).hex
+        duties = [id for id, booking in self._fold.state.bookings.items() if booking.tasks or booking.costs]
+        return derive_id("all_limits", stated, digest_limits(profile), unread, *duties).hex
 
     async def digest_stated_limits(self) -> str:
         """Return a hash that changes with the person's limits and strong dislikes, or "" if they have none."""

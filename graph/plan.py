@@ -7,7 +7,7 @@ from parley.records import Entity, Fact
 
 
 def build_plan_facts(project: str, plan: ProjectPlan) -> dict[str, Fact]:
-    """Return a fact for each line, which is valid until a decision ends the line. Its target's key is the line's ID.
+    """Return a fact for each line, which is valid until that is ended or done. Its target's key is the line's ID.
 
     The facts are keyed by their `evidence_id`, which is a hash of what they say. So the IDs alone show whether the
     graph is up to date.
@@ -17,9 +17,8 @@ def build_plan_facts(project: str, plan: ProjectPlan) -> dict[str, Fact]:
     for decision in plan.decisions:
         for line in decision.lines:
             text = f"{decision.title} {line.text}"
-            start = line.decided_at or decision.decided_at
-            end = max(start, line.left_at) if line.ended_by and line.left_at else None
-            # In whole seconds, because a room's first summary dates its closing a moment before the journal does.
+            start = decision.decided_at
+            end = max(start, line.left_at) if line.left_at and line.state != "past" else None
             seconds = [f"{moment.timestamp():.0f}" for moment in (start, end) if moment]
             id = derive_id("line fact", line.id, text, *seconds).hex
             facts[id] = Fact(

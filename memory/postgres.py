@@ -20,7 +20,7 @@ from pydantic_core import from_json
 
 from memory.jobs import NewJob, enqueue, migrate_queue
 from memory.stored_format import BASELINE, FOLDED, describe_too_old
-from parley.errors import BookingConflict, ClosingConflict, RequestError, SyncError
+from parley.errors import BookingConflict, ClosingConflict, PlanConflict, RequestError, SyncError
 from parley.identity import new_transaction
 from parley.system.concurrency import Batcher, LivenessMonitor, PeerUnresponsive, SingleFlight
 from parley.system.processes import ServerFailed
@@ -462,6 +462,8 @@ def _translate_error(cause: psycopg.Error) -> SyncError | RequestError:
 
     if cause.diag.constraint_name == "refuse_stale_booking":
         return BookingConflict("The time was booked in the meantime.")
+    if cause.diag.constraint_name == "refuse_stale_plan":
+        return PlanConflict("The plan has changed in the meantime.")
     if cause.diag.constraint_name == "refuse_crossed_closing":
         return ClosingConflict("The room has changed in the meantime.")
 

@@ -139,9 +139,8 @@ CREATE TRIGGER notify_of_message AFTER INSERT ON event FOR EACH ROW WHEN (new.ki
     FUNCTION notify_of_message();
 CREATE TRIGGER queue_deliveries AFTER INSERT ON event FOR EACH ROW WHEN (new.kind = 'result' AND (new.payload ->>
     'closed_by') IS NOT NULL) EXECUTE FUNCTION queue_deliveries();
-CREATE TRIGGER queue_reminders AFTER INSERT ON event FOR EACH ROW WHEN (new.kind = 'task_marked' AND new.stream ~~
-    'project/%' OR new.kind = 'result' AND (new.payload ->> 'closed_by') IS NOT NULL OR new.kind = 'submission' AND
-    ((new.payload #>> '{submission,kind}') IN ('leave', 'remove'))) EXECUTE FUNCTION queue_reminders();
+CREATE TRIGGER queue_reminders AFTER INSERT ON event FOR EACH ROW WHEN (new.kind IN ('plan_amended', 'line_marked',
+    'member_left', 'decision_challenged')) EXECUTE FUNCTION queue_reminders();
 CREATE TRIGGER queue_room_notifications AFTER INSERT ON event FOR EACH ROW WHEN ((new.kind IN ('opened', 'submission',
     'result', 'action')) AND new.stream ~~ 'room/%' AND (COALESCE(new.payload #>> '{submission,kind}', '') <> ALL
     (ARRAY['vote', 'comment']))) EXECUTE FUNCTION queue_room_notifications();
@@ -151,6 +150,8 @@ CREATE TRIGGER refuse_erased AFTER INSERT ON event REFERENCING NEW TABLE AS writ
     refuse_erased_events();
 CREATE TRIGGER refuse_stale_booking AFTER INSERT ON event FOR EACH ROW WHEN (new.kind = 'time_booked') EXECUTE FUNCTION
     refuse_stale_booking();
+CREATE TRIGGER refuse_stale_plan AFTER INSERT ON event FOR EACH ROW WHEN (new.kind IN ('plan_amended', 'line_marked',
+    'member_left', 'decision_challenged')) EXECUTE FUNCTION refuse_stale_plan();
 CREATE TRIGGER reindex_terms AFTER DELETE OR UPDATE OF payload ON event FOR EACH ROW WHEN (old.kind IN ('note_added',
     'passage_shared', 'message_posted')) EXECUTE FUNCTION index_terms();
 CREATE TRIGGER retrack_calendars AFTER DELETE OR UPDATE OF payload ON event FOR EACH ROW WHEN (old.kind IN
@@ -1584,8 +1585,9 @@ BEGIN
         ) AS latest
         WHERE booking ->> 'room' <> wanted ->> 'room' AND (
             booked_time(booking) && booked_time(wanted)
-            -- Work on other days may still draw on the same capacity.
-            OR (wanted -> 'work' <> '{}' AND (booking -> 'work' <> '{}' OR booking -> 'slots' <> '[]'))
+            -- Work on other days may still draw on the same capacity, and any recurring cost on the same budget.
+            OR (wanted -> 'tasks' <> '{}' AND (booking -> 'tasks' <> '{}' OR booking -> 'slots' <> '[]'))
+            OR (wanted -> 'costs' <> '{}' AND booking -> 'costs' <> '{}')
         )
     ) THEN
         RAISE exclusion_violation USING CONSTRAINT = 'refuse_stale_booking';
@@ -1742,13 +1744,12 @@ $$;
 -- Whether the group has taken up a notice: one of its lines of the plan has been ended, or a room is open to change it.
 CREATE FUNCTION is_taken_up(notice event, in_project text) RETURNS boolean LANGUAGE sql STABLE AS $$
     SELECT EXISTS (
-        SELECT FROM room r, jsonb_array_elements_text(notice.payload #> '{recommendation,lines}') AS line
-        WHERE r.project = in_project AND CASE
-            WHEN r.status = 'open' THEN (
-                SELECT payload #> '{config,question,project_context,ends}' ? line
-                FROM event WHERE stream = r.stream AND version = 1)
-            WHEN r.evidence_at >= notice.occurred_at THEN r.closings::jsonb #> '{-1,ends}' ? line
-        END)
+        SELECT FROM jsonb_array_elements_text(notice.payload #> '{recommendation,lines}') AS line
+        WHERE EXISTS (
+            SELECT FROM room r JOIN event e ON (e.stream, e.version) = (r.stream, 1)
+            WHERE r.project = in_project AND r.status = 'open' AND e.payload #> '{config,question,project_context,ends}' ? line
+        ) OR EXISTS (
+            SELECT FROM event WHERE stream = 'project/' || in_project AND kind = 'plan_amended' AND payload -> 'ends' ? line))
 $$;
 
 -- A person's notifications that still apply.
@@ -1777,8 +1778,7 @@ END;
 CREATE FUNCTION queue_reminders() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
     INSERT INTO reminder_check (project, transaction_id)
-    SELECT id, NEW.transaction_id FROM project
-    WHERE id = coalesce((SELECT project FROM room WHERE stream = NEW.stream), NEW.payload ->> 'project');
+    SELECT id, NEW.transaction_id FROM project WHERE id = split_part(NEW.stream, '/', 2);
     RETURN NULL;
 END $$;
 
@@ -1796,7 +1796,20 @@ RETURNS TABLE (ordinal bigint, id uuid, kind text, payload jsonb, wakes boolean)
       AND recorded_at > at - interval '14 days' AND ordinal > read_until
       AND coalesce(payload ->> 'post', payload ->> 'choice', payload ->> 'copy_of') IS NULL
     UNION ALL
-    SELECT ordinal, id, kind, '{}', true FROM room, LATERAL (SELECT * FROM event WHERE id = evidence_id LIMIT 1) e
-    WHERE project = in_project AND status = 'closed' AND stage_at > at - interval '14 days'
-      AND kind = 'result' AND ordinal > read_until
+    SELECT ordinal, id, kind, '{}', true FROM event
+    WHERE stream = 'project/' || in_project AND kind = 'plan_amended'
+      AND occurred_at > at - interval '14 days' AND ordinal > read_until
 $$;
+
+-- An entry is written against the plan that its writer has read. The append holds the lock of the project's stream.
+CREATE FUNCTION refuse_stale_plan() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    IF EXISTS (
+        SELECT FROM event
+        WHERE stream = NEW.stream AND version > (NEW.payload ->> 'checked_version')::bigint AND version < NEW.version
+          AND kind IN ('plan_amended', 'line_marked', 'member_left', 'decision_challenged')
+    ) THEN
+        RAISE exclusion_violation USING CONSTRAINT = 'refuse_stale_plan';
+    END IF;
+    RETURN NULL;
+END $$;

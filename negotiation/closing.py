@@ -1,23 +1,26 @@
-"""End a round: commit its result, with the bookings if it closes the room, and set the alarm for the next."""
+"""End a round: commit its result, with its entry in the plan if it closes the room, and set the alarm for the next."""
 
 import logging
 from collections.abc import Awaitable, Callable, Collection
 from datetime import datetime
 
+from negotiation.adoption import build_amendment
 from negotiation.debate.schedule import find_next_pass
 from negotiation.debate.state import Debate
 from negotiation.records import state_result
 from negotiation.shared.deadline import find_deadline, find_retry, has_noted_deadline
 from negotiation.shared.ending import RoundEnd, find_close_reason
-from negotiation.shared.journal import RoomJournal, RoundSuperseded, book_result
+from negotiation.shared.journal import RoomJournal, RoundSuperseded
 from negotiation.shared.lifecycle import list_lasting_questions
+from negotiation.shared.panel import RoundContext
 from negotiation.shared.state import RoomHistory
 from negotiation.summary import add_summary
-from parley.errors import BookingConflict, ClosingConflict, RequestError, ServerError
+from parley.errors import BookingConflict, ClosingConflict, PlanConflict, RequestError, ServerError
 from parley.events.room import ResultReached, RoundFailed, Submitted
 from parley.events.twin import ResultRemembered
 from parley.identity import is_pseudonym, twin_address
 from parley.journal import NewEvent
+from parley.ledger import Ledger
 from parley.ports import Learner
 from parley.rooms.results import Result
 from parley.rooms.submissions import CountRetried, DeadlinePassed, Left, PauseEnded
@@ -34,27 +37,41 @@ type AwaitsDelivery = Callable[[datetime], Awaitable[bool]]
 
 
 async def commit_result(
-    journal: RoomJournal, ending: RoundEnd, members: Collection[str], learner: Learner | None = None
+    journal: RoomJournal,
+    ending: RoundEnd,
+    members: Collection[str],
+    learner: Learner | None = None,
+    context: RoundContext | None = None,
 ) -> None:
     """Write a round's result with the room's summary.
 
-    One that closes the room commits together with the bookings and memories of `members`, and with what the `learner`
-    has their twins learn.
+    One that closes the room commits together with its entry in the plan, the bookings and memories of `members`, and
+    what the `learner` has their twins learn.
+
+    Args:
+        context: What the twins have read of the project. Nothing is adopted if lines in it have changed since.
 
     Raises:
-        RoundSuperseded: A submission arrived before the room could close, or another room took the time first.
+        RoundSuperseded: A submission arrived before the room could close, or the plan or somebody's time has changed.
     """
     history = journal.history
     number = history.current.number
-    result = ending.result
     now = journal.clock.now()
     if ending.closed_by is None:
-        await journal.write(add_summary(ResultReached(round=number, result=result), history, now))
+        await journal.write(add_summary(ResultReached(round=number, result=ending.result), history, now))
         return
 
-    final = result.replace(questions=list_lasting_questions(result))
+    ledger = await journal.read_ledger()  # From here on, the journal refuses the closing if the plan changes.
+    plan = ledger.read(now)
+    if ending.result.adopted and context and await context.is_outdated():
+        raise RoundSuperseded
+    if not all(id in plan.lines and plan.lines[id].state in ("holds", "past") for id in ending.result.ends):
+        # A line ends only once, and a task that is done is not handed over.
+        ending = RoundEnd(Result(outcome="outdated", turnout=ending.result.turnout), ending.closed_by)
+
+    final = ending.result.replace(questions=list_lasting_questions(ending.result))
     closing = ResultReached(round=number, result=final, closed_by=ending.closed_by, checked_version=history.version)
-    related = book_result(history, final, members)
+    related = _build_plan_events(history, ending, members, ledger, now)
     if final.outcome != "failed":
         related += build_result_memories(history, final, members)
     if learner:
@@ -67,10 +84,24 @@ async def commit_result(
         await journal.catch_up()
         if history.has_new_submissions:
             raise RoundSuperseded from conflict
-        await commit_result(journal, ending, members, learner)
+        await commit_result(journal, ending, members, learner, context)
+    except PlanConflict:
+        await commit_result(journal, ending, members, learner, context)
     except BookingConflict as conflict:
         await journal.write(Submitted(submission=CountRetried()))
         raise RoundSuperseded from conflict
+
+
+def _build_plan_events(
+    history: RoomHistory, ending: RoundEnd, members: Collection[str], ledger: Ledger, now: datetime
+) -> list[NewEvent]:
+    """Build the ledger's entry for a closing, with its bookings. There are none if it leaves the plan as it is."""
+    config = history.get_config(history.current)
+    amendment = build_amendment(config, ending, members, ledger.read(now), now)
+    if amendment is None:
+        return []
+    checked = {person: check.booking_version for person, check in history.current.checks.items()}
+    return ledger.build_events(amendment, f"adopted:{config.question.room}", now, checked)
 
 
 async def cancel_room(journal: RoomJournal, members: Collection[str]) -> None:

@@ -10,11 +10,11 @@ from datetime import UTC, datetime, timedelta
 from negotiation.shared.state import RoomHistory, Round
 from parley.identity import derive_id, sanitize_title
 from parley.options import Option
+from parley.plan import Decision
 from parley.profile.agenda import Span
 from parley.rooms.question import RoomQuestion
 from parley.rooms.recommendations import ConflictCause, ConflictQuery
-from parley.rooms.submissions import Left, Removed
-from parley.rooms.summary import Closing, Departure
+from parley.rooms.summary import Closing
 from parley.rooms.verdicts import Check
 from parley.schedule import span_days
 
@@ -66,8 +66,10 @@ class RoomConflict:
         return f"On “{self.title}” the group chose {problem} The decision stands, and only you get this notice."
 
 
-async def find_conflict(history: RoomHistory, person: str, ask_twin: AskTwin, now: datetime) -> RoomConflict | None:
-    """Return what a person's twin has against a closed room's decision, or None.
+async def find_conflict(
+    history: RoomHistory, decision: Decision | None, person: str, ask_twin: AskTwin
+) -> RoomConflict | None:
+    """Return what a person's twin has against a closed room's `decision`, as the plan has it now, or None.
 
     What is over, and what the room has already counted, is no conflict.
 
@@ -79,7 +81,7 @@ async def find_conflict(history: RoomHistory, person: str, ask_twin: AskTwin, no
         return None
 
     closing = describe_closing(history, history.current)
-    query = build_decision_query(closing, config.question, person, now)
+    query = build_decision_query(closing, decision, config.question, person)
     if not query.options:
         return None
 
@@ -133,13 +135,6 @@ def describe_closing(history: RoomHistory, round: Round) -> Closing:
     stored = round.result_event
     assert stored is not None
     result = stored.event.result
-    end = next((later.input_version for later in history.closings if later.number > round.number), history.version)
-    departures = []
-    for submitted in history.submissions:
-        submission = submitted.event.submission
-        if isinstance(submission, Left | Removed) and stored.version < submitted.version <= end:
-            departures.append(Departure(person=submission.person, at=submitted.occurred_at))
-
     question = history.build_question(round)
     lists = []
     for listed in question.lists:
@@ -157,28 +152,28 @@ def describe_closing(history: RoomHistory, round: Round) -> Closing:
         absent=result.absent,
         known_limits={check.person: check.known_limits for check in checks},
         ends=result.ends,
-        departures=tuple(departures),
     )
 
 
-def build_decision_query(closing: Closing, asked: RoomQuestion, person: str, now: datetime) -> ConflictQuery:
-    """Build the query with which a twin checks the parts of a decision that its person has yet to attend.
+def build_decision_query(
+    closing: Closing, decision: Decision | None, asked: RoomQuestion, person: str
+) -> ConflictQuery:
+    """Build the query with which a twin checks what still holds of a closing's `decision`, and concerns its person.
 
     The question as it was first `asked` supplies the project's notes.
     """
-    attended = closing.list_meetings(person).values()
-    end = _find_end(closing.winner, closing.question, now) if closing.winner else None
     options = []
-    for option in closing.adopted:
-        own_end = _find_end(option, closing.question, now) or end  # The place of a dinner is over when its time is.
-        stays_away = option.facts.meetings and set(attended).isdisjoint(option.facts.meetings) and not option.details
-        if (own_end is None or own_end > now) and not stays_away:
-            options.append(option)
+    if decision:
+        attended = {meeting for line in decision.holding for meeting in decision.select_facts(line, person).meetings}
+        for option in decision.trim(closing.adopted):
+            meetings = [meeting for meeting in option.facts.meetings if meeting in attended]
+            stays_away = option.facts.meetings and not meetings and not option.details
+            if not stays_away:
+                options.append(option.replace(facts=option.facts.replace(meetings=meetings)))
 
     return ConflictQuery(
         question=closing.question.replace(context=asked.context, description=asked.description),
         options=tuple(options),
-        attended=tuple(attended),
         known_limits=closing.known_limits.get(person, ()),
     )
 
@@ -190,7 +185,8 @@ def _list_keys(cause: ConflictCause) -> set[str]:
 
 def _find_end(option: Option, question: RoomQuestion, now: datetime) -> datetime | None:
     """Return when an option's last meeting or task ends, or None if it has no time."""
-    ends = [span_days(task.days.start, task.days.end, question.zone).end for task in option.facts.tasks if task.days]
+    days = [task.find_next_due(now.date()) or task.days.end for task in option.facts.tasks if task.days]
+    ends = [span_days(day, day, question.zone).end for day in days]
     for meeting in option.facts.meetings:
         for after in (question.asked_at, now):  # a series is listed for a limited time ahead
             ends += [time.end for time in meeting.list_times(question.zone, after)]

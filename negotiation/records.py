@@ -11,7 +11,7 @@ from negotiation.poll.headline import state_poll_result
 from negotiation.poll.record import complete_record
 from negotiation.shared.reader import Reader
 from negotiation.shared.state import RoomHistory
-from parley.options import Facts, Option
+from parley.options import Option
 from parley.rooms.public import DecisionRecord
 from parley.rooms.question import RoomQuestion
 from parley.rooms.results import Result
@@ -51,14 +51,12 @@ def describe_for_person(
     absent: Mapping[int, Collection[str]],
     person: str,
     zone: ZoneInfo,
-    holding: Facts | None = None,
 ) -> list[str]:
     """Return the facts that ask something of a participant: their hours in their `zone`, their costs and tasks.
 
-    It is only for them, because it leaves out the meetings from which they are `absent`, by number. `holding` are
-    those of the winner's facts that still hold, by default all.
+    It is only for them, because it leaves out the meetings from which they are `absent`, by number.
     """
-    facts = holding or winner.facts
+    facts = winner.facts
     missed = [meeting for n, meeting in enumerate(winner.facts.meetings, 1) if person in absent.get(n, ())]
     own = facts.replace(meetings=[meeting for meeting in facts.meetings if meeting not in missed], dishes=())
     return own.select(person).describe(question.get_name, question.zone, zone)

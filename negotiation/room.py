@@ -21,7 +21,6 @@ from negotiation.debate.mediator import Mediator
 from negotiation.debate.rounds import DebateRound
 from negotiation.poll.rounds import PollRound
 from negotiation.shared.deadline import find_llm_time, is_closing
-from negotiation.shared.ending import RoundEnd
 from negotiation.shared.journal import RoomJournal, RoomSuspended, RoundSuperseded, is_transient
 from negotiation.shared.panel import ActivateTwin, Panel, ProjectRecords, RoundContext
 from negotiation.shared.parsing.interface import QuestionParser
@@ -191,8 +190,4 @@ class Room:
             ending = await DebateRound(self._journal, twins, self._participants, self._chat, self._mediator).decide()
         else:
             ending = await PollRound(self._journal, twins, self._participants, self._chat).decide()
-
-        # A line ends only once. Otherwise two decisions would hold in its place, neither made in sight of the other.
-        if ending.closed_by and ending.result.ends and await self._context.has_ended_any(ending.result.ends):
-            ending = RoundEnd(Result(outcome="outdated", turnout=ending.result.turnout), ending.closed_by)
-        await commit_result(self._journal, ending, self._participants, self._learner)
+        await commit_result(self._journal, ending, self._participants, self._learner, self._context)

@@ -21,16 +21,18 @@ from negotiation.shared.reader import Reader
 from negotiation.shared.seats import SEATING_EVENTS, build_seat_events
 from negotiation.shared.state import RoomHistory
 from negotiation.view import RoomView
-from parley.errors import ClosingConflict, InvalidEventError, RequestError
+from parley.errors import ClosingConflict, InvalidEventError, PlanConflict, RequestError
+from parley.events.project import MemberLeft
 from parley.events.room import ActionRecorded, RoomOpened, Submitted
 from parley.identity import new_transaction, room_address
 from parley.journal import NewEvent, StoredEvent
+from parley.ledger import read_ledger
 from parley.ports import Clock, Learner, LockingJournal
 from parley.posts import build_question_events
 from parley.records import Fence
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Withdrawal
-from parley.rooms.submissions import Agreed, GuessAnswered, Objected, PlanSubmitted, Submission
+from parley.rooms.submissions import Agreed, GuessAnswered, Left, Objected, PlanSubmitted, Removed, Submission
 
 log = logging.getLogger(__name__)
 
@@ -188,7 +190,8 @@ class Rooms:
             return SubmissionReceipt(submission)
 
         learned = await self._learn(history, given)
-        ordered = [*events, *posted, *learned]  # So a vote overrules no limit that its own reason states.
+        released = await self._release(history, submission, events[-1])
+        ordered = [*events, *posted, *learned, *released]  # So a vote overrules no limit that its own reason states.
         await self._append(ordered)
         await self._start(room)
         return _write_receipt(events[-1], submission)
@@ -235,6 +238,15 @@ class Rooms:
         """Build the events that post a vote's reason as a comment, if its person asked for that."""
         return build_input_events(history, given.comment, self._clock) if given.comment else []
 
+    async def _release(self, history: RoomHistory, submission: Submission, event: NewEvent) -> list[NewEvent]:
+        """Build the events that free somebody who gives up their seat in a closed room from what that has adopted."""
+        if not (isinstance(submission, Left | Removed) and history.status == "closed"):
+            return []
+        question = history.get_config().question
+        ledger = await read_ledger(self._journal, question.project)
+        departure = MemberLeft(member=submission.person, room=question.room)
+        return ledger.build_events(departure, f"left:{event.id}", self._clock.now())
+
     async def _learn(self, history: RoomHistory, given: RoomInput) -> list[NewEvent]:
         """Build the events from which twins learn of this input. No twin and no LLM is called."""
         if isinstance(given.submission, Agreed | Objected | GuessAnswered):
@@ -269,12 +281,12 @@ class Rooms:
 
 
 async def _retry_after_closing[T](attempt: Callable[[], Awaitable[T]]) -> T:
-    """Repeat an attempt until no room has closed between its reading and its writing.
+    """Repeat an attempt until no room has closed, and no plan has changed, between its reading and its writing.
 
     What an open room has admitted, a closed one may refuse, so each attempt reads the room again.
     """
     while True:
-        with suppress(ClosingConflict):
+        with suppress(ClosingConflict, PlanConflict):
             return await attempt()
 
 

@@ -1,6 +1,6 @@
 """A room's state and events for one reader. Whatever shows anything of a room goes through `RoomView`."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from datetime import datetime
 from functools import cached_property
 from typing import Literal
@@ -36,7 +36,7 @@ from parley.events.room import (
 from parley.identity import PersonId, ProjectId, RoomId
 from parley.journal import StoredEvent, select
 from parley.options import Option, OptionList, join_facts
-from parley.plan import drop_lines
+from parley.plan import Decision
 from parley.rooms.config import CloseReason, RoomConfig, RoomStatus
 from parley.rooms.debate import Message
 from parley.rooms.outcomes import Awaited, Outcome, PersonResponse, Turnout
@@ -282,10 +282,10 @@ class RoomView:
         """Return the room's result in words, with the reasons that the reader may see."""
         return build_record(self._history, self.reader)
 
-    def describe_for_reader(self, timezone: str | None = None, gone: Collection[str] = ()) -> list[str]:
+    def describe_for_reader(self, timezone: str | None = None, decision: Decision | None = None) -> list[str]:
         """Return what the decision, or what leads, asks of the reader: their hours, costs and tasks.
 
-        The lines of the plan with the IDs `gone` ask nothing.
+        Of an adopted `decision`, only what still holds in the plan asks anything.
         """
         question = self.config.question
         person = self.reader.person
@@ -302,9 +302,10 @@ class RoomView:
             return []
 
         zone = ZoneInfo(timezone or question.timezone)
-        kept = drop_lines(question, result.adopted, gone) if result and gone else [winner]
-        holding = join_facts([option.facts for option in kept])
-        return describe_for_person(question, winner, result.absent if result else {}, person, zone, holding)
+        if decision:
+            own = join_facts([decision.select_facts(line, person) for line in decision.holding])
+            return question.describe_facts(own.replace(dishes=()), zone)
+        return describe_for_person(question, winner, result.absent if result else {}, person, zone)
 
     def _show_winner(self, result: Result) -> Option | None:
         """Return a result's winner, unless the reader may not see a part of it."""

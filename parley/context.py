@@ -86,7 +86,8 @@ class ProjectBriefing(Value):
         notes: Its description, its current notes, newest first, and the shared passages nearest to the question.
         conversation: Its latest messages and those nearest to the question, as "Name: text", oldest first.
         decisions: The part of its plan that bears on the question.
-        ended: The IDs of the lines that the room names, and that another decision has ended meanwhile.
+        ended: The IDs of the lines that the room names, and that have been ended or done meanwhile.
+        plan_version: The `PlanLine.version` of the latest change to its `decisions`, or 0.
         done_tasks: Those that were finished last.
         concessions: Who gave up what in its latest debates, newest first.
         sources: The journal IDs of all of these, by which an erasure finds the rooms that may repeat them.
@@ -96,6 +97,7 @@ class ProjectBriefing(Value):
     conversation: tuple[str, ...] = ()
     decisions: tuple[BriefedDecision, ...] = ()
     ended: tuple[str, ...] = ()
+    plan_version: int = 0
     done_tasks: tuple[str, ...] = ()
     concessions: tuple[str, ...] = ()
     sources: tuple[str, ...] = ()

@@ -122,6 +122,10 @@ class BookingConflict(SyncError):
     """A decision was not stored, because its time was booked meanwhile."""
 
 
+class PlanConflict(SyncError):
+    """An entry of a project's plan was not stored, because another one was made since its writer read the plan."""
+
+
 class ClosingConflict(SyncError):
     """A submission and the closing of its room crossed, so the later of the two was not stored."""
 

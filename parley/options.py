@@ -1,17 +1,17 @@
 """An option is a text with its facts: all that a debate, a poll or a recommendation ever decides on."""
 
 from collections.abc import Callable, Collection, Sequence
-from datetime import datetime, time, timedelta
+from datetime import date, datetime, time, timedelta
 from typing import Literal
 from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
 from parley.attributes import Phrase, Price
-from parley.description import describe_recurrence, format_period
+from parley.description import describe_recurrence, format_day, format_period
 from parley.identity import PersonId, derive_id
 from parley.records import Value
-from parley.schedule import Interval, Period, Recurrence, Timestamp, list_occurrences
+from parley.schedule import Interval, Period, Recurrence, Timestamp, list_occurrences, span_days
 
 MAX_RATING = 5.0
 NO_OPINION = 2.5
@@ -26,6 +26,8 @@ MAX_FIXED_PERIOD = timedelta(days=27)
 KEEP_AS_IT_IS = "Keep it as it is"
 """The label of the option that changes nothing, in a room about lines of the plan."""
 
+_UTC = ZoneInfo("UTC")
+
 type GetName = Callable[[str], str]
 
 
@@ -34,6 +36,7 @@ class Meeting(Value):
 
     Attributes:
         repeats: An RFC 5545 rule, such as `FREQ=WEEKLY;BYDAY=TU`, if this is the first of a series.
+        skips: The days, in the room's zone, on which it does not take place after all.
         people: Who must attend. Empty for everybody.
     """
 
@@ -41,6 +44,7 @@ class Meeting(Value):
     start: Timestamp
     end: Timestamp
     repeats: str = ""
+    skips: tuple[date, ...] = Field(default=(), exclude_if=lambda days: not days)
     people: tuple[PersonId, ...] = ()
 
     def find_series(self, zone: ZoneInfo) -> Recurrence | None:
@@ -54,7 +58,15 @@ class Meeting(Value):
     def list_times(self, zone: ZoneInfo, after: datetime | None = None) -> list[Interval]:
         """Return its one time, or the occurrences of its series from `after` on. `zone` is the room's."""
         series = self.find_series(zone)
-        return list_occurrences(series, after, zone) if series else [Interval(start=self.start, end=self.end)]
+        times = list_occurrences(series, after, zone) if series else [Interval(start=self.start, end=self.end)]
+        return [time for time in times if time.start.astimezone(zone).date() not in self.skips]
+
+    def find_end(self, zone: ZoneInfo) -> datetime | None:
+        """Return when its last time ends, or None for a series that goes on for ever. `zone` is the room's."""
+        series = self.find_series(zone)
+        if series and not series.has_end:
+            return None
+        return max((time.end for time in self.list_times(zone)), default=self.start)
 
     def is_whole_days(self, zone: ZoneInfo) -> bool:
         """Return whether it runs from midnight to midnight in the room's `zone`."""
@@ -71,10 +83,12 @@ class Meeting(Value):
         series = self.find_series(zone)
         if series is None:
             return first
+
+        skipped = "".join(f", not on {format_day(day)}" for day in self.skips)
         if viewer == zone or is_whole_days:
-            return describe_recurrence(series)
+            return describe_recurrence(series) + skipped
         rule = describe_recurrence(series.replace(timezone=zone.key, first_day=None))
-        return f"{rule}, first on {first} your time"
+        return f"{rule}, first on {first} your time{skipped}"
 
 
 class Expense(Value):
@@ -93,9 +107,10 @@ class Dish(Value):
 
 
 class Task(Value):
-    """Work that is done once, within its `days`.
+    """Work that is done within its `days`.
 
     Attributes:
+        repeats: An RFC 5545 rule for the days on which it is due again, counted from the last of its `days`.
         owner: None on a list of tasks, where each twin judges doing it and the solver then chooses.
         after: The labels of the tasks that must be finished before it starts.
         not_same_person: The labels of the tasks that somebody else must do.
@@ -107,6 +122,19 @@ class Task(Value):
     days: Period | None = None
     after: tuple[Phrase, ...] = ()
     not_same_person: tuple[Phrase, ...] = ()
+    repeats: str = Field(default="", exclude_if=lambda rule: not rule)
+
+    def find_next_due(self, after: date) -> date | None:
+        """Return the next day on which it is due again, if any. Raises ValueError if `repeats` is no valid rule."""
+        if not (self.repeats and self.days):
+            return None
+        series = Recurrence(rrule=self.repeats, first_day=self.days.end)
+        turns = list_occurrences(series, span_days(after, after, _UTC).end, _UTC)
+        return next((turn.start.date() for turn in turns), None)
+
+    def describe_rule(self) -> str:
+        """Return how it repeats, as in "every Monday", or "" if it is done once."""
+        return describe_recurrence(Recurrence(rrule=self.repeats)) if self.repeats else ""
 
 
 class Facts(Value):
@@ -124,6 +152,10 @@ class Facts(Value):
             costs=[cost for cost in self.costs if person in (cost.people or [person])],
             tasks=[task for task in self.tasks if task.owner in (person, None)],
         )
+
+    def list_recurring_costs(self) -> list[Expense]:
+        """Return the costs that come again every week, month or year. A price by the night or the day is a rate."""
+        return [cost for cost in self.costs if cost.price.per in ("week", "month", "year")]
 
     def list_texts(self) -> list[str]:
         """Return the free text with which each line of `describe` begins: a label, and for a dish its contents."""
@@ -151,6 +183,7 @@ class Facts(Value):
         for task in self.tasks:
             owner = task.owner and get_name(task.owner)
             details = [owner, task.hours and f"{task.hours:g} h", task.days and task.days.describe()]
+            details.append(task.repeats and f"and then {task.describe_rule()}")
             described = ", ".join(str(detail) for detail in details if detail)
             lines.append(f"{task.label}: {described}" if described else task.label)
         return lines
@@ -165,6 +198,7 @@ class Option(Value):
         ends: In a resolution, the IDs of the lines of the plan that it ends.
         stated_in: In a resolution, for each of `Facts.split`, which of the `list_points` of its `details` states it,
             from 1, or else 0. The plan shows the two as one line.
+        for_occasion: In a resolution, the numbers of the points that are over with its meetings or its meal.
         keeps_plan: It is "Keep it as it is", which code adds. Adopting it changes nothing.
     """
 
@@ -173,6 +207,7 @@ class Option(Value):
     facts: Facts = Facts()
     ends: tuple[str, ...] = Field(default=(), exclude_if=lambda ends: not ends)
     stated_in: tuple[int, ...] = Field(default=(), exclude_if=lambda points: not points)
+    for_occasion: tuple[int, ...] = Field(default=(), exclude_if=lambda points: not points)
     keeps_plan: bool = Field(default=False, exclude_if=lambda keeps: not keeps)
 
     @property

@@ -58,6 +58,9 @@ class Journal(Protocol):
         Of an earlier count that did not close it, some questions and the summary may be missing.
         """
 
+    async def read_kinds[E: JournalEvent](self, stream: str, kinds: Sequence[type[E]]) -> list[StoredEvent[E]]:
+        """Return the events of these classes in a stream such as "twin/ana", oldest first."""
+
     async def head(self, stream: str) -> int:
         """Return the version of the stream's last event, or 0 if it has none."""
 

@@ -134,6 +134,11 @@ class Recurrence(Value):
             _check_rule(self.rrule, self.first_day)
         return self
 
+    @property
+    def has_end(self) -> bool:
+        """Whether it has a last day or a number of occurrences."""
+        return bool(self.last_day or {"COUNT", "UNTIL"}.intersection(_split_rule(self.rrule)))
+
     def get_zone(self, default: ZoneInfo) -> ZoneInfo:
         """Return its own time zone, or else `default`."""
         return ZoneInfo(self.timezone) if self.timezone else default
@@ -234,8 +239,7 @@ def list_occurrences(recurrence: Recurrence, after: datetime | None, zone: ZoneI
     zone = recurrence.get_zone(zone)
     parts = _split_rule(recurrence.rrule)
     first = max(recurrence.first_day, after.astimezone(zone).date() - _DAY if after else date.min)
-    has_end = recurrence.last_day or "COUNT" in parts or "UNTIL" in parts
-    last = min(first + (MAX_WINDOW if has_end else SERIES_HORIZON), recurrence.last_day or date.max)
+    last = min(first + (MAX_WINDOW if recurrence.has_end else SERIES_HORIZON), recurrence.last_day or date.max)
 
     days = _select_days(parts, recurrence.first_day, first, last)
     occurrences = (span_hours(day, recurrence.start_time, recurrence.end_time, zone) for day in days)

@@ -9,13 +9,15 @@ from collections.abc import Callable, Sequence
 from itertools import chain
 from typing import NamedTuple
 
-from parley.errors import ClosingConflict, Fenced
+from parley.errors import ClosingConflict, Fenced, PlanConflict
 from parley.events import JournalEvent
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
+from parley.events.project import LedgerEvent
 from parley.events.room import ResultReached, Submitted
 from parley.events.twin import ChoiceMade, Disclosed, Explained
 from parley.identity import new_transaction, twin_address
 from parley.journal import NewEvent, StoredEvent, select
+from parley.ledger import LEDGER_EVENTS
 from parley.ports import Clock
 from parley.posts import FoundText, TextQuery
 from parley.records import Fence
@@ -112,12 +114,15 @@ class VolatileJournal:
     ) -> list[StoredEvent]:
         """Store events and return them as stored, in order. A known key returns the existing event.
 
-        Raises `Fenced` for a stale `fence`, and `ClosingConflict` if a submission and its room's closing raced.
+        Raises `Fenced` for a stale `fence`, `ClosingConflict` if a submission and its room's closing raced, and
+        `PlanConflict` if two entries of a plan did.
         """
         if fence is not None:
             self._leases.check(fence)
         if any(map(self._crosses_closing, events)):
             raise ClosingConflict("The room has changed in the meantime.")
+        if any(map(self._has_stale_plan, events)):
+            raise PlanConflict("The plan has changed in the meantime.")
         return [self._write(new, transaction_id) for new in events]
 
     async def append_batched(self, new: NewEvent, fence: Fence) -> None:
@@ -151,6 +156,13 @@ class VolatileJournal:
             case _:
                 return False
 
+    def _has_stale_plan(self, new: NewEvent) -> bool:
+        """Return whether an event is a new entry of a ledger that has had another since its `checked_version`."""
+        if not isinstance(new.event, LedgerEvent) or new.key in self._by_key.get(new.stream, {}):
+            return False
+        version = new.event.checked_version
+        return version is not None and bool(select(self._streams.get(new.stream, [])[version:], *LEDGER_EVENTS))
+
     def _write(self, new: NewEvent, transaction_id: str) -> StoredEvent:
         """Store an event unless its key is known, and return the stored one."""
         known = self._by_key.get(new.stream, {}).get(new.key)
@@ -176,6 +188,10 @@ class VolatileJournal:
         return list(self._streams.get(stream, []))
 
     read_room = read_all
+
+    async def read_kinds[E: JournalEvent](self, stream: str, kinds: Sequence[type[E]]) -> list[StoredEvent[E]]:
+        """Return the events of these classes in a stream, oldest first."""
+        return select(self._streams.get(stream, []), *kinds)
 
     async def read_briefings(self, stream: str, line: str) -> list[StoredEvent]:
         """Return a twin's disclosures whose `room` is this line of its log, oldest first."""

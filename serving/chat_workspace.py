@@ -390,7 +390,7 @@ def _describe_open_room(room: ListedRoom, person: str, timezone: str) -> str:
 def _cite_task(label: str, line: PlanLine, decision: Decision, project: str, now: datetime) -> ToolResult:
     """Describe a task, as in "“Hosting” in “Club”, due Friday 15 January 2027, overdue", and cite its room."""
     details = [f"“{label}” in “{project}”", f"due {format_day(line.due)}" if line.due else "without a date"]
-    if decision.is_overdue(line, now):
+    if line.is_overdue(now.astimezone(decision.zone).date()):
         details.append("overdue")
     if not decision.is_firm:
         details.append("not firmly decided")

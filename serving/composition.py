@@ -40,7 +40,7 @@ from parley.settings import Settings, set_mem0_folder
 from parley.system.log import configure
 from parley.text.caches import start_cache_sweeper
 from serving.llm_connection import ActiveLlm
-from serving.plan_reader import PlanReader
+from serving.plan_store import PlanStore
 from serving.runtime.embedded_servers import graph_folder, postgres_source, redis_source
 from serving.runtime.twin_hosts import build_twin_hosts
 
@@ -103,9 +103,9 @@ class Adapters:
         return PostgresIndex(self.postgres)
 
     @cached_property
-    def plans(self) -> PlanReader:
+    def plans(self) -> PlanStore:
         """The plans of projects."""
-        return PlanReader(self.journal, self.registry, self.clock, self.stores.graph)
+        return PlanStore(self.journal, self.clock, self.stores.graph)
 
     @property
     def model(self) -> ChatModel | None:

@@ -62,9 +62,10 @@ class ProjectContextService:
             return ProjectBriefing()
 
         topic = " ".join([asked.text, *asked.list_labels()])
-        plan = _omit_room(await self._adapters.plans.load(asked.project), asked.room)
+        plan = await self._adapters.plans.load(asked.project)
         decisions = await self._brief_decisions(config, plan, topic)
-        ended = {id for id, line in plan.lines.items() if line.state == "ended"}
+        ended = {id for id, line in plan.lines.items() if line.state in ("ended", "done")}
+        briefed = [line for decision in plan.decisions if decision.evidence_id in decisions for line in decision.lines]
         done = _list_done_tasks(plan)
         has_mediator = config.has_debate and not config.is_plan
         concessions = await self._load_concessions(plan, asked.participants) if has_mediator else []
@@ -75,6 +76,7 @@ class ProjectContextService:
             conversation=tuple(message.quote for message in conversation),
             decisions=tuple(decisions.values()),
             ended=tuple(id for id in asked.project_context.ends if id in ended),
+            plan_version=max((line.version for line in briefed), default=0),
             done_tasks=tuple(task.quote for task in done),
             concessions=tuple(given.quote for given in concessions),
             sources=(*decisions, *(text.source for text in (*notes, *conversation, *done, *concessions))),
@@ -108,7 +110,9 @@ class ProjectContextService:
         A debate among some members is left out unless all `readers` took part, since the mediator may repeat it.
         """
         concessions = []
-        for decision in [decision for decision in plan.decisions if decision.is_debated][:_LATEST_DEBATES]:
+        for decision in [decision for decision in plan.decisions if decision.is_debated and decision.has_room][
+            :_LATEST_DEBATES
+        ]:
             history = RoomHistory(await read_listed_room(self._adapters.journal, room_address(decision.room_id)))
             if history.opening is None or history.status != "closed":
                 continue
@@ -139,16 +143,6 @@ class ProjectContextService:
         return _fit(reversed(lines), _CONVERSATION_CHARS)[::-1]  # The newest are kept.
 
 
-def _omit_room(plan: ProjectPlan, room: str) -> ProjectPlan:
-    """Return the plan as if a room had decided nothing. One that was reopened has to end its lines again."""
-    decisions = []
-    for decision in plan.decisions:
-        if decision.room_id != room:
-            lines = [line.replace(state="holds") if line.ended_by == room else line for line in decision.lines]
-            decisions.append(decision.replace(lines=lines))
-    return plan.replace(decisions=decisions)
-
-
 def _head(decision: Decision) -> str:
     """Return a decision's title, day and any headline."""
     day = format_day(decision.decided_at.astimezone(ZoneInfo(decision.timezone)).date())
@@ -164,6 +158,8 @@ def _describe_line(line: PlanLine, plan: ProjectPlan) -> str:
     )
     if line.task and line.task.owner is None:
         facts.append("no owner")
+    if line.is_offered:
+        facts.append("only offered")
     return " ".join([line.text, *(f"[{fact}]" for fact in facts if fact != line.text)])
 
 

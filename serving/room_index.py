@@ -6,7 +6,7 @@ from collections.abc import AsyncIterator, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
-from functools import cached_property, lru_cache
+from functools import cached_property
 
 from pydantic import TypeAdapter, ValidationError
 
@@ -19,7 +19,7 @@ from parley.errors import InvalidEventError, RequestError
 from parley.events.room import RoomOpened
 from parley.identity import room_address
 from parley.journal import StoredEvent
-from parley.plan import DecidedRoom
+from parley.plan import ProjectPlan
 from parley.ports import Journal
 from parley.rooms.config import RoomConfig, shorten_title
 from parley.rooms.outcomes import Question
@@ -88,7 +88,7 @@ class ListedRoom:
         return [question for question in asked if question.person == person and question.id in self.summary.questions]
 
     async def find_conflict(
-        self, person: str, ask_twin: AskTwin, journal: Journal, now: datetime
+        self, person: str, ask_twin: AskTwin, journal: Journal, plan: ProjectPlan
     ) -> RoomConflict | None:
         """Return the conflict that a person's twin sees with this room's decision, if any.
 
@@ -98,7 +98,8 @@ class ListedRoom:
             return None
 
         config = await read_config(journal, self.stream)
-        asked = config and build_decision_query(self.closings[-1], config.question, person, now)
+        decision = plan.find_decision(self.asked.room)
+        asked = config and build_decision_query(self.closings[-1], decision, config.question, person)
         causes = await ask_twin(asked) if asked and asked.options else ()
         if not causes:
             return None
@@ -108,7 +109,7 @@ class ListedRoom:
             return causes if query == asked else await ask_twin(query)
 
         history = RoomHistory(await read_listed_room(journal, self.stream))
-        return await find_conflict(history, person, ask_once, now)
+        return await find_conflict(history, decision, person, ask_once)
 
 
 async def load_listed_rooms(journal: PostgresJournal, streams: Sequence[str]) -> list[ListedRoom]:
@@ -136,26 +137,6 @@ async def load_listed_room(journal: PostgresJournal, id: str) -> ListedRoom:
 async def query_rooms(journal: PostgresJournal, query: RoomQuery, **parameters: object) -> list[ListedRoom]:
     """Return the rooms that a statement of `memory/journal/queries.sql` selects."""
     return await load_listed_rooms(journal, await journal.find_rooms(query, **parameters))
-
-
-async def load_decided_rooms(journal: PostgresJournal, project: str) -> list[DecidedRoom]:
-    """Return a project's rooms that have ever closed. One whose summary lacks some input is read from its events."""
-    rooms = []
-    for stream, asked, evidence_id, closings in await journal.read_closings(project):
-        if closings:
-            with suppress(ValidationError):
-                rooms.append(_parse_decided_room(asked, evidence_id, closings))
-                continue
-        if events := await read_listed_room(journal, stream):
-            room = ListedRoom.from_events(events)
-            rooms.append(DecidedRoom(room.title, room.evidence_id, room.closings))
-    return rooms
-
-
-@lru_cache(maxsize=4096)  # Each chat message needs the plans of all its person's projects.
-def _parse_decided_room(asked: str, evidence_id: str, closings: str) -> DecidedRoom:
-    heading = Heading.model_validate_json(asked)
-    return DecidedRoom(shorten_title(heading.title or heading.text), evidence_id, _CLOSINGS.validate_json(closings))
 
 
 async def read_config(journal: Journal, stream: str) -> RoomConfig | None:

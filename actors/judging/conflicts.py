@@ -1,6 +1,6 @@
 """Judge again what a room has adopted, and cite what verdicts rest on. All of it is for the person's eyes only."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
 from dataclasses import replace
 from typing import Literal
 
@@ -13,7 +13,6 @@ from actors.profile.typed_links import get_category
 from parley.description import format_day, format_period
 from parley.identity import sanitize_title
 from parley.options import Option
-from parley.plan import drop_lines
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.facts import Knowledge
 from parley.profile.lines import describe_entry
@@ -46,15 +45,6 @@ def may_conflict_on_occasion(profile: Profile) -> bool:
     causes = [entry for entry in profile.current if may_cause_conflict(entry.value)]
     exceptions = {entry.id: entry for entry in profile.current if entry.scope.occasion}
     return any(cause.scope.occasion or cause.find_exceptions(exceptions) for cause in causes)
-
-
-def list_binding(query: ConflictQuery, gone: Collection[str]) -> list[Option]:
-    """Return a decision's options without the lines whose IDs are `gone`, and the meetings that the person misses."""
-    options = []
-    for option in drop_lines(query.question, query.options, gone):
-        meetings = [meeting for meeting in option.facts.meetings if meeting in query.attended]
-        options.append(option.replace(facts=option.facts.replace(meetings=meetings)))
-    return options
 
 
 async def find_conflicts(judge: Judge, profile: Profile, query: ConflictQuery) -> list[ConflictCause]:

@@ -1,7 +1,7 @@
 """Keep a decision from standing in its own way: as a booking, or as a copy in the person's calendar."""
 
 import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from itertools import dropwhile
 
@@ -63,16 +63,15 @@ def _find_occasions(bookings: Mapping[str, Booking], question: RoomQuestion) -> 
     return {id for id, booking in related.items() if all(_is_part(*time, booking.slots) for time in times)}
 
 
-def select_other_work(
-    bookings: Mapping[str, Booking], gone: Collection[str], question: RoomQuestion
-) -> dict[str, Booking]:
-    """Return other rooms' bookings of work, without the lines whose IDs are `gone` and those that this room ends."""
-    freed = {*gone, *question.project_context.ends}
+def select_other_duties(bookings: Mapping[str, Booking], question: RoomQuestion) -> dict[str, Booking]:
+    """Return the tasks and recurring costs that would stand beside a room's decision: those that it does not end."""
+    freed = question.project_context.ends
     others = {}
     for id, booking in bookings.items():
-        work = {line: daily for line, daily in booking.work.items() if line not in freed}
-        if work and booking.room != question.room:
-            others[id] = booking.replace(work=work)
+        tasks = {line: task for line, task in booking.tasks.items() if line not in freed}
+        costs = {line: costs for line, costs in booking.costs.items() if line not in freed}
+        if (tasks or costs) and booking.room != question.room:
+            others[id] = booking.replace(tasks=tasks, costs=costs)
     return others
 
 

@@ -12,7 +12,7 @@ from functools import cache, cached_property
 
 from pydantic import Field
 
-from actors.profile.bookings import list_competing, select_other_work
+from actors.profile.bookings import list_competing, select_other_duties
 from actors.profile.fold import ProfileFold, drop_credential_entries
 from actors.profile.selection import select_for_project, select_for_question
 from actors.profile.sources import ReleaseChoice
@@ -127,7 +127,7 @@ class DisclosurePolicy:
             timezone=profile.timezone,
             entries=tuple(self._narrow(entry) for entry in profile.entries if entry.id not in unused),
             busy=list_competing(profile.busy, state.bookings, self._question) if self._question else profile.busy,
-            plans=select_other_work(state.bookings, state.find_gone_lines(), self._question) if self._question else {},
+            plans=select_other_duties(state.bookings, self._question) if self._question else {},
             calendars=profile.calendars,
             decisions={id: choice for id, choice in profile.decisions.items() if not choice.is_secret},
             corrected=profile.corrected,

@@ -25,7 +25,6 @@ from parley.events.imports import (
     ItemImported,
     TextWithheld,
 )
-from parley.events.project import TaskMarked
 from parley.events.twin import (
     ChoiceMade,
     Confided,
@@ -125,7 +124,6 @@ class FoldState(BaseModel):
     bookings: dict[str, Booking] = Field(default_factory=dict)  # the latest of each room
     booking_version: int = 0
     booked_uids: set[str] = Field(default_factory=set)
-    done_tasks: set[str] = Field(default_factory=set)  # by line ID
     calendars: dict[str, CalendarSpan] = Field(default_factory=dict)
     projects: dict[str, str] = Field(default_factory=dict)  # of each shared statement, appointment and calendar
     shared_with: set[str] = Field(default_factory=set)  # the projects that may have any of the person's words
@@ -154,10 +152,6 @@ class FoldState(BaseModel):
     links: LinkState = Field(default_factory=LinkState)
     unread: UnreadState = Field(default_factory=UnreadState)
     told: ToldState = Field(default_factory=ToldState)
-
-    def find_gone_lines(self) -> set[str]:
-        """Return the IDs of the lines of plans that take none of the person's time any more: ended ones, done tasks."""
-        return self.done_tasks.union(*(booking.ends for booking in self.bookings.values()))
 
 
 class Snapshot(BaseModel):
@@ -404,8 +398,7 @@ class ProfileFold:
             elif sees_calendar:
                 found += (known.replace(busy=known.busy.replace(title="")) for known in self._booked[id])
 
-        gone = state.find_gone_lines()
-        holding = (known for known in found if not (known.is_free or known.is_freed(gone)))
+        holding = (known for known in found if not known.is_free)
         return tuple(sorted(holding, key=lambda known: (known.busy.start, known.evidence_id)))
 
     def _apply(self, event_id: str, stored: StoredEvent) -> None:
@@ -450,8 +443,6 @@ class ProfileFold:
                 )
             case TimeBooked(booking=booking):
                 self._add_booking(stored, booking)
-            case TaskMarked(line=line, is_done=is_done):
-                state.done_tasks = state.done_tasks | {line} if is_done else state.done_tasks - {line}
             case CalendarCovered():
                 self._add_calendar(event_id, event)
             case ChoiceMade():

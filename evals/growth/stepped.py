@@ -82,7 +82,9 @@ class SteppedHost(ProjectorHost):
             case "erasures":
                 await eraser.catch_up()
             case "notifications":
-                await NotificationWorker(adapters.settings, adapters.postgres, adapters.journal).notify_due()
+                await NotificationWorker(
+                    adapters.settings, adapters.postgres, adapters.journal, adapters.plans
+                ).notify_due()
 
     async def run_job(self, task: str, args: dict[str, Any]) -> None:
         """Run a job. Raises ValueError if it asks for a retry."""

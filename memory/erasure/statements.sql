@@ -127,11 +127,9 @@ SELECT id FROM referring_to('author/' || %(person)s) WHERE kind IN ('note_added'
 SELECT id FROM event
 WHERE stream = 'project/' || %(project)s AND kind IN ('message_posted', 'message_withdrawn', 'question_raised');
 
--- What a project's stream has about a room: the message that raised its question, and the marks on its tasks.
+-- The event that links a room to the message which raised its question.
 -- name: links_to_room
-SELECT id FROM event WHERE stream = %(project)s AND key = 'question:' || %(room)s
-UNION ALL
-SELECT id FROM referring_to('room/' || %(room)s) WHERE stream = %(project)s AND kind = 'task_marked';
+SELECT id FROM event WHERE stream = %(project)s AND key = 'question:' || %(room)s;
 
 -- name: notes_by
 SELECT id FROM referring_to('author/' || %(person)s) WHERE kind = 'note_added';

@@ -56,7 +56,7 @@ type EventQuery = Callable[..., Awaitable[list[StoredEvent]]]
 
 type RoomQuery = (
     Literal["rooms_of_project", "room_of_proposal", "open_rooms", "rooms_with_request"]
-    | Literal["rooms_of_person", "rooms_to_leave", "feed_rooms", "asking_rooms"]
+    | Literal["rooms_of_person", "rooms_to_leave", "feed_projects", "asking_rooms"]
     | Literal["open_rooms_of_person"]
     | Literal[
         "current_rooms",
@@ -356,12 +356,10 @@ class PostgresJournal:
         """
         return await self._postgres.fetch_all("listed_rooms", streams=list(streams)) if streams else []
 
-    async def read_closings(self, project: str) -> list[tuple[Any, ...]]:
-        """Return the address, heading, evidence ID and closings of each of a project's rooms that has ever closed.
-
-        The closings are None if they lack the room's latest input.
-        """
-        return await self._postgres.fetch_all("decided_rooms", project=project)
+    async def digest_kinds(self, stream: str, kinds: Sequence[type[JournalEvent]]) -> str:
+        """Return a text that changes whenever a stream's event of these classes is appended, redacted or erased."""
+        tags = [kind.get_kind() for kind in kinds]
+        return await self._postgres.fetch_value("digest_of_kinds", stream=stream, kinds=tags)
 
     async def list_awaiting_import(self) -> list[StoredEvent]:
         """List open rooms' verdicts and positions that date from an import, and have not been asked for again."""

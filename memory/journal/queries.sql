@@ -76,12 +76,10 @@ SELECT stream FROM room WHERE proposal = %(proposal)s ORDER BY opened_at LIMIT 1
 -- name: rooms_of_project
 SELECT stream FROM room WHERE project = %(project)s ORDER BY opened_at DESC, stream LIMIT %(limit)s OFFSET %(offset)s;
 
--- Those that have closed at least once. The closings are NULL unless they include all of the room's input.
--- Their order settles that of rooms which closed at one instant.
--- name: decided_rooms
-SELECT stream, asked, evidence_id::text, CASE WHEN summary_version >= input_version THEN closings END
-FROM room WHERE project = %(project)s AND stage NOT IN ('draft', 'open')
-ORDER BY (SELECT ordinal FROM event WHERE id = evidence_id LIMIT 1);
+-- A row's `xmin` is the transaction that last wrote it.
+-- name: digest_of_kinds
+SELECT md5(coalesce(string_agg(version || ':' || xmin, ' ' ORDER BY version), ''))
+FROM event WHERE stream = %(stream)s AND kind = ANY(%(kinds)s::text[]);
 
 -- Those of some projects, and those in which a person is a guest.
 -- name: open_rooms
@@ -105,8 +103,9 @@ WHERE person = %(person)s AND project = %(project)s AND (is_current OR was_remov
   AND over_at > '-infinity' -- not cancelled
 ORDER BY opened_at, stream;
 
--- name: feed_rooms
-SELECT stream FROM seats_of(%(person)s) WHERE is_current AND period IS NOT NULL ORDER BY opened_at DESC, stream LIMIT 500;
+-- Those of which a person is a member, or in a room of which they are a guest.
+-- name: feed_projects
+SELECT project FROM project_member WHERE person = %(person)s UNION SELECT project FROM link_seat WHERE person = %(person)s;
 
 -- name: current_rooms
 SELECT stream FROM seats_of(%(person)s) WHERE is_current AND over_at > %(now)s ORDER BY opened_at DESC, stream LIMIT %(limit)s;

@@ -73,7 +73,7 @@ async def _read_plan(model: ChatModel, question: RoomQuestion, plan: PlanSubmitt
 
     def build_resolution(written: WrittenFacts) -> Option:
         facts = _read_facts(question, now, written)
-        return make_resolution(plan.title, plan.text, facts, plan.ends, written.find_points(plan.text.strip()))
+        return written.link_points(make_resolution(plan.title, plan.text, facts, plan.ends))
 
     members = list(_name_members(question).values())
     data = {"today": _describe_day(question, now), "members": members, "proposal": plan.text}
@@ -210,8 +210,7 @@ def _read_new_proposal(briefing: Briefing, answer: MediatorText) -> Proposal:
 
     facts = _read_facts(question, briefing.now, answer.facts)
     ends = _read_ends(briefing.project, answer.ends)
-    stated_in = answer.facts.find_points(answer.decision.strip())
-    resolution = make_resolution(answer.headline, answer.decision, facts, ends, stated_in)
+    resolution = answer.facts.link_points(make_resolution(answer.headline, answer.decision, facts, ends))
     if resolution.has_begun(briefing.now, question.zone):
         raise ValueError("give only meetings that have not begun")
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 from itertools import compress
 
-from negotiation.debate.count import adopt, count_debate, find_response, is_agreed, is_impossible
+from negotiation.debate.count import adopt, count_debate, find_response, is_agreed, is_impossible, list_answered
 from negotiation.debate.mediator import Mediator
 from negotiation.debate.passes import Pass, build_check_events
 from negotiation.debate.review import ask_for_check, build_draft
@@ -132,7 +132,7 @@ class DebateRound:
         present = self.twins.list_present(asked.participants)
         agreed = [person for person in present if find_response(debate, person) == "agreed"]
         lessons = [AgreementLesson(person, asked.room, asked.project, asked.text, wording) for person in agreed]
-        return RoundEnd(result, closed_by, lessons)
+        return RoundEnd(result, closed_by, lessons, list_answered(debate), agreed)
 
     def _find_close_reason(self, debate: Debate, result: Result) -> CloseReason | None:
         """Return why the room closes now, if it does. It never does by itself before a pass, or under review."""

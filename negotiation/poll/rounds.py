@@ -81,7 +81,10 @@ class PollRound:
         closed_by = self._find_close_reason(result)
         if self._config.is_secret and closed_by is None:
             result = result.replace(questions=list(ask_blindly(self._read_poll())))
-        return RoundEnd(result, closed_by)
+
+        poll = self._read_poll()
+        answered = [person for person in self._people if poll.find_response(person) in ("voted", "accepted")]
+        return RoundEnd(result, closed_by, answered=answered, agreed=answered)  # Their No to a task is a veto.
 
     def _read_poll(self) -> Poll:
         return Poll(self._history, self._round)

@@ -14,11 +14,18 @@ from parley.rooms.submissions import CloseRequested, GroupSizeChanged, Left, Rem
 
 @dataclass(frozen=True)
 class RoundEnd:
-    """A round's result. If it is `closed_by` something, the room closes, and its twins learn the `lessons`."""
+    """A round's result. If it is `closed_by` something, the room closes, and its twins learn the `lessons`.
+
+    Attributes:
+        answered: Who has answered in person.
+        agreed: Those of them who are for what it adopts.
+    """
 
     result: Result
     closed_by: CloseReason | None = None
     lessons: Sequence[Lesson] = ()
+    answered: Collection[str] = ()
+    agreed: Collection[str] = ()
 
 
 def find_close_reason(history: RoomHistory, result: Result, *, has_all_answers: bool) -> CloseReason | None:

@@ -1,155 +1,32 @@
-"""A room's journal stream: fenced writes, replay, its alarm, and the events for submissions and bookings."""
+"""A room's journal stream: fenced writes, replay, its alarm, and the events for submissions."""
 
 import asyncio
 import logging
 import sys
 from collections.abc import Callable, Collection, Coroutine, Mapping, Sequence
 from datetime import datetime
-from itertools import filterfalse
 from typing import Any
 
 from negotiation.shared.comments import build_copy_events
 from negotiation.shared.lifecycle import admit_submission
-from negotiation.shared.state import RoomHistory, Round, apply_event
+from negotiation.shared.state import RoomHistory, apply_event
 from parley.clock import backdate, get_sent_time, next_timestamp
 from parley.errors import Fenced, ServerError, SyncError
 from parley.events.room import RoomEvent, RoomOpened, RoundStarted, Submitted
-from parley.events.twin import TimeBooked
-from parley.identity import derive_id, is_pseudonym, new_transaction, room_address, twin_address
+from parley.identity import derive_id, new_transaction, room_address
 from parley.journal import NewEvent, StoredEvent, select
-from parley.options import MAX_FIXED_PERIOD, Facts, Meeting, Task
-from parley.plan import PlanLine, list_plan_lines
+from parley.ledger import Ledger, read_ledger
 from parley.ports import Clock, Journal, Leases
-from parley.profile.calendars import Booking, Slot, build_slot, derive_event_uid
-from parley.profile.hours import Daily
 from parley.records import Fence
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Withdrawal
-from parley.rooms.question import RoomQuestion
-from parley.rooms.results import Result
-from parley.rooms.submissions import Joined, Left, Removed, Reopened, Submission
-from parley.rooms.verdicts import Check
+from parley.rooms.submissions import Joined, Left, Submission
 from parley.system.processes import ServerFailed
 
 log = logging.getLogger(__name__)
 
 HEARTBEAT_INTERVAL_S = 5.0
 POLL_INTERVAL_S = 1.0
-
-
-def book_result(history: RoomHistory, result: Result, members: Collection[str]) -> list[NewEvent]:
-    """Build a booking event for each person whose times the current round's result reserves, changes or releases.
-
-    Append them with the closing result, as the room's next event. Only `members`, who have access to the room, are
-    booked. An unchanged booking keeps its ID, because answers cite it.
-    """
-    before = _list_held(history)
-    wanted = {person: booking.release().replace(ends=()) for person, booking in before.items()}
-    decided = _build_bookings(history, history.current, result)
-    wanted |= {person: booking for person, booking in decided.items() if person in members}
-
-    events = []
-    for person, booking in wanted.items():
-        old = before.get(person)
-        is_same = old and old.checked_version is not None and (old.slots, old.uids) == (booking.slots, booking.uids)
-        if not (old and is_same) or old.work or booking.work or old.ends != booking.ends:
-            events.append(_build_booking_event(history, person, booking))
-    return events
-
-
-def _release_bookings(history: RoomHistory, submission: Submission, *, reopens: bool) -> list[NewEvent]:
-    """Build the events that free the time of a person who gives up their seat, and all work if the room `reopens`."""
-    leaver = submission.person if isinstance(submission, Left | Removed) else None
-    if not (leaver or reopens):
-        return []
-
-    events: list[NewEvent] = []
-    for person, held in _list_held(history).items():
-        if person == leaver:
-            events.append(_build_booking_event(history, person, held.release()))
-        elif reopens and held.work:
-            events.append(_build_booking_event(history, person, held.replace(work={}, checked_version=None)))
-    return events
-
-
-def _list_held(history: RoomHistory) -> dict[str, Booking]:
-    """Return the bookings of the last closing by person. Of those who have gone since, only what it ends is left."""
-    round = history.decision
-    if round is None or round.result_event is None:
-        return {}
-
-    departures = (*history.list_since_closing(Left), *history.list_since_closing(Removed))
-    gone = {departure.person for departure in departures}
-    booked = _build_bookings(history, round, round.result_event.event.result)
-    released = {person: booking.release() for person, booking in booked.items() if booking.ends}
-    return released | {person: booking for person, booking in booked.items() if person not in gone}
-
-
-def _build_booking_event(history: RoomHistory, person: str, booking: Booking) -> NewEvent:
-    """Build the event that records a booking in the stream of a person's twin."""
-    assert history.last is not None
-    key = f"booking:{booking.room}:{history.version}"
-    at = history.last.occurred_at
-    return NewEvent(stream=twin_address(person), key=key, occurred_at=at, event=TimeBooked(booking=booking))
-
-
-def _build_bookings(history: RoomHistory, round: Round, result: Result) -> dict[str, Booking]:
-    """Build by person the bookings of the meetings and work that a round adopts, and of the lines that it ends.
-
-    A meeting that takes none of a person's time still has its UID booked, so that a copy is no appointment. What is
-    ended is also free for those who have left the room.
-    """
-    config = history.get_config(round)
-    question = config.question
-    facts = result.winner.facts if result.winner else Facts()
-    meetings = dict(enumerate(facts.meetings, 1))
-    lines = list_plan_lines(question, result.adopted)
-    times = {number: _list_slots(meeting, lines, question) for number, meeting in meetings.items()}
-
-    bookings: dict[str, Booking] = {}
-    for person in filterfalse(is_pseudonym, dict.fromkeys([*question.participants, *config.names])):
-        own = facts.select(person)
-        slots: list[Slot] = []
-        for number, meeting in meetings.items():
-            if meeting in own.meetings and person not in result.absent.get(number, ()):
-                slots += times[number]
-
-        check = round.checks.get(person) or Check(person=person)
-        work = {line.id: _spread_work(line.task, check) for line in lines if line.task and line.task in own.tasks}
-        booking = Booking(
-            room=question.room,
-            project=question.project,
-            title=config.short_title,
-            slots=tuple(dict.fromkeys(slots)),
-            uids=tuple(derive_event_uid(question.room, number) for number in meetings),
-            checked_version=check.booking_version,
-            work={id: daily for id, daily in work.items() if daily},
-            ends=result.ends,
-        )
-        if person in question.participants and (booking.uids or booking.work):
-            bookings[person] = booking
-        elif booking.ends:
-            bookings[person] = booking.release()
-    return bookings
-
-
-def _list_slots(meeting: Meeting, lines: Sequence[PlanLine], question: RoomQuestion) -> list[Slot]:
-    """Return the calendar slots that a meeting takes, with those `lines` that state it. A whole month takes none."""
-    ids = [line.id for line in lines if meeting in line.facts.meetings]
-    times = meeting.list_times(question.zone, question.asked_at)
-    slots = (build_slot(time, question.zone) for time in times if time.end - time.start <= MAX_FIXED_PERIOD)
-    return [slot.replace(lines=ids) for slot in slots]
-
-
-def _spread_work(task: Task, check: Check) -> Daily:
-    """Return a task's hours by day, spread evenly over those of its days on which the person works."""
-    if not (task.days and task.hours):
-        return {}
-
-    working_hours = check.workload.working_hours if check.workload else None
-    free = working_hours.select(task.days) if working_hours else {}
-    days = [day for day, hours in free.items() if hours] or task.days.list_days()
-    return dict.fromkeys(days, task.hours / len(days))
 
 
 class RoundSuperseded(Exception):
@@ -197,8 +74,7 @@ def build_submission_events(history: RoomHistory, submission: Submission, name: 
     """
     admitted = admit_submission(history, submission, get_sent_time(clock))
 
-    reopens = any(isinstance(step, Reopened) for step in admitted)
-    events = _release_bookings(history, submission, reopens=reopens)
+    events: list[NewEvent] = []
     if isinstance(submission, Left) and (history.conversation.contributions or not history.is_settled):
         withdrawal = Withdrawal(person=submission.person, by_twin=True)
         events.append(build_submission_event(withdrawal, f"{name}:withdrawal", history, clock))
@@ -251,6 +127,10 @@ class RoomJournal:
     async def catch_up(self) -> None:
         """Read the events appended since the last read, such as submissions from the API."""
         self._apply_new(await self._journal.read(self._address, after=self.history.version, limit=sys.maxsize))
+
+    async def read_ledger(self) -> Ledger:
+        """Read the plan of the room's project."""
+        return await read_ledger(self._journal, self.history.get_config().question.project)
 
     def _apply_new(self, events: Sequence[StoredEvent]) -> None:
         """Apply to the history those events that it does not have yet."""

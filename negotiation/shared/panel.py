@@ -68,10 +68,8 @@ class RoundContext:
 
     async def load(self) -> None:
         """Load the briefing, and journal the budgets if they have changed."""
-        history = self.journal.history
-        config = history.get_config(history.current)
-        asked = config.question.with_ends(history.list_named_lines())
-        self.briefing = await load_briefing(self.project, config.replace(question=asked))
+        config = self.journal.history.get_config(self.journal.history.current)
+        self.briefing = await self._load_briefing()
         if self.project is None:
             return
 
@@ -80,11 +78,15 @@ class RoundContext:
         if budgets != known.budgets:
             await self.journal.write(ContextRead(context=known.replace(budgets=budgets)))
 
-    async def has_ended_any(self, lines: Sequence[str]) -> bool:
-        """Return whether another decision has by now ended any of the plan's lines with these IDs."""
-        config = self.journal.history.get_config()
-        briefing = await load_briefing(self.project, config.replace(question=config.question.with_ends(lines)))
-        return bool(briefing.ended)
+    async def is_outdated(self) -> bool:
+        """Return whether lines of the plan that bear on the room have changed since the briefing was loaded."""
+        return (await self._load_briefing()).plan_version > self.briefing.plan_version
+
+    async def _load_briefing(self) -> ProjectBriefing:
+        history = self.journal.history
+        config = history.get_config(history.current)
+        asked = config.question.with_ends(history.list_named_lines())
+        return await load_briefing(self.project, config.replace(question=asked))
 
 
 class Panel:
@@ -203,14 +205,18 @@ class Panel:
             if response.check.llm_failure:
                 verdict = _keep_findings(before.get_verdict(option.id), verdict)
             verdicts.append(verdict)
-        return response.replace(
-            check=response.check.replace(person=person, verdicts=verdicts)
-        )  # It speaks for no other.
+        check = response.check.replace(person=person, verdicts=verdicts)  # It speaks for no other.
+        return response.replace(check=check.replace(plan_version=self.briefing.plan_version))
 
     async def is_outdated(self, person: str, check: Check | None) -> bool:
-        """Return whether a twin's check may lack a hard limit. One that has failed makes the result provisional."""
+        """Return whether a twin's check may lack a hard limit, or a change of the plan.
+
+        One that has failed makes the result provisional.
+        """
         if check is None or check.llm_failure:
             return check is None
+        if check.plan_version < self.briefing.plan_version:
+            return True
         return await self.try_call(person, lambda twin: twin.digest_limits()) != check.limits_version
 
     async def collect_busy_times(self, period: Period, ends: Sequence[str] = ()) -> dict[str, list[Interval]]:

@@ -2,12 +2,13 @@
 
 from collections.abc import Mapping, Sequence
 from datetime import date, datetime
+from functools import partial
 from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
 from parley.attributes import Price, PriceUnit
-from parley.options import Dish, Expense, Facts, Meeting, Task
+from parley.options import Dish, Expense, Facts, Meeting, Option, Task
 from parley.profile.base import parse_amount
 from parley.records import Value
 from parley.schedule import Period
@@ -26,7 +27,11 @@ class WrittenMeeting(_WrittenFact):
     label: str
     start: str = Field(description="Local time, as 2027-06-12T14:00")
     end: str
-    repeats: str = Field(default="", description="For a series, its RRULE. The times are those of its first meeting")
+    repeats: str = Field(
+        default="",
+        description="For a series, its RRULE, and on a further line an EXDATE if it skips days. The times are those "
+        "of its first meeting",
+    )
     members: tuple[str, ...] = ()
 
 
@@ -45,13 +50,16 @@ class WrittenDish(Dish, _WrittenFact):
 
 
 class WrittenTask(_WrittenFact):
-    """Work that one member does once."""
+    """Work of one member."""
 
     label: str
     owner: str | None = None
     hours: float | None = None
     first_day: date | None = None
     last_day: date | None = None
+    repeats: str = Field(
+        default="", description="For a chore, its RRULE. The days and hours are those of its first turn"
+    )
 
 
 class WrittenFacts(Value):
@@ -61,10 +69,18 @@ class WrittenFacts(Value):
     costs: tuple[WrittenCost, ...] = ()
     dishes: tuple[WrittenDish, ...] = ()
     tasks: tuple[WrittenTask, ...] = ()
+    only_for_the_occasion: tuple[str, ...] = Field(
+        default=(),
+        description="Only in a proposal: the first words of each line that is over once a meeting, trip or meal is, "
+        "such as its place, price or menu. No rule that goes on",
+    )
 
-    def find_points(self, decision: str) -> list[int]:
-        """Return for each fact which point of a decision in Markdown states it, as `Option.stated_in` has that."""
-        return [find_point(decision, fact.line) for fact in (*self.meetings, *self.costs, *self.dishes, *self.tasks)]
+    def link_points(self, resolution: Option) -> Option:
+        """Return a resolution that knows which of its points state each fact, and which are for an occasion."""
+        find = partial(find_point, resolution.details)
+        stated_in = [find(fact.line) for fact in (*self.meetings, *self.costs, *self.dishes, *self.tasks)]
+        for_occasion = sorted(set(map(find, self.only_for_the_occasion)) - {0})
+        return resolution.replace(stated_in=stated_in if any(stated_in) else (), for_occasion=for_occasion)
 
 
 def read_facts(written: WrittenFacts, names: Mapping[str, str], now: datetime, zone: ZoneInfo) -> Facts:
@@ -76,7 +92,8 @@ def read_facts(written: WrittenFacts, names: Mapping[str, str], now: datetime, z
         if end <= start:
             raise ValueError(f"{item.label!r} needs an `end` that is after its `start`")
         people = find_people(names, item.members)
-        meetings.append(Meeting(label=item.label, start=start, end=end, repeats=item.repeats, people=people))
+        rule, skips = _parse_series(item.repeats)
+        meetings.append(Meeting(label=item.label, start=start, end=end, repeats=rule, skips=skips, people=people))
         meetings[-1].find_series(zone)  # It raises ValueError now for a rule that could not be checked later.
 
     costs = []
@@ -90,7 +107,11 @@ def read_facts(written: WrittenFacts, names: Mapping[str, str], now: datetime, z
         if task.last_day:
             days = Period(start=task.first_day or min(now.astimezone(zone).date(), task.last_day), end=task.last_day)
         owner = find_person(names, task.owner) if task.owner else None
-        tasks.append(Task(label=task.label, owner=owner, hours=task.hours or None, days=days))
+        tasks.append(Task(label=task.label, owner=owner, hours=task.hours or None, days=days, repeats=task.repeats))
+        if task.repeats and not (days and tasks[-1].find_next_due(days.end)):
+            raise ValueError(
+                f"{task.label!r} `repeats`, so it needs the `last_day` of its first turn, and a further turn"
+            )
 
     dishes = tuple(Dish(label=dish.label, contains=dish.contains) for dish in written.dishes)
     return Facts(meetings=tuple(meetings), costs=tuple(costs), dishes=dishes, tasks=tuple(tasks))
@@ -108,6 +129,13 @@ def find_people(names: Mapping[str, str], written: Sequence[str]) -> tuple[str, 
     """Return the IDs of the people with the `written` names, or none if that is everybody. Raises ValueError."""
     people = {find_person(names, name) for name in written}
     return () if people == set(names) else tuple(sorted(people))
+
+
+def _parse_series(text: str) -> tuple[str, list[date]]:
+    """Read an RRULE, and the days of each EXDATE after it (RFC 5545). Raises ValueError."""
+    rule, *exceptions = text.split("EXDATE")
+    days = [day for exception in exceptions for day in exception.partition(":")[2].split(",")]
+    return rule.strip(" \n\r;"), sorted({date.fromisoformat(day.partition("T")[0].strip(" \n\r;")) for day in days})
 
 
 def _parse_time(text: str, zone: ZoneInfo) -> datetime:

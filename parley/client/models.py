@@ -1446,9 +1446,11 @@ class PersonalFact(Model):
 
 
 class PlanDecision(Model):
-    """The lines that one room has decided."""
+    """The lines that one room has decided, or a task that a member has added."""
 
     room_id: str
+    has_room: bool
+    """False if its room was deleted, or if it never had one."""
     title: str
     """That of its room."""
     headline: str
@@ -1456,7 +1458,11 @@ class PlanDecision(Model):
     is_firm: bool
     """False if it is provisional, a best guess, or drawn at random."""
     decided_on: date
-    lines: list[PlanLine]
+    timezone: str
+    """The zone of the hours in its words."""
+    challenged_in: str | None
+    """The open room in which it is challenged. It holds meanwhile."""
+    lines: list[ShownLine]
 
 
 class PlanItem(Model):
@@ -1473,27 +1479,8 @@ class PlanItem(Model):
     price: parley.attributes.Price | None = None
 
 
-class PlanLine(Model):
-    """One point of a decision. A later decision can end it without ending the others."""
-
-    id: str
-    """What a resolution names in order to end it."""
-    room_id: str
-    """The room that decided it."""
-    text: str
-    """Plain text."""
-    facts: parley.options.Facts | None = None
-    """What code knows of it. It has at most one task."""
-    state: Literal["holds", "done", "past", "ended"] = "holds"
-    decided_at: datetime | None = None
-    left_at: datetime | None = None
-    """When it became history."""
-    ended_by: str | None = None
-    """The room that ended it: its own, if that decided anew."""
-
-
 class PlanOut(Model):
-    """What still holds of a project's decisions. Only a decision changes it."""
+    """What holds of a project's decisions."""
 
     project: str
     title: str
@@ -1504,7 +1491,9 @@ class PlanOut(Model):
     decisions: list[PlanDecision]
     """The lines that hold, open tasks among them. Newest first."""
     history: list[PlanDecision]
-    """Done tasks, past meetings and ended lines."""
+    """Done tasks, past occasions and ended lines."""
+    may_call_off: bool
+    """You own the project, so you may call off its meetings."""
 
 
 class PlanTask(Model):
@@ -1515,11 +1504,18 @@ class PlanTask(Model):
     room_id: str
     label: str
     text: str
-    """Its line as it was decided."""
+    """Its whole line."""
     owner: str | None
-    """Null if they have gone."""
+    """Null if it was handed back or left behind. Any member can take it."""
     owner_name: str | None
+    is_offered: bool
+    """Its owner has yet to accept it. Any member can take it."""
     due: date | None
+    """If it repeats, that of its present turn."""
+    repeats: str
+    """Such as “every Monday”, or empty."""
+    done_through: date | None
+    """If it repeats, the last day that its finished turns cover."""
     hours: float | None
     is_done: bool
     is_overdue: bool
@@ -2491,6 +2487,30 @@ class SettingsOut(Model):
 
     llm: LlmOut
     accounts: AccountPolicy
+
+
+class ShownLine(Model):
+    """One point of a decision. A later decision can end it without ending the others."""
+
+    id: str
+    """What a resolution names in order to end it."""
+    room_id: str
+    """That of its decision."""
+    text: str
+    """Plain text: the adopted words, and then what members have changed since."""
+    facts: parley.options.Facts
+    """What code knows of it. It has at most one task."""
+    times: list[str]
+    """Its meetings on your clock, if that is not the decision's."""
+    coming_days: list[date]
+    """The next days of its meetings, which the project's owner can call off."""
+    lifetime: Literal["stands", "occasion", "task"]
+    """It stands until it is ended, passes with its occasion, or is a task."""
+    state: Literal["holds", "done", "past", "ended"]
+    left_at: datetime | None
+    """When it became history."""
+    ended_by: str | None
+    """The decision that ended it. Null if it was called off."""
 
 
 class ShownLink(Model):

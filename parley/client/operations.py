@@ -495,6 +495,13 @@ class Operations:
     def revoke_link(self, id: str, link: str, *, remove_people: bool = NOT_GIVEN, discard: bool = NOT_GIVEN) -> None:
         """Revoke a link that you made for guests or, as the owner, any link. Safe to repeat."""
 
+    @operation("POST", "/projects/{id}/meetings/{line}/call-off")
+    def call_off_meeting(self, id: str, line: str, *, day: date | None = NOT_GIVEN) -> None:
+        """Call off the meeting on a line of the plan, or one date of its series. Only the project's owner may.
+
+        Its time is free again, and everybody is told.
+        """
+
     @operation("DELETE", "/projects/{id}/members/{uid}", query=["discard"])
     def leave_project(self, id: str, uid: str, *, discard: bool = NOT_GIVEN) -> None:
         """Leave a project and its rooms, or decline its invitation. As its owner, remove a member or a guest.
@@ -562,9 +569,34 @@ class Operations:
     def get_plan(self, id: str, *, as_of: datetime | None = NOT_GIVEN) -> models.PlanOut:
         """Get a project's plan: what is open, its tasks, and the lines of its decisions with their IDs."""
 
+    @operation("POST", "/projects/{id}/tasks")
+    def add_task(
+        self,
+        id: str,
+        *,
+        label: str,
+        due: date | None = NOT_GIVEN,
+        hours: float | None = NOT_GIVEN,
+        person: str | None = NOT_GIVEN,
+    ) -> models.PlanTask:
+        """Add a task for yourself to the plan. Adding it again has no effect while it is open."""
+
     @operation("PUT", "/projects/{id}/tasks/{line}")
-    def mark_task(self, id: str, line: str, *, is_done: bool) -> models.PlanTask:
-        """Mark a task as done, which frees its hours, or as open again. Its owner may, and the project's."""
+    def mark_task(
+        self,
+        id: str,
+        line: str,
+        *,
+        is_done: bool | None = NOT_GIVEN,
+        is_mine: bool | None = NOT_GIVEN,
+        due: date | None = NOT_GIVEN,
+        person: str | None = NOT_GIVEN,
+    ) -> models.PlanTask:
+        """Finish, move, take or hand back a task. That needs no room, and the project sees it.
+
+        Its owner may do all of that. Any member may take a task that is only offered or has no owner, and the
+        project's owner may mark any as done or open.
+        """
 
     @operation("POST", "/projects/{id}/webhooks")
     def add_webhook(self, id: str, *, url: str) -> models.WebhookOut:

@@ -1,10 +1,15 @@
 """Events of the stream `project/<project>`, which all of its members may read."""
 
+from datetime import date
 from typing import Literal
+
+from pydantic import Field
 
 from parley.context import ProjectBudget
 from parley.events.base import Event, EventId
 from parley.events.imports import FileEvent
+from parley.identity import PersonId, RoomId
+from parley.plan import Decision, LineMark
 from parley.profile.entries import DatedBy
 from parley.records import Span
 from parley.rooms.debate import Message
@@ -119,22 +124,57 @@ class QuestionRaised(Event):
     room: str
 
 
-class TaskMarked(Event):
-    """The task with the ID `line` in a `project`'s plan is done, or open again.
+class _LedgerEntry(Event):
+    """An entry of the project's plan. See `parley/ledger.py`.
 
-    Its owner's twin gets a copy, which is erased with the `room` that decided the task.
+    Attributes:
+        names: The display names of the people in it, by ID.
+        checked_version: The journal refuses it if another entry follows this stream version.
     """
 
-    kind: Literal["task_marked"] = "task_marked"
-    project: str
-    room: str
+    names: dict[PersonId, str] = Field(default_factory=dict)
+    checked_version: int | None = None
+
+
+class PlanAmended(_LedgerEntry):
+    """A `decision` adds its lines, and `ends` those with these IDs. It `settles` any challenged one."""
+
+    kind: Literal["plan_amended"] = "plan_amended"
+    decision: Decision
+    ends: tuple[str, ...] = ()
+    settles: RoomId | None = None
+
+
+class LineMarked(_LedgerEntry):
+    """A `member` marks the `line` with this ID. The `day` is a task's new last one, or the one that is called off."""
+
+    kind: Literal["line_marked"] = "line_marked"
     line: str
-    is_done: bool
+    mark: LineMark
+    member: PersonId | None = None
+    day: date | None = None
 
 
+class MemberLeft(_LedgerEntry):
+    """The decision of a `room`, or else the whole plan, no longer binds a `member`. Their tasks are left behind."""
+
+    kind: Literal["member_left"] = "member_left"
+    member: PersonId
+    room: RoomId | None = None
+
+
+class DecisionChallenged(_LedgerEntry):
+    """A `room` has opened, in which an unnamed member challenges a `decision`."""
+
+    kind: Literal["decision_challenged"] = "decision_challenged"
+    decision: RoomId
+    room: RoomId
+
+
+LedgerEvent = PlanAmended | LineMarked | MemberLeft | DecisionChallenged
 ProjectText = NoteAdded | PassageShared | MessagePosted
 ConversationEvent = MessagePosted | MessageWithdrawn | QuestionRaised
 
 ProjectEvent = (
-    NoteAdded | DocumentShared | PassageShared | PassagesReplaced | SentencesWithheld | ConversationEvent | TaskMarked
+    NoteAdded | DocumentShared | PassageShared | PassagesReplaced | SentencesWithheld | ConversationEvent | LedgerEvent
 )

@@ -8,7 +8,6 @@ from parley.cost import Cost
 from parley.events.base import ByteRange, Event, EventId, ProjectScoped
 from parley.events.chat import ChatEvent
 from parley.events.imports import ImportEvent, Revision
-from parley.events.project import TaskMarked
 from parley.profile.base import Audience
 from parley.profile.calendars import Booking
 from parley.profile.categories import EntryCategory
@@ -422,6 +421,5 @@ TwinEvent = (
     | DisclosureWithdrawn
     | Explained
     | TimeBooked
-    | TaskMarked
     | ResultRemembered
 )

@@ -1,7 +1,7 @@
 """Appointments, the periods that calendars cover, and the time that a room's decision takes."""
 
 from collections import Counter
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Container, Iterable
 from datetime import date, datetime, time, timedelta
 from typing import Literal, NamedTuple
 from zoneinfo import ZoneInfo
@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 from pydantic import AwareDatetime, ConfigDict, Field
 
 from parley.identity import derive_id
+from parley.options import Expense, Task
 from parley.records import Span, Value
 from parley.schedule import Interval
 
@@ -141,8 +142,8 @@ class Booking(Value):
         slots: Empty if the decision takes none of the person's time, or once that is released.
         uids: The iCalendar UIDs of the decision's events.
         checked_version: `Check.booking_version`. The journal refuses what may clash with a later booking.
-        work: The hours of each of the person's tasks on each day, by the ID of its line in the plan.
-        ends: The IDs of the lines that the decision has ended. What other rooms booked for them is free.
+        tasks: The person's open tasks, by the ID of their line in the plan.
+        costs: What the person pays every week, month or year, by the same IDs.
     """
 
     model_config = ConfigDict(extra="ignore")  # an import skips bookings, so their fields must not fail it
@@ -152,17 +153,25 @@ class Booking(Value):
     title: str
     slots: tuple[Slot, ...]
     uids: tuple[str, ...]
-    checked_version: int | None
-    work: dict[str, dict[date, float]] = Field(default_factory=dict)
-    ends: tuple[str, ...] = ()
+    checked_version: int | None = None
+    tasks: dict[str, Task] = Field(default_factory=dict)
+    costs: dict[str, tuple[Expense, ...]] = Field(default_factory=dict)
 
     def release(self) -> "Booking":
-        """Return it without the person's time. What the decision has ended stays ended."""
-        return self.replace(slots=(), work={})
+        """Return it without the person's time and money."""
+        return self.replace(slots=(), tasks={}, costs={})
 
-    def list_work(self) -> list[tuple[date, float]]:
-        """Return the days and hours of all its tasks. A day may occur several times."""
-        return [work for daily in self.work.values() for work in daily.items()]
+    def list_work(self, working_days: Container[date] = ()) -> list[tuple[date, float]]:
+        """Return the days and hours of all its tasks, each spread evenly over its `working_days`, if it has any.
+
+        A day may occur several times.
+        """
+        work = []
+        for task in self.tasks.values():
+            if task.days and task.hours:
+                days = [day for day in task.days.list_days() if day in working_days] or task.days.list_days()
+                work += [(day, task.hours / len(days)) for day in days]
+        return work
 
     def list_appointments(self, id: str) -> list[KnownBusy]:
         """Return one appointment per slot, with the booking's journal `id`."""

@@ -223,9 +223,10 @@ class _Workdays:
     def _sum_booked(self, project: str | None = None) -> defaultdict[date, float]:
         """Return the hours of work that other rooms have booked on each day, in one project or, with None, in all."""
         booked: defaultdict[date, float] = defaultdict(float)
+        working_days = {day for day, times in self._usual.items() if subtract(times, self._absences[day])}
         for booking in self._profile.plans.values():
             if project in (None, booking.project):
-                for day, hours in booking.list_work():
+                for day, hours in booking.list_work(working_days):
                     booked[day] += hours
         return booked
 

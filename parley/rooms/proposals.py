@@ -1,6 +1,6 @@
 """What a debate decides on, and what the mediator asks a person."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection
 from uuid import UUID
 
 from parley.identity import PersonId
@@ -43,15 +43,12 @@ def announce(proposal: Proposal) -> Message:
     return Message(kind="proposal", id=str(UUID(resolution.id)), person=MEDIATOR, text=resolution.label, by_twin=True)
 
 
-def make_resolution(
-    headline: str, decision: str, facts: Facts, ends: Collection[str] = (), stated_in: Sequence[int] = ()
-) -> Option:
+def make_resolution(headline: str, decision: str, facts: Facts, ends: Collection[str] = ()) -> Option:
     """Build the option that a debate decides on, from a sentence of plain text and the decision in Markdown.
 
-    `ends` and `stated_in` are as in `Option`.
+    It `ends` the lines of the plan with these IDs.
     """
-    option = make_option(f"{' '.join(headline.split())}\n\n{decision.strip()}", facts, ends)
-    return option.replace(stated_in=stated_in) if any(stated_in) else option
+    return make_option(f"{' '.join(headline.split())}\n\n{decision.strip()}", facts, ends)
 
 
 class PrivateQuestion(Value):

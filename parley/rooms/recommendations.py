@@ -6,7 +6,7 @@ from pydantic import AwareDatetime, Field
 
 from parley.chat import GroupQuestion
 from parley.context import CitedBudget, ContextCitation
-from parley.options import Meeting, Option
+from parley.options import Option
 from parley.records import Evidence, Value
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Verdict
@@ -121,14 +121,12 @@ class ConflictQuery(Value):
     """What a room has adopted, for a twin to judge again.
 
     Attributes:
-        options: Those that are not over. The twin knows which of their lines have been ended or done.
-        attended: Those of their meetings that the person attends.
+        options: What still holds of them, without the meetings that the person does not attend.
         known_limits: Those of the check that the room counted. They were judged then, and are no news.
     """
 
     question: RoomQuestion
     options: tuple[Option, ...]
-    attended: tuple[Meeting, ...] = ()
     known_limits: tuple[str, ...] = ()
 
 

@@ -29,13 +29,6 @@ class Heading(Value):
         return cls.model_validate(fields | {"title": config.title})
 
 
-class Departure(Value):
-    """Somebody left or was removed."""
-
-    person: str
-    at: AwareDatetime
-
-
 class Closing(Value):
     """A result with which a room has closed.
 
@@ -45,7 +38,6 @@ class Closing(Value):
         absent: Who stays away from a meeting of the `winner`, by its number from 1.
         known_limits: By person, those of the check that the room counted.
         ends: The IDs of the lines of the plan that it has ended.
-        departures: Those from then until the next closing.
     """
 
     at: AwareDatetime
@@ -57,7 +49,6 @@ class Closing(Value):
     absent: dict[int, tuple[str, ...]] = Field(default_factory=dict)
     known_limits: dict[str, tuple[str, ...]] = Field(default_factory=dict)
     ends: tuple[str, ...] = ()
-    departures: tuple[Departure, ...] = ()
 
     @property
     def winner(self) -> Option | None:

@@ -108,6 +108,7 @@ class Check(Value):
         may_speak: The twin does not only vote.
         known_limits: A fingerprint of each entry that could cause a conflict later, if it had not known it.
         booking_version: The stream version of the last booking that it knew, or 0.
+        plan_version: That of the briefing which it read.
         has_unread: The person has unread text, which may state a limit that matters here.
         is_reading: The twin was still reading its person's text.
         awaits_text: Some of that is a message or a few files, for which a room waits, and not a long history.
@@ -122,6 +123,7 @@ class Check(Value):
     may_speak: bool = False
     known_limits: tuple[str, ...] = ()
     booking_version: int | None = None
+    plan_version: int = 0
     has_unread: bool = False
     is_reading: bool = False
     awaits_text: bool = False

@@ -11,7 +11,7 @@ from serving.api.operation import operation, route
 from serving.api.schema import ShownLink, Uid
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, in_room, is_self
-from serving.notifications.calendar_events import list_feed_events, load_calendars, render_icalendar
+from serving.notifications.calendar_events import list_events, list_feed_events, render_icalendar
 from serving.room_index import load_listed_room
 from serving.runtime.links import find_link_base, write_link_notice
 from serving.services import Services
@@ -28,8 +28,8 @@ class CalendarFeed(ShownLink):
 async def get_room_calendar(services: Services, access: Access, id: Uid) -> bytes:
     """Get a room's decided times as iCalendar. Importing it again updates the existing events."""
     room = await load_listed_room(services.adapters.journal, id)
-    [calendar] = await load_calendars(services.adapters.journal, [room])
-    events = calendar.list_events()
+    decision = (await services.adapters.plans.load(room.asked.project)).find_decision(id)
+    events = list_events(decision) if decision else []
     if not events:
         advice = "Wait until it closes. Only a winner with a day or a time goes into a calendar."
         raise RequestError("The room has not decided on a time.", 409, advice)
@@ -54,5 +54,5 @@ async def get_calendar_feed(services: Services, access: Access, secret: Annotate
     if person is None:
         raise RequestError("There is no such feed.", 404, "Make a new one: POST /people/{uid}/calendar-feed.")
 
-    events = await list_feed_events(services.adapters.journal, person)
+    events = await list_feed_events(services.adapters.journal, services.adapters.plans, person)
     return await asyncio.to_thread(render_icalendar, events, "Parley")

@@ -58,7 +58,7 @@ async def check_room(room: ListedRoom, person: str, services: Services) -> RoomC
     """
     adapters = services.adapters
     ask_twin = partial(services.twin(person).call, Twin.find_conflicts)
-    return await room.find_conflict(person, ask_twin, adapters.journal, adapters.clock.now())
+    return await room.find_conflict(person, ask_twin, adapters.journal, await adapters.plans.load(room.asked.project))
 
 
 async def ask_about_conflict(conflict: RoomConflict, person: str, services: Services) -> Question:

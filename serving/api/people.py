@@ -7,6 +7,7 @@ from pydantic import ConfigDict, Field, ValidationError
 
 from parley.cost import Cost
 from parley.errors import RequestError
+from parley.events.project import MemberLeft
 from parley.identity import PersonId, Title, new_transaction, parse_owner
 from parley.people import Person, Project
 from parley.rooms.submissions import Left, Removed, RoomCancelled
@@ -175,10 +176,11 @@ async def depart(project: str, departure: Left | Removed, services: Services) ->
 
 
 async def _leave_rooms(project: str, departure: Left | Removed, services: Services) -> None:
-    """Vacate a person's seats in a project. A removal that discards their vetoes cancels their undecided rooms."""
+    """Free a person from a project's plan and seats. Discarding their vetoes cancels their undecided rooms."""
     cancels_own_rooms = isinstance(departure, Removed) and departure.discards_vetoes
     journal = services.adapters.journal
     person = departure.person
+    await services.adapters.plans.append(project, lambda _: MemberLeft(member=person))
     streams = await journal.find_rooms("rooms_to_leave", project=project, person=person, with_own=cancels_own_rooms)
 
     for stream in streams:

@@ -13,7 +13,6 @@ from negotiation.shared.reader import Reader
 from negotiation.view import RoomView
 from parley.identity import ProjectId, RoomId, new_transaction
 from parley.options import Option, join_options
-from parley.plan import drop_lines
 from parley.profile.entries import Profile
 from parley.records import Evidence
 from parley.rooms.debate import DisclosureChange, SpeakingMode
@@ -165,8 +164,8 @@ async def _list_room_notices(uid: str, room: ListedRoom, profile: Profile, servi
     if winner is None or not (is_absent or has_unused):
         return []
 
-    gone = (await services.adapters.plans.load(question.project)).find_gone(question.room)
-    kept = drop_lines(question, closing.adopted, gone)
+    decision = (await services.adapters.plans.load(question.project)).find_decision(question.room)
+    kept = decision.trim(closing.adopted) if decision else []
     if not kept:
         return []
 

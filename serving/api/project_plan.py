@@ -1,28 +1,54 @@
 """A project's plan: what is open, what holds, and who does what by when."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
 from datetime import date, datetime
-from typing import Annotated
+from typing import Annotated, Self
 from zoneinfo import ZoneInfo
 
-from pydantic import ConfigDict, Field
+from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 
+from negotiation.marks import add_task as write_task
+from negotiation.marks import admit_mark, find_own_task
 from negotiation.records import escape_markdown
+from parley.attributes import Phrase
 from parley.description import format_day
 from parley.errors import RequestError
-from parley.events.project import TaskMarked
-from parley.identity import PersonId, ProjectId, RoomId, new_transaction, project_address, twin_address
-from parley.journal import NewEvent
-from parley.plan import Decision, PlanLine, ProjectPlan
-from parley.schedule import Timestamp
+from parley.events.project import LineMarked
+from parley.identity import PersonId, ProjectId, RoomId
+from parley.options import Facts, Task
+from parley.people import Person
+from parley.plan import Decision, Lifetime, LineMark, LineState, PlanLine, ProjectPlan
+from parley.schedule import SERIES_HORIZON, Period, Timestamp
 from serving.api.operation import operation, route
+from serving.api.projects import require_member
 from serving.api.proposals import OpenQuestion, list_open_proposals
 from serving.api.schema import Schema, Uid
 from serving.auth.access import Access
-from serving.auth.rules import in_project, is_member
+from serving.auth.rules import in_project, is_member, is_self
 from serving.services import Services
 
+_COMING_DAYS = 12
+
 AsOf = Annotated[Timestamp | None, Field(description="Get the plan as it was at this time.")]
+Member = Annotated[PersonId | None, Field(description="Who does it. Needed only without sign-in.")]
+
+
+class ShownLine(Schema):
+    """One point of a decision. A later decision can end it without ending the others."""
+
+    id: str = Field(description="What a resolution names in order to end it.")
+    room_id: RoomId = Field(description="That of its decision.")
+    text: str = Field(description="Plain text: the adopted words, and then what members have changed since.")
+    facts: Facts = Field(description="What code knows of it. It has at most one task.")
+    times: list[str] = Field(description="Its meetings on your clock, if that is not the decision's.")
+    coming_days: list[date] = Field(
+        description="The next days of its meetings, which the project's owner can call off."
+    )
+    lifetime: Lifetime = Field(description="It stands until it is ended, passes with its occasion, or is a task.")
+    state: LineState
+    left_at: AwareDatetime | None = Field(description="When it became history.")
+    ended_by: RoomId | None = Field(description="The decision that ended it. Null if it was called off.")
 
 
 class PlanTask(Schema):
@@ -31,10 +57,13 @@ class PlanTask(Schema):
     id: str = Field(description="That of its line.")
     room_id: RoomId
     label: str
-    text: str = Field(description="Its line as it was decided.")
-    owner: PersonId | None = Field(description="Null if they have gone.")
+    text: str = Field(description="Its whole line.")
+    owner: PersonId | None = Field(description="Null if it was handed back or left behind. Any member can take it.")
     owner_name: str | None
-    due: date | None
+    is_offered: bool = Field(description="Its owner has yet to accept it. Any member can take it.")
+    due: date | None = Field(description="If it repeats, that of its present turn.")
+    repeats: str = Field(description="Such as “every Monday”, or empty.")
+    done_through: date | None = Field(description="If it repeats, the last day that its finished turns cover.")
     hours: float | None
     is_done: bool
     is_overdue: bool
@@ -42,34 +71,74 @@ class PlanTask(Schema):
 
 
 class PlanDecision(Schema):
-    """The lines that one room has decided."""
+    """The lines that one room has decided, or a task that a member has added."""
 
     room_id: RoomId
+    has_room: bool = Field(description="False if its room was deleted, or if it never had one.")
     title: str = Field(description="That of its room.")
     headline: str = Field(
         description="It in one sentence. Empty for a poll, if the title says it, or once a line ends."
     )
     is_firm: bool = Field(description="False if it is provisional, a best guess, or drawn at random.")
     decided_on: date
-    lines: list[PlanLine]
+    timezone: str = Field(description="The zone of the hours in its words.")
+    challenged_in: RoomId | None = Field(description="The open room in which it is challenged. It holds meanwhile.")
+    lines: list[ShownLine]
 
 
 class PlanOut(Schema):
-    """What still holds of a project's decisions. Only a decision changes it."""
+    """What holds of a project's decisions."""
 
     project: ProjectId
     title: str
     open: list[OpenQuestion] = Field(description="The rooms that are open. Empty with `as_of`.")
     tasks: list[PlanTask] = Field(description="The open ones, by their date, and then those that are done.")
     decisions: list[PlanDecision] = Field(description="The lines that hold, open tasks among them. Newest first.")
-    history: list[PlanDecision] = Field(description="Done tasks, past meetings and ended lines.")
+    history: list[PlanDecision] = Field(description="Done tasks, past occasions and ended lines.")
+    may_call_off: bool = Field(description="You own the project, so you may call off its meetings.")
 
 
 class TaskMarkIn(Schema):
-    """Whether a task is done."""
+    """One change to a task."""
 
-    model_config = ConfigDict(json_schema_extra={"examples": [{"is_done": True}]})
-    is_done: bool
+    model_config = ConfigDict(json_schema_extra={"examples": [{"is_done": True}, {"is_mine": False}]})
+    is_done: bool | None = Field(default=None, description="Finish it, or its present turn. False opens it again.")
+    is_mine: bool | None = Field(default=None, description="Accept or take it. False declines it, or hands it back.")
+    due: date | None = Field(default=None, description="Its new last day.")
+    person: Member = None
+
+    @model_validator(mode="after")
+    def _require_one(self) -> Self:
+        """Require exactly one change."""
+        if len(self.model_dump(exclude={"person"}, exclude_none=True)) != 1:
+            raise ValueError("give exactly one of is_done, is_mine and due")
+        return self
+
+    @property
+    def mark(self) -> LineMark:
+        """The change, as the plan records it."""
+        if self.is_done is not None:
+            return "done" if self.is_done else "open"
+        if self.is_mine is not None:
+            return "taken" if self.is_mine else "handed_back"
+        return "moved"
+
+
+class TaskIn(Schema):
+    """A task of your own."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"label": "Print the posters"}]})
+    label: Phrase
+    due: date | None = None
+    hours: float | None = Field(default=None, gt=0, le=10_000)
+    person: Member = None
+
+
+class CallOffIn(Schema):
+    """What to call off of a meeting."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{}]})
+    day: date | None = Field(default=None, description="One of its line's `coming_days`. Default: all of it.")
 
 
 @route("GET /projects/{id}/plan", errors=[404], core=True)
@@ -78,22 +147,26 @@ async def get_plan(services: Services, access: Access, id: Uid, as_of: AsOf = No
     """Get a project's plan: what is open, its tasks, and the lines of its decisions with their IDs."""
     project = await services.adapters.registry.get_project(id)
     plan = await services.adapters.plans.load(id, as_of)
-    at = as_of or services.adapters.clock.now()
-    is_owner = not as_of and await _owns_project(id, access)
+    view = await _view_plan(plan, id, services, access, as_of)
 
     done = [line for line in plan.lines.values() if line.state == "done"]
-    tasks = [_present_task(plan, line, at, access, is_owner=is_owner) for line in (*plan.list_tasks(), *done)]
-
     decisions = []
     history = []
     for decision in plan.decisions:
         if decision.holding:
-            decisions.append(_present_decision(decision, decision.holding))
+            decisions.append(view.present_decision(decision, decision.holding))
         if past := [line for line in decision.lines if line.state != "holds"]:
-            history.append(_present_decision(decision, past))
+            history.append(view.present_decision(decision, past))
 
-    rooms = [] if as_of else await list_open_proposals(services, access, id)
-    return PlanOut(project=id, title=project.title, open=rooms, tasks=tasks, decisions=decisions, history=history)
+    return PlanOut(
+        project=id,
+        title=project.title,
+        open=[] if as_of else await list_open_proposals(services, access, id),
+        tasks=[view.present_task(line) for line in (*plan.list_tasks(), *done)],
+        decisions=decisions,
+        history=history,
+        may_call_off=view.owns_project,
+    )
 
 
 @route("GET /projects/{id}/plan.md", errors=[404])
@@ -106,73 +179,168 @@ async def get_plan_markdown(services: Services, access: Access, id: Uid, as_of: 
 @route("PUT /projects/{id}/tasks/{line}", errors=[404, 409], core=True)
 @operation(is_member("id"))
 async def mark_task(services: Services, access: Access, id: Uid, line: Uid, body: TaskMarkIn) -> PlanTask:
-    """Mark a task as done, which frees its hours, or as open again. Its owner may, and the project's."""
-    plan = await services.adapters.plans.load(id)
-    found = plan.lines.get(line)
-    if found is None or found.task is None:
-        raise RequestError("The plan has no such task.", 404, f"Take its ID from GET /projects/{id}/plan.")
-    if found.state == "ended":
-        raise RequestError("A later decision has ended this task.", 409, "Look for what took its place in the plan.")
+    """Finish, move, take or hand back a task. That needs no room, and the project sees it.
 
+    Its owner may do all of that. Any member may take a task that is only offered or has no owner, and the project's
+    owner may mark any as done or open.
+    """
+    mark = LineMarked(line=line, mark=body.mark, day=body.due)
+    if body.is_done is None or body.person or access.caller.person:  # The local owner may finish any task.
+        member = await _identify_member(body.person, id, services, access)
+        mark = mark.replace(member=member.uid, names={member.uid: member.name})
+
+    plan = await _append_mark(mark, id, services, access)
+    return (await _view_plan(plan, id, services, access)).present_task(plan.lines[line])
+
+
+@route("POST /projects/{id}/tasks", status=201, errors=[404])
+@operation(is_member("id"), limit="rooms")
+async def add_task(services: Services, access: Access, id: Uid, body: TaskIn) -> PlanTask:
+    """Add a task for yourself to the plan. Adding it again has no effect while it is open."""
+    member = await _identify_member(body.person, id, services, access)
     now = services.adapters.clock.now()
-    task = _present_task(plan, found, now, access, is_owner=await _owns_project(id, access))
-    if not task.may_mark:
-        raise RequestError("This task is not yours.", 403, "Ask its owner, or the project's, to mark it.")
+    days = None
+    if body.due:
+        today = now.astimezone(ZoneInfo(member.timezone)).date()
+        days = Period(start=min(max(today, body.due - SERIES_HORIZON), body.due), end=body.due)
 
-    if task.is_done != body.is_done:
-        mark = TaskMarked(project=id, room=found.room_id, line=line, is_done=body.is_done)
-        await _record_mark(mark, task.owner, services)
-    marked = found.replace(state="done" if body.is_done else "holds")
-    return _present_task(plan, marked, now, access, is_owner=True)
+    task = Task(label=body.label, owner=member.uid, hours=body.hours, days=days)
+    plan = await services.adapters.plans.append(id, lambda plan: write_task(plan, id, task, member, now))
+    added = find_own_task(plan, task)
+    assert added is not None
+    return (await _view_plan(plan, id, services, access)).present_task(added)
 
 
-async def _record_mark(mark: TaskMarked, owner: str | None, services: Services) -> None:
-    """Store a mark for the project and, since it frees or books hours, for the twin of the task's owner."""
-    transaction = new_transaction()
-    at = services.adapters.clock.now()
-    streams = [project_address(mark.project), *([twin_address(owner)] if owner else [])]
-    events = [NewEvent(stream=stream, key=f"task:{transaction}", occurred_at=at, event=mark) for stream in streams]
-    await services.adapters.journal.append(events, transaction)
+@route("POST /projects/{id}/meetings/{line}/call-off", status=204, errors=[404, 409])
+@operation(is_member("id"))
+async def call_off_meeting(services: Services, access: Access, id: Uid, line: Uid, body: CallOffIn) -> None:
+    """Call off the meeting on a line of the plan, or one date of its series. Only the project's owner may.
+
+    Its time is free again, and everybody is told.
+    """
+    mark = LineMarked(line=line, mark="called_off", member=access.caller.person, day=body.day)
+    await _append_mark(mark, id, services, access)
+
+
+async def _identify_member(person: str | None, project: str, services: Services, access: Access) -> Person:
+    """Return the member who acts: the caller or, without sign-in, this `person`. Raises RequestError (403, 422)."""
+    uid = person or access.caller.person
+    if uid is None:
+        raise RequestError("Nobody is signed in.", 422, "Give the member's ID as `person`.")
+    await access.require(is_self("uid"), uid=uid)
+    await require_member(services, uid, project)
+    return await services.adapters.registry.get_person(uid)
+
+
+async def _append_mark(mark: LineMarked, project: str, services: Services, access: Access) -> ProjectPlan:
+    """Enter a mark that the caller may make, and return the plan after it. Raises like `admit_mark`."""
+    owns_project = await _owns_project(project, access)
+    clock = services.adapters.clock
+    return await services.adapters.plans.append(
+        project, lambda plan: admit_mark(plan, mark, clock.now(), owns_project=owns_project)
+    )
 
 
 async def _owns_project(id: str, access: Access) -> bool:
     return access.caller.owner or await access.can_access("ownership", [id])
 
 
-def _present_task(plan: ProjectPlan, line: PlanLine, now: datetime, access: Access, *, is_owner: bool) -> PlanTask:
-    """Convert a line that has a task. `is_owner`: the caller owns the project."""
-    task = line.task
-    assert task is not None
-    return PlanTask(
-        id=line.id,
-        room_id=line.room_id,
-        label=task.label,
-        text=line.text,
-        owner=task.owner,
-        owner_name=task.owner and plan.names.get(task.owner, task.owner),
-        due=line.due,
-        hours=task.hours,
-        is_done=line.state == "done",
-        is_overdue=plan.get_decision(line).is_overdue(line, now),
-        may_mark=is_owner or (task.owner is not None and task.owner == access.caller.person),
-    )
+@dataclass(frozen=True)
+class _PlanView:
+    """A plan as one `reader` sees it at a time. `zones` has the time zone of the reader and of each task's owner."""
+
+    plan: ProjectPlan
+    now: datetime
+    reader: str | None
+    owns_project: bool
+    zones: Mapping[str, ZoneInfo]
+
+    def present_task(self, line: PlanLine) -> PlanTask:
+        """Convert a line that has a task. It is overdue once its last day is over for its owner."""
+        task = line.task
+        assert task is not None
+        zone = self.zones.get(task.owner or "") or self.plan.get_decision(line).zone
+        return PlanTask(
+            id=line.id,
+            room_id=line.room_id,
+            label=task.label,
+            text=line.text,
+            owner=task.owner,
+            owner_name=task.owner and self.plan.names.get(task.owner, task.owner),
+            is_offered=line.is_offered,
+            due=line.due,
+            repeats=task.describe_rule(),
+            done_through=line.done_through[-1] if line.done_through else None,
+            hours=task.hours,
+            is_done=line.state == "done",
+            is_overdue=line.is_overdue(self.now.astimezone(zone).date()),
+            may_mark=self.owns_project or (task.owner is not None and task.owner == self.reader),
+        )
+
+    def present_decision(self, decision: Decision, lines: list[PlanLine]) -> PlanDecision:
+        """Convert a decision, with some of its lines."""
+        zone = self.zones.get(self.reader or "") or decision.zone
+        return PlanDecision(
+            room_id=decision.room_id,
+            has_room=decision.has_room,
+            title=decision.title,
+            headline=decision.headline,
+            is_firm=decision.is_firm,
+            decided_on=decision.decided_at.astimezone(zone).date(),
+            timezone=decision.timezone,
+            challenged_in=decision.challenged_in,
+            lines=[self._present_line(line, decision.zone, zone) for line in lines],
+        )
+
+    def _present_line(self, line: PlanLine, zone: ZoneInfo, viewer: ZoneInfo) -> ShownLine:
+        """Convert a line whose words are in a `zone`, for a reader in the zone `viewer`."""
+        times = []
+        coming = []
+        for meeting in line.facts.meetings if line.state == "holds" else ():
+            if viewer != zone and not meeting.is_whole_days(zone):
+                times.append(meeting.describe_time(zone, viewer))
+            coming += [
+                time.start.astimezone(zone).date() for time in meeting.list_times(zone, self.now) if time.end > self.now
+            ]
+
+        return ShownLine(
+            id=line.id,
+            room_id=line.room_id,
+            text=line.text,
+            facts=line.facts,
+            times=times,
+            coming_days=sorted(set(coming))[:_COMING_DAYS],
+            lifetime=line.lifetime,
+            state=line.state,
+            left_at=line.left_at,
+            ended_by=line.ended_by,
+        )
 
 
-def _present_decision(decision: Decision, lines: list[PlanLine]) -> PlanDecision:
-    return PlanDecision(
-        room_id=decision.room_id,
-        title=decision.title,
-        headline=decision.headline,
-        is_firm=decision.is_firm,
-        decided_on=decision.decided_at.astimezone(ZoneInfo(decision.timezone)).date(),
-        lines=lines,
-    )
+async def _view_plan(
+    plan: ProjectPlan, project: str, services: Services, access: Access, as_of: datetime | None = None
+) -> _PlanView:
+    """Return a plan as the caller sees it, now or `as_of` an earlier time."""
+    reader = access.caller.person
+    concerned = {uid for uid in (reader, *(line.owner for line in plan.list_tasks())) if uid}
+    zones = {
+        person.uid: ZoneInfo(person.timezone)
+        for person in await services.adapters.registry.list_people(list(concerned))
+    }
+    owns_project = not as_of and await _owns_project(project, access)
+    return _PlanView(plan, as_of or services.adapters.clock.now(), reader, owns_project, zones)
 
 
 def describe_task(task: PlanTask) -> str:
     """Return a task in plain text, as in "Hosting: Ana, due Friday 15 January 2027, overdue"."""
-    details = [task.owner_name or "no owner", task.due and f"due {format_day(task.due)}", task.is_overdue and "overdue"]
+    owner = f"offered to {task.owner_name}" if task.is_offered else task.owner_name or "no owner"
+    details = [owner, task.due and f"due {format_day(task.due)}", task.repeats, task.is_overdue and "overdue"]
     return f"{task.label}: {', '.join(str(detail) for detail in details if detail)}"
+
+
+def describe_line(line: ShownLine) -> str:
+    """Return a line in plain text, with its meetings on the reader's clock if that is another."""
+    return f"{line.text} (Your time: {'; '.join(line.times)})" if line.times else line.text
 
 
 def _write_blocks(plan: PlanOut) -> Iterator[str]:
@@ -190,5 +358,6 @@ def _write_blocks(plan: PlanOut) -> Iterator[str]:
     for decision in plan.decisions:
         yield f"### {escape_markdown(decision.title)}"
         decided = f"Decided on {format_day(decision.decided_on)}{'' if decision.is_firm else ', not firmly'}."
-        yield f"{decided} {escape_markdown(decision.headline)}".strip()
-        yield "\n".join(f"- {escape_markdown(line.text)}" for line in decision.lines)
+        challenged = " It is being challenged." if decision.challenged_in else ""
+        yield f"{decided}{challenged} {escape_markdown(decision.headline)}".strip()
+        yield "\n".join(f"- {escape_markdown(describe_line(line))}" for line in decision.lines)

@@ -57,7 +57,7 @@ from serving.auth.rules import (
 )
 from serving.auth.tokens import identify_caller
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
-from serving.plan_reader import list_ended
+from serving.plan_store import list_ended
 from serving.readings import ReusingParser
 from serving.room_index import ListedRoom, query_rooms
 from serving.services import Services
@@ -468,7 +468,7 @@ async def get_room_details(
     if state.status == "closed":
         plan = await services.adapters.plans.load(state.project)
         state.follow_up.ended = _list_ended_since(plan, state)
-        state.you.for_you = view.describe_for_reader(timezone, plan.find_gone(id))
+        state.you.for_you = view.describe_for_reader(timezone, plan.find_decision(id))
     if not view.is_settled:
         llm = await services.adapters.llm.read_state()
         ending = "; waiting for the LLM." if llm.status in ("limited", "down") else "."

@@ -24,7 +24,7 @@ from parley.errors import RequestError
 from parley.events.base import Event
 from parley.events.chat import ChatTurn
 from parley.events.imports import AppointmentImported, EntitiesFound
-from parley.events.project import MessagePosted, NoteAdded, PassageShared, TaskMarked
+from parley.events.project import MessagePosted, NoteAdded, PassageShared, PlanAmended
 from parley.events.room import ProposalMade, ResultReached
 from parley.events.twin import (
     ChoiceMade,
@@ -51,8 +51,9 @@ from serving.erasure.rooms import erase_citations, erase_notes, erase_participan
 _CITED_KINDS = tuple(kind.get_kind() for kind in (NoteAdded, MessagePosted, PassageShared, ProposalMade, ResultReached))
 _ADOPTED = (
     "What each closed room adopted: a poll's winner, or a debate's headline, decision and facts, even if they repeat "
-    "what was erased. Its organiser can erase a room."
+    "what was erased. It stays in the plan."
 )
+_KEPT_IN_PLAN = "What the room adopted, in the project's plan and in calendars. Only another decision ends that."
 _KEPT_IN_ROOMS = (
     "In earlier rooms: sealed ratings and vetoes, and the messages and notes that people typed themselves, even if "
     "they repeat what was erased."
@@ -233,7 +234,7 @@ class JournalErasure:
         return [stream for stream in self._rewrite.touched if stream.startswith(prefix)]
 
     async def _erase_room(self, room: str) -> None:
-        """Delete the room's stream and each twin's memory and booking of its result, even if it cannot be read."""
+        """Delete the room's stream and each twin's memory of it, even if it cannot be read. Its lines stay."""
         rewrite = self._rewrite
         stream = room_address(room)
         ids = await rewrite.fetch_ids("stream_events", stream=stream)
@@ -252,6 +253,8 @@ class JournalErasure:
         await erase_answers(rewrite, ids)
         await rewrite.blank(await rewrite.fetch_ids("links_to_room", project=self._projects[0], room=room))
 
+        await self._detach_decision(room)
+
         dropped = await rewrite.fetch_all("drop_events", stream=stream)
         rewrite.since = min(ordinal for (ordinal,) in dropped)
         rewrite.removed["journal"] += len(dropped)
@@ -263,6 +266,14 @@ class JournalErasure:
 
         await erase_citations(rewrite, set(ids))
         self._pending.projects[self._projects[0]] = {stream: ids}
+
+    async def _detach_decision(self, room: str) -> None:
+        """Note in the plan that a room's decision, if it has made one, has no room any more."""
+        rewrite = self._rewrite
+        found = await rewrite.fetch_events("event_by_key", stream=self._projects[0], key=f"adopted:{room}")
+        for stored in select(found, PlanAmended):
+            await rewrite.replace(stored, stored.event.replace(decision=stored.event.decision.replace(has_room=False)))
+            self.remains.append(_KEPT_IN_PLAN)
 
     async def _erase_person(self) -> None:
         """Erase the person's files, contributions and rows, and the content of projects that had no other member."""
@@ -485,10 +496,10 @@ def _may_state_vital_limit(sentences: frozenset[str], events: list[StoredEvent])
 
 
 def _goes_with_room(event: Event) -> bool:
-    """Return whether a twin's event goes with its room: a memory, a booking, a mark, an agreement, a hit or a miss."""
+    """Return whether a twin's event goes with its room: a memory, an agreement, a hit or a miss."""
     if isinstance(event, ChoiceMade):
         return event.decision.is_agreement
-    return isinstance(event, ResultRemembered | TimeBooked | TaskMarked | PredictionChecked)
+    return isinstance(event, ResultRemembered | PredictionChecked)
 
 
 def _get_title(event: Event) -> str:

@@ -19,8 +19,9 @@ from negotiation.shared.reader import Reader
 from negotiation.shared.state import RoomHistory
 from parley.description import format_day
 from parley.identity import sanitize_title
+from parley.ledger import read_ledger
 from parley.options import Option
-from parley.plan import list_plan_lines
+from parley.plan import ProjectPlan
 from parley.ports import Journal
 from parley.records import Value
 from parley.rooms.public_debate import ENDS
@@ -108,7 +109,9 @@ async def describe_notification(
     if room is None:
         return None
     if notification.kind in ("task_due", "task_overdue"):
-        return _describe_reminder(notification, room)
+        return _describe_reminder(
+            notification, room, (await read_ledger(journal, notification.project)).read(notification.created_at)
+        )
     heading, text = _describe_room(notification, room, timezone)
     if notification.kind in ("proposed", "question") and room.summary.status == "open" and room.summary.has_debate:
         # A proposal can be withdrawn, so no summary holds it.
@@ -124,10 +127,9 @@ async def describe_notification(
     return NotificationContent(heading=heading, title=room.title, text=text, link=link)
 
 
-def _describe_reminder(notification: Notification, room: ListedRoom) -> NotificationContent | None:
+def _describe_reminder(notification: Notification, room: ListedRoom, plan: ProjectPlan) -> NotificationContent | None:
     """Return the reminder of a task that a room has given the reader. None if it has just decided anew."""
-    closing = room.closings[-1]
-    for line in list_plan_lines(closing.question, closing.adopted):
+    for line in plan.lines.values():
         if line.id == notification.detail and line.task and line.due:
             heading, verb = ("Overdue", "was") if notification.kind == "task_overdue" else ("Due soon", "is")
             return NotificationContent(

@@ -32,12 +32,11 @@ def derive_reminders(
         days_left = (line.due - local.date()).days
         is_stale = days_left < -_STALE_AFTER_DAYS
         if days_left <= 1:
-            is_overdue = days_left < 0 and plan.get_decision(line).is_overdue(line, now)
             reminder = TaskReminder(
                 person=owner,
                 stream=room_address(line.room_id),
                 line=line.id,
-                kind="task_overdue" if is_overdue else "task_due",
+                kind="task_overdue" if days_left < 0 else "task_due",
                 may_send=_MORNING <= local.time() < _EVENING and not is_stale,
             )
             reminders.append(reminder)

@@ -15,7 +15,7 @@ from memory.postgres import Postgres
 from parley.identity import room_address
 from parley.settings import Settings
 from parley.system.concurrency import Backoff
-from serving.notifications.calendar_events import FeedEvent, load_calendars
+from serving.notifications.calendar_events import FeedEvent, list_events
 from serving.notifications.content import NotificationContent, describe_notification
 from serving.notifications.emails import (
     attach_invitation,
@@ -26,8 +26,8 @@ from serving.notifications.emails import (
 from serving.notifications.mailer import Mailer, MailError
 from serving.notifications.reminders import derive_reminders
 from serving.notifications.rules import derive_notifications
-from serving.plan_reader import PlanReader
-from serving.room_index import ListedRoom, load_decided_rooms, load_listed_rooms, read_listed_room
+from serving.plan_store import PlanStore
+from serving.room_index import ListedRoom, load_listed_rooms, read_listed_room
 from serving.runtime.record import find_base_url
 
 log = logging.getLogger(__name__)
@@ -53,7 +53,8 @@ class NotificationWorker:
     E-mail is sent by the task `sending`, so a slow mail server delays nothing else.
     """
 
-    def __init__(self, settings: Settings, postgres: Postgres, journal: PostgresJournal) -> None:
+    def __init__(self, settings: Settings, postgres: Postgres, journal: PostgresJournal, plans: PlanStore) -> None:
+        self._plans = plans
         self._settings = settings
         self._journal = journal
         self._mailer = Mailer(settings)
@@ -63,14 +64,14 @@ class NotificationWorker:
         self._inbox = InboxStore(postgres)
         self.sending: asyncio.Task[None] | None = None
 
-    async def remind_due(self, plans: PlanReader) -> None:
+    async def remind_due(self) -> None:
         """Update the reminders of tasks, in the projects whose plan has changed or in which it is morning."""
         now = self._settings.clock.now()
         for check in await self._outbox.list_due_checks(now, _MAX_ROOMS_PER_STEP):
             members = (await self._registry.get_project(check.project)).members
             people = await self._registry.list_people(list(members))
             zones = {person.uid: ZoneInfo(person.timezone) for person in people}
-            reminders, again_at = derive_reminders(await plans.load(check.project), zones, now)
+            reminders, again_at = derive_reminders(await self._plans.load(check.project), zones, now)
             await self._outbox.settle_check(check, reminders, again_at)
 
     async def notify_due(self) -> None:
@@ -207,23 +208,20 @@ class NotificationWorker:
         if room is None or notification.kind not in _CALENDAR_KINDS:
             return []
 
+        plan = await self._plans.load(room.asked.project)
         unsent = []
-        rooms = [*await self._list_amended(room), room]
-        for listed, calendar in zip(rooms, await load_calendars(self._journal, rooms), strict=True):
-            about = notification.replace(stream=listed.stream)
+        for decision in plan.decisions:
+            is_own = decision.room_id == room.asked.room
+            if not (is_own or any(line.ended_by == room.asked.room for line in decision.lines)):
+                continue
+
+            about = notification.replace(stream=room_address(decision.room_id))
             mailed = await self._outbox.list_mailed_events(about)
-            for event in calendar.list_invitations(notification.person):
-                is_new = listed is room and event.status != "CANCELLED"
+            for event in list_events(decision, notification.person):
+                is_new = is_own and event.status != "CANCELLED"
                 if mailed.get(event.uid) != event.sequence and (event.uid in mailed or is_new):
                     unsent.append((about, event))
         return unsent
-
-    async def _list_amended(self, room: ListedRoom) -> list[ListedRoom]:
-        """Return the rooms of which this one has ever ended a line."""
-        ends = {id for closing in room.closings for id in closing.ends}
-        decided = await load_decided_rooms(self._journal, room.asked.project) if ends else ()
-        amended = {room_address(line.room_id) for other in decided for line in other.lines if line.id in ends}
-        return await load_listed_rooms(self._journal, sorted(amended))
 
 
 def _prepare_cancellation(event: FeedEvent) -> EventCancellation:

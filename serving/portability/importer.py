@@ -29,7 +29,6 @@ from parley.errors import RequestError
 from parley.events.base import Erased, Event, ProjectScoped
 from parley.events.chat import MessageSent
 from parley.events.imports import ChunkImported, ItemImported
-from parley.events.project import TaskMarked
 from parley.events.twin import (
     ChoiceMade,
     ConsentChanged,
@@ -59,8 +58,7 @@ _MARKUP_CHARS = 60  # roughly, around a text in a request
 _IMPORTED_STATES: dict[TextState, TextState] = {"again": "offline", "failed": "waiting"}  # This server has another LLM.
 _ID = re.compile(r"[0-9a-f]{64}|[0-9a-f]{32}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _LOCAL_KINDS = {
-    kind.get_kind()
-    for kind in (ConsentChanged, ReleaseChanged, Disclosed, DisclosureWithdrawn, Explained, TimeBooked, TaskMarked)
+    kind.get_kind() for kind in (ConsentChanged, ReleaseChanged, Disclosed, DisclosureWithdrawn, Explained, TimeBooked)
 }
 """Events that are left out, because a project of the same name here has other members and rooms."""
 _ARCHIVE_ERRORS = (BadZipFile, zlib.error, EOFError, RuntimeError, ValueError, LookupError, TypeError, AttributeError)

@@ -27,9 +27,10 @@ from parley.events.room import ProposalMade, ResultReached, RoomOpened
 from parley.events.twin import Forgotten, Retracted
 from parley.identity import derive_id, parse_owner, project_address, project_group, twin_address
 from parley.journal import StoredEvent, select
+from parley.ledger import LEDGER_EVENTS
 from parley.ports import FactGraph, Observer
 from parley.text.quotation import name_or_default
-from serving.plan_reader import PlanReader
+from serving.plan_store import PlanStore
 from serving.projection.recounts import may_affect_rooms
 from serving.room_index import read_listed_room, read_rooms, read_stream
 
@@ -64,7 +65,7 @@ class ProjectorDependencies:
     documents: DocumentStore
     leases: PostgresLeases
     graph: FactGraph
-    plans: PlanReader
+    plans: PlanStore
     observer: Callable[[str], Observer]
     recounts: RoomFollower | None = None  # None during a rebuild.
 
@@ -227,8 +228,10 @@ class Projector:
                 await self._deps.observer(parse_owner(batch.stream)).observe(batch.events[-1:])
             elif kind == "project":
                 await self._write_shared_facts(parse_owner(batch.stream), list(batch.events))
-            elif project := await self._project_room(batch.stream, batch.events):
-                await self._write_plan(project)
+                if select(batch.events, *LEDGER_EVENTS):
+                    await self._write_plan(parse_owner(batch.stream))
+            else:
+                await self._project_room(batch.stream, batch.events)
 
             if self._deps.recounts and any(may_affect_rooms(stored.event) for stored in batch.events):
                 await self._deps.recounts.follow_events(batch.events)
@@ -245,19 +248,16 @@ class Projector:
         await self._deps.outbox.acknowledge(batch.ids)
         return len(batch.ids)
 
-    async def _project_room(self, stream: str, new: Sequence[StoredEvent]) -> str | None:
+    async def _project_room(self, stream: str, new: Sequence[StoredEvent]) -> None:
         """Write to the graph what a room's `new` events change of its question and its votes.
 
         Raises SyncError if the room's opening is missing.
-
-        Returns:
-            The room's project if the events close the room, and so may change the plan.
         """
         votes = [stored for stored in new if find_voter(stored.event)]
         is_new = bool(select(new, RoomOpened))
         closings = [stored for stored in select(new, ResultReached) if stored.event.closed_by]
         if not (votes or closings or is_new):
-            return None
+            return
 
         frame = await self._deps.journal.read_kinds(stream, [RoomOpened, ProposalMade])
         if not select(frame, RoomOpened):
@@ -267,7 +267,6 @@ class Projector:
         if closings or is_new:
             await self._deps.graph.put_entities(project_group(project), build_proposal_nodes([*frame, *closings]))
         await self._write_shared_facts(project, [*frame, *votes])
-        return project if closings else None
 
     async def _write_shared_facts(self, project: str, events: list[StoredEvent]) -> None:
         """Write the facts of a project's or a room's events to the graph, and retract those of withdrawn messages."""

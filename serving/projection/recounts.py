@@ -28,7 +28,6 @@ from negotiation.shared.turns import list_heard
 from parley.errors import InvalidEventError, RequestError, VoteError
 from parley.events.base import Event
 from parley.events.imports import AppointmentImported, CalendarCovered, FileUnread
-from parley.events.project import TaskMarked
 from parley.events.room import PositionWritten, ResultReached, Submitted, VerdictsGiven
 from parley.events.twin import (
     ChoiceMade,
@@ -56,6 +55,7 @@ from parley.profile.unread import ReadingStatus
 from parley.rooms.submissions import Joined, Left, ProfileChanged, Removed
 from parley.rooms.verdicts import Check, Draft, Verdict
 from parley.system.concurrency import BATCH_SIZE, Batcher, share_calls
+from serving.plan_store import PlanStore
 from serving.room_index import ListedRoom, load_listed_rooms, read_listed_room
 
 log = logging.getLogger(__name__)
@@ -63,11 +63,8 @@ log = logging.getLogger(__name__)
 _CHECK_S = 120.0
 """How long the check of one room waits for the LLM. The person's other checks queue behind it."""
 _ROOMS_AT_ONCE = 50
-_CHANGES_BOOKINGS = TimeBooked | TaskMarked
-_CHANGES_CALENDAR = AppointmentImported | CalendarCovered | _CHANGES_BOOKINGS | Retracted | Forgotten
-_MATTERS_BY_LIMITS = (
-    AppointmentImported | CalendarCovered | _CHANGES_BOOKINGS | FileUnread | EntriesLinked | MessageUnread
-)
+_CHANGES_CALENDAR = AppointmentImported | CalendarCovered | TimeBooked | Retracted | Forgotten
+_MATTERS_BY_LIMITS = AppointmentImported | CalendarCovered | TimeBooked | FileUnread | EntriesLinked | MessageUnread
 """Calendars and the twin's own bookkeeping. They matter to a debate only if they change the digest of limits."""
 
 _MIN_RATING_CHANGE = 0.25  # points of 5. An LLM does not repeat its ratings exactly.
@@ -75,7 +72,7 @@ _AFFECTS_ROOMS = (
     PreferenceStated
     | AppointmentImported
     | CalendarCovered
-    | _CHANGES_BOOKINGS
+    | TimeBooked
     | Corrected
     | EntriesLinked
     | LinkAnswered
@@ -96,6 +93,7 @@ class ConflictNotifier:
 
     store: ConflictStore
     journal: PostgresJournal
+    plans: PlanStore
     clock: Clock
     twin: Callable[[str], TwinHandle]
     check_later: Callable[[str, Sequence[str]], Awaitable[None]]  # queues the `check` of one person's rooms
@@ -172,8 +170,9 @@ class ConflictNotifier:
         conflict = None
         try:
             if room.is_current(now):
+                plan = await self.plans.load(room.asked.project)
                 with charge_to(person), limit_llm_time(_CHECK_S):
-                    conflict = await room.find_conflict(person, ask_twin, self.journal, now)
+                    conflict = await room.find_conflict(person, ask_twin, self.journal, plan)
         except (VoteError, RequestError) as error:
             if isinstance(error, VoteError) and error.retryable:
                 raise
@@ -192,7 +191,7 @@ def _list_times(event: Event) -> list[Span]:
         case AppointmentImported(busy=busy):
             return [add_margin(busy.start, busy.end)]
         case TimeBooked(booking=booking):
-            return [ANY_TIME] if booking.work else [add_margin(slot.start, slot.end) for slot in booking.slots]
+            return [ANY_TIME] if booking.tasks else [add_margin(slot.start, slot.end) for slot in booking.slots]
         case CalendarCovered() | Forgotten(restores=[_, *_]) | Retracted(restores=[_, *_]):
             return [ANY_TIME]
         case _:
@@ -231,7 +230,7 @@ class RecountScheduler:
         """
         relevant = [stored.event for stored in learned if may_affect_rooms(stored.event)]
         stream = learned[-1].stream if learned else ""
-        if not relevant or stream.startswith("project/"):  # The twin of a task's owner has a copy of its mark.
+        if not relevant or stream.startswith("project/"):
             return
 
         if stream.startswith("room/"):
@@ -384,7 +383,7 @@ class RecountScheduler:
 def _may_touch(event: Event, debate: Debate, person: str) -> bool:
     """Return whether an event can bear on a debate's proposal. An appointment must be near one of its meetings."""
     times = _list_times(event)
-    if not isinstance(event, AppointmentImported | _CHANGES_BOOKINGS) or debate.get_verdict(person).limits:
+    if not isinstance(event, AppointmentImported | TimeBooked) or debate.get_verdict(person).limits:
         return True  # It may also have set a time free.
 
     facts = debate.checked.resolution.facts.select(person) if debate.checked else Facts()

@@ -23,7 +23,9 @@ class RoomChecks:
 
     def __init__(self, adapters: Adapters, twins: Directory) -> None:
         store = ConflictStore(adapters.postgres, _CONFLICT_MAIL_DELAY_S * adapters.settings.pause_scale)
-        self.conflicts = ConflictNotifier(store, adapters.journal, adapters.clock, twins.twin, self._check_later)
+        self.conflicts = ConflictNotifier(
+            store, adapters.journal, adapters.plans, adapters.clock, twins.twin, self._check_later
+        )
         self._adapters = adapters
         self._recounts = RecountScheduler(
             adapters.journal, adapters.clock, twins.twin, self.conflicts, ProjectContextService(adapters)

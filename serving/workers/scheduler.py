@@ -51,7 +51,7 @@ class Scheduler:
         self._clock_steps = ClockJumpMonitor(adapters.postgres)
         self._watcher = FolderWatcher(adapters, options.watch)
         self._webhooks = WebhookSender(WebhookStore(adapters.postgres), adapters.journal, adapters.settings.webhooks)
-        self._notifications = NotificationWorker(adapters.settings, adapters.postgres, adapters.journal)
+        self._notifications = NotificationWorker(adapters.settings, adapters.postgres, adapters.journal, adapters.plans)
 
     async def run(self) -> None:
         """Run forever, reconnecting whenever the database is lost."""
@@ -107,7 +107,7 @@ class Scheduler:
                 log.warning("a scheduler step failed; retrying", extra={"step": step.__name__}, exc_info=error)
 
     async def _remind(self) -> None:
-        await self._notifications.remind_due(self._adapters.plans)
+        await self._notifications.remind_due()
 
     async def _handle(self, job: QueuedJob) -> None:
         """Run a job from the queue, and have it retried shortly if Postgres fails."""

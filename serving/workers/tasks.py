@@ -246,5 +246,5 @@ async def _poll(adapters: Adapters, args: dict[str, Any], reading: ReadingChoice
 
 async def _render_decisions(adapters: Adapters, person: str) -> dict[str, str]:
     """Return the events of a person's feed that are not cancelled, as iCalendar texts by UID."""
-    events = await list_feed_events(adapters.journal, person)
+    events = await list_feed_events(adapters.journal, adapters.plans, person)
     return {event.uid: render_icalendar([event]).decode() for event in events if event.status != "CANCELLED"}

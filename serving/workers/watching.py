@@ -83,7 +83,7 @@ async def _build_request(
 ) -> WatchRequest:
     """Gather the words of the news, and all else that a twin needs to judge it."""
     project = watch.project
-    ids = [event.id for event in events if event.kind not in ("preference_stated", "result")]
+    ids = [event.id for event in events if event.kind not in ("preference_stated", "plan_amended")]
     texts = {text.id: text for text in await twins.twin(watch.person).call(Twin.read_project_texts, project, ids)}
     texts |= _cite_decisions(plan)
     news = [texts[event.id] for event in events if event.id in texts]

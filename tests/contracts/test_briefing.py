@@ -14,7 +14,7 @@ from parley.journal import NewEvent
 from parley.people import Person
 from parley.posts import build_message_events, build_withdrawal_events
 from parley.rooms.debate import Message
-from serving.plan_reader import PlanReader
+from serving.plan_store import PlanStore
 from serving.project_context import ProjectContextService
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config, make_list
 from tests.unit.actors.world import ManualClock
@@ -38,7 +38,7 @@ class Team:
         self.clock = ManualClock(OPENED_AT)
         self.journal = PostgresJournal(postgres, self.clock)
         registry = AsyncMock(get_person=get_person, get_project=AsyncMock(return_value=Mock(members=PEOPLE)))
-        self.plans = PlanReader(self.journal, registry, self.clock, AsyncMock())
+        self.plans = PlanStore(self.journal, registry, self.clock, AsyncMock())
         adapters = Mock(postgres=postgres, journal=self.journal, plans=self.plans, registry=registry)
         self.context = ProjectContextService(adapters)
 

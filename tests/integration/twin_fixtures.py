@@ -28,7 +28,7 @@ from parley.settings import Settings, StoreSettings
 from serving.composition import Adapters, build_stores, open_adapters
 from serving.ingestion_composition import build_ingestion_stores
 from serving.jobs import build_answerer, build_extractor, build_matcher, build_twin_jobs
-from serving.plan_reader import PlanReader
+from serving.plan_store import PlanStore
 from serving.projection.projector import Projector, ProjectorDependencies
 from tests.encoders import RememberingEmbedder
 
@@ -130,8 +130,8 @@ class TwinHarness:
         return await self.adapters.journal.append([build_message_event(turn)], new_transaction())
 
     @property
-    def plans(self) -> PlanReader:
-        return PlanReader(self.adapters.journal, self.adapters.registry, self.adapters.clock, self.graph)
+    def plans(self) -> PlanStore:
+        return PlanStore(self.adapters.journal, self.adapters.registry, self.adapters.clock, self.graph)
 
     def projector(self) -> Projector:
         adapters = self.adapters

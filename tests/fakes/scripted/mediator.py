@@ -10,6 +10,7 @@ MIDDLE_WAY = "The middle way"
 
 _WEIGHTS = {r"allerg|never|cannot": -10, r"\bnot\b|n't|hate|dislike|avoid": -1, r"love": 2, r"": 1}
 """What a sentence that names an option counts for it, by the first pattern that it has."""
+_LASTING = re.compile(r"\b(every|always|keep|from now on)\b", re.IGNORECASE)
 _HOURS = re.compile(r"(\d+ \w+ \d{4}) (\d\d:\d\d)-(\d\d:\d\d)")
 
 
@@ -35,10 +36,19 @@ def make_move(call: Call, scenario: Scenario) -> Json:
         text["concessions"] = move.concessions
         lines = {int(n): line for decision in data.get("plan", ()) for n, line in decision["lines"].items()}
         text["ends"] = [number for number, line in lines.items() if any(words in line for words in move.ends)]
-        return text | {"facts": link_facts(move.facts), "picks": move.picks, "ask_people": questions}
+        facts = link_facts(move.facts) | {"only_for_the_occasion": _list_passing(move)}
+        return text | {"facts": facts, "picks": move.picks, "ask_people": questions}
     if questions and data.get("may_wait_for_answers"):
         return {"ask_people": questions}
     return _propose_best(data) | {"ask_people": questions}
+
+
+def _list_passing(move: Move) -> list[str]:
+    """Return the lines that are over with a move's meeting or meal: by default, those that sound like no rule."""
+    if move.for_occasion is not None:
+        return list(move.for_occasion)
+    lines = move.decision.splitlines() if move.facts.keys() & {"meetings", "dishes"} else []
+    return [line for line in lines if not _LASTING.search(line)]
 
 
 def _propose_best(data: Json) -> Json:

@@ -44,6 +44,7 @@ class Move:
         decision: By default the headline. Without either, the move only asks.
         ends: It ends each line of the briefing's plan that has any of these words.
         facts: As in `WrittenFacts`, with members by name. A fact without a `line` is stated where its label is.
+        for_occasion: The first words of the lines that are over with its meeting or meal. By default, it guesses.
         ask_people: By a member's name, a private question, or a question and the sentence that it asks to tell.
     """
 
@@ -56,6 +57,7 @@ class Move:
     facts: Json = field(default_factory=dict)
     ask_people: Mapping[str, str | tuple[str, str]] = field(default_factory=dict)
     concessions: str = ""
+    for_occasion: Sequence[str] | None = None
 
 
 @dataclass(frozen=True)

@@ -41,7 +41,7 @@ from parley.text.quotation import name_or_default
 from scenarios.volatile_journal import VolatileLeases
 from scenarios.volatile_twin import Discard, VolatileMemoryStore
 from serving.jobs import build_answerer, build_extractor, build_matcher, build_twin_jobs
-from serving.plan_reader import PlanReader
+from serving.plan_store import PlanStore
 from serving.room_index import ListedRoom
 from tests.encoders import remembering_embedder
 from tests.fakes.events import make_stated
@@ -247,7 +247,7 @@ class TwinWorld:
     def set_plan(self, rooms: Sequence[DecidedRoom]) -> None:
         """Give the project the plan that follows from these rooms."""
 
-        class SetReader(PlanReader):
+        class SetReader(PlanStore):
             async def load(self, project: str, as_of: datetime | None = None) -> ProjectPlan:
                 then = [room for room in rooms if as_of is None or room.closings[-1].at <= as_of]
                 return derive_plan(then, {}, ("ana", "ben"), as_of or self.clock.now())

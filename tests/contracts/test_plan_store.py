@@ -12,7 +12,7 @@ from memory.postgres import Postgres
 from negotiation.shared.journal import RoomSuspended
 from parley.errors import RequestError, RetrievalError
 from parley.rooms.submissions import CloseRequested, Reopened, RoomCancelled
-from serving.plan_reader import PlanReader
+from serving.plan_store import PlanStore
 from serving.projection.projector import Projector
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config, make_list
 from tests.unit.actors.world import ManualClock
@@ -30,7 +30,7 @@ class Trip:
         self.graph = graph
         self.rooms = dict[str, RoomHarness]()
         registry = AsyncMock(get_project=AsyncMock(return_value=Mock(members=PEOPLE)))
-        self.plans = PlanReader(self.journal, registry, self.clock, graph)
+        self.plans = PlanStore(self.journal, registry, self.clock, graph)
         self.projector = Projector(Mock(journal=self.journal, graph=graph, plans=self.plans))
 
     def open(self, id: str, question: str, *options: str, **request: object) -> None:

@@ -1,54 +1,78 @@
-"""Read a project's plan from the index of its rooms, and search it in the graph."""
+"""Read a project's plan from its ledger, append to that, and search it in the graph."""
 
 import logging
-from collections.abc import Collection
-from dataclasses import dataclass
+from collections.abc import Callable, Collection
+from contextlib import suppress
+from dataclasses import dataclass, field
 from datetime import datetime
+from itertools import takewhile
 
 from actors.chat.decisions import MAX_DECISIONS, FoundDecision
 from graph.ontology import Relation
 from graph.plan import build_plan_facts
 from graph.queries import PLAN_FACT_IDS
 from memory.journal.events import PostgresJournal
-from memory.journal.registry import Registry
-from parley.errors import RequestError, RetrievalError
-from parley.events.project import TaskMarked
-from parley.identity import project_address, project_group
-from parley.plan import Decision, ProjectPlan, derive_plan
+from parley.errors import PlanConflict, RetrievalError
+from parley.events.project import LedgerEvent
+from parley.identity import new_transaction, project_address, project_group
+from parley.ledger import LEDGER_EVENTS, Ledger, read_ledger
+from parley.plan import Decision, ProjectPlan
 from parley.ports import Clock, FactGraph
 from parley.records import Fact
 from parley.rooms.public_debate import EndedLine
-from serving.room_index import load_decided_rooms
 
 _BEST = 4
 _NEWEST = 3
 _MAX_MATCHES = 40  # lines
-_ALREADY_ENDED = "Another decision has already ended it, so this cannot be adopted as it is"
+_CACHED_LEDGERS = 256
+_ALREADY_GONE = "It has been ended or done meanwhile, so this cannot be adopted as it is"
 
 log = logging.getLogger(__name__)
 
 
 @dataclass(frozen=True)
-class PlanReader:
-    """The plans of all projects."""
+class PlanStore:
+    """The plans of all projects. Its methods raise SyncError if Postgres fails."""
 
     journal: PostgresJournal
-    registry: Registry
     clock: Clock
     graph: FactGraph
+    _ledgers: dict[str, tuple[str, Ledger]] = field(default_factory=dict)  # with their digests, the last used last
 
     async def load(self, project: str, as_of: datetime | None = None) -> ProjectPlan:
-        """Return a project's plan as it is, or as it was at a time. Raises RequestError (404), or SyncError."""
-        members = (await self.registry.get_project(project)).members
-
-        rooms = await load_decided_rooms(self.journal, project)
+        """Return a project's plan as it is, or as it was at a time. That of an unknown project is empty."""
+        ledger = await self._load_ledger(project)
         if as_of:
-            rooms = [room.rewind_to(as_of) for room in rooms]
+            ledger = Ledger(project, list(takewhile(lambda stored: stored.occurred_at <= as_of, ledger.entries)))
+        return ledger.read(as_of or self.clock.now())
 
-        marks = await self.journal.read_kinds(project_address(project), [TaskMarked])
-        latest = {mark.event.line: mark for mark in marks if as_of is None or mark.occurred_at <= as_of}
-        done = {line: mark.occurred_at for line, mark in latest.items() if mark.event.is_done}
-        return derive_plan(rooms, done, members, as_of or self.clock.now())
+    async def append(self, project: str, write: Callable[[ProjectPlan], LedgerEvent | None]) -> ProjectPlan:
+        """Append the entry, if any, that `write` makes of a project's plan, and return the plan after it.
+
+        `write` is called again if another entry comes first. Its errors are passed on.
+        """
+        while True:
+            now = self.clock.now()
+            ledger = await self._load_ledger(project)
+            entry = write(ledger.read(now))
+            transaction = new_transaction()
+            with suppress(PlanConflict):
+                await self.journal.append(
+                    ledger.build_events(entry, f"plan:{transaction}", now) if entry else [], transaction
+                )
+                return await self.load(project)
+
+    async def _load_ledger(self, project: str) -> Ledger:
+        """Return a project's ledger. It is read only after a change, since each chat message needs several plans."""
+        digest = await self.journal.digest_kinds(project_address(project), LEDGER_EVENTS)
+        known, ledger = self._ledgers.pop(project, ("", Ledger(project)))
+        if known != digest:
+            ledger = await read_ledger(self.journal, project)
+
+        self._ledgers[project] = digest, ledger
+        if len(self._ledgers) > _CACHED_LEDGERS:
+            del self._ledgers[next(iter(self._ledgers))]
+        return ledger
 
     async def rank(self, project: str, plan: ProjectPlan, topic: str) -> list[Decision]:
         """Return all decisions of a plan that have lines which hold, those that bear most on a topic first.
@@ -69,11 +93,7 @@ class PlanReader:
 
         A deleted project has an empty plan. Raises RetrievalError or SyncError.
         """
-        try:
-            facts = build_plan_facts(project, await self.load(project))
-        except RequestError:
-            facts = {}
-
+        facts = build_plan_facts(project, await self.load(project))
         rows = await self.graph.cypher(project_group(project), PLAN_FACT_IDS)
         stored = set(rows[0]["ids"] if rows else ())
         return [fact for id, fact in facts.items() if id not in stored], list(stored.difference(facts))
@@ -109,11 +129,11 @@ class PlanReader:
 
 
 def list_ended(plan: ProjectPlan, ids: Collection[str], room: str) -> list[EndedLine]:
-    """Return the lines with these IDs, which a `room` ends or has ended. Those of a deleted room are left out."""
+    """Return the lines with these IDs, which a `room` ends or has ended."""
     ended = []
     for line in plan.lines.values():
         if line.id in ids:
-            note = "" if line.ended_by in (None, room) else _ALREADY_ENDED
+            note = _ALREADY_GONE if line.state in ("ended", "done") and line.ended_by != room else ""
             title = plan.get_decision(line).title
             ended.append(EndedLine(id=line.id, text=line.text, room_id=line.room_id, title=title, note=note))
     return ended

@@ -1,0 +1,181 @@
+"""What a room's closing adds to its project's plan: the lines of what it adopts, each with one lifetime."""
+
+from collections import defaultdict
+from collections.abc import Collection, Sequence
+from datetime import datetime
+from typing import NamedTuple
+
+from negotiation.shared.ending import RoundEnd
+from parley.events.project import PlanAmended
+from parley.identity import derive_id
+from parley.options import Facts, Option, join_facts
+from parley.plan import Decision, Lifetime, PlanLine, ProjectPlan
+from parley.rooms.config import RoomConfig
+from parley.rooms.question import RoomQuestion
+from parley.text.points import list_points
+
+
+class _Part(NamedTuple):
+    """The words and facts of one line."""
+
+    text: str
+    facts: Facts
+    is_for_occasion: bool
+
+    @property
+    def lifetime(self) -> Lifetime:
+        """What follows from its facts, or else from what its writer said of it."""
+        if self.facts.tasks:
+            return "task"
+        if self.facts.list_recurring_costs():
+            return "stands"
+        return "occasion" if self.facts.meetings or self.facts.dishes or self.is_for_occasion else "stands"
+
+
+def build_amendment(
+    config: RoomConfig, ending: RoundEnd, members: Collection[str], plan: ProjectPlan, at: datetime
+) -> PlanAmended | None:
+    """Return what a result that closes a room enters in the ledger, or None if it changes nothing.
+
+    If a challenge closes undecided, the challenged lines end, and those that they had replaced are added anew.
+
+    Args:
+        members: The IDs of the people who have access to the room. It binds no others.
+    """
+    result = ending.result
+    question = config.question
+    challenged = plan.find_decision(question.project_context.challenges)
+    adopted = [option for option in result.adopted if not option.keeps_plan]
+    if not (adopted or challenged):
+        return None
+
+    is_debated = config.has_debate and bool(adopted)
+    unanswered = [person for person in question.participants if person not in ending.answered]
+    decision = Decision(
+        room_id=question.room,
+        title=config.short_title,
+        headline=adopted[0].label if is_debated and adopted[0].label != config.short_title else "",
+        is_firm=not (result.provisional or result.is_best_guess or result.outcome == "tied"),
+        is_provisional=result.provisional,
+        is_debated=is_debated,
+        decided_at=at,
+        timezone=question.timezone,
+        makers=question.participants,
+        challengers=unanswered if is_debated and not challenged else (),
+        lines=_list_lines(question, adopted, ending, members),
+    )
+    ends = result.ends
+    if challenged and not result.adopted and result.outcome not in ("failed", "cancelled"):
+        decision = _restore_replaced(decision, challenged, plan)
+        ends = [line.id for line in challenged.holding]
+
+    holding = [id for id in ends if plan.lines[id].state == "holds"]
+    settles = challenged.room_id if challenged else None
+    return PlanAmended(decision=decision, ends=holding, settles=settles, names=question.names)
+
+
+def _list_lines(
+    question: RoomQuestion, adopted: Sequence[Option], ending: RoundEnd, members: Collection[str]
+) -> list[PlanLine]:
+    """Return the lines of the adopted options. A task is only offered to an owner who has not agreed in person."""
+    result = ending.result
+    meetings = result.winner.facts.meetings if result.winner else ()
+    gone = set(question.participants).difference(members)
+
+    lines = []
+    for option in adopted:
+        for part in _split_option(question, option):
+            missing = (result.absent.get(meetings.index(meeting) + 1, ()) for meeting in part.facts.meetings)
+            line = PlanLine(
+                id=_derive_line_id(question.room, len(lines)),
+                room_id=question.room,
+                option=option.id,
+                text=part.text,
+                facts=part.facts.release_tasks(members),
+                lifetime=part.lifetime,
+                absent=sorted(gone.union(*missing)),
+            )
+            lines.append(line.replace(is_offered=line.owner is not None and line.owner not in ending.agreed))
+    return lines
+
+
+def _restore_replaced(decision: Decision, challenged: Decision, plan: ProjectPlan) -> Decision:
+    """Return a decision with a copy of each line that the `challenged` one had ended, for the people that it bound."""
+    replaced = [line for line in plan.lines.values() if line.ended_by == challenged.room_id]
+    sources = [plan.get_decision(line) for line in replaced]
+    makers = {person for source in sources for person in source.makers}
+
+    lines = []
+    for number, (line, source) in enumerate(zip(replaced, sources, strict=True)):
+        copy = PlanLine(
+            id=_derive_line_id(decision.room_id, number),
+            room_id=decision.room_id,
+            text=line.text,
+            facts=line.facts,
+            lifetime=line.lifetime,
+            is_offered=line.is_offered,
+            absent=sorted(makers.difference(source.makers).union(line.absent)),
+        )
+        lines.append(copy)
+    if not lines:
+        return decision
+    return decision.replace(title=sources[0].title, timezone=sources[0].timezone, makers=sorted(makers), lines=lines)
+
+
+def _derive_line_id(room: str, number: int) -> str:
+    """Return the ID of a room's n-th line. A room adopts only once, so no other line ever gets it."""
+    return derive_id("line", room, number).hex[:12]
+
+
+def _split_option(question: RoomQuestion, option: Option) -> list[_Part]:
+    """Return the lines that adopting an option adds to the plan.
+
+    Finishing a task or an occasion finishes its whole line, so whatever outlives that gets a line of its own.
+    """
+    is_resolution = option.text.startswith(f"{option.label}\n\n")  # The remarks on a poll's option follow directly.
+    return _split_resolution(question, option) if is_resolution else _split_choice(question, option)
+
+
+def _split_choice(question: RoomQuestion, option: Option) -> list[_Part]:
+    """Return a line for a poll's option, and one for each of its tasks. Of several lists, it names its own."""
+    facts = option.facts
+    dues = facts.list_recurring_costs() if facts.meetings or facts.tasks else ()
+    own_lines = [_describe_alone(question, fact) for fact in Facts(tasks=facts.tasks, costs=dues).split()]
+    rest = facts.replace(costs=[cost for cost in facts.costs if cost not in dues])
+    if len(facts.tasks) == 1 and (not option.details or option.label == facts.tasks[0].label):  # It is only that task.
+        return [own_lines[-1]._replace(facts=rest), *own_lines[:-1]]
+
+    names = [listed.name for listed in question.lists if option in listed.options and len(question.lists) > 1]
+    remarks = f" ({' '.join(option.details.split())})" if option.details else ""
+    text = ": ".join([*names[:1], option.label]) + remarks
+    return [_Part(text, rest.replace(tasks=()), is_for_occasion=True), *own_lines]
+
+
+def _split_resolution(question: RoomQuestion, option: Option) -> list[_Part]:
+    """Return a line for each point of a resolution, with the facts that it states, and one for each other fact."""
+    facts = option.facts.split()
+    stated_in = dict(enumerate(option.stated_in))
+    taken = [stated_in.get(index) for index, fact in enumerate(facts) if fact.tasks or _is_group_meeting(fact)]
+
+    stated: defaultdict[int, list[Facts]] = defaultdict(list)
+    own_lines = []
+    points = list_points(option.details) or (option.label,)
+    for index, fact in enumerate(facts):
+        number = stated_in.get(index, 0)
+        outlives_point = fact.list_recurring_costs() and number in taken
+        shares_point = fact.tasks and taken.count(number) > 1
+        if 0 < number <= len(points) and not (shares_point or outlives_point):
+            stated[number].append(fact)
+        else:
+            own_lines.append(_describe_alone(question, fact))
+
+    parts = [_Part(text, join_facts(stated[n]), n in option.for_occasion) for n, text in enumerate(points, 1)]
+    return [*parts, *own_lines]
+
+
+def _describe_alone(question: RoomQuestion, fact: Facts) -> _Part:
+    return _Part(question.describe_facts(fact)[0], fact, is_for_occasion=True)
+
+
+def _is_group_meeting(fact: Facts) -> bool:
+    return any(len(meeting.people) != 1 for meeting in fact.meetings)

@@ -1,0 +1,321 @@
+"""A project's plan is a ledger: entries in the project's stream, which are only ever appended.
+
+An adoption adds lines and ends others, and members mark them. Nothing else changes a line but time, with which an
+occasion passes. Each entry commits together with what it books or frees of people's time.
+"""
+
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from datetime import UTC, date, datetime, timedelta
+from typing import get_args
+
+from parley.description import format_day
+from parley.events.project import DecisionChallenged, LedgerEvent, LineMarked, MemberLeft, PlanAmended
+from parley.events.twin import TimeBooked
+from parley.identity import is_pseudonym, project_address, twin_address
+from parley.journal import NewEvent, StoredEvent, select
+from parley.options import MAX_FIXED_PERIOD, Facts, Meeting
+from parley.plan import Decision, PlanLine, ProjectPlan
+from parley.ports import Journal
+from parley.profile.calendars import Booking, Slot, build_slot, derive_event_uid
+from parley.schedule import SERIES_HORIZON, Period
+
+LEDGER_EVENTS: tuple[type[LedgerEvent], ...] = get_args(LedgerEvent)
+
+_NEVER = datetime.max.replace(tzinfo=UTC)
+_MENU_LIFETIME = timedelta(weeks=1)
+
+
+class Ledger:
+    """The plan after a project's `entries`, which are oldest first.
+
+    Attributes:
+        version: The stream version of the last entry, or 0.
+    """
+
+    def __init__(self, project: str, entries: Sequence[StoredEvent[LedgerEvent]] = ()) -> None:
+        self.project = project
+        self.entries = entries
+        self.version = entries[-1].version if entries else 0
+        self._decisions: dict[str, Decision] = {}
+        self._adopted: dict[str, PlanLine] = {}  # each line as it was added
+        self._lines: dict[str, PlanLine] = {}
+        self._occasions: dict[str, str] = {}  # by decision, the first one that was about the same occasion
+        self._names: dict[str, str] = {}
+        for stored in entries:
+            self._record(stored)
+
+        self._passes_at = self._date_occasions()
+        self._last_read: tuple[list[str], ProjectPlan] | None = None
+
+    def read(self, now: datetime) -> ProjectPlan:
+        """Return the plan at a time, which is not before the last entry."""
+        passed = [id for id, end in self._passes_at.items() if end <= now]
+        if self._last_read is None or self._last_read[0] != passed:
+            lines = self._lines | {
+                id: self._lines[id].replace(state="past", left_at=self._passes_at[id]) for id in passed
+            }
+            decisions = [_update_decision(decision, lines) for decision in self._decisions.values() if decision.lines]
+            self._last_read = passed, ProjectPlan(decisions=tuple(reversed(decisions)), names=self._names)
+        return self._last_read[1]
+
+    def build_events(
+        self, entry: LedgerEvent, key: str, at: datetime, checked: Mapping[str, int | None] | None = None
+    ) -> list[NewEvent]:
+        """Build the events to append together for a new entry: itself, and each booking that it changes.
+
+        There are none if it changes nothing. The journal refuses them with `PlanConflict` if the ledger has had
+        another entry meanwhile.
+
+        Args:
+            key: The entry's idempotency key.
+            checked: For an adoption, each person's `Check.booking_version`.
+        """
+        entry = entry.replace(checked_version=self.version)
+        new = NewEvent(stream=project_address(self.project), key=key, occurred_at=at, event=entry)
+        before = self.read(at)
+        stored = new.to_stored(version=self.version + 1, recorded_at=at, transaction_id="")
+        after = Ledger(self.project, [*self.entries, *select([stored], *LEDGER_EVENTS)]).read(at)
+        if after.decisions == before.decisions:
+            return []
+
+        events: list[NewEvent] = [new]
+        for decision in after.decisions:
+            earlier = before.find_decision(decision.room_id)
+            if earlier and earlier.lines == decision.lines:
+                continue
+            booked = book_decision(self.project, earlier) if earlier else {}
+            wanted = {person: booking.release() for person, booking in booked.items()}
+            for person, booking in (wanted | book_decision(self.project, decision)).items():
+                if booking != booked.get(person):
+                    version = checked.get(person) if checked and earlier is None else None
+                    event = TimeBooked(booking=booking.replace(checked_version=version))
+                    name = f"booking:{decision.room_id}:{new.id}"
+                    events.append(NewEvent(stream=twin_address(person), key=name, occurred_at=at, event=event))
+        return events
+
+    def _record(self, stored: StoredEvent[LedgerEvent]) -> None:
+        """Advance by the next entry."""
+        entry = stored.event
+        self._names |= entry.names
+        match entry:
+            case PlanAmended():
+                changed = self._amend(entry, stored)
+            case LineMarked():
+                changed = self._mark(entry, stored.occurred_at)
+            case MemberLeft():
+                changed = [_release(line, entry.member) for line in self._list_bound(entry)]
+            case DecisionChallenged():
+                changed = []
+                self._decisions[entry.decision] = self._decisions[entry.decision].replace(challenged_in=entry.room)
+
+        for line in changed:
+            if line != self._lines.get(line.id):
+                text = _describe_changed(line, self._adopted[line.id], self._names)
+                self._lines[line.id] = line.replace(text=text, version=stored.version, changed_at=stored.occurred_at)
+
+    def _amend(self, entry: PlanAmended, stored: StoredEvent) -> list[PlanLine]:
+        """Take in a decision, and return its lines and those that it ends."""
+        room = entry.decision.room_id
+        self._decisions[room] = entry.decision.replace(evidence_id=str(stored.id))
+        self._adopted |= {line.id: line for line in entry.decision.lines}
+        if entry.settles:
+            self._decisions[entry.settles] = self._decisions[entry.settles].replace(challengers=(), challenged_in=None)
+
+        # Whoever moves a concert, or changes its place, still speaks of that concert.
+        ended = [self._lines[id] for id in entry.ends]
+        occasions = (self._occasions[line.room_id] for line in ended if line.lifetime == "occasion")
+        self._occasions[room] = next(occasions, room)
+
+        history = [line.replace(state="ended", left_at=stored.occurred_at, ended_by=room) for line in ended]
+        return [*entry.decision.lines, *history]
+
+    def _mark(self, entry: LineMarked, at: datetime) -> list[PlanLine]:
+        """Return the lines that a mark changes. Its writer has checked that it fits."""
+        line = self._lines[entry.line]
+        decision = self._decisions[line.room_id]
+        today = at.astimezone(decision.zone).date()
+        match entry.mark:
+            case "done":
+                return [_finish(line, self._adopted[line.id], today, at)]
+            case "open":
+                return [_start_turn(line.replace(state="holds", left_at=None), self._adopted[line.id], -1)]
+            case "moved":
+                return [_move(line, entry.day or today, today)]
+            case "taken":
+                return [_hand_over(line, entry.member)]
+            case "handed_back":
+                return [_hand_over(line, None)]
+            case "called_off":  # Several lines of a poll may state one meeting.
+                lines = [self._lines[other.id] for other in decision.lines]
+                return [_call_off(other, line, entry.day, decision, at) for other in lines if other.state == "holds"]
+
+    def _list_bound(self, entry: MemberLeft) -> list[PlanLine]:
+        """Return the lines that ask something of a leaver. Ended ones too, since a challenge may add them anew."""
+        lines = []
+        for line in self._lines.values():
+            if entry.room in (None, line.room_id) and line.state != "done":
+                own = self._decisions[line.room_id].select_facts(line, entry.member)
+                if own.meetings or own.costs or own.tasks:
+                    lines.append(line)
+        return lines
+
+    def _date_occasions(self) -> dict[str, datetime]:
+        """Return by ID when each line of an occasion passes: with its own last meeting, or else with the occasion's."""
+        by_occasion: defaultdict[str, list[PlanLine]] = defaultdict(list)
+        for line in self._lines.values():
+            by_occasion[self._occasions[line.room_id]].append(line)
+
+        passes_at = {}
+        for lines in by_occasion.values():
+            end = self._find_end(lines)
+            for line in lines:
+                if line.lifetime == "occasion" and line.state == "holds":
+                    passes_at[line.id] = self._find_end([line]) if line.facts.meetings else end
+        return passes_at
+
+    def _find_end(self, lines: Sequence[PlanLine]) -> datetime:
+        """Return when the last meeting of these lines ends or was called off. A menu without one lasts for a week.
+
+        A meeting that a decision has ended counts only if none has taken its place.
+        """
+        meetings = [line for line in lines if line.facts.meetings]
+        ends = []
+        for line in [line for line in meetings if not line.ended_by] or meetings:
+            if line.state == "ended" and line.left_at and not line.ended_by:
+                ends.append(line.left_at)
+            else:
+                zone = self._decisions[line.room_id].zone
+                ends += [meeting.find_end(zone) or _NEVER for meeting in line.facts.meetings]
+
+        menus = [self._decisions[line.room_id].decided_at + _MENU_LIFETIME for line in lines if line.facts.dishes]
+        return max(ends or menus, default=_NEVER)
+
+
+async def read_ledger(journal: Journal, project: str) -> Ledger:
+    """Read a project's ledger. Raises SyncError."""
+    return Ledger(project, await journal.read_kinds(project_address(project), LEDGER_EVENTS))
+
+
+def _update_decision(decision: Decision, current: Mapping[str, PlanLine]) -> Decision:
+    """Return a decision with the `current` state of its lines."""
+    lines = [current[line.id] for line in decision.lines]
+    is_amended = any(line.state == "ended" for line in lines)
+    return decision.replace(lines=lines, headline="" if is_amended else decision.headline)
+
+
+def _finish(line: PlanLine, adopted: PlanLine, today: date, at: datetime) -> PlanLine:
+    """Return a task as done or, if it repeats, in its next turn. Turns that were missed are not made up for."""
+    line = line.replace(is_offered=False)
+    if adopted.task and adopted.task.repeats:
+        through = max(_start_turn(line, adopted).due or today, today)
+        line = line.replace(done_through=(*line.done_through, through))
+        if adopted.task.find_next_due(through):
+            return _start_turn(line, adopted)
+    return line.replace(state="done", left_at=at)
+
+
+def _start_turn(line: PlanLine, adopted: PlanLine, last: int | None = None) -> PlanLine:
+    """Return a repeating task in the turn that follows its finished ones, of which it keeps those before `last`."""
+    task = adopted.task
+    if task is None or not task.repeats:
+        return line
+
+    finished = line.done_through[:last]
+    days = task.days
+    if finished and (due := task.find_next_due(finished[-1])):
+        days = Period(start=max(finished[-1] + timedelta(days=1), due - SERIES_HORIZON), end=due)
+    return line.replace(done_through=finished).change_task(days=days)
+
+
+def _move(line: PlanLine, due: date, today: date) -> PlanLine:
+    """Return a task with another last day. Whoever moves a task has accepted it."""
+    start = line.task.days.start if line.task and line.task.days else today
+    days = Period(start=min(max(start, due - SERIES_HORIZON), due), end=due)
+    return line.replace(is_offered=False).change_task(days=days)
+
+
+def _hand_over(line: PlanLine, owner: str | None) -> PlanLine:
+    """Return a task that an `owner` has taken, or that has none. A shift on the same line goes with it."""
+    meetings = []
+    for meeting in line.facts.meetings:
+        is_shift = len(meeting.people) == 1
+        meetings.append(meeting.replace(people=[owner]) if is_shift and owner else meeting)
+    absent = {*line.absent, *(person for meeting in meetings if len(meeting.people) == 1 for person in meeting.people)}
+
+    line = line.replace(is_offered=False, absent=sorted(absent - {owner}), facts=line.facts.replace(meetings=meetings))
+    return line.change_task(owner=owner)
+
+
+def _release(line: PlanLine, person: str) -> PlanLine:
+    """Return a line that asks nothing of a person any more."""
+    line = _hand_over(line, None) if line.owner == person else line
+    return line.replace(absent=sorted({*line.absent, person}))
+
+
+def _call_off(line: PlanLine, marked: PlanLine, day: date | None, decision: Decision, at: datetime) -> PlanLine:
+    """Return a line without the meetings of the `marked` one, on one day or on all. It ends if none is left."""
+    if set(line.facts.meetings).isdisjoint(marked.facts.meetings):
+        return line
+
+    if day:
+        meetings = [meeting.replace(skips=sorted({*meeting.skips, day})) for meeting in line.facts.meetings]
+        if any(meeting.list_times(decision.zone) for meeting in meetings):
+            return line.replace(facts=line.facts.replace(meetings=meetings))
+    return line.replace(state="ended", left_at=at)
+
+
+def _describe_changed(line: PlanLine, adopted: PlanLine, names: Mapping[str, str]) -> str:
+    """Return a line's adopted words, and then all in which they are no longer true."""
+    changes = []
+    if line.owner != adopted.owner:
+        changes.append(f"{names.get(line.owner, line.owner)} has taken it" if line.owner else "it has no owner")
+    if line.due and line.due != adopted.due and not (line.task and line.task.repeats):
+        changes.append(f"it is due on {format_day(line.due)}")
+    changes += [f"{format_day(day)} is called off" for day in sorted(_collect_skips(line) - _collect_skips(adopted))]
+    return f"{adopted.text} (Changed since: {'; '.join(changes)}.)" if changes else adopted.text
+
+
+def _collect_skips(line: PlanLine) -> set[date]:
+    return {day for meeting in line.facts.meetings for day in meeting.skips}
+
+
+def book_decision(project: str, decision: Decision) -> dict[str, Booking]:
+    """Return by person ID what a decision takes of people's time and money, now that some lines may have gone.
+
+    A meeting that takes none of a maker's time still has its UID booked, so that a copy of it is no appointment.
+    """
+    uids = [derive_event_uid(decision.room_id, number) for number in decision.number_meetings()]
+    lines = [line for line in decision.lines if line.state in ("holds", "past")]
+    people = {*decision.makers, *filter(None, (line.owner for line in lines))}
+
+    bookings = {}
+    for person in sorted(person for person in people if not is_pseudonym(person)):
+        own = {line.id: decision.select_facts(line, person) for line in lines}
+        booking = Booking(
+            room=decision.room_id,
+            project=project,
+            title=decision.title,
+            slots=_list_slots(decision, own),
+            uids=tuple(uids),
+            tasks={id: facts.tasks[0] for id, facts in own.items() if facts.tasks},
+            costs={id: costs for id, facts in own.items() if (costs := facts.list_recurring_costs())},
+        )
+        if booking.uids or booking.tasks or booking.costs:
+            bookings[person] = booking
+    return bookings
+
+
+def _list_slots(decision: Decision, own: Mapping[str, Facts]) -> tuple[Slot, ...]:
+    """Return the calendar slots of a person's `own` facts, which are by line ID. A whole month takes none."""
+    stated_in: defaultdict[Meeting, list[str]] = defaultdict(list)
+    for id, facts in own.items():
+        for meeting in facts.meetings:
+            stated_in[meeting].append(id)
+
+    slots = []
+    for meeting, ids in stated_in.items():
+        times = meeting.list_times(decision.zone, decision.decided_at)
+        fixed = [time for time in times if time.end - time.start <= MAX_FIXED_PERIOD]
+        slots += [build_slot(time, decision.zone).replace(lines=ids) for time in fixed]
+    return tuple(dict.fromkeys(slots))
