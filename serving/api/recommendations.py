@@ -210,7 +210,7 @@ async def _add_members(
     notes = []
     for brief in briefs:
         said = brief.replace(wants=brief.wants[:_MEMBER_QUOTES], posts=brief.posts[:_MEMBER_QUOTES]).list_sources()
-        notes += [ContextCitation(source=source.id, quote=f"{brief.name}: {source.text}") for source in said]
+        notes += [ContextCitation(source=source.id, quote=f"{brief.name}: {source.dated_text}") for source in said]
     names = ", ".join(member.name for member in (person, *briefs))
     roster = ContextCitation(source=project.id, quote=f"Members of “{project.title}”: {names}")
     return request.replace(notes=[*notes, *request.notes, roster], members=others)

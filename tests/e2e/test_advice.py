@@ -103,6 +103,7 @@ def test_an_llms_proposals_are_checked_by_code_and_chosen_in_the_chat(
     assert ideas["Tyrol"].summary == "Tyrol: ruled out. Your calendar has something then. Tyrol."
     prompts = " ".join(llm.list_prompts("Ideas"))
     assert all(words in prompts for words in (NOTE, "lettering", '11 July 2026 to Friday 17 July 2026":"free"'))
+    assert "Ben: 2026-" in prompts, "a member's words come with their day"
     assert "kiwi" not in prompts
 
     assert client.ask(team.ana, FIELDS, session_id="s")["pick_list"] == ["1. Pronouns", "2. Hobbies"]
