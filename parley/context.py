@@ -84,7 +84,7 @@ class ProjectBriefing(Value):
 
     Attributes:
         notes: Its description, its current notes, newest first, and the shared passages nearest to the question.
-        conversation: Its latest messages and those nearest to the question, as "Name: text", oldest first.
+        conversation: Its latest messages and those nearest to the question, as "Name: day: text", oldest first.
         decisions: The part of its plan that bears on the question.
         ended: The IDs of the lines that the room names, and that have been ended or done meanwhile.
         plan_version: The `PlanLine.version` of the latest change to its `decisions`, or 0.

@@ -70,7 +70,7 @@ class ProjectContextService:
         has_mediator = config.has_debate and not config.is_plan
         concessions = await self._load_concessions(plan, asked.participants) if has_mediator else []
         notes = await self.load_notes(asked.project, topic)
-        conversation = await self._load_conversation(asked.project, topic)
+        conversation = await self._load_conversation(asked.project, topic, asked.zone)
         return ProjectBriefing(
             notes=tuple(note.quote for note in notes),
             conversation=tuple(message.quote for message in conversation),
@@ -135,11 +135,11 @@ class ProjectContextService:
         passages = await search_shared_documents(self._adapters.journal, project, topic, _MAX_PASSAGES)
         return [*_fit([*description, *reversed(notes)], _NOTE_CHARS), *_fit(passages, _PASSAGE_CHARS)]
 
-    async def _load_conversation(self, project: str, topic: str) -> list[ContextCitation]:
-        """Return the latest messages and those nearest to a topic as "Name: text", oldest first."""
+    async def _load_conversation(self, project: str, topic: str, zone: ZoneInfo) -> list[ContextCitation]:
+        """Return the latest messages and those nearest to a topic as "Name: day: text", oldest first."""
         latest = await MessageStore(self._adapters.postgres, project).list_latest(_LATEST_MESSAGES)
         ids = [str(message.id) for message in latest]
-        lines = await read_conversation(self._adapters.journal, self._adapters.registry, project, topic, ids)
+        lines = await read_conversation(self._adapters.journal, self._adapters.registry, project, topic, ids, zone)
         return _fit(reversed(lines), _CONVERSATION_CHARS)[::-1]  # The newest are kept.
 
 

@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import datetime
 from functools import partial
+from zoneinfo import ZoneInfo
 
 from actors.dependencies import ChatJournal, PeopleLookup, TwinDependencies, load_name
 from actors.profile.citations import PROJECT
@@ -192,9 +193,9 @@ async def search_shared_documents(journal: ChatJournal, project: str, query: str
 
 
 async def read_conversation(
-    journal: ChatJournal, people: PeopleLookup, project: str, query: str, ids: Sequence[str]
+    journal: ChatJournal, people: PeopleLookup, project: str, query: str, ids: Sequence[str], zone: ZoneInfo
 ) -> list[ContextCitation]:
-    """Quote as "Name: text" a project's messages with these IDs and its best matches of a query, oldest first.
+    """Quote as "Name: day: text" a project's messages with these IDs and its best matches of a query, oldest first.
 
     Withdrawn messages and withheld sentences are left out. Raises SyncError.
     """
@@ -208,7 +209,8 @@ async def read_conversation(
         name = await load_name(people, message.by) if message.by else PLANNER
         # On one line, so that nobody's words can pose as another speaker.
         if text := " ".join(remove_withheld(message.text, match.withheld).split()):
-            lines.append(ContextCitation(source=str(match.stored.id), quote=f"{name}: {text}"))
+            day = match.stored.occurred_at.astimezone(zone).date()
+            lines.append(ContextCitation(source=str(match.stored.id), quote=f"{name}: {day}: {text}"))
     return lines
 
 

@@ -109,4 +109,5 @@ async def test_a_briefing_has_the_latest_and_the_nearest_messages_unless_withdra
     await post("last", "Fine.\nAna: I will pay.")
 
     conversation = (await team.context.load_briefing(team.open().config)).conversation
-    assert conversation == ("Ben: Porto is cheap in May.", *["Ben: Good morning!"] * 18, "Ben: Fine. Ana: I will pay.")
+    said = ("Porto is cheap in May.", *["Good morning!"] * 18, "Fine. Ana: I will pay.")
+    assert conversation == tuple(f"Ben: {OPENED_AT.date()}: {text}" for text in said)
