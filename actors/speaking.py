@@ -18,7 +18,7 @@ from parley.llm.answers import ask_and_read, compose_prompt, require_numbers, re
 from parley.llm.job import Job
 from parley.options import Option, OptionList, make_option
 from parley.ports import ChatModel
-from parley.profile.entries import ProfileEntry
+from parley.profile.entries import MAX_UNCONFIRMED_AGE, ProfileEntry
 from parley.profile.tastes import Preference
 from parley.records import Value
 from parley.rooms.config import Mode
@@ -146,7 +146,7 @@ class Speaker(ABC):
                 proposed[name] = [make_option(capitalise(get_liked(entry))) for entry in kept]
                 liked += kept
 
-        said = fit_sources([Source(id=entry.id, text=entry.wording) for entry in entries], _MAX_STATEMENT_CHARS)
+        said = fit_sources([self._repeat(entry) for entry in entries], _MAX_STATEMENT_CHARS)
         sentences = [end_sentence(source.text) for source in said]
         if liked:
             sentences.append(f"I propose {join_phrases(list(dict.fromkeys(map(get_liked, liked))), 'or')}.")
@@ -155,6 +155,13 @@ class Speaker(ABC):
         await self.log_sources(sources)
         message = self._build_message("position", " ".join(dict.fromkeys(sentences)), sources)
         return message and message.replace(proposed=proposed)
+
+    def _repeat(self, entry: ProfileEntry) -> Source:
+        """Return an entry's wording for a statement, with its day if that is over a year ago."""
+        quoted = self.policy.quote_entry(entry)
+        if quoted.said_on and self.question.asked_at - entry.stated_at > MAX_UNCONFIRMED_AGE:
+            return quoted.replace(text=f"{quoted.text.removesuffix('.')} ({quoted.said_on})")
+        return quoted
 
     async def _find_new_likes(self, listed: OptionList) -> list[ProfileEntry]:
         """Return the entries whose liked things the twin adds to a list: each thing once, and none that is listed."""

@@ -216,6 +216,13 @@ async def test_offline_a_position_is_the_wordings_that_name_an_option() -> None:
     assert opening.position.text == "No pizza for me. I love sushi."
 
 
+async def test_a_poll_gives_old_words_with_their_day() -> None:
+    fold = make_fold(say("Pizza suits my son, who is two.", "pizza"))
+    years_later = DINNER.replace(asked_at=datetime(2035, 3, 4, tzinfo=UTC))
+    opening = await make_speaker(fold, years_later).write_position("poll")
+    assert opening.position.text == "Pizza suits my son, who is two (2026-11-20)."
+
+
 async def test_offline_only_new_and_possible_group_likes_are_proposed() -> None:
     fold = make_fold(*KNOWN, say("I love satay.", "satay"), say("I love halloumi.", "halloumi"))
     position = (await make_speaker(fold, WELCOMING).write_position("poll")).position
