@@ -137,7 +137,11 @@ class Speaker(ABC):
         for listed in self.question.lists:
             if listed.kind == "choice" and listed.is_open:
                 likes[listed.name] = await self._find_new_likes(listed)
-        entries = await self._keep_sure([*await self._list_bearing(), *chain(*likes.values())])
+        entries = [*await self._list_bearing(), *chain(*likes.values())]
+        rated = {entry.id: entry for entry in entries}
+        rated |= {entry.id: _add_proposal(entry) for entry in chain(*likes.values())}
+        sure = {entry.id for entry in await self._keep_sure(list(rated.values()))}
+        entries = [entry for entry in entries if entry.id in sure]
 
         proposed: dict[str, list[Option]] = {}
         liked: list[ProfileEntry] = []
@@ -206,6 +210,11 @@ def get_liked(entry: ProfileEntry) -> str:
     """Return the thing that an entry says the person likes, on one line. It is empty for any other entry."""
     value = entry.value
     return " ".join(value.subject.split()) if isinstance(value, Preference) and value.score > 0 else ""
+
+
+def _add_proposal(like: ProfileEntry) -> ProfileEntry:
+    """Return a like with all that a poll would show of it. Its wording need not name the liked thing."""
+    return like.replace(wording=f"{like.wording} I propose {get_liked(like)}.")
 
 
 def fit_sources(sources: Sequence[Source], space: int) -> list[Source]:

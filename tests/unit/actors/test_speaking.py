@@ -252,6 +252,17 @@ async def test_in_a_poll_the_llm_only_picks_and_rates_entries_and_there_is_no_no
     assert [option.label for option in opening.position.proposed.get("dinner", ())] == proposed
 
 
+async def test_the_sealed_call_rates_what_a_twin_would_add_to_a_poll() -> None:
+    def answer(prompt: Any) -> object:
+        if "sentences" not in prompt:
+            return {"bearing": [1]}
+        rated = prompt["sentences"].items()
+        return {"chances": [{"sentence": int(n), "percent": 0 if "Ben" in text else 90} for n, text in rated]}
+
+    fold = make_fold(say("I love quiet dinners.", "dinners without Ben"))
+    assert (await make_speaker(fold, WELCOMING, ScriptedModel(answer)).write_position("poll")).position is None
+
+
 def span_december(first: int, last: int) -> dict[str, datetime]:
     return dict(span_days(date(2026, 12, first), date(2026, 12, last), ZoneInfo("UTC")))
 
