@@ -844,6 +844,8 @@ CREATE TABLE notification (
     detail           text NOT NULL DEFAULT '',
     read_by          text[] NOT NULL DEFAULT '{}',
     topic            text GENERATED ALWAYS AS (replace(kind, 'changed', 'decided') || occasion) STORED,
+    -- The week in which a decision can be challenged begins when its notice is read, by Parley's clock.
+    read_at          timestamptz,
     PRIMARY KEY (id),
     UNIQUE NULLS NOT DISTINCT (person, project, stream, topic),
     FOREIGN KEY (person) REFERENCES person(uid) ON DELETE CASCADE,

@@ -78,7 +78,7 @@ def _check_due(due: date | None, today: date) -> None:
         raise RequestError("That day is past, or too far away.", 422, "Choose today or a later day.")
 
 
-def add_task(plan: ProjectPlan, project: str, task: Task, owner: Person, now: datetime) -> PlanAmended | None:
+def admit_task(plan: ProjectPlan, project: str, task: Task, owner: Person, now: datetime) -> PlanAmended | None:
     """Return the entry that adds a member's task for themselves, or None if they have that open task already.
 
     Raises:

@@ -12,7 +12,9 @@ from datetime import datetime
 from functools import partial
 
 from negotiation.admission import build_follow_up, build_input_events, build_withdrawal, find_original
+from negotiation.challenges import build_challenge
 from negotiation.commands import AnswerQuestion, Command, TakeSeat, VoteInput, read_command
+from negotiation.debate.commands import Object
 from negotiation.debate.lessons import check_prediction
 from negotiation.poll.lessons import find_lesson
 from negotiation.shared.inputs import RoomInput
@@ -101,6 +103,19 @@ class Rooms:
         stored = await (commit or self._append)(events)
         await self._start(config.question.room)
         return stored[0].narrow(RoomOpened).event.config
+
+    async def challenge(self, config: RoomConfig, objection: Object) -> None:
+        """Open the room that challenges a decision, unless it is open, and object to its proposal. Safe to retry.
+
+        Raises:
+            RequestError: The decision can no longer be challenged, or the room does not take the objection (409, 422).
+        """
+
+        async def open_room() -> None:
+            await self._append(build_challenge(config, await read_ledger(self._journal, config.question.project)))
+
+        await _retry_after_closing(open_room)
+        await self.submit(config.question.room, objection)
 
     async def submit(
         self, room: str, command: Command | TakeSeat | ActionRecorded, *, key: str | None = None

@@ -146,6 +146,8 @@ class FollowUp(_Shown):
         description="Its lines that no longer hold, each with the `room_id` and `title` of the room that ended it. "
         "Those two are empty for a guest. Not with `as_of`.",
     )
+    may_challenge: bool = Field(default=False, description="You did not answer in person, and can still challenge it.")
+    challenged_in: RoomId | None = Field(default=None, description="The open room in which it is challenged.")
 
 
 class RoomState(_Shown):

@@ -99,9 +99,14 @@ class InboxStore(PostgresStore):
         rows = await self._postgres.fetch_all("rooms_with_question", person=person, streams=streams)
         return {stream for (stream,) in rows}
 
+    async def date_read_decisions(self, person: str, project: str) -> dict[str, datetime | None]:
+        """Return by room ID when a person read the notice of each of a project's decisions, as far as they have."""
+        return dict(await self._postgres.fetch_all("decisions_read", person=person, project=project))
+
     async def mark_read(
         self,
         person: str,
+        now: datetime,
         up_to: int | None = None,
         room: str | None = None,
         project: str | None = None,
@@ -112,5 +117,12 @@ class InboxStore(PostgresStore):
         """Mark notifications as read: all, or only those up to an ID, about a room or a project itself, of a kind."""
         stream = room and room_address(room)
         await self._postgres.execute(
-            "mark_read", person=person, up_to=up_to, stream=stream, project=project, kind=kind, credential=credential
+            "mark_read",
+            person=person,
+            up_to=up_to,
+            stream=stream,
+            project=project,
+            kind=kind,
+            credential=credential,
+            now=now,
         )

@@ -68,7 +68,8 @@ FROM (SELECT DISTINCT project, stream FROM notifications_of(%(person)s)
 -- One about the account is read by each browser and token for itself, so that an intruder cannot hide it.
 -- name: mark_read
 UPDATE notification
-SET read = project IS NOT NULL, read_by = CASE WHEN project IS NULL THEN read_by || mark_of(%(credential)s) ELSE '{}' END
+SET read = project IS NOT NULL, read_by = CASE WHEN project IS NULL THEN read_by || mark_of(%(credential)s) ELSE '{}' END,
+    read_at = CASE WHEN read THEN read_at ELSE %(now)s END
 WHERE id = ANY(ARRAY(
     SELECT id FROM notification
     WHERE person = %(person)s AND NOT read AND mark_of(%(credential)s) <> ALL(read_by) AND %(stream)s::text IS NULL
@@ -77,6 +78,11 @@ WHERE id = ANY(ARRAY(
 )) AND (%(up_to)s::bigint IS NULL OR id <= %(up_to)s)
   AND (%(project)s::text IS NULL OR project = %(project)s AND stream IS NULL)
   AND (%(kind)s::text IS NULL OR kind = %(kind)s);
+
+-- A room may have closed undecided before, so only a notice that is still read counts.
+-- name: decisions_read
+SELECT coalesce(nullif(detail, ''), split_part(stream, '/', 2)), read_at FROM notification
+WHERE person = %(person)s AND project = %(project)s AND kind IN ('decided', 'changed') AND read;
 
 -- name: unread_by_project
 WITH latest AS MATERIALIZED (SELECT project, stream, read FROM notifications_of(%(person)s) ORDER BY id DESC LIMIT 100)

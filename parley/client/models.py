@@ -287,6 +287,12 @@ class Capacity(Model):
     per: Literal["total", "day", "week", "month"] = "total"
 
 
+class ChallengeOut(Model):
+    """The room in which a decision is challenged."""
+
+    room_id: str
+
+
 class ChatOut(Model):
     """A twin's stored answer."""
 
@@ -765,6 +771,10 @@ class FollowUp(Model):
     """Its lines that no longer hold, each with the `room_id` and `title` of the room that ended it. Those two are
     empty for a guest. Not with `as_of`.
     """
+    may_challenge: bool = False
+    """You did not answer in person, and can still challenge it."""
+    challenged_in: str | None = None
+    """The open room in which it is challenged."""
 
 
 class FreeAppointment(Model):
@@ -1462,6 +1472,8 @@ class PlanDecision(Model):
     """The zone of the hours in its words."""
     challenged_in: str | None
     """The open room in which it is challenged. It holds meanwhile."""
+    may_challenge: bool
+    """You did not answer it in person, and can still challenge it."""
     lines: list[ShownLine]
 
 

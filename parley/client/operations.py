@@ -467,6 +467,24 @@ class Operations:
         what others wrote, or every entry with the `note` "all".
         """
 
+    @operation("POST", "/projects/{id}/decisions/{room}/challenge")
+    def challenge_decision(
+        self,
+        id: str,
+        room: str,
+        *,
+        text: str,
+        private: bool = NOT_GIVEN,
+        veto: bool = NOT_GIVEN,
+        person: str | None = NOT_GIVEN,
+    ) -> models.ChallengeOut:
+        """Object to a debate's decision that you did not answer in person. That opens a room which names nobody.
+
+        You can within a week of reading its notice, and before its first meeting. The new room's first proposal
+        is to keep the lines, which hold meanwhile. If it closes undecided, they end, and what they had replaced
+        is added anew.
+        """
+
     @stream("GET", "/projects/{id}/events", headers=["last_event_id"])
     def stream_messages(self, id: str, *, last_event_id: int = NOT_GIVEN) -> ServerEvent:
         """Stream each message that is new or has changed since `Last-Event-ID`, until your access ends."""

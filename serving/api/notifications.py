@@ -205,7 +205,15 @@ async def mark_notifications_read(services: Services, access: Access, uid: Uid, 
     """
     await services.adapters.registry.get_person(uid)
     inbox = InboxStore(services.adapters.postgres)
-    await inbox.mark_read(uid, body.up_to, body.room_id, body.project, body.kind, credential=access.caller.credential)
+    await inbox.mark_read(
+        uid,
+        services.adapters.clock.now(),
+        body.up_to,
+        body.room_id,
+        body.project,
+        body.kind,
+        credential=access.caller.credential,
+    )
 
 
 async def load_email_settings(services: Services, uid: str) -> EmailSettingsOut:

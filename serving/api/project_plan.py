@@ -1,6 +1,6 @@
 """A project's plan: what is open, what holds, and who does what by when."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Annotated, Self
@@ -8,8 +8,7 @@ from zoneinfo import ZoneInfo
 
 from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 
-from negotiation.marks import add_task as write_task
-from negotiation.marks import admit_mark, find_own_task
+from negotiation.marks import admit_mark, admit_task, find_own_task
 from negotiation.records import escape_markdown
 from parley.attributes import Phrase
 from parley.description import format_day
@@ -23,6 +22,7 @@ from parley.schedule import SERIES_HORIZON, Period, Timestamp
 from serving.api.operation import operation, route
 from serving.api.projects import require_member
 from serving.api.proposals import OpenQuestion, list_open_proposals
+from serving.api.room_setup import list_challengeable
 from serving.api.schema import Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import in_project, is_member, is_self
@@ -83,6 +83,7 @@ class PlanDecision(Schema):
     decided_on: date
     timezone: str = Field(description="The zone of the hours in its words.")
     challenged_in: RoomId | None = Field(description="The open room in which it is challenged. It holds meanwhile.")
+    may_challenge: bool = Field(description="You did not answer it in person, and can still challenge it.")
     lines: list[ShownLine]
 
 
@@ -186,7 +187,7 @@ async def mark_task(services: Services, access: Access, id: Uid, line: Uid, body
     """
     mark = LineMarked(line=line, mark=body.mark, day=body.due)
     if body.is_done is None or body.person or access.caller.person:  # The local owner may finish any task.
-        member = await _identify_member(body.person, id, services, access)
+        member = await identify_member(body.person, id, services, access)
         mark = mark.replace(member=member.uid, names={member.uid: member.name})
 
     plan = await _append_mark(mark, id, services, access)
@@ -197,7 +198,7 @@ async def mark_task(services: Services, access: Access, id: Uid, line: Uid, body
 @operation(is_member("id"), limit="rooms")
 async def add_task(services: Services, access: Access, id: Uid, body: TaskIn) -> PlanTask:
     """Add a task for yourself to the plan. Adding it again has no effect while it is open."""
-    member = await _identify_member(body.person, id, services, access)
+    member = await identify_member(body.person, id, services, access)
     now = services.adapters.clock.now()
     days = None
     if body.due:
@@ -205,7 +206,7 @@ async def add_task(services: Services, access: Access, id: Uid, body: TaskIn) ->
         days = Period(start=min(max(today, body.due - SERIES_HORIZON), body.due), end=body.due)
 
     task = Task(label=body.label, owner=member.uid, hours=body.hours, days=days)
-    plan = await services.adapters.plans.append(id, lambda plan: write_task(plan, id, task, member, now))
+    plan = await services.adapters.plans.append(id, lambda plan: admit_task(plan, id, task, member, now))
     added = find_own_task(plan, task)
     assert added is not None
     return (await _view_plan(plan, id, services, access)).present_task(added)
@@ -222,7 +223,7 @@ async def call_off_meeting(services: Services, access: Access, id: Uid, line: Ui
     await _append_mark(mark, id, services, access)
 
 
-async def _identify_member(person: str | None, project: str, services: Services, access: Access) -> Person:
+async def identify_member(person: str | None, project: str, services: Services, access: Access) -> Person:
     """Return the member who acts: the caller or, without sign-in, this `person`. Raises RequestError (403, 422)."""
     uid = person or access.caller.person
     if uid is None:
@@ -247,13 +248,19 @@ async def _owns_project(id: str, access: Access) -> bool:
 
 @dataclass(frozen=True)
 class _PlanView:
-    """A plan as one `reader` sees it at a time. `zones` has the time zone of the reader and of each task's owner."""
+    """A plan as one `reader` sees it at a time.
+
+    Attributes:
+        zones: The time zones of the reader and of the owners of tasks, by person ID.
+        challengeable: The room IDs of the decisions that the reader can challenge.
+    """
 
     plan: ProjectPlan
     now: datetime
     reader: str | None
     owns_project: bool
     zones: Mapping[str, ZoneInfo]
+    challengeable: Collection[str]
 
     def present_task(self, line: PlanLine) -> PlanTask:
         """Convert a line that has a task. It is overdue once its last day is over for its owner."""
@@ -289,6 +296,7 @@ class _PlanView:
             decided_on=decision.decided_at.astimezone(zone).date(),
             timezone=decision.timezone,
             challenged_in=decision.challenged_in,
+            may_challenge=decision.room_id in self.challengeable,
             lines=[self._present_line(line, decision.zone, zone) for line in lines],
         )
 
@@ -328,7 +336,8 @@ async def _view_plan(
         for person in await services.adapters.registry.list_people(list(concerned))
     }
     owns_project = not as_of and await _owns_project(project, access)
-    return _PlanView(plan, as_of or services.adapters.clock.now(), reader, owns_project, zones)
+    challengeable = [] if as_of else await list_challengeable(plan, project, reader, services)
+    return _PlanView(plan, as_of or services.adapters.clock.now(), reader, owns_project, zones, challengeable)
 
 
 def describe_task(task: PlanTask) -> str:

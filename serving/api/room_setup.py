@@ -1,8 +1,10 @@
-"""Build the configuration of a new room."""
+"""Build the configuration of a new room, and find out what of the plan it may be about."""
 
 from collections.abc import Collection
 from statistics import mode
 
+from memory.notifications.inbox import InboxStore
+from negotiation.challenges import find_obstacle
 from negotiation.config import (
     RoomEnvironment,
     RoomRequest,
@@ -11,6 +13,7 @@ from negotiation.config import (
 )
 from negotiation.shared.parsing.interface import QuestionParser
 from parley.errors import RequestError
+from parley.plan import ProjectPlan
 from parley.rooms.config import RoomConfig
 from parley.system.log import bind_scope
 from serving.services import Services
@@ -77,6 +80,18 @@ async def require_endable(
     if missing := sorted(makers.intersection(members).difference(participants)):
         advice = f"Add {', '.join(missing)} to the participants."
         raise RequestError("A decision can only be changed together with the members who made it.", 409, advice)
+
+
+async def list_challengeable(plan: ProjectPlan, project: str, person: str | None, services: Services) -> list[str]:
+    """Return the room IDs of the decisions that a member can challenge, and that nobody else has."""
+    unanswered = [
+        decision for decision in plan.decisions if person in decision.challengers and not decision.challenged_in
+    ]
+    if person is None or not unanswered:
+        return []
+    told = await InboxStore(services.adapters.postgres).date_read_decisions(person, project)
+    now = services.adapters.clock.now()
+    return [one.room_id for one in unanswered if not find_obstacle(one, person, told.get(one.room_id), now)]
 
 
 async def _load_environment(room: str, request: RoomRequest, services: Services) -> RoomEnvironment:

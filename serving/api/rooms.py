@@ -41,7 +41,7 @@ from parley.rooms.submissions import PlanSubmitted
 from parley.schedule import Period, Timestamp
 from parley.system.log import bind_scope
 from serving.api.operation import operation, route
-from serving.api.room_setup import configure_room, require_group
+from serving.api.room_setup import configure_room, list_challengeable, require_group
 from serving.api.schema import FreeText, Offset, PageSize, Schema, StreamEvent, Uid
 from serving.api.submissions.seats import seat_latecomers
 from serving.auth.access import Access
@@ -468,7 +468,12 @@ async def get_room_details(
     if state.status == "closed":
         plan = await services.adapters.plans.load(state.project)
         state.follow_up.ended = _list_ended_since(plan, state)
-        state.you.for_you = view.describe_for_reader(timezone, plan.find_decision(id))
+        decision = plan.find_decision(id)
+        state.you.for_you = view.describe_for_reader(timezone, decision)
+        if decision and not state.you.is_guest:
+            challengeable = await list_challengeable(plan, state.project, view.reader.person, services)
+            state.follow_up.may_challenge = id in challengeable
+            state.follow_up.challenged_in = decision.challenged_in
     if not view.is_settled:
         llm = await services.adapters.llm.read_state()
         ending = "; waiting for the LLM." if llm.status in ("limited", "down") else "."

@@ -3,18 +3,77 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
+from pydantic import ConfigDict, Field
+
+from memory.notifications.inbox import InboxStore
+from negotiation.challenges import derive_challenge_id, find_obstacle
 from negotiation.config import RoomRequest
+from negotiation.debate.commands import Object
 from parley.errors import RequestError
-from parley.identity import derive_id, fit_title, room_address
+from parley.identity import RoomId, derive_id, fit_title, room_address
 from parley.llm.cause import bind_cause, current_cause
 from parley.plan import Decision
 from parley.rooms.config import MAX_TITLE_CHARS
+from parley.rooms.debate import MAX_MESSAGE_LENGTH
 from parley.rooms.requests import restate_list
+from serving.api.operation import operation, route
+from serving.api.project_plan import Member, identify_member
 from serving.api.room_setup import configure_room
+from serving.api.schema import FreeText, Schema, Uid
 from serving.auth.access import Access
+from serving.auth.rules import is_member
 from serving.services import Services
 
 ASK_A_MEMBER = "Only members of the project can change its plan, so tell one of them."
+
+
+class ChallengeIn(Schema):
+    """Why a decision should not stand."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"text": "I cannot give thirty hours in June."}]})
+    text: FreeText = Field(min_length=1, max_length=MAX_MESSAGE_LENGTH, description="What is wrong, or what would do.")
+    private: bool = Field(default=False, description="Only the mediator reads it. Otherwise it is your comment.")
+    veto: bool = Field(default=False, description="The decision is not possible for you.")
+    person: Member = None
+
+
+class ChallengeOut(Schema):
+    """The room in which a decision is challenged."""
+
+    room_id: RoomId
+
+
+@route("POST /projects/{id}/decisions/{room}/challenge", status=202, errors=[404, 409])
+@operation(is_member("id"), limit="comments")
+async def challenge_decision(services: Services, access: Access, id: Uid, room: Uid, body: ChallengeIn) -> ChallengeOut:
+    """Object to a debate's decision that you did not answer in person. That opens a room which names nobody.
+
+    You can within a week of reading its notice, and before its first meeting. The new room's first proposal is to keep
+    the lines, which hold meanwhile. If it closes undecided, they end, and what they had replaced is added anew.
+    """
+    person = (await identify_member(body.person, id, services, access)).uid
+    decision = (await services.adapters.plans.load(id)).find_decision(room)
+    if decision is None:
+        raise RequestError("The plan has no such decision.", 404, f"Take its `room_id` from GET /projects/{id}/plan.")
+    told = await InboxStore(services.adapters.postgres).date_read_decisions(person, id)
+    if obstacle := find_obstacle(decision, person, told.get(room), services.adapters.clock.now()):
+        raise RequestError(obstacle, 409, "Ask the group to change it: open a room about its lines.")
+    if not body.text.strip():
+        raise RequestError("A challenge needs words.", 422, "Say what is wrong, or what would do.")
+
+    objection = Object(person, body.text, is_private=body.private, is_veto=body.veto)
+    if decision.challenged_in:
+        await services.rooms.submit(decision.challenged_in, objection)
+        return ChallengeOut(room_id=decision.challenged_in)
+
+    await access.spend("new rooms")
+    challenge = derive_challenge_id(decision)
+    request = await _repeat_question(id, decision, [line.id for line in decision.holding], services)
+    with bind_cause(replace(current_cause(), room=challenge)):
+        config = await configure_room(challenge, request.replace(mode="debate"), services.parser, services)
+    context = config.question.project_context.replace(challenges=room)
+    await services.rooms.challenge(config.replace(question=config.question.with_context(context)), objection)
+    return ChallengeOut(room_id=challenge)
 
 
 async def reconsider(room: str, person: str, services: Services, access: Access) -> str | None:
@@ -30,7 +89,7 @@ async def reconsider(room: str, person: str, services: Services, access: Access)
     """
     project = (await services.rooms.view(room)).config.question.project
     plan = await services.adapters.plans.load(project)
-    decision = next((decision for decision in plan.decisions if decision.room_id == room), None)
+    decision = plan.find_decision(room)
     if decision is None or not decision.holding:
         return None
     if project not in await services.adapters.registry.get_memberships(person):
