@@ -500,14 +500,26 @@ JOIN held USING (address, epoch, after);
 -- name: beat_lease
 UPDATE lease SET beat_at = clock_timestamp() WHERE address = %(address)s AND epoch = %(epoch)s;
 
+-- An alarm that rang over a minute ago was slept through, and is timed anew.
 -- name: set_alarm
 UPDATE lease SET alarm = %(alarm)s,
-    alarm_at = CASE WHEN alarm = %(alarm)s THEN alarm_at ELSE clock_timestamp() + make_interval(secs => %(in_s)s) END
+    alarm_at = CASE WHEN alarm = %(alarm)s AND alarm_at > clock_timestamp() - interval '1 minute' THEN alarm_at
+                    ELSE clock_timestamp() + make_interval(secs => %(in_s)s) END
 WHERE address = %(address)s AND epoch = %(epoch)s
 RETURNING extract(epoch FROM alarm_at - clock_timestamp())::float;
 
 -- name: clear_alarm
 UPDATE lease SET alarm = NULL, alarm_at = NULL WHERE address = %(address)s AND epoch = %(epoch)s;
+
+-- name: record_uptime
+WITH before AS (
+    SELECT seen_at < %(now)s - interval '1 minute' AS was_away FROM uptime FOR UPDATE
+), rung AS (
+    UPDATE lease SET alarm = 'wake', alarm_at = now() WHERE alarm_at IS NOT NULL AND (TABLE before)
+)
+UPDATE uptime SET seen_at = %(now)s, woke_at = CASE WHEN was_away THEN %(now)s ELSE least(woke_at, %(now)s) END,
+    transaction_id = %(transaction_id)s
+FROM before RETURNING woke_at;
 
 -- name: release_lease
 WITH ended AS (

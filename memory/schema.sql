@@ -1129,8 +1129,6 @@ CREATE TABLE bot_cursor (
     address          text NOT NULL,
     position         text NOT NULL,
     transaction_id   text NOT NULL,
-    -- The bot has handled all that was sent before this time. A room's deadline waits for it.
-    read_until       timestamptz,
     PRIMARY KEY (address)
 );
 
@@ -1154,6 +1152,13 @@ CREATE TABLE reminder_check (
     FOREIGN KEY (project) REFERENCES project(id) ON DELETE CASCADE
 );
 CREATE INDEX reminder_check_due ON reminder_check (due_at);
+
+-- One row: when any process of the server last gave a sign of life, and when the last long break between two ended.
+CREATE TABLE uptime (
+    seen_at          timestamptz NOT NULL,
+    woke_at          timestamptz NOT NULL,
+    transaction_id   text NOT NULL
+);
 
 CREATE TABLE queue_migration (
     name             text NOT NULL,

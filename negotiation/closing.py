@@ -8,7 +8,7 @@ from negotiation.adoption import build_amendment
 from negotiation.debate.schedule import find_next_pass
 from negotiation.debate.state import Debate
 from negotiation.records import state_result
-from negotiation.shared.deadline import find_deadline, find_retry, has_noted_deadline
+from negotiation.shared.deadline import find_deadline, find_retry, has_noted_deadline, is_postponed_by
 from negotiation.shared.ending import RoundEnd, find_close_reason
 from negotiation.shared.journal import RoomJournal, RoundSuperseded
 from negotiation.shared.lifecycle import list_lasting_questions
@@ -23,17 +23,16 @@ from parley.journal import NewEvent
 from parley.ledger import Ledger
 from parley.ports import Learner
 from parley.rooms.results import Result
-from parley.rooms.submissions import CountRetried, DeadlinePassed, Left, PauseEnded
+from parley.rooms.submissions import CountRetried, DeadlinePassed, Left, PauseEnded, ServerWoke
 from parley.text.quotation import quote_text
 
 log = logging.getLogger(__name__)
 
 MAX_FAILURES = 3
 _OUTAGE_POLL_S = 30.0
-_DELIVERY_POLL_S = 3.0
 
-type AwaitsDelivery = Callable[[datetime], Awaitable[bool]]
-"""Takes a deadline that has come, and returns whether something that was sent before it may still be on its way."""
+type FindWake = Callable[[], Awaitable[datetime]]
+"""Returns when the server last started, or woke from sleep."""
 
 
 async def commit_result(
@@ -131,20 +130,20 @@ async def record_failure(journal: RoomJournal, error: Exception, members: Collec
 
 
 async def watch_deadline(
-    journal: RoomJournal, is_llm_available: Callable[[], Awaitable[bool]] | None, awaits_delivery: AwaitsDelivery | None
+    journal: RoomJournal, is_llm_available: Callable[[], Awaitable[bool]] | None, find_wake: FindWake | None
 ) -> None:
     """Record that the deadline, a pass or the retry of a count is due, or else set the alarm for what comes next."""
     history = journal.history
+    if find_wake and find_deadline(history) and is_postponed_by(history, woke_at := await find_wake()):
+        await journal.write(Submitted(submission=ServerWoke(at=woke_at)))
+
     deadline = None if has_noted_deadline(history) else find_deadline(history)
     retry_at = find_retry(history)
     pass_at = find_next_pass(Debate(history)) if history.get_config().has_debate else None
     next_at = retry_at or pass_at  # After a failure, the pass waits for a round that succeeds.
 
     if deadline and (next_at is None or deadline <= max(next_at, journal.clock.now())):
-        is_due = await journal.set_alarm(deadline)
-        if is_due and awaits_delivery and await awaits_delivery(deadline):
-            await journal.set_alarm(deadline, _DELIVERY_POLL_S)
-        elif is_due:
+        if await journal.set_alarm(deadline):
             await journal.write(Submitted(submission=DeadlinePassed(closes_at=deadline)))
     elif next_at is None:
         await journal.clear_alarm()

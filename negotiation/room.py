@@ -10,7 +10,7 @@ from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 
 from negotiation.closing import (
-    AwaitsDelivery,
+    FindWake,
     cancel_room,
     commit_result,
     record_failure,
@@ -56,7 +56,7 @@ class Room:
         load_twins: Takes person IDs, and supplies the `participants` anew for each round.
         activate_twin: Loads a twin before it is first asked, so that its start does not count as a late answer.
         is_llm_available: Set if the twins use an LLM. Tells whether a count that met an outage is worth repeating.
-        awaits_delivery: Keeps the room open beyond its deadline, until what was sent in time has arrived.
+        find_wake: Tells when the server last started or woke, after which people get time to answer.
     """
 
     def __init__(
@@ -73,7 +73,7 @@ class Room:
         load_twins: Callable[[Iterable[str]], Awaitable[Mapping[str, Participant]]] | None = None,
         activate_twin: ActivateTwin | None = None,
         is_llm_available: Callable[[], Awaitable[bool]] | None = None,
-        awaits_delivery: AwaitsDelivery | None = None,
+        find_wake: FindWake | None = None,
     ) -> None:
         self._config = config
         self._participants = participants
@@ -87,7 +87,7 @@ class Room:
         self._load_twins = load_twins
         self._activate_twin = activate_twin
         self._is_llm_available = is_llm_available
-        self._awaits_delivery = awaits_delivery
+        self._find_wake = find_wake
 
     async def run(self) -> Result:
         """Resume the room from its journal, count what is new, and return its latest result. It may still be open.
@@ -122,14 +122,14 @@ class Room:
 
     async def _settle(self) -> None:
         """Hold rounds until all input is counted and summarised, and set the alarm for what is due next."""
-        await watch_deadline(self._journal, self._is_llm_available, self._awaits_delivery)
+        await watch_deadline(self._journal, self._is_llm_available, self._find_wake)
         while not self._history.is_settled or self._history.has_stale_summary:
             if self._history.is_settled:  # The write may read new submissions.
                 await self._journal.write(RoomSummarised(summary=summarise_room(self._history)))
             else:
                 with suppress(RoundSuperseded):
                     await self._hold_round()
-                await watch_deadline(self._journal, self._is_llm_available, self._awaits_delivery)
+                await watch_deadline(self._journal, self._is_llm_available, self._find_wake)
 
     async def _hold_round(self) -> None:
         """Begin a round or resume the interrupted one, and take it to its result or to the room's cancellation.

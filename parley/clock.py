@@ -45,12 +45,6 @@ def bind_sent_time(at: datetime | None) -> Generator[None]:
         _SENT_AT.reset(token)
 
 
-def get_sent_time(clock: "Clock") -> datetime:
-    """Return when the request at hand was sent: now, unless `bind_sent_time` gave an earlier time."""
-    now = clock.now()
-    return min(_SENT_AT.get() or now, now)
-
-
 def backdate(at: datetime) -> datetime:
     """Return `at`, or when the request at hand was sent if it was held up, so that "tomorrow" keeps its meaning."""
     sent_at = _SENT_AT.get()

@@ -122,15 +122,11 @@ WITH old AS (DELETE FROM bot_update WHERE handled_at < clock_timestamp() - inter
 INSERT INTO bot_update (mark, transaction_id) VALUES (mark_of(%(id)s), %(transaction_id)s) ON CONFLICT DO NOTHING;
 
 -- name: bot_cursor
-SELECT position, read_until FROM bot_cursor WHERE address = %(address)s;
+SELECT position FROM bot_cursor WHERE address = %(address)s;
 
 -- name: put_bot_cursor
-INSERT INTO bot_cursor VALUES (%(address)s, %(position)s, %(transaction_id)s, %(read_until)s)
-ON CONFLICT (address) DO UPDATE SET position = excluded.position, read_until = excluded.read_until;
-
--- name: is_bot_behind
-SELECT EXISTS (SELECT FROM project_member JOIN bot_account USING (person) WHERE project = %(project)s)
-   AND NOT EXISTS (SELECT FROM bot_cursor WHERE read_until >= %(until)s);
+INSERT INTO bot_cursor VALUES (%(address)s, %(position)s, %(transaction_id)s)
+ON CONFLICT (address) DO UPDATE SET position = excluded.position;
 
 -- Each view that the bot keeps up to date, as its name and arguments, with a text that changes whenever it may have.
 -- name: bot_views

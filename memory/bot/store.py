@@ -185,17 +185,13 @@ class BotStore(PostgresStore):
         """Remember an update's ID for at least a week."""
         await self._postgres.execute("add_bot_update", id=update)
 
-    async def load_cursor(self, address: str) -> tuple[str, datetime | None]:
-        """Return how far the bot with this address has read, as a cursor and as a time, or "" and None if it is new."""
-        return await self._postgres.fetch_one("bot_cursor", address=address) or ("", None)
+    async def load_cursor(self, address: str) -> str:
+        """Return how far the bot with this address has read, or "" if it is new."""
+        return await self._postgres.fetch_value("bot_cursor", address=address) or ""
 
-    async def save_cursor(self, address: str, position: str, read_until: datetime | None) -> None:
-        """Store how far the bot with this address has read. It has handled all that was sent before `read_until`."""
-        await self._postgres.execute("put_bot_cursor", address=address, position=position, read_until=read_until)
-
-    async def is_behind(self, project: str, until: datetime) -> bool:
-        """Return whether a member of a project uses the bot, and the bot has not read up to this time."""
-        return await self._postgres.fetch_value("is_bot_behind", project=project, until=until)
+    async def save_cursor(self, address: str, position: str) -> None:
+        """Store how far the bot with this address has read."""
+        await self._postgres.execute("put_bot_cursor", address=address, position=position)
 
     async def list_views(self) -> dict[tuple[str, ...], str]:
         """Return a version of each view that the bot keeps up to date, by the view's name and arguments."""

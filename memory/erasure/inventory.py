@@ -93,5 +93,5 @@ IMPERSONAL_TABLES = frozenset(
     {"migration", "queue_migration", "embedding_model", "tombstone", "request_count", "routine"}
     | {"llm_connection", "used_session_id", "revocation", "account_policy", "bot_cursor", "bot_update"}
     | {"message_receipt", "procrastinate_events", "procrastinate_periodic_defers", "procrastinate_workers"}
-    | {"destinations"}
+    | {"destinations", "uptime"}
 )

@@ -1,6 +1,7 @@
 """Leases on stream addresses, which fence earlier owners, and the snapshots of folded state that an owner saves."""
 
 from collections.abc import Sequence
+from datetime import datetime
 from functools import partial
 
 from memory.journal.rows import parse_stored_event
@@ -88,6 +89,13 @@ class PostgresLeases:
     async def clear_alarm(self, fence: Fence) -> None:
         """Cancel the alarm, if there is one."""
         self._require_current(await self._postgres.execute("clear_alarm", **dict(fence)), fence)
+
+    async def record_uptime(self, now: datetime) -> datetime:
+        """Record that the server is running, and return since when it has been without a break of over a minute.
+
+        After such a break, all alarms ring, so that each room looks at its deadline.
+        """
+        return await self._postgres.fetch_value("record_uptime", now=now, transaction_id=str(new_transaction()))
 
     async def release(self, fence: Fence) -> None:
         """Mark the address as needing no owner. Its epoch is kept."""

@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 from negotiation.shared.state import RoomHistory
 from parley.events.room import ProposalMade
 from parley.journal import select
-from parley.options import Meeting, Option
+from parley.options import Option
 from parley.rooms.config import DEFAULT_WAIT
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import (
@@ -16,6 +16,7 @@ from parley.rooms.submissions import (
     DeadlinePassed,
     ListsReviewed,
     Reopened,
+    ServerWoke,
 )
 from parley.schedule import Interval, span_days
 
@@ -23,31 +24,49 @@ _RETRY_PAUSES = (timedelta(minutes=5), timedelta(hours=1), timedelta(days=1))
 _LLM_PAUSES = tuple(timedelta(minutes=minutes) for minutes in (0.25, 1, 2, 5, 15, 60, 180))
 CLOSING_S = 120.0
 """How long a room that has to close now still waits for the LLM."""
-_READING_SHARE = 0.1  # of a room's time, for which a new proposal stands at least
+_READING_SHARE = 0.1  # of a room's time, which people get after a new proposal, and after the server wakes
 _NOTICE = timedelta(hours=2)  # between the result and the earliest option
 _LONG_WINDOW = timedelta(days=8)  # can spare its first days: "When shall we meet?" must not close tonight
 
 
-def find_deadline(history: RoomHistory) -> datetime | None:
-    """Return when an open room closes at the latest, or None if it is not open or does not wait for anybody."""
+def find_deadline(history: RoomHistory, woke_at: datetime | None = None) -> datetime | None:
+    """Return when an open room closes at the latest, or None if it is not open or does not wait for anybody.
+
+    Args:
+        woke_at: When the server last started or woke, if the room may not have recorded that yet.
+    """
     if history.status != "open":
         return None
 
-    if not (history.get_config().wait_for_people or history.waiting_for):
+    config = history.get_config()
+    if not (config.wait_for_people or history.waiting_for):
         return None
 
     opened = history.open_since
     assert opened is not None
     deadline = _find_planned_deadline(history, opened)
-    posted = _find_posted(history)
-    if posted is None:
-        return deadline
+    reading_time = (deadline - opened) * _READING_SHARE
+    options = config.question.options
 
-    resolution, posted_at = posted
-    read_by = posted_at + (deadline - opened) * _READING_SHARE
-    since = max(opened, posted_at)
-    times = _list_first_times(resolution.facts.meetings, history.get_config().question, since)
-    return min([max(deadline, read_by), *_list_limits(times, since)])
+    if posted := _find_posted(history):
+        resolution, posted_at = posted
+        options = [resolution]
+        since = max(opened, posted_at)
+        times = _list_first_times(options, config.question, since)
+        deadline = min([max(deadline, posted_at + reading_time), *_list_limits(times, since)])
+
+    woke_at = woke_at or max((wake.at for wake in history.list_since_closing(ServerWoke)), default=opened)
+    if woke_at <= opened or (options and all(option.has_begun(woke_at, config.question.zone) for option in options)):
+        return deadline
+    times = _list_first_times(options, config.question, woke_at)
+    return max(deadline, min([woke_at + reading_time, *_list_limits(times, woke_at)]))
+
+
+def is_postponed_by(history: RoomHistory, woke_at: datetime) -> bool:
+    """Return whether a room that is not closing yet has a later deadline, because the server woke at this time."""
+    deadline = find_deadline(history)
+    later = find_deadline(history, woke_at)
+    return bool(deadline and later and later > deadline) and not is_closing(history)
 
 
 def _find_planned_deadline(history: RoomHistory, opened: datetime) -> datetime:
@@ -148,15 +167,15 @@ def _list_periods(question: RoomQuestion, listed_at: datetime) -> Iterator[Inter
 
     Only the organiser's times count: by proposing an early one, anybody could otherwise cut the vote short.
     """
-    meetings = [meeting for option in question.options for meeting in option.facts.meetings]
-    yield from _list_first_times(meetings, question, listed_at)
+    yield from _list_first_times(question.options, question, listed_at)
 
-    if question.period and not meetings:
+    if question.period and not any(option.facts.meetings for option in question.options):
         window = span_days(question.period.start, question.period.end, question.zone)
         if window.end - window.start < _LONG_WINDOW:
             yield window
 
 
-def _list_first_times(meetings: Iterable[Meeting], question: RoomQuestion, after: datetime) -> list[Interval]:
+def _list_first_times(options: Iterable[Option], question: RoomQuestion, after: datetime) -> list[Interval]:
     """Return the time of each meeting, which for a series is its first from `after` on."""
+    meetings = (meeting for option in options for meeting in option.facts.meetings)
     return [time for meeting in meetings for time in meeting.list_times(question.zone, after)[:1]]

@@ -10,7 +10,7 @@ from typing import Any
 from negotiation.shared.comments import build_copy_events
 from negotiation.shared.lifecycle import admit_submission
 from negotiation.shared.state import RoomHistory, apply_event
-from parley.clock import backdate, get_sent_time, next_timestamp
+from parley.clock import backdate, next_timestamp
 from parley.errors import Fenced, ServerError, SyncError
 from parley.events.room import RoomEvent, RoomOpened, RoundStarted, Submitted
 from parley.identity import derive_id, new_transaction, room_address
@@ -72,7 +72,7 @@ def build_submission_events(history: RoomHistory, submission: Submission, name: 
     Raises:
         RequestError: The room does not accept the submission in its present state (409).
     """
-    admitted = admit_submission(history, submission, get_sent_time(clock))
+    admitted = admit_submission(history, submission)
 
     events: list[NewEvent] = []
     if isinstance(submission, Left) and (history.conversation.contributions or not history.is_settled):

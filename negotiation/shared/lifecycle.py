@@ -6,9 +6,8 @@ draft --confirm--> open --close--> closed        any state --cancel--> cancelled
 A room that has adopted something is final: it is neither reopened nor cancelled.
 """
 
-from datetime import datetime
 
-from negotiation.shared.deadline import find_deadline
+from negotiation.shared.deadline import has_noted_deadline
 from negotiation.shared.state import RoomHistory
 from parley.errors import RequestError
 from parley.rooms.debate import Withdrawal
@@ -46,7 +45,7 @@ def list_lasting_questions(result: Result) -> list[Question]:
     return [asked for asked in about_limits if PendingCheck(kind="limit", person=asked.person) in result.pending]
 
 
-def admit_submission(history: RoomHistory, submission: Submission, now: datetime) -> list[Submission]:
+def admit_submission(history: RoomHistory, submission: Submission) -> list[Submission]:
     """Return what to append for a submission: itself, itself after a reopening, or nothing if it has no effect.
 
     The caller checks who may submit it.
@@ -69,7 +68,7 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
         raise RequestError("A debate has no ballot to mark.", 409, "Agree or object to its proposal.")
     if isinstance(submission, PassRequested):
         _check_pass(history)
-    if submission.kind == "note" and not _takes_note(history, now):
+    if submission.kind == "note" and not _takes_note(history):
         raise RequestError("The room takes no note from you now.", 409, "Send it while the room is open.")
 
     match history.status:
@@ -78,7 +77,7 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
                 raise RequestError("The room is still a draft.", 409, "Its organiser has to confirm the question.")
             return [submission]
         case "open":
-            return _admit_while_open(history, submission, now)
+            return _admit_while_open(history, submission)
         case "closed":
             return _admit_while_closed(history, submission)
         case "cancelled":
@@ -123,7 +122,7 @@ def _check_acceptable(history: RoomHistory, option: str) -> None:
         raise RequestError("That is not one of the best attended options.", 409, "Choose one that the result offers.")
 
 
-def _admit_while_open(history: RoomHistory, submission: Submission, now: datetime) -> list[Submission]:
+def _admit_while_open(history: RoomHistory, submission: Submission) -> list[Submission]:
     """Return what an open room appends: anything but a reopening.
 
     After a comment, its author's twin judges again, so that the room counts what it has learned before closing.
@@ -131,21 +130,22 @@ def _admit_while_open(history: RoomHistory, submission: Submission, now: datetim
     Raises:
         RequestError: Voting has ended (409).
     """
-    if submission.kind in ("comment", "position", "confidence") and not _has_voting_ended(history, now):
+    if submission.kind in ("comment", "position", "confidence") and not _has_voting_ended(history):
         return [ProfileChanged(person=submission.person), submission]
     if not isinstance(submission, Vote | Agreed | Objected | Reopened):
         return [submission]
-    if _has_voting_ended(history, now):
+    if _has_voting_ended(history):
         raise RequestError("Voting has ended.", 409, "Wait for the result.")
     return [] if isinstance(submission, Reopened) else [submission]
 
 
-def _has_voting_ended(history: RoomHistory, now: datetime) -> bool:
-    """Return whether the deadline has passed, or the room is working on a request to close."""
-    deadline = find_deadline(history)
-    is_overdue = deadline is not None and deadline <= now
+def _has_voting_ended(history: RoomHistory) -> bool:
+    """Return whether the room has noted its deadline, or is working on a request to close.
+
+    The clock does not decide, since a room whose server has just woken has yet to postpone its deadline.
+    """
     is_closing = bool(history.list_since_closing(CloseRequested)) and not history.is_settled
-    return is_overdue or is_closing
+    return has_noted_deadline(history) or is_closing
 
 
 def _admit_while_closed(history: RoomHistory, submission: Submission) -> list[Submission]:
@@ -190,9 +190,9 @@ def _refuse_if_final(history: RoomHistory) -> None:
     raise RequestError("This room has decided, and that is final.", 409, advice)
 
 
-def _takes_note(history: RoomHistory, now: datetime) -> bool:
+def _takes_note(history: RoomHistory) -> bool:
     """Return whether participants may correct their note."""
-    return history.status == "open" and not _has_voting_ended(history, now)
+    return history.status == "open" and not _has_voting_ended(history)
 
 
 def _is_still_asked(history: RoomHistory, answer: LimitAnswered) -> bool:

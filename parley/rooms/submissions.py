@@ -241,6 +241,13 @@ class DeadlinePassed(_AboutRoom):
     closes_at: AwareDatetime
 
 
+class ServerWoke(_AboutRoom):
+    """The room has noticed that the server was off or asleep until `at`, and so postpones its deadline."""
+
+    kind: Literal["wake"] = "wake"
+    at: AwareDatetime
+
+
 class PauseEnded(_AboutRoom):
     """The room has noticed that the pause before its next pass is over."""
 
@@ -307,6 +314,7 @@ type Submission = Annotated[
     | ContextChanged
     | DeadlineChanged
     | DeadlinePassed
+    | ServerWoke
     | PauseEnded
     | CountRetried
     | CloseRequested

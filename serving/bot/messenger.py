@@ -109,7 +109,6 @@ class Messenger(Protocol):
         max_length: The most UTF-16 code units in a message's text, and `max_caption` in that of a file.
         reports_deletions: Whether the bot learns that somebody has deleted a message.
         shows_taps: Whether everybody in a chat sees who taps a button.
-        is_behind: Whether the service may have held more than the last `receive` returned.
     """
 
     address: str
@@ -118,7 +117,6 @@ class Messenger(Protocol):
     max_caption: int
     reports_deletions: bool
     shows_taps: bool
-    is_behind: bool
 
     async def receive(self, cursor: str) -> tuple[list[Incoming], str]:
         """Wait a while for what people did after `cursor`, which is at first "". Return it in order, and a new cursor.

@@ -70,21 +70,16 @@ async def _receive(bot: ChatBot, tasks: asyncio.TaskGroup) -> None:
     address = bot.messenger.address
     while True:
         try:
-            cursor, read_until = await bot.store.load_cursor(address)
-            asked_at = bot.services.adapters.clock.now()  # Before the wait, in which a laptop may fall asleep.
-            updates, cursor = await bot.messenger.receive(cursor)
+            updates, cursor = await bot.messenger.receive(await bot.store.load_cursor(address))
             for user in {update.user for update in updates}:
                 tasks.create_task(_wake_twin(bot, user))
 
             for update in updates:
-                if update.kind == "presence":
-                    continue
-                read_until = update.sent_at or read_until  # A tap without a time counts as early as it can have been.
-                if not await bot.store.is_handled(update.id):
-                    with bind_sent_time(read_until):
+                if update.kind != "presence" and not await bot.store.is_handled(update.id):
+                    with bind_sent_time(update.sent_at):
                         await handle(bot, update)
                     await bot.store.mark_handled(update.id)
-            await bot.store.save_cursor(address, cursor, read_until if bot.messenger.is_behind else asked_at)
+            await bot.store.save_cursor(address, cursor)
         except ChatOutage as error:  # Reconnecting would cancel the messages that are being sent.
             log.warning("the chat service is unavailable", extra={"error": str(error)})
             await asyncio.sleep(_RETRY_S)

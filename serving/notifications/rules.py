@@ -21,6 +21,7 @@ from parley.rooms.submissions import (
     ListsReviewed,
     Removed,
     Reopened,
+    ServerWoke,
     Vote,
 )
 
@@ -176,7 +177,7 @@ def _remind(history: RoomHistory) -> Iterator[NewNotification]:
     if history.last_count.result is None or (history.get_config().has_debate and Debate(history).proposal is None):
         return
 
-    version = _find_latest(history, Reopened, DeadlineChanged)
+    version = _find_latest(history, Reopened, DeadlineChanged, ServerWoke)
     for person in list_silent(history):
         yield NewNotification(person=person, kind="deadline", version=version)
 

@@ -7,7 +7,7 @@ import time
 from collections.abc import AsyncGenerator, Iterable
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import datetime
 from functools import partial
 from zlib import crc32
 
@@ -17,7 +17,6 @@ from actors.hosting.tracing import span
 from actors.learning import ChoiceLearner
 from actors.twin import Twin
 from memory.accounts.links import SeatStore
-from memory.bot.store import BotStore
 from negotiation.room import Room
 from negotiation.room_actor import RoomHost
 from negotiation.shared.journal import RoomJournal, find_opening
@@ -48,7 +47,7 @@ _MAX_BATCH_DELAY_S = 0.5
 _STEP_TIMEOUT_S = 0.5
 _ANSWER_WAIT_S = 10.0
 _ABANDONED_S = 15.0  # three missed heartbeats
-_MAX_BOT_WAIT = timedelta(weeks=1)  # for a bot that never comes back, although it has a token
+_UPTIME_S = 10.0
 _MAX_TWIN_LOAD_S = 300.0
 
 
@@ -109,6 +108,7 @@ class ProjectorHost(RoomHost):
 
         erasing = asyncio.create_task(eraser.run())
         listening = asyncio.create_task(self._listen(adapters))
+        awake = asyncio.create_task(_stay_awake(adapters))
         dispatcher = Dispatcher(adapters)
         warming = asyncio.create_task(dispatcher.warm_up())
         scheduling = asyncio.create_task(Scheduler(adapters, dispatcher).run())
@@ -123,7 +123,7 @@ class ProjectorHost(RoomHost):
                     log.warning("the projector is waiting for Postgres", extra={"error": str(error)})
                     await asyncio.sleep(_POLL_S)
         finally:
-            for task in (erasing, warming, scheduling, listening):
+            for task in (erasing, warming, scheduling, listening, awake):
                 task.cancel()
             await adapters.close()
 
@@ -225,7 +225,7 @@ class HostedRoomFactory:
                 load_twins=partial(_load_twins, adapters, twins, config),
                 activate_twin=partial(_activate_twin, twins, config),
                 is_llm_available=partial(_is_llm_available, adapters, config) if adapters.model else None,
-                awaits_delivery=partial(_awaits_bot, adapters, config) if adapters.settings.bot.token else None,
+                find_wake=partial(_find_wake, adapters),
             )
 
 
@@ -238,13 +238,17 @@ def _build_learner(adapters: Adapters) -> ChoiceLearner:
     return ChoiceLearner(adapters.journal, adapters.clock, next_time)
 
 
-async def _awaits_bot(adapters: Adapters, config: RoomConfig, deadline: datetime) -> bool:
-    """Return whether the chat bot has yet to read what a room's people may have sent before its deadline."""
-    now = adapters.clock.now()
-    if now - deadline > _MAX_BOT_WAIT:
-        return False
-    until = min(deadline, now)  # An alarm rings even if the clock is fixed.
-    return await BotStore(adapters.postgres).is_behind(config.question.project, until)
+async def _find_wake(adapters: Adapters) -> datetime:
+    """Return when the server last started or woke. Asking is a sign of life, so the first to ask notices a sleep."""
+    return await adapters.leases.record_uptime(adapters.clock.now())
+
+
+async def _stay_awake(adapters: Adapters) -> None:
+    """Give signs of life forever. No other work shares this loop, so a busy server is not taken for a sleeping one."""
+    while True:
+        with suppress(SyncError, ServerFailed):
+            await _find_wake(adapters)
+        await asyncio.sleep(_UPTIME_S)
 
 
 async def _is_llm_available(adapters: Adapters, config: RoomConfig) -> bool:

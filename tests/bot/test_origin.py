@@ -5,11 +5,10 @@ from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Any
 
-import psycopg
-
-from memory.embedded_postgres import start_or_join
+from parley.rooms.config import DEFAULT_WAIT
 from tests.bot.club import Club, be_told, join, see
 from tests.bot.telegram import TelegramNetwork, TelegramPerson, run_telegram
+from tests.e2e import stores
 from tests.e2e.server import ApiClient, wait_for
 from tests.fakes.scripted import Move, Scenario
 
@@ -87,16 +86,7 @@ def test_a_question_a_comment_and_a_post_keep_their_time_and_struck_words(club: 
     assert "2026-05-20" in find_prompt(club, "I can do ~~Friday~~ Saturday.")
 
 
-def restart(club: Club, now: datetime, **settings: str) -> None:
-    """Start the killed server at a later time, and wait until each room has looked at its deadline."""
-    club.start(now.isoformat(), **settings)
-    with psycopg.connect(start_or_join(club.server.state / "postgres"), autocommit=True) as connection:
-        connection.execute("UPDATE lease SET alarm_at = 'epoch' WHERE alarm_at IS NOT NULL")  # Postgres times alarms.
-        pending = "SELECT FROM lease WHERE address LIKE 'room/%' AND (alarm_at = 'epoch' OR NOT released)"
-        wait_for(lambda: not connection.execute(pending).fetchall(), "the alarms have rung")
-
-
-def test_a_deadline_waits_for_what_was_sent_in_time_unless_the_bot_is_switched_off(tmp_path: Path) -> None:
+def test_what_was_sent_while_the_server_was_off_counts_although_the_deadline_has_passed(tmp_path: Path) -> None:
     with ExitStack() as stack:
         network = stack.enter_context(run_telegram())
         club = Club(network, tmp_path, stack)
@@ -108,30 +98,22 @@ def test_a_deadline_waits_for_what_was_sent_in_time_unless_the_bot_is_switched_o
         [room] = [each.room_id for each in club.api.list_rooms(project=club.find_project())]
         deadline = club.api.get_room_details(room).progress.closes_at
         assert deadline
-        page = ApiClient(club.api)
-        page.create_project("page", page.create_person("dora"), page.create_person("eli"))
-        without_bot = page.open_room("page", "Tea or coffee?", ["dora", "eli"], wait_for_people=True)["room_id"]
-        page.wait_for_result(without_bot)
         club.kill()
 
         network.now = deadline - timedelta(hours=10)
         ana.say(group, "/veto Too far.", proposal.id)  # Telegram would not keep a tap on Object for so long.
-        cleo.say(of_cleo, "/veto I cannot sing.")
         network.now = deadline + timedelta(minutes=30)
         ben.say(of_ben, "/veto Too loud.")
-        network.is_down = True
-        restart(club, deadline + timedelta(hours=1))
-        assert [club.api.get_room_details(id).status for id in (room, without_bot)] == ["open", "closed"]
-
-        network.is_down = False
+        club.start((deadline + timedelta(hours=1)).isoformat())
         be_told(ana, of_ana, "You have objected. The group reads it.")
-        be_told(cleo, of_cleo, "You have objected")
-        be_told(ben, of_ben, "Voting has ended")
-        wait_for(lambda: club.api.get_room_details(room).progress.closed_by == "deadline", "the room closes")
-        assert not ApiClient(club.api).room(room)["result"]["winner"]
+        be_told(ben, of_ben, "You have objected")
 
-        ana.say(group, "/poll Pizza or sushi?")
-        see(ana, group, "", "Yes: sushi")
-        club.kill()
-        restart(club, deadline + timedelta(days=4), PARLEY_BOT__TOKEN="")
-        assert {each.status for each in club.api.list_rooms(project=club.find_project())} == {"closed"}
+        later = deadline + timedelta(hours=1) + DEFAULT_WAIT / 10
+        be_told(cleo, of_cleo, f"waits for your answer until {later:%A} {later.day} {later:%B, %H:%M}")
+
+        def ring_deadline() -> bool:
+            stores.execute(club.server, "UPDATE lease SET alarm_at = now() WHERE alarm_at IS NOT NULL")
+            return club.api.get_room_details(room).progress.closed_by == "deadline"
+
+        wait_for(ring_deadline, "the room closes")
+        assert not ApiClient(club.api).room(room)["result"]["winner"]

@@ -182,15 +182,6 @@ async def test_a_message_keeps_its_meaning(scene: TelegramScene, fields: dict[st
     assert [incoming.text for incoming in await scene.receive()] == [text]
 
 
-async def test_the_bot_is_behind_until_a_batch_is_not_full(scene: TelegramScene) -> None:
-    for _ in range(100):
-        scene.ana.say(scene.group, "Hi")
-    await scene.receive()
-    assert scene.bot.is_behind
-    await scene.receive()
-    assert not scene.bot.is_behind
-
-
 async def test_replies_and_edits_name_their_message_topic_and_time(scene: TelegramScene) -> None:
     topic = scene.ana.create_topic(scene.group, "Food")
     first = scene.ana.say(scene.group, "Pizza", reply_to=topic)

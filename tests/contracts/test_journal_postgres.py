@@ -193,6 +193,24 @@ async def test_waiting_room_resumes_on_alarm_or_submission(journal: PostgresJour
     assert set(await leases.list_abandoned(0)) & set(rooms) == {due, answered}
 
 
+async def test_a_break_in_the_uptime_rings_the_alarms_once(journal: PostgresJournal, leases: PostgresLeases) -> None:
+    room = new_stream("room")
+    await journal.append([opening(room)], "t")
+    fence = Fence(address=room, epoch=(await leases.claim(room, "host"))[0])
+    started = await leases.record_uptime(OCCURRED_AT)
+    await leases.alarm(fence, "votes", 3600)
+    await leases.release(fence)
+    assert await leases.record_uptime(OCCURRED_AT + timedelta(seconds=50)) == started
+    assert room not in await leases.list_abandoned(0)
+
+    woke_at = OCCURRED_AT + timedelta(hours=1)
+    assert await asyncio.gather(leases.record_uptime(woke_at), leases.record_uptime(woke_at)) == [woke_at, woke_at]
+    assert room in await leases.list_abandoned(0)
+    assert await leases.alarm(fence, "votes", 3600) > 0
+    assert await leases.record_uptime(woke_at + timedelta(seconds=10)) == woke_at
+    assert room not in await leases.list_abandoned(0)
+
+
 async def test_rewind_fences_owner_and_resets_position(leases: PostgresLeases) -> None:
     address = new_stream()
     epoch, _ = await leases.claim(address, "owner")

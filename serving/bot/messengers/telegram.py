@@ -25,8 +25,7 @@ from serving.bot.messenger import ChatFile, ChatOutage, ChatRefusal, Incoming, M
 
 log = logging.getLogger(__name__)
 
-_POLL_S = 10  # A room closes up to twice as long after its deadline.
-_MAX_UPDATES = 100
+_POLL_S = 10
 _DOWNLOAD_S = 300
 _MAX_POPUP = 200
 _UPDATE_KINDS = ["message", "edited_message", "callback_query", "chat_member"]
@@ -83,7 +82,6 @@ class TelegramMessenger:
     max_caption = 1024
     reports_deletions = False
     shows_taps = False
-    is_behind = True
 
     def __init__(self, bot: Bot, address: str) -> None:
         self._bot = bot
@@ -91,11 +89,9 @@ class TelegramMessenger:
 
     async def receive(self, cursor: str) -> tuple[list[Incoming], str]:
         """Wait for updates. Telegram forgets those before `cursor`, and any that are older than 24 hours."""
-        wait_s = 0 if self.is_behind else _POLL_S
         updates = await self._call(
-            _GetRawUpdates(offset=int(cursor or 0), timeout=wait_s, allowed_updates=_UPDATE_KINDS)
+            _GetRawUpdates(offset=int(cursor or 0), timeout=_POLL_S, allowed_updates=_UPDATE_KINDS)
         )
-        self.is_behind = len(updates) == _MAX_UPDATES
         received = []
         for update in updates:
             cursor = str(update["update_id"] + 1)  # It may fall: after an idle week, IDs restart at random.

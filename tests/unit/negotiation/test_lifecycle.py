@@ -23,6 +23,7 @@ from parley.rooms.outcomes import Question
 from parley.rooms.submissions import (
     CloseRequested,
     DeadlineChanged,
+    DeadlinePassed,
     Joined,
     Left,
     ListsReviewed,
@@ -96,6 +97,7 @@ async def test_without_an_expected_number_only_the_organiser_or_the_deadline_clo
     assert (await room.count(Reopened())).status == "open"
     await room.count(DeadlineChanged(closes_at=room.clock.now() + HOUR))
     room.advance(hours=1)
+    await room.submit(DeadlinePassed(closes_at=find_deadline(await room.history())))
     with pytest.raises(RequestError, match="Voting has ended"):
         await room.vote("ben", "late")
     assert (await room.count()).closed_by == "deadline"

@@ -14,7 +14,7 @@ from tests.patience import PATIENCE_S
 async def test_typing_wakes_a_twin_and_holds_up_no_other_update() -> None:
     typing = Incoming(id="", kind="presence", chat="chat", is_direct=False, user="@ana")
     bot = AsyncMock(services=Mock())
-    bot.store.load_cursor.return_value = ("", None)
+    bot.store.load_cursor.return_value = ""
     bot.messenger.receive.side_effect = [([typing], "1"), EOFError]
     member = bot.find_member.return_value
 
