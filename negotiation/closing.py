@@ -5,7 +5,7 @@ from collections.abc import Awaitable, Callable, Collection
 from datetime import datetime
 
 from negotiation.adoption import build_amendment
-from negotiation.debate.schedule import find_next_pass
+from negotiation.debate.schedule import find_next_pass, find_renewal
 from negotiation.debate.state import Debate
 from negotiation.records import state_result
 from negotiation.shared.deadline import find_deadline, find_retry, has_noted_deadline, is_postponed_by
@@ -139,7 +139,8 @@ async def watch_deadline(
 
     deadline = None if has_noted_deadline(history) else find_deadline(history)
     retry_at = find_retry(history)
-    pass_at = find_next_pass(Debate(history)) if history.get_config().has_debate else None
+    debate = Debate(history) if history.get_config().has_debate else None
+    pass_at = debate and (find_next_pass(debate) or find_renewal(debate))
     next_at = retry_at or pass_at  # After a failure, the pass waits for a round that succeeds.
 
     if deadline and (next_at is None or deadline <= max(next_at, journal.clock.now())):

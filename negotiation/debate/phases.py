@@ -7,11 +7,13 @@ READING, ASKING, PROPOSED, BLOCKED, FAILED, OUTAGE or OVER_BUDGET
 """
 
 from collections import Counter
+from datetime import UTC, datetime, time, timedelta
 from enum import Enum, auto
 
-from parley.events.room import PassEnded, PassOutcome, PassStarted, RoundStarted, StepStarted
+from parley.events.room import PassEnded, PassOutcome, PassStarted, RoundStarted, StepStarted, Submitted
 from parley.journal import StoredEvent
 from parley.rooms.debate import Step
+from parley.rooms.submissions import PauseEnded
 
 
 class Phase(Enum):
@@ -57,6 +59,7 @@ class Progress:
         absent: The people without whose confidences it had to write when it last succeeded.
         passes_paid: How many passes each person has paid for.
         spent_at: The stream version at which a pass last began that was beyond a person's budget.
+        renews_at: When their daily budget renews, if their words still wait for a pass.
     """
 
     def __init__(self) -> None:
@@ -68,6 +71,7 @@ class Progress:
         self.absent: tuple[str, ...] = ()
         self.passes_paid = Counter[str | None]()
         self.spent_at: dict[str | None, int] = {}
+        self.renews_at: datetime | None = None
         self._started: StoredEvent[PassStarted] | None = None
 
     def record(self, stored: StoredEvent) -> None:
@@ -83,6 +87,9 @@ class Progress:
             case PassEnded() as ended if self._started and self.step:
                 self._record_end(self._started, ended)
                 self.step = None
+            case Submitted(submission=PauseEnded()):  # Whoever could not pay may be able to now.
+                self.spent_at.clear()
+                self.renews_at = None
             case RoundStarted():
                 self.step = None  # An interrupted pass counts for nothing, and begins anew.
 
@@ -91,12 +98,15 @@ class Progress:
         payer = started.event.payer
         if ended.outcome == "over_budget":
             self.spent_at[payer] = started.version
+            tomorrow = started.occurred_at.astimezone(UTC) + timedelta(days=1)
+            self.renews_at = datetime.combine(tomorrow, time.min, UTC)
             if payer is None:  # Only the opener's budget is the room's concern.
                 self.phase = Phase.OVER_BUDGET
             return
 
         self.phase = _AFTER[ended.outcome]
         self.heard_version = started.version
+        self.renews_at = None
         if payer and self.phase is not Phase.OUTAGE:
             self.passes_paid[payer] += 1
         if self.phase in (Phase.PROPOSED, Phase.ASKING):

@@ -83,6 +83,11 @@ def find_next_pass(debate: Debate) -> datetime | None:
     return max(cause.stored.occurred_at for cause in causes) + PAUSE * 2**doublings
 
 
+def find_renewal(debate: Debate) -> datetime | None:
+    """Return when a spent budget renews for which somebody's words wait. Unlike a pause, that holds up no closing."""
+    return debate.progress.renews_at if debate.history.status == "open" and may_propose(debate.history) else None
+
+
 def has_failed(debate: Debate) -> bool:
     """Return whether the debate has come to rest after a failure of the mediator, or without a proposal."""
     history = debate.history

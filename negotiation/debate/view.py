@@ -42,7 +42,8 @@ _UNREAD = {
     "refused": "The LLM's provider refused something that you or your twin wrote, so the mediator has not read it.",
     "absent": "Your twin could not check the proposal, so the mediator wrote it without anything that you confided.",
     "closed": "The room closed before the mediator could read your last words.",
-    "budget": "The LLM budget is spent, so your words wait for the mediator's next turn. An objection counts at once.",
+    "budget": "The LLM budget is spent, so your words wait for the mediator's next turn, or for the next day. "
+    "An objection counts at once.",
     "failed": "The mediator failed, so your last words have changed nothing yet. It reads them on its next try.",
 }
 _PROVISIONAL = {

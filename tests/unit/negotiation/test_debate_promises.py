@@ -408,6 +408,25 @@ async def test_words_beyond_a_budget_wait_for_the_next_pass_and_a_veto_counts_at
     assert await read_notice(room, "ben") == ""
 
 
+async def test_words_beyond_a_budget_are_tried_again_each_day_until_it_has_renewed():
+    room = await start(PIZZA)
+    propose = room.mediator.propose
+    limit_budgets(room, "ben")
+    await room.send(PostComment("ben", "It has steep stairs."))
+    await room.pause()
+    room.advance(days=1)
+    await room.run()
+    assert "budget is spent" in await read_notice(room, "ben")
+
+    room.mediator.propose = propose
+    payers = limit_budgets(room)
+    await room.pause()
+    assert payers == []
+    room.advance(days=1)
+    await room.run()
+    assert (payers, await read_notice(room, "ben")) == (["ben"], "")
+
+
 async def test_a_first_pass_beyond_the_budget_is_no_outage_and_is_held_later():
     room = await start(LlmOverBudget("The budget is spent."), PIZZA)
     assert (await room.read()).notice == "The LLM budget for this room is spent. The debate goes on when it renews."
