@@ -21,7 +21,7 @@ from actors.selection import EntrySelector, join_searches
 from actors.speaking import word_for_mediator
 from parley.errors import LlmError, LlmFailure
 from parley.iterables import interleave
-from parley.options import MAX_OPTIONS, OptionList, split_lines
+from parley.options import MAX_OPTIONS, Option, OptionList, split_lines
 from parley.profile.claims import list_standing, restore_reasons
 from parley.profile.entries import Profile, ProfileEntry
 from parley.records import Evidence
@@ -76,7 +76,7 @@ class Judge:
         """Ask the matcher, and settle each verdict."""
         profile, question, draft = request.profile, request.question, request.draft
         noes = [listed.options[1] for listed in question.lists if listed.is_motion]
-        options = [option for option in draft.options if option not in noes]
+        options = [_spell_out(option, question) for option in draft.options if option not in noes]
         checkers = {option.id: FactChecker(profile, question, option) for option in options}
         open_limits = {id: checker.list_open_limits() for id, checker in checkers.items()}
         request = request.replace(draft=draft.replace(options=options), open_limits=open_limits)
@@ -156,6 +156,12 @@ class Judge:
         choices = list(sort_by_ranking(profile.precedents, ranking))
         budget = FOLLOW_UP_TOKENS if request.draft.is_proposal else BUDGET_TOKENS
         return request.replace(entries=select_entries(entries, ranking, budget, question.cited), choices=choices)
+
+
+def _spell_out(option: Option, question: RoomQuestion) -> Option:
+    """Return an option as it is judged. The one that keeps the plan stands for the lines that it keeps."""
+    kept = question.briefing.quote_lines(question.project_context.ends) if option.keeps_plan else ()
+    return option.replace(text="\n".join([option.text, *kept])) if kept else option
 
 
 def _exclude_votes(profile: Profile, room: str) -> Profile:

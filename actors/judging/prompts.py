@@ -24,7 +24,7 @@ are neither agreement nor conflict.
 Judge an option as a whole, with its conditions: "yes, with a rota that frees their Saturdays" keeps a limit on \
 Saturdays. What it rejects or leaves open asks nothing of them, and nor do the `words` around it. "Yes" stands for \
 what its `list` names. A task without an owner would be theirs. The `ends` are lines of earlier decisions that would \
-no longer hold: weigh what they lose or gain by that.
+no longer hold, unless an option keeps them: weigh what they lose or gain by that.
 
 Write one judgement for each option:
 - options: its number. Only options that are mere dates or times share a judgement: group those that you judge alike.

@@ -1,10 +1,10 @@
 """Count a poll: what its lists adopt, how firm that is, who stays away, and what people are asked."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
 from datetime import datetime
 
 from negotiation.poll.answers import list_rows
-from negotiation.poll.lists import ListCount
+from negotiation.poll.lists import ListCount, ListDecision
 from negotiation.poll.state import Poll
 from negotiation.shared.limits import ask_if_possible, list_pending
 from parley.errors import LlmFailure
@@ -34,14 +34,17 @@ class Count:
 
         accepted = poll.history.find_accepted(poll.round)
         self._counts = [ListCount(poll, listed, now) for listed in poll.question.lists]
-        self._decisions = []
-        self._picks: list[tuple[OptionList, Option, Option]] = []  # as it is listed, and as it is adopted
+        self._decisions: list[ListDecision] = []
         for listed, count in zip(poll.question.lists, self._counts, strict=True):
             decision = count.decide()
             if accepted and decision.result.outcome == "all_vetoed":
                 decision = ListCount(poll, listed, now, accepted).decide()
             self._decisions.append(decision)
+        if poll.question.project_context.ends:
+            self._decisions = _change_all_or_nothing(self._decisions)
 
+        self._picks: list[tuple[OptionList, Option, Option]] = []  # as it is listed, and as it is adopted
+        for listed, decision in zip(poll.question.lists, self._decisions, strict=True):
             options = {option.id: option for option in listed.options}
             for id, adopted in zip(decision.result.picked, decision.adopted, strict=True):
                 self._picks.append((listed, options[id], adopted))
@@ -66,9 +69,11 @@ class Count:
             if decision.result.outcome == "all_vetoed" and not best_attended:
                 best_attended = count.list_best_attended()
 
-        result = Result(
+        changes_plan = any(not option.keeps_plan for _, option, _ in self._picks)
+        return Result(
             outcome=self._find_outcome(),
             adopted=tuple(adopted for _, _, adopted in self._picks),
+            ends=poll.question.project_context.ends if changes_plan else (),
             tally=tally,
             turnout=poll.count_turnout(self._members),
             provisional=bool(pending),
@@ -81,9 +86,6 @@ class Count:
             is_reading=any(check.is_reading for check in checks),
             awaits_text=any(check.awaits_text for check in checks),
         )
-        is_refused = any(listed.is_motion and option.bare_label == "no" for listed, option, _ in self._picks)
-        changes_plan = all(decision.adopted for decision in self._decisions) and not is_refused
-        return result.replace(ends=poll.question.project_context.ends) if changes_plan else result
 
     def _find_outcome(self) -> Outcome:
         """Return the room's outcome. It has a winner if any list has."""
@@ -91,10 +93,11 @@ class Count:
         if self._picks:
             return "tied" if "tied" in outcomes else "decided"
 
+        outcome = next(outcome for outcome in outcomes if outcome != "decided")
         lacks_answers = self._find_llm_failure() or any(self._poll.get_check(one).awaits_text for one in self._people)
-        if lacks_answers and outcomes[0] not in ("all_vetoed", "none_acceptable"):
+        if lacks_answers and outcome not in ("all_vetoed", "none_acceptable"):
             return "incomplete"
-        return outcomes[0]
+        return outcome
 
     def _find_llm_failure(self) -> LlmFailure | None:
         """Return why the count lacks an answer of the LLM. What is waited out comes first."""
@@ -163,6 +166,17 @@ class Count:
             id = derive_id("question", person).hex[:16]
             return Question(id=id, person=person, kind="ballot", text=_PLEASE_MARK, answers=(LEAVE_TO_TWIN,))
         return None
+
+
+def _change_all_or_nothing(decisions: Sequence[ListDecision]) -> list[ListDecision]:
+    """Return the decisions on lines of the plan, without any change if those are kept or a list is undecided.
+
+    Half a change would end the lines without replacing them, or hold beside them.
+    """
+    kept = [decision for decision in decisions if any(option.keeps_plan for option in decision.adopted)]
+    undecided = [decision for decision in decisions if decision.result.outcome not in ("decided", "tied")]
+    standing = kept or undecided or decisions
+    return [decision if decision in standing else decision.drop_picks() for decision in decisions]
 
 
 def list_overruled(poll: Poll, person: str) -> list[Option]:

@@ -66,7 +66,8 @@ def state_poll_result(history: RoomHistory, result: Result) -> str:
     elif result.provisional:
         status = "Provisional"
 
-    left = [counted.name for counted in result.tally.lists if not counted.picked] if result.tally else []
+    lists = result.tally.lists if result.tally else ()
+    left = [counted.name for counted in lists if counted.outcome not in ("decided", "tied")]
     rest = f" Left open: {join_phrases(left)}." if left else ""
     return f"{status}: {_label_result(history, result).removesuffix('.')}.{rest}"
 

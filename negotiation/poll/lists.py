@@ -10,6 +10,7 @@ from negotiation.poll.rules.methods import TieBreaker, build_matrix
 from negotiation.poll.rules.registry import select_winner
 from negotiation.poll.state import Poll
 from negotiation.poll.tasks.split import split_tasks
+from negotiation.shared.keeping import KEEPING_LIST
 from parley.options import MAX_RATING, NO_OPINION, Option, OptionList
 from parley.rooms.budgets import find_broken_budget
 from parley.rooms.outcomes import Attendance, Outcome
@@ -35,6 +36,10 @@ class ListDecision:
     adopted: Sequence[Option] = ()
     decisive: Collection[str] = ()
 
+    def drop_picks(self) -> "ListDecision":
+        """Return it as a list that adopts nothing and is not left open, because another list has settled the matter."""
+        return ListDecision(self.result.replace(outcome="decided", picked=(), tied=(), note=""))
+
 
 class ListCount:
     """The count of one list.
@@ -50,6 +55,7 @@ class ListCount:
         self._now = now
         self._accepted = accepted
         self._options = {option.id: option for option in listed.options}
+        self._keep = next((option for option in listed.options if option.keeps_plan), None)
         self._tie_breaker = TieBreaker(list(self._options), poll.config.make_rng("lot"))
 
     @cached_property
@@ -75,8 +81,8 @@ class ListCount:
 
     @property
     def is_deadlocked(self) -> bool:
-        """Whether each option is set aside, or has more people against it than for it."""
-        for id in self._list_left():
+        """Whether each option is set aside, or has more people against it than for it. Keeping the plan is none."""
+        for id in self._list_changes():
             verdicts = [self._verdicts[id][person] for person in self._poll.voters]
             if sum(verdict.is_for for verdict in verdicts) >= sum(verdict.is_against for verdict in verdicts):
                 return False
@@ -92,6 +98,8 @@ class ListCount:
             return self._share_out()
 
         left = self._list_left()
+        if self._listed == KEEPING_LIST and not left:
+            return self._fail("decided")  # Most refuse to keep the plan, so the other lists decide.
         if not left:
             return self._fail("all_vetoed" if "vetoed" in self._set_aside.values() else "none_acceptable")
         unrated = [person for person, known in self._ratings.items() if any(id not in known for id in left)]
@@ -99,13 +107,13 @@ class ListCount:
         if not (self._set_aside or has_free_days or any(self._ratings.values())):
             return self._fail("no_opinion", unrated)
 
-        picked, tied = self._pick(left, self._ratings, self._listed.picks)
+        picked, tied = self._pick_or_keep(self._ratings)
         for person in self._poll.config.veto_holders:  # Somebody who can skip a dish still needs one to eat.
             verdicts = [self._poll.get_verdict(person, self._options[id]) for id in picked]
             if verdicts and all(verdict.is_skipped and verdict.is_against for verdict in verdicts):
                 return self._fail("all_vetoed")
 
-        worst_picked, worst_tied = self._pick(left, self._turn_against(picked, left), self._listed.picks)
+        worst_picked, worst_tied = self._pick_or_keep(self._turn_against(picked, left))
         is_safe = {*picked} <= {*worst_picked, *worst_tied}
         outcome = "tied" if tied else "decided"
         result = ListResult(
@@ -133,6 +141,9 @@ class ListCount:
 
     def _list_left(self) -> list[str]:
         return [id for id in self._options if id not in self._set_aside]
+
+    def _list_changes(self) -> list[str]:
+        return [id for id in self._list_left() if not self._options[id].keeps_plan]
 
     def _fail(self, outcome: Outcome, decisive: Collection[str] = ()) -> ListDecision:
         set_aside = {} if self._listed.kind == "tasks" else self._set_aside
@@ -163,6 +174,14 @@ class ListCount:
             return ()
         times = [listed.facts.meetings for listed in self._poll.question.options if listed.id == accepted.option]
         return accepted.cannot_come if option.facts.meetings in times else ()
+
+    def _pick_or_keep(self, ratings: Ratings) -> tuple[tuple[str, ...], tuple[str, ...]]:
+        """Pick as `_pick` does. The option that keeps the plan is picked alone, if it wins or ties for first place."""
+        if self._keep:
+            first = select_winner(build_matrix(self._list_left(), ratings), self._poll.config.rule, self._tie_breaker)
+            if first and self._keep.id in (first.winner, *first.tied):
+                return (self._keep.id,), ()
+        return self._pick(self._list_changes(), ratings, self._listed.picks)
 
     def _pick(self, options: Sequence[str], ratings: Ratings, number: int) -> tuple[tuple[str, ...], tuple[str, ...]]:
         """Return the IDs of the best `number` of options, best first, and of those between which a lot decided.

@@ -140,11 +140,11 @@ class _Writer:
         """Yield what each of several lists picks, and each person's tasks."""
         for listed in self._state.lists if len(self._state.lists) > 1 else ():
             picked = [row.option.bare_label if _is_motion(listed) else row.option.label for row in _list_picked(listed)]
-            if not picked:
+            if listed.outcome not in ("decided", "tied"):
                 yield begin_sentence(
                     f"{listed.name}: left open, because {REASONS_FOR_NONE[listed.outcome or 'failed']}"
                 )
-            elif listed.kind != "tasks":
+            elif picked and listed.kind != "tasks":
                 yield begin_sentence(f"{listed.name}: {join_phrases(picked)}")
 
         has_split = any(listed.kind == "tasks" for listed in self._decided)

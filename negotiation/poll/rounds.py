@@ -123,8 +123,9 @@ class PollRound:
 
     async def _post_positions(self) -> None:
         """Let the twins that have news add to the open lists or, without an LLM, post their plain statements."""
-        lists = zip(self._config.question.lists, self._read_poll().question.lists, strict=True)
-        opened = [asked for asked, filled in lists if asked.kind == "choice" and (asked.is_open or asked != filled)]
+        poll = self._read_poll()
+        choices = (listed for listed in self._config.question.lists if listed.kind == "choice")
+        opened = [listed for listed in choices if listed.is_open or _is_extended(listed, poll)]
         if self._config.has_statements or (opened and not self._config.is_secret):
             await self._speak([person for person in self._people if self._needs_position(person)], opened)
 
@@ -145,7 +146,7 @@ class PollRound:
         before = Poll(self._history, self._history.rounds[-2]) if self._round.number > 1 else None
         closed = list(filter(_may_extend, config.question.lists))
         extended = [
-            listed for listed in closed if before and listed not in (*before.question.lists, *poll.question.lists)
+            listed for listed in closed if before and _is_extended(listed, before) and _is_extended(listed, poll)
         ]
 
         deadlocked = [
@@ -313,6 +314,12 @@ def _find_author(submission: Submission) -> str | None:
     """Return who made a submission, or None if the organiser or the room did."""
     is_organisers = isinstance(submission, Removed) or (isinstance(submission, Withdrawal) and submission.by_organiser)
     return None if is_organisers else submission.person
+
+
+def _is_extended(asked: OptionList, poll: Poll) -> bool:
+    """Return whether a poll has ideas on a list that its organiser did not put there."""
+    options = (option for listed in poll.question.lists if listed.name == asked.name for option in listed.options)
+    return any(option not in asked.options and not option.keeps_plan for option in options)
 
 
 def _may_extend(listed: OptionList) -> bool:

@@ -108,7 +108,7 @@ class Poll:
         """Return the veto that a person's No would be: to a task of theirs, or to a time unless they are optional."""
         if any(task.owner in (person, None) for task in option.facts.tasks):
             return Breach(evidence_id=OWN_WORD, kind="hours")
-        if self.rows[option.id].kind == "times" and person not in self.question.optional:
+        if self.rows[option.id].kind == "times" and not option.keeps_plan and person not in self.question.optional:
             return Breach(evidence_id=OWN_WORD, kind="time")
         return None
 

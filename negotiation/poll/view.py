@@ -10,6 +10,7 @@ from zoneinfo import ZoneInfo
 
 from negotiation.poll.answers import find_answer
 from negotiation.poll.state import Poll
+from negotiation.shared.keeping import describe_change
 from negotiation.shared.reader import Reader, VisibleRoom
 from negotiation.shared.state import RoomHistory, Round
 from parley.options import NO_OPINION, Option, OptionList
@@ -51,6 +52,7 @@ class PollView(VisibleRoom):
                 self._publish_list(listed, results.get(listed.name), voters) for listed in self.poll.question.lists
             ),
             ends=tuple(EndedLine(id=id) for id in config.question.project_context.ends if not self.reader.is_guest),
+            ends_heading=describe_change(config.question.lists) if config.question.project_context.ends else "",
             voters=voters,
             rule=config.rule,
             quorum=config.quorum,

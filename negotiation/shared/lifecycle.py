@@ -6,7 +6,6 @@ draft --confirm--> open --close--> closed        any state --cancel--> cancelled
 A room that has adopted something is final: it is neither reopened nor cancelled.
 """
 
-
 from negotiation.shared.deadline import has_noted_deadline
 from negotiation.shared.state import RoomHistory
 from parley.errors import RequestError

@@ -13,6 +13,7 @@ from typing import Literal, assert_never
 
 from negotiation.shared.config_changes import apply_submissions
 from negotiation.shared.conversation import Conversation
+from negotiation.shared.keeping import offer_to_keep
 from negotiation.shared.submissions import Submissions
 from parley.context import ProjectContext
 from parley.events.room import (
@@ -283,7 +284,11 @@ class RoomHistory:
         end = round.result_event.version if round.result_event else self.version
         ideas = [vote.proposed for vote in self.get_submissions(round).select(Vote)]
         added = [round.days, *ideas, *self.conversation.list_proposed(round.input_version, end)]
-        return _add_options(self.get_config(round).question, added)
+        config = self.get_config(round)
+        question = _add_options(config.question, added)
+        if question.project_context.ends and not config.has_debate:
+            return question.replace(lists=offer_to_keep(question.lists))
+        return question
 
     def list_named_lines(self) -> list[str]:
         """Return the IDs of the plan's lines that it was opened to change, or that any version of its proposal ends."""

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from pydantic import Field
 
+from negotiation.shared.keeping import describe_change
 from parley.attributes import RoomRules, Topic
 from parley.description import describe_zone
 from parley.options import Option, OptionList
@@ -39,6 +40,9 @@ def describe_understanding(config: RoomConfig) -> Understanding:
     """Describe the lists, rules and unused parts of a room's question."""
     question = config.question
     notes = list(_describe_terms(question))
+    if count := len(question.project_context.ends):
+        change = "it is opened to change" if config.has_debate else describe_change(question.lists)
+        notes.append(f"{change} {count} {'line' if count == 1 else 'lines'} of the plan")
     notes += [f"check: {warning}" for option in question.options for warning in _find_warnings(option, question)]
     if question.period is None and any(listed.kind == "tasks" for listed in question.lists):
         notes.append("check: over which period? Without one, the tasks get no dates")
@@ -103,8 +107,6 @@ def _describe_terms(question: RoomQuestion) -> Iterator[str]:
         yield f"it may cost {question.budget.description}"
     if not question.admits_guests:
         yield from (f"the project's budget applies: {budget.quote}" for budget in question.project_context.budgets)
-    if count := len(question.project_context.ends):
-        yield f"it is opened to change {count} {'line' if count == 1 else 'lines'} of the plan"
 
 
 def _find_warnings(option: Option, question: RoomQuestion) -> Iterator[str]:

@@ -48,8 +48,9 @@ class PublicPoll(Public):
 
     lists: tuple[PollList, ...]
     ends: tuple[EndedLine, ...] = Field(
-        description="The lines of the plan that end if every list is decided, unless by a motion's “No”. Show them."
+        description="The lines of the plan that end if every list is decided, unless by the option that `keeps_plan`."
     )
+    ends_heading: str = Field(description="Says which options would replace them. Show it above them.")
     voters: tuple[str, ...] = Field(description="Whose marks you see.")
     rule: Rule
     quorum: int

@@ -117,6 +117,7 @@ class RoomReport(Public):
     ends: tuple[EndedLine, ...] = Field(
         default=(), description="The lines of the plan that a poll is to end. Show them before anybody votes."
     )
+    ends_heading: str = Field(default="", description="Says which options would replace them.")
 
     conversation: tuple[ReportedMessage, ...] = Field(default=(), description="The latest 50 messages, oldest first.")
     message_count: int = Field(default=0, description="Send it back as `seen`.")
@@ -153,6 +154,7 @@ def _report_room(state: RoomState) -> RoomReport:
         result=join_sentences(state.record.headline, state.record.count, _ENDED if state.follow_up.ended else ""),
         ended=state.follow_up.ended,
         ends=state.poll.ends if state.poll else (),
+        ends_heading=state.poll.ends_heading if state.poll else "",
         winner=state.winner,
         closes_at=state.progress.closes_at,
         record=state.record.sections,

@@ -253,15 +253,16 @@ async def _build_group_card(bot: ChatBot, view: RoomView, state: RoomState) -> C
     It leaves out whether the room is at work, which would tell bystanders when somebody has answered in private.
     """
     on_reply: BotAction = ("comment", state.room_id)
-    if state.debate is None:
+    if state.poll:
         ends = await name_lines(state.project, view.config.question.project_context.ends, view.id, bot.services)
         ballot = present_ballot(view)
         options = list_lines("Options", [_name_option(row) for row in ballot.rows])
-        blocks = [*([options] if options and state.status == "open" else _describe_poll(state)), _strike_out(ends)]
+        blocks = [*([options] if options and state.status == "open" else _describe_poll(state))]
+        blocks.append(_strike_out(ends, state.poll.ends_heading))
         buttons = {} if view.config.is_secret else _list_option_buttons(state.room_id, ballot)
         how = "Tap each option that suits you, and then Done. Your twin then marks the others. " if buttons else ""
         advice = f"{how}{view.config.poll_notice} Your full ballot is in your direct chat with me."
-    elif proposal := state.debate.proposal:
+    elif state.debate and (proposal := state.debate.proposal):
         blocks = _describe_proposal(state.debate, await name_ended(proposal, state.project, view.id, bot.services))
         on_reply = ("comment", state.room_id, proposal.id)
         buttons = _list_answer_buttons(state.room_id, proposal)
@@ -295,8 +296,8 @@ def _name_proposal(proposal: ShownProposal) -> str:
     return "Proposal" if proposal.version == 1 else f"Proposal {proposal.version}"
 
 
-def _strike_out(ended: Sequence[EndedLine]) -> Block:
-    return list_lines("This ends", [line.describe() for line in ended], "s")
+def _strike_out(ended: Sequence[EndedLine], heading: str = "This ends") -> Block:
+    return list_lines(heading, [line.describe() for line in ended], "s")
 
 
 def _list_answer_buttons(room: str, proposal: ShownProposal) -> dict[str, BotAction]:
@@ -389,7 +390,7 @@ async def _build_ballot(member: BotMember, state: RoomState, *, has_options: boo
     if all(row.answer or row.suggested or row.in_doubt for row in ballot.rows):
         buttons["Looks right"] = ("accept", room, *ballot.option_ids)
     buttons[_DELEGATE] = ("delegate", room)
-    blocks = [state.title, _strike_out(state.poll.ends), *_describe_ballot(ballot)]
+    blocks = [state.title, _strike_out(state.poll.ends, state.poll.ends_heading), *_describe_ballot(ballot)]
     return Card(blocks, buttons, ("mark_ballot", room, *ballot.option_ids))
 
 

@@ -90,7 +90,8 @@ def describe_room(room: "models.RoomState") -> Iterator[str]:
 
 def describe_poll_ends(room: "models.RoomState") -> Iterator[str]:
     """Yield the lines of the plan that a poll's result ends. People must see them before they vote."""
-    return _write_ended("This ends", room.poll.ends if room.poll else (), "from")
+    if room.poll:
+        yield from _write_ended(room.poll.ends_heading, room.poll.ends, "from")
 
 
 def describe_question(question: "Question") -> Iterator[str]:

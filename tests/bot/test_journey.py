@@ -355,7 +355,7 @@ def test_the_plan_is_read_its_tasks_are_finished_and_twins_watch_it(club: Club) 
     [monday] = [line.id for line in club.api.get_plan(club.find_project()).decisions[0].lines if "Mon" in line.text]
     club.api.open_room(project=club.find_project(), question="Friday or Sunday?", mode="poll", ends=[monday])
     for chat in (group, of_ben):
-        assert "This ends\n• We meet on Mondays." in see(ben, chat, "Friday or Sunday?\n\n").text
+        assert "“Keep it as it is” would replace\n• We meet on Mondays." in see(ben, chat, "Friday or Sunday?\n\n").text
 
 
 def test_a_restored_bot_reads_what_was_written_meanwhile(club: Club) -> None:

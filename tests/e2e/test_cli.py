@@ -152,7 +152,7 @@ def test_the_plan_is_read_marked_and_changed(parley: Parley, client: ApiClient, 
     [raffle] = re.findall(r"(\w+)  A raffle", parley("plan fete"))
     poll = json.loads(parley(f"decide 'Tombola or bingo?' --project fete --poll --ends {raffle} --json"))["room_id"]
     for command in (f"show {poll}", f"ballot {uma} {poll}"):
-        assert "This ends\n- A raffle (from “The fete”)" in parley(command)
+        assert "Every option but “Keep it as it is” would replace\n- A raffle (from “The fete”)" in parley(command)
     changed = parley(f"proposal submit fete 'A quiz' --item 'A quiz' --ends {raffle}", with_notes=True)
     assert "This ends\n- A raffle" in changed
     [room] = re.findall(r"#/rooms/(\w+)", changed)

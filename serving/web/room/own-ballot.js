@@ -3,7 +3,7 @@
 import { get, put } from "../lib/api.js";
 import { fill, h, redraw } from "../lib/dom.js";
 import { actions, createFoldedCard, form, quietButton, tag, toast } from "../lib/widgets.js";
-import { POLL_REPLACES, renderEnded } from "../plan/lines.js";
+import { renderEnded } from "../plan/lines.js";
 import { createBallot, describeSending, renderDelegation } from "./ballot.js";
 import { announceChange } from "./status.js";
 import { openVoteDialog } from "./vote.js";
@@ -62,17 +62,14 @@ export function createOwnBallot(first) {
     const lacksOpinions = state.closed_by === "twins" && !state.winner;
     askedAgain.hidden = !(isAwaited && state.is_asked_again);
     delegation.hidden = !isAwaited;
-    redraw(ends, state.poll?.ends, () => renderEnds(state.poll?.ends ?? []));
+    const { ends: lines = [], ends_heading } = state.poll ?? {};
+    redraw(ends, [lines, ends_heading], () => renderEnded(ends_heading, lines));
     ballot.show(paper, config.question.timezone);
     fill(progress, renderProgress(response, paper));
     card.present(!ballot.isEmpty(), isAwaited || isInUse || lacksOpinions);
   };
   return { element: card.element, update, isInUse: () => isInUse };
 }
-
-/** @param {Api.EndedLine[]} lines */
-const renderEnds = (lines) =>
-  lines.length > 0 && [renderEnded("If this is decided, it ends", lines), h("p", POLL_REPLACES)];
 
 /** @param {Room["response"]} response @param {Api.OwnBallot} paper */
 function renderProgress(response, { sections }) {

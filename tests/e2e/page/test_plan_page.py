@@ -113,10 +113,8 @@ def test_a_poll_changes_two_lines(server: RunningServer, client: ApiClient, llm:
     tab.check_layout("plan-change")
     tab.press("Ask the group")
 
-    expect(tab.page.get_by_role("list", name="If this is decided, it ends").get_by_role("deletion")).to_have_text(
-        [PRICE, FREE]
-    )
-    tab.expect_text(WHOLE_LINES)
+    expect(tab.page.get_by_role("list", name="would replace").get_by_role("deletion")).to_have_text([PRICE, FREE])
+    tab.expect_text("Every option but “Keep it as it is” would replace")
     tab.check_layout("plan-poll")
     room = tab.last_segment
     tab.follow("The plan")

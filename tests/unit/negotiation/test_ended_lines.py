@@ -56,9 +56,10 @@ async def test_a_result_that_is_not_firm_ends_lines(group: Group) -> None:
 
 async def test_a_poll_with_an_undecided_list_ends_nothing(group: Group) -> None:
     await add_entry(group, "cy", PEANUT)
-    room = await decide(group, PLACE, make_list("dinner", "peanut stew", "peanut soup"), ends=["line"])
-    result = (await group.get_history(room)).decision.result
-    assert (result.winner.label, result.ends) == ("Park", ())
+    room = await open_room(group, PLACE, make_list("dinner", "peanut stew", "peanut soup"), ends=["line"])
+    await group.vote(room, "ana", answers={"Park": "yes"})
+    result = await group.submit(room, CloseRequested())
+    assert (result.outcome, result.adopted, result.ends) == ("all_vetoed", (), ())
 
 
 async def test_a_room_that_changes_the_plan_waits_for_people_and_admits_no_guests(group: Group) -> None:

@@ -132,7 +132,7 @@ class Group:
     async def get_history(self, room: str) -> RoomHistory:
         return RoomHistory(await self.world.journal.read(room_address(room), limit=10_000))
 
-    async def submit(self, room: str, *submissions: Submission, reopen: bool = True) -> Result:
+    async def submit(self, room: str, *submissions: Submission, reopen: bool = True, **parts: Any) -> Result:
         """Store the submissions and count again. A closed room may refuse or ignore them."""
         world = self.world
         for submission in submissions:
@@ -140,7 +140,7 @@ class Group:
             events = build_submission_events(history, submission, str(history.version), world.clock)
             await world.journal.append(events, "test")
         history = await self.get_history(room)
-        return await self.run(history.opening)
+        return await self.run(history.opening, **parts)
 
     async def vote(self, room: str, person: str, **body: Any) -> Result:
         """Cast a vote with the fields of `CastVote`."""

@@ -1,0 +1,34 @@
+"""The option that changes nothing, which every poll about lines of the plan offers.
+
+It is added whenever the poll is read, and never stored with the organiser's lists. So no correction can remove it.
+"""
+
+from collections.abc import Sequence
+
+from parley.options import KEEP_AS_IT_IS, MAX_OPTIONS, OptionList, make_option
+
+_KEEP = make_option(KEEP_AS_IT_IS).replace(keeps_plan=True)
+KEEPING_LIST = OptionList(name="instead of a change", options=(_KEEP,))
+"""Beside a list of tasks, on which nothing wins. The plan is then kept unless most refuse that."""
+
+
+def offer_to_keep(lists: Sequence[OptionList]) -> list[OptionList]:
+    """Return the lists with that option on the first that can take it, or else on a list of its own."""
+    for index, listed in enumerate(lists):
+        options = [option for option in listed.options if option.label.casefold() != KEEP_AS_IT_IS.casefold()]
+        if listed.is_motion:
+            yes, no = options
+            options = [yes, _KEEP.replace(id=no.id, text=f"{no.label}\n{KEEP_AS_IT_IS}")]
+        elif listed.kind != "tasks" and len(options) < MAX_OPTIONS:
+            options.append(_KEEP)
+        else:
+            continue
+        return [*lists[:index], listed.replace(options=options), *lists[index + 1 :]]
+    return [*lists, KEEPING_LIST]
+
+
+def describe_change(lists: Sequence[OptionList]) -> str:
+    """Return the heading for the lines that a poll with these lists is about."""
+    if any(listed.is_motion and listed.options[1].keeps_plan for listed in offer_to_keep(lists)):
+        return "“No” keeps it as it is, and “Yes” would replace"
+    return f"Every option but “{KEEP_AS_IT_IS}” would replace"

@@ -1,0 +1,101 @@
+"""A poll about lines of the plan always offers to keep them, and that changes nothing."""
+
+from typing import Any
+from unittest.mock import AsyncMock
+
+import pytest
+
+from negotiation.shared.understanding import describe_understanding
+from parley.context import BriefedDecision, ProjectBriefing
+from parley.options import KEEP_AS_IT_IS, OptionList, make_option
+from parley.profile.tastes import Preference
+from parley.rooms.results import Result
+from parley.rooms.submissions import CloseRequested, ListsReviewed
+from tests.unit.privacy.group import Group
+from tests.unit.rating.decisions import DINNER, WHEN, make_list, open_room
+from tests.unit.rating.fixtures import PEANUT
+
+PLACE = make_list("place", "Park", "Hall")
+TASKS = {"name": "work", "kind": "tasks", "options": ["Posters", "Tickets"]}
+
+
+@pytest.fixture
+async def group() -> Group:
+    return await Group.create(ana="", ben="", cy="")
+
+
+async def list_offered(group: Group, room: str) -> list[str]:
+    return [row.option.label for listed in (await group.read(room, "ana")).poll.lists for row in listed.rows]
+
+
+async def choose(group: Group, room: str, *labels: str) -> Result:
+    """Everybody says yes to these options and no to the others, and the poll closes."""
+    answers = {label: "yes" if label in labels else "no" for label in await list_offered(group, room)}
+    for person in group.twins:
+        result = await group.vote(room, person, answers=answers)
+    assert (await group.get_history(room)).status == "closed"
+    return result
+
+
+@pytest.mark.parametrize(
+    ("lists", "liked"),
+    [
+        ([PLACE], []),
+        ([PLACE], ["Park"]),
+        ([PLACE | {"picks": 2}], ["Park", "Hall"]),
+        ([WHEN], ["Friday"]),
+        ([PLACE, DINNER], ["rice"]),
+        ([TASKS], ["Posters", "Tickets"]),
+        ([TASKS, PLACE], ["Posters", "Tickets"]),
+    ],
+)
+async def test_if_it_wins_or_ties_nothing_else_is_adopted(group: Group, lists: list[Any], liked: list[str]) -> None:
+    room = await open_room(group, *lists, ends=["line"])
+    result = await choose(group, room, KEEP_AS_IT_IS, *liked)
+    assert ([option.keeps_plan for option in result.adopted], result.ends) == ([True], ())
+    record = (await group.read(room, "ana")).record
+    assert record.headline == "Decided: Keep it as it is."
+    assert "left open" not in str(record)
+
+
+@pytest.mark.parametrize(
+    ("lists", "liked"),
+    [([PLACE], ["Park"]), ([WHEN], ["Friday"]), ([PLACE, DINNER], ["Park", "rice"]), ([TASKS], ["Posters", "Tickets"])],
+)
+async def test_any_other_winner_replaces_the_lines(group: Group, lists: list[Any], liked: list[str]) -> None:
+    room = await open_room(group, *lists, ends=["line"])
+    assert (await group.read(room, "ana")).poll.ends_heading == "Every option but “Keep it as it is” would replace"
+    result = await choose(group, room, *liked)
+    assert ([option.label for option in result.adopted], result.ends) == (liked, ("line",))
+    assert "left open" not in str((await group.read(room, "ana")).record).lower()
+
+
+async def test_it_is_offered_once_after_a_correction_and_only_about_the_plan(group: Group) -> None:
+    room = await open_room(group, make_list("place", "Park", "keep it as it is"), ends=["line"])
+    assert await list_offered(group, room) == ["Park", KEEP_AS_IT_IS]
+    await group.submit(room, ListsReviewed(lists=[OptionList(name="place", options=[make_option("Hall")])]))
+    assert await list_offered(group, room) == ["Hall", KEEP_AS_IT_IS]
+    assert await list_offered(group, await open_room(group, PLACE)) == ["Park", "Hall"]
+
+
+async def test_the_no_of_a_motion_is_that_option_and_says_so(group: Group) -> None:
+    room = await open_room(group, make_list("drop it", "Yes", "No"), ends=["line"])
+    preview = describe_understanding((await group.get_history(room)).get_config())
+    assert "“No” keeps it as it is, and “Yes” would replace 1 line of the plan" in preview.notes
+    await group.vote(room, "ana", option="No")
+    result = await group.submit(room, CloseRequested())
+    assert (result.winner.text, result.winner.keeps_plan, result.ends) == ("No\nKeep it as it is", True, ())
+
+
+async def test_twins_judge_it_by_the_lines_that_it_keeps_and_never_veto_it() -> None:
+    group = await Group.create_keyless(ana=[Preference(subject="peanut stew", score=1)], ben=[PEANUT])
+    decision = BriefedDecision(heading="Dinner", lines={"line": "We eat peanut stew."})
+    project = AsyncMock()
+    project.load_briefing.return_value = ProjectBriefing(decisions=[decision])
+    project.load_budgets.return_value = ()
+    room = await open_room(group, make_list("dinner", "rice"), ends=["line"])
+    await group.submit(room, ListsReviewed(), project=project)
+
+    assert (await group.find_scores(room, "ana"))[KEEP_AS_IT_IS] > 3
+    assert (await group.find_scores(room, "ben"))[KEEP_AS_IT_IS] == 0
+    assert not (await group.read(room, "ana")).poll.lists[0].rows[-1].set_aside
