@@ -639,7 +639,7 @@ CREATE TABLE room (
     -- JSON for serving/room_index.py.
     asked            text NOT NULL,
     summary          text,
-    closings         text,
+    closing          text,
     questions        text,
     transaction_id   text NOT NULL,
     PRIMARY KEY (stream),

@@ -109,10 +109,10 @@ def find_expiry(closing: Closing) -> datetime | None:
     return None if lies_ahead(closing, end) else end
 
 
-def span_decisions(closings: Sequence[Closing]) -> Span | None:
+def span_decision(closing: Closing) -> Span | None:
     """Return a period around all times that were decided, if any. Work and what repeats may take any time."""
     moments: list[datetime] = []
-    for option in (option for closing in closings for option in closing.adopted):
+    for option in closing.adopted:
         if any(task.days for task in option.facts.tasks) or any(meeting.repeats for meeting in option.facts.meetings):
             return ANY_TIME
         for meeting in option.facts.meetings:

@@ -3,7 +3,7 @@
 from datetime import datetime
 from functools import partial
 
-from negotiation.conflicts import describe_closing, find_expiry, span_decisions
+from negotiation.conflicts import describe_closing, find_expiry, span_decision
 from negotiation.debate import count
 from negotiation.debate.state import Debate
 from negotiation.poll.state import Poll, get_turnout
@@ -29,7 +29,7 @@ def summarise_room(history: RoomHistory) -> Summary:
     config = history.get_config()
     shown = history.published.result if history.published else None
     decided = history.decision.result if history.decision else None
-    closings = tuple(describe_closing(history, round) for round in history.closings)
+    closing = describe_closing(history, history.decision) if history.decision else None
     checks = history.last_count.checks
     decision = state_result(history, decided) if decided else ""
 
@@ -52,9 +52,9 @@ def summarise_room(history: RoomHistory) -> Summary:
         is_best_guess=bool(shown and shown.is_best_guess),
         winner=_name_winner(history, shown) if shown else None,
         decision=decision,
-        closings=closings,
-        over_at=find_expiry(closings[-1]) if closings else None,
-        period=span_decisions(closings),
+        closing=closing,
+        over_at=find_expiry(closing) if closing else None,
+        period=span_decision(closing) if closing else None,
         voters=tuple(sorted(set(config.question.participants).difference(list_silent(history)))),
         questions=() if history.is_cancelled else tuple(question.id for question in history.list_open_questions()),
         unconfirmed=[

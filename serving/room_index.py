@@ -28,7 +28,7 @@ from parley.rooms.summary import Closing, Heading, Standing
 
 log = logging.getLogger(__name__)
 
-_CLOSINGS = TypeAdapter(tuple[Closing, ...])
+_CLOSING = TypeAdapter[Closing | None](Closing | None)
 _QUESTIONS = TypeAdapter(tuple[Question, ...])
 
 
@@ -39,7 +39,7 @@ class ListedRoom:
     stream: str
     asked: Heading
     summary: Standing
-    closings_json: str | bytes
+    closing_json: str | bytes
     questions_json: str | bytes
     result_version: int | None
     evidence_id: str  # of its latest result, or else of its opening
@@ -54,11 +54,11 @@ class ListedRoom:
         result = history.last_count.result_event
 
         asked = Heading.from_config(config)
-        closings = _CLOSINGS.dump_json(summary.closings)
+        closing = _CLOSING.dump_json(summary.closing)
         questions = _QUESTIONS.dump_json(result.event.result.questions if result else ())
         cited = result or events[0]
         version = result.version if result else None
-        return cls(cited.stream, asked, summary, closings, questions, version, str(cited.id), cited.occurred_at)
+        return cls(cited.stream, asked, summary, closing, questions, version, str(cited.id), cited.occurred_at)
 
     @property
     def title(self) -> str:
@@ -66,14 +66,14 @@ class ListedRoom:
         return shorten_title(self.asked.title or self.asked.text)
 
     @cached_property
-    def closings(self) -> tuple[Closing, ...]:
-        """The results with which it has closed, oldest first."""
-        return _CLOSINGS.validate_json(self.closings_json)
+    def closing(self) -> Closing | None:
+        """The result with which it last closed, if any."""
+        return _CLOSING.validate_json(self.closing_json)
 
     def is_current(self, now: datetime) -> bool:
         """Return whether the room is open, or its decision lies ahead."""
-        if self.summary.status == "closed":
-            return lies_ahead(self.closings[-1], now)
+        if self.summary.status == "closed" and self.closing:
+            return lies_ahead(self.closing, now)
         return self.summary.status == "open"
 
     def lacks_vote(self, person: str) -> bool:
@@ -94,12 +94,12 @@ class ListedRoom:
 
         The room's events are read only once the twin objects.
         """
-        if self.summary.status != "closed" or person not in self.summary.participants:
+        if self.summary.status != "closed" or self.closing is None or person not in self.summary.participants:
             return None
 
         config = await read_config(journal, self.stream)
         decision = plan.find_decision(self.asked.room)
-        asked = config and build_decision_query(self.closings[-1], decision, config.question, person)
+        asked = config and build_decision_query(self.closing, decision, config.question, person)
         causes = await ask_twin(asked) if asked and asked.options else ()
         if not causes:
             return None

@@ -350,7 +350,7 @@ class PostgresJournal:
         return [stream for (stream,) in await self._postgres.fetch_all(query, **parameters)]
 
     async def read_summaries(self, streams: Sequence[str]) -> list[tuple[Any, ...]]:
-        """Return the stored heading, summary, closings and questions of each of these rooms that exists, in order.
+        """Return the stored heading, summary, closing and questions of each of these rooms that exists, in order.
 
         The columns are those of the statement `listed_rooms`. A summary is None if it lacks the room's latest input.
         """

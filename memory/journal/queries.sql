@@ -39,7 +39,7 @@ WHERE stream = %(stream)s AND coalesce(result_version, 0) <= %(version)s;
 
 -- name: set_room_summary
 UPDATE room
-SET summary_version = %(summary_version)s, summary = %(summary)s, closings = %(closings)s, period = %(period)s,
+SET summary_version = %(summary_version)s, summary = %(summary)s, closing = %(closing)s, period = %(period)s,
     over_at = CASE WHEN status = 'closed' THEN coalesce(%(over_at)s::timestamptz, 'infinity') ELSE over_at END
 WHERE stream = %(stream)s AND coalesce(summary_version, 0) <= %(summary_version)s;
 
@@ -64,7 +64,7 @@ WHERE p.stream = %(stream)s AND p.person = seat.person
 
 -- The summary is NULL unless it includes all of the room's input.
 -- name: listed_rooms
-SELECT stream, asked, CASE WHEN summary_version >= input_version THEN summary END, closings, questions,
+SELECT stream, asked, CASE WHEN summary_version >= input_version THEN summary END, closing, questions,
        result_version, evidence_id::text, evidence_at
 FROM unnest(%(streams)s::text[]) WITH ORDINALITY AS wanted (address, place),
      LATERAL (SELECT * FROM room WHERE stream = address LIMIT 1) found

@@ -75,8 +75,8 @@ class RoomRow:
             await self._run(
                 "set_room_summary",
                 summary_version=summary.version,
-                summary=summary.model_dump_json(exclude={"closings", "over_at", "period"}),
-                closings=to_json(summary.closings).decode(),
+                summary=summary.model_dump_json(exclude={"closing", "over_at", "period"}),
+                closing=to_json(summary.closing).decode(),
                 over_at=summary.over_at,
                 period=summary.period and Range(*summary.period),
             )

@@ -111,11 +111,11 @@ class Summary(Standing):
     """Where a room stands, and what it has decided.
 
     Attributes:
-        closings: Oldest first.
-        over_at: When the latest of them no longer matters. None if there is none, or if no end is in sight.
-        period: The start and end of the time that any of them takes. No appointment outside it can conflict.
+        closing: The latest, if it has ever closed. It stays while the room is reopened.
+        over_at: When that no longer matters. None if there is none, or if no end is in sight.
+        period: The start and end of the time that it takes. No appointment outside it can conflict.
     """
 
-    closings: tuple[Closing, ...]
+    closing: Closing | None
     over_at: AwareDatetime | None
     period: tuple[AwareDatetime, AwareDatetime] | None

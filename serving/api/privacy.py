@@ -16,6 +16,7 @@ from parley.options import Option, join_options
 from parley.profile.entries import Profile
 from parley.records import Evidence
 from parley.rooms.debate import DisclosureChange, SpeakingMode
+from parley.rooms.summary import Closing
 from parley.rooms.verdicts import Verdict
 from serving.api.operation import operation, route
 from serving.api.profile_view import load_evidence
@@ -123,8 +124,8 @@ async def list_notices(services: Services, access: Access, uid: Uid) -> list[Not
     journal = services.adapters.journal
     notices: list[Notice] = []
     for room in await query_rooms(journal, "rooms_of_person", person=uid, limit=_MAX_CHECKED_ROOMS, offset=0):
-        if room.closings and room.is_current(services.adapters.clock.now()):
-            notices += await _list_room_notices(uid, room, profile, services)
+        if room.closing and room.is_current(services.adapters.clock.now()):
+            notices += await _list_room_notices(uid, room, room.closing, profile, services)
     return notices
 
 
@@ -154,9 +155,10 @@ def _present_verdict(option: Option, verdict: Verdict, reasons: Sequence[OwnReas
     )
 
 
-async def _list_room_notices(uid: str, room: ListedRoom, profile: Profile, services: Services) -> list[Notice]:
+async def _list_room_notices(
+    uid: str, room: ListedRoom, closing: Closing, profile: Profile, services: Services
+) -> list[Notice]:
     """Return notices that a room's decision overruled a person's veto, or may break a limit that they switched off."""
-    closing = room.closings[-1]
     question = closing.question
     winner = closing.winner
     has_unused = any(entry.unused for entry in profile.entries)
@@ -192,7 +194,6 @@ async def _list_room_notices(uid: str, room: ListedRoom, profile: Profile, servi
 
 async def _report_overruled(uid: str, entry: str, room: ListedRoom, winner: Option, services: Services) -> Notice:
     """Build the notice that a room chose an option which the person had vetoed, for the limit with the ID `entry`."""
-    question = room.closings[-1].question
     descriptions = describe_entries(await services.twin(uid).call(TwinMemory.profile, [entry]))
     cause = f" (“{descriptions[entry]}”)" if entry in descriptions else ""
 
@@ -201,4 +202,4 @@ async def _report_overruled(uid: str, entry: str, room: ListedRoom, winner: Opti
         f"the room chose “{winner.label}”, which is not possible for you{cause}. "
         "Nothing is booked for you."
     )
-    return Notice(kind="overruled", room_id=question.room, project=question.project, entry=entry, text=text)
+    return Notice(kind="overruled", room_id=room.asked.room, project=room.asked.project, entry=entry, text=text)

@@ -205,8 +205,8 @@ def _describe_room(notification: Notification, room: ListedRoom, timezone: str) 
             return "Deadline near", describe_wait(summary.closes_at, timezone)
         case "reopened":
             return "Reopened", "It closed without a decision, and is open again. You can change your answer."
-        case "decided" | "changed" if room.closings:
-            return _describe_result(notification, room, timezone)
+        case "decided" | "changed" if room.closing:
+            return _describe_result(notification, room, room.closing, timezone)
         case "invited" if person in summary.voters:
             return "You are in", "You are part of this decision, and the room has your answer."
         case _:
@@ -232,7 +232,7 @@ def describe_wait(deadline: datetime | None, timezone: str) -> str:
     return f"The room waits for your answer until {until:%A} {until.day} {until:%B, %H:%M} ({zone})."
 
 
-def _describe_result(notification: Notification, room: ListedRoom, timezone: str) -> tuple[str, str]:
+def _describe_result(notification: Notification, room: ListedRoom, closing: Closing, timezone: str) -> tuple[str, str]:
     """Return the heading and the text for a room's result: the record's headline, and what it means for the reader."""
     summary = room.summary
     person = notification.person
@@ -240,7 +240,6 @@ def _describe_result(notification: Notification, room: ListedRoom, timezone: str
     if summary.status == "cancelled":
         return "Cancelled", "This has been called off."
 
-    closing = room.closings[-1]
     if not closing.winner:
         if summary.status == "closed" and person == room.asked.opened_by and summary.best_attended:
             return "Question for you", _ACCEPT

@@ -15,9 +15,10 @@ from memory.postgres import Postgres
 from memory.stored_format import FOLDED
 from negotiation.shared.state import RoomHistory
 from parley.clock import FixedClock
-from parley.events.room import ProposalMade
+from parley.events.room import ProposalMade, ResultReached
 from parley.journal import select
 from parley.settings import REPOSITORY
+from serving.room_index import load_listed_rooms
 from tests.e2e.server import ApiClient, get_winner, run_command, running_server, wait_for
 from tests.fakes.events import AT
 from tests.fakes.scripted import ScriptedEndpoint
@@ -116,6 +117,31 @@ async def test_what_0_6_0_held_back_stays_unseen_and_its_lines_for_members_stay(
     assert history.list_open_questions() == []
     [made] = select(history.events, ProposalMade)
     assert made.event.proposal.concessions == "### Who gets and gives what\n- Ana pays.\n- Ben cooks."
+
+
+async def test_a_summary_of_0_6_0_keeps_its_latest_closing(postgres_folder: Path) -> None:
+    release = read_release(SAVED["0.6.0"])
+    samples = {event["kind"]: event for event in release.events}
+    summary = samples["summary"]["summary"]
+    first = summary["closings"][0] | {"is_tied": False}
+    latest = first | {"is_tied": True, "departures": [{"person": "ana", "at": first["at"]}]}
+    events = [
+        samples["opened"],
+        samples["result"] | {"summary": summary | {"closings": []}, "closed_by": None},
+        samples["result"] | {"summary": summary | {"closings": [first, latest]}},
+    ]
+    server = embedded_postgres.start_or_join(postgres_folder)
+    with new_database(server) as database:
+        conninfo = database.build_conninfo(server)
+        store_old_events(conninfo, release.migrations, place_samples(events))
+        async with Postgres(conninfo) as postgres:
+            journal = PostgresJournal(postgres, FixedClock(AT))
+            counted, closed = select(await journal.read("room/r1"), ResultReached)
+            [listed] = await load_listed_rooms(journal, ["room/r1"])
+
+    assert counted.event.summary.closing is None
+    assert closed.event.summary.closing.is_tied
+    assert listed.closing == closed.event.summary.closing
 
 
 @each_release

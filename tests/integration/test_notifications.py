@@ -163,7 +163,7 @@ async def test_invitation_is_sent_once_under_the_rooms_uid(group: Group) -> None
 async def test_the_room_that_ends_a_meeting_cancels_its_invitation(group: Group) -> None:
     await group.count("fri")
     sent = await group.deliver()
-    [closing] = ListedRoom.from_events(await group.room.events()).closings
+    closing = ListedRoom.from_events(await group.room.events()).closing
     group.configure("b", ends=[line.id for line in list_plan_lines(closing.question, closing.adopted)])
     await group.count("sun")
 

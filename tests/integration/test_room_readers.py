@@ -347,8 +347,8 @@ async def test_news_is_checked_against_exactly_the_decisions_that_it_can_break(a
     async def list_rechecked(event: Event) -> set[str]:
         for room_id in ("closed", "meeting"):
             [room] = await load_listed_rooms(adapters.journal, [f"room/{room_id}"])
-            asked = room.closings[-1].question
-            conflict = RoomConflict(build_decision_query(room.closings[-1], asked, "ana", start), (), room.title)
+            asked = room.closing.question
+            conflict = RoomConflict(build_decision_query(room.closing, asked, "ana", start), (), room.title)
             await ConflictStore(adapters.postgres).put("ana", asked, conflict.keys)
         return await list_checked(event)
 

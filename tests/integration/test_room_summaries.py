@@ -22,7 +22,7 @@ from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make
 
 def describe(room: ListedRoom) -> list[object]:
     standing = room.summary.model_dump(include=set(Standing.model_fields))
-    return [room.asked, standing, room.closings, room.result_version, room.evidence_id, room.evidence_at]
+    return [room.asked, standing, room.closing, room.result_version, room.evidence_id, room.evidence_at]
 
 
 @pytest.mark.parametrize(

@@ -43,7 +43,7 @@ async def test_it_equals_what_the_events_give_after_each_result(
     room = open_room("up", "heat")
     statuses = []
     # A summary is written before its closing gets its exact time, from which `over_at` follows.
-    exclude = {"version": True, "over_at": True, "closings": {"__all__": {"at"}}}
+    exclude = {"version": True, "over_at": True, "closing": {"at"}}
     for submission in steps:
         await room.submit(submission)
         stored = await count(room, ScriptedTwin("ana", {"up": 5, "heat": 1}))

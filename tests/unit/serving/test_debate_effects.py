@@ -111,7 +111,7 @@ async def test_a_closed_debate_keeps_only_its_resolution_and_takes_a_pseudonym()
     pseudonym = Pseudonym(RoomHistory(events), "ben", "former")
     events = [stored.with_event(pseudonym.apply(stored.event)) for stored in events]
     assert list_markers(events, '"ben"') == []
-    assert ListedRoom.from_events(events).closings[0].winner.facts.tasks[0].owner == "former"
+    assert ListedRoom.from_events(events).closing.winner.facts.tasks[0].owner == "former"
 
 
 async def test_a_question_goes_with_its_person_even_if_nothing_else_does() -> None:
