@@ -131,4 +131,5 @@ def answer(
     with open_client(url) as client:
         person = find_person(client, person)
         receipt = client.answer_question(person, question=question, answer=text, tell_group=tell_group)
-    report(as_json, receipt, "Answered.")
+    asked_again = f" The group is asked again in the room {receipt.room_id}." if receipt.room_id else ""
+    report(as_json, receipt, f"Answered.{asked_again}")

@@ -93,7 +93,7 @@ class Choir:
     def refuse_all(self, room: str, *names: str) -> None:
         """Have these people say No to every option, and close the room undecided."""
         for name in names:
-            self[name].api.cast_vote(room, self.uid(name), answers={"Bach": "no", "Orff": "no"})
+            self[name].api.cast_vote(room, self.uid(name), answers=dict.fromkeys(("Bach", "Verdi", "Orff"), "no"))
         self["ana"].api.close_room(room)
         state = self.read(room)
         assert (state["status"], state["winner"]) == ("closed", None)

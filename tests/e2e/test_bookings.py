@@ -52,9 +52,10 @@ def test_time_is_released_by_moving_leaving_and_deleting(team: Team) -> None:
 def test_former_members_bookings_do_not_stop_a_move(team: Team) -> None:
     room = team.decide()
     other = team.client.create_project(f"{team.project}-other", team.ben, team.cleo)
-    team.client.create_project(team.project, team.ana, team.cleo)
+    dev = team.client.create_person(f"dev-{team.project}")
+    team.client.create_project(team.project, team.ana, dev)
     assert team.choose(team.ben, LATE, project=other, participants=[team.ben, team.cleo])["winner"] == LATE
-    assert team.move(room, LATE, participants=[team.ana, team.cleo])["winner"] == LATE
+    assert team.move(room, LATE, participants=[team.ana, dev])["winner"] == LATE
 
 
 def test_erasing_a_person_keeps_the_others_bookings_without_the_name(team: Team) -> None:

@@ -80,7 +80,7 @@ def test_a_debate_is_shown_and_answered(
     assert "- New: Pizza at one" in parley(f"propose {room}")
     assert "Pizza at one" in parley(f"agree {eva} {room}", 1)
     assert "1 of 2 have answered" in parley(f"agree {eva} {room}")
-    assert "2 of 2 answered" in parley(f"agree {finn} {room}")
+    assert "2 of 2 agreed" in parley(f"agree {finn} {room}")
     assert "no open proposal" in parley(f"agree {finn} {room}", 2)
 
 
@@ -137,7 +137,7 @@ def test_a_proposal_is_revised_and_adopted(
     monkeypatch.setattr("sys.stdin", StringIO("n\ny\n"))
     assert "- Crisps" in parley(f"close {room}", 1)
     assert "The proposal has changed" in parley(f"close {room} --proposal another", 2)
-    assert "AI twins stood in for all 2" in parley(f"close {room}")
+    assert "Nobody agreed to this wording in person" in parley(f"close {room}")
 
 
 def test_the_plan_is_read_marked_and_changed(parley: Parley, client: ApiClient, llm: ScriptedEndpoint) -> None:

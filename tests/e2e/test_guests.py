@@ -144,7 +144,7 @@ def test_notices_say_who_asked_or_said_what_until_it_is_taken_back(choir: Choir)
     wait_for(lambda: "piano" not in choir.get_own("ana", "notifications").text, "his words are erased")
 
 
-def test_removal_can_take_votes_rooms_bookings_and_the_way_back(choir: Choir) -> None:
+def test_removal_can_take_votes_and_the_way_back_but_no_decision(choir: Choir) -> None:
     his = choir.ask("ben", ("ana",), expected=3, lists=[{"name": "Day", "options": [RETREAT, DAY_AFTER]}])
     hers = choir.ask(others=("ben",))
     his_link = choir.make_link(his, by="ben")
@@ -159,10 +159,10 @@ def test_removal_can_take_votes_rooms_bookings_and_the_way_back(choir: Choir) ->
 
     for query in ("", "?discard=true", "?discard=true"):
         choir["ana"].http.delete(f"{choir.path}/members/{choir.uid('ben')}{query}").raise_for_status()
-        assert choir.read(his)["status"] == ("cancelled" if query else "closed")
+        assert choir.read(his)["status"] == "closed"
         assert not choir.is_booked("ben")
-    assert not choir.is_booked("ana")
-    assert not choir.is_booked("gus")
+    assert choir.is_booked("ana")
+    assert choir.is_booked("gus")
     assert choir.read(hers)["winner"] is None
     assert "this project" in choir.read_notice("ben", "removed"), "one notice stands for all of his rooms"
     assert [choir.join("ben", link).status_code for link in (choir.link, his_link, her_link)] == [404, 404, 409]

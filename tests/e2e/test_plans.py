@@ -83,7 +83,7 @@ def test_a_plan_binds_nobody_until_its_people_agree(
     closed = api.get_room(room, wait_s=50)
     assert (closed.status, closed.outcome, closed.winner) == ("closed", "decided", "Hiking")
     assert closed.result == "Hiking. 2 of 2 agreed to this wording in person."
-    with pytest.raises(Problem, match="is closed"):
+    with pytest.raises(Problem, match="final"):
         api.revise_plan(room, **CRUISE)
 
 

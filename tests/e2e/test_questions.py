@@ -66,7 +66,7 @@ def test_an_import_asks_who_you_are_and_what_it_could_not_read(client: ApiClient
     answer(client, person, "limits", "that is all")
 
 
-def test_a_closed_room_becomes_firm_once_everybody_has_confirmed_their_limits(client: ApiClient) -> None:
+def test_an_open_room_becomes_firm_once_everybody_has_confirmed_their_limits(client: ApiClient) -> None:
     likes = {"likes.md": "I love pizza. I hate sushi."}
     files = {
         "ana": likes | {"diary.md": "Prawns put me in hospital."},
@@ -74,15 +74,14 @@ def test_a_closed_room_becomes_firm_once_everybody_has_confirmed_their_limits(cl
         "cy": likes,
     }
     ana, ben, cy = client.create_group("confirming", files)
-    room = client.decide("confirming", "Dinner: pizza or sushi?", [ana, ben, cy])["room_id"]
+    room = client.decide("confirming", "Dinner: pizza or sushi?", [ana, ben, cy], wait_for_people=True)["room_id"]
     assert client.api.get_room_details(room).result.provisional
     assert [question.kind for question in client.api.list_questions(ana, room=room)] == ["limits"]
-    assert list_kinds(client, cy) == []
+    assert "limits" not in list_kinds(client, cy)
 
     answer(client, ana, "limits", "that is all")
     answer(client, ben, "limits", "that is all")
-    wait_for(lambda: not client.api.wait_for_result(room).result.provisional, "the result is firm")
-    assert client.api.get_room_details(room).status == "closed"
+    wait_for(lambda: not client.api.wait_for_room(room).result.provisional, "the result is firm")
 
 
 def test_only_the_organiser_is_asked_for_a_seat(server: RunningServer) -> None:

@@ -62,8 +62,9 @@ def test_corrections_and_votes_recount_and_history_stays_readable(client: ApiCli
 
 
 def test_room_is_listed_as_open_until_its_organiser_or_its_deadline_closes_it(client: ApiClient) -> None:
-    people = create_group(client, "patient", ana="I love jazz.", ben="I like jazz.")
-    state = client.decide("patient", DINNER, people, wait_for_people=True)
+    people = create_group(client, "patient", ana="I hate sushi.", ben="I hate sushi.")
+    lists = [{"name": "dinner", "options": make_options("Sushi")}]
+    state = client.decide("patient", "Which?", people, lists=lists, mode="poll", wait_for_people=True)
     room = state["room_id"]
     now = datetime.fromisoformat(find_time(state, "opened"))
     [listed] = client.api.list_open_proposals(project="patient")
