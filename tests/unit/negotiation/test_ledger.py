@@ -1,0 +1,295 @@
+"""How long a line of the plan holds, what members can do to it, and what that books. It is Monday, 1 June 2026."""
+
+from datetime import UTC, date, datetime, timedelta
+from zoneinfo import ZoneInfo
+
+import pytest
+
+from negotiation.adoption import build_amendment
+from negotiation.challenges import find_obstacle
+from negotiation.marks import admit_mark, admit_task
+from negotiation.shared.ending import RoundEnd
+from negotiation.shared.written_facts import WrittenFacts, read_facts
+from parley.errors import RequestError
+from parley.events.project import LedgerEvent, LineMarked, MemberLeft
+from parley.events.twin import TimeBooked
+from parley.ledger import Ledger
+from parley.options import Task
+from parley.people import Person
+from parley.plan import LineMark, PlanLine, ProjectPlan
+from parley.profile.calendars import Booking
+from parley.rooms.proposals import make_resolution
+from parley.rooms.results import Result
+from tests.fakes.room_people import make_config
+
+MEMBERS = ("ana", "ben", "cem")
+CONCERT = {"label": "Concert", "line": "The concert", "start": "2026-06-19T19:00", "end": "2026-06-19T21:00"}
+TUESDAYS = {"label": "Rehearsal", "line": "We rehearse", "start": "2026-06-02T19:00", "end": "2026-06-02T21:00"}
+TUESDAYS |= {"repeats": "FREQ=WEEKLY;BYDAY=TU"}
+POSTERS = {"label": "Posters", "line": "Ben prints", "owner": "Ben", "hours": 2, "last_day": "2026-06-05"}
+BINS = {"label": "Bins", "line": "Ben takes", "owner": "Ben", "last_day": "2026-06-08", "repeats": "FREQ=WEEKLY"}
+
+
+class Club:
+    """A project's ledger, and each member's latest booking of each decision."""
+
+    def __init__(self) -> None:
+        self.now = datetime(2026, 6, 1, 8, tzinfo=UTC)
+        self.ledger = Ledger("club")
+        self.bookings: dict[tuple[str, str], Booking] = {}
+
+    @property
+    def plan(self) -> ProjectPlan:
+        return self.ledger.read(self.now)
+
+    @property
+    def holding(self) -> list[str]:
+        return [line.text for decision in self.plan.decisions[::-1] for line in decision.holding]
+
+    def wait_until(self, day: str) -> None:
+        self.now = datetime.fromisoformat(f"{day}T08:00:00+00:00")
+
+    def find(self, words: str) -> PlanLine:
+        """Return the newest line that has these words."""
+        return next(line for line in self.plan.lines.values() if words in line.text)
+
+    def enter(self, entry: LedgerEvent | None) -> None:
+        version = self.ledger.version + 1
+        for new in self.ledger.build_events(entry, f"entry:{version}", self.now) if entry else ():
+            if isinstance(new.event, TimeBooked):
+                self.bookings[new.stream.removeprefix("twin/"), new.event.booking.room] = new.event.booking
+            else:
+                stored = new.to_stored(version=version, recorded_at=self.now, transaction_id="test")
+                self.ledger = Ledger("club", [*self.ledger.entries, stored])
+
+    def close(self, ending: RoundEnd, challenges: str = "") -> str:
+        room = f"room-{self.ledger.version}"
+        config = make_config(MEMBERS, {"mode": "debate"}, model="scripted")
+        context = config.question.project_context.replace(challenges=challenges)
+        names = {person: person.capitalize() for person in MEMBERS}
+        config = config.replace(question=config.question.replace(room=room, names=names, project_context=context))
+        self.enter(build_amendment(config, ending, MEMBERS, self.plan, self.now))
+        return room
+
+    def decide(
+        self, *lines: str, ends: tuple[str, ...] = (), agreed: tuple[str, ...] = MEMBERS, **facts: object
+    ) -> str:
+        """Adopt a resolution with these points, and with `facts` as the mediator writes them."""
+        written = WrittenFacts.model_validate(facts)
+        typed = read_facts(written, {uid: uid.capitalize() for uid in MEMBERS}, self.now, ZoneInfo("UTC"))
+        ids = [self.find(words).id for words in ends]
+        resolution = written.link_points(
+            make_resolution("Agreed", "\n".join(f"- {line}" for line in lines), typed, ids)
+        )
+        result = Result(outcome="decided", adopted=(resolution,), ends=resolution.ends)
+        return self.close(RoundEnd(result, "organiser", answered=agreed, agreed=agreed))
+
+    def mark(self, member: str, mark: LineMark, words: str, day: str | None = None) -> None:
+        entry = LineMarked(line=self.find(words).id, mark=mark, member=member, day=day)
+        self.enter(admit_mark(self.plan, entry, self.now, owns_project=member == "ana"))
+
+    def list_booked_days(self, person: str) -> list[int]:
+        """Return the days of June on which somebody has a meeting."""
+        slots = [slot for (who, _), booking in self.bookings.items() if who == person for slot in booking.slots]
+        return sorted(slot.start.day for slot in slots if (slot.start.year, slot.start.month) == (2026, 6))
+
+    def list_booked_tasks(self, person: str) -> list[str]:
+        own = [booking for (who, _), booking in self.bookings.items() if who == person]
+        return [task.label for booking in own for task in booking.tasks.values()]
+
+
+@pytest.fixture
+def club() -> Club:
+    return Club()
+
+
+def plan_concert(club: Club, **terms: object) -> str:
+    lines = ("The concert is on 19 June.", "We sing in the hall.", "We wear black from now on.", "Ben prints posters.")
+    return club.decide(*lines, meetings=[CONCERT], tasks=[POSTERS], only_for_the_occasion=["We sing"], **terms)
+
+
+def test_an_occasion_passes_with_its_details_but_leaves_rules_and_tasks(club: Club) -> None:
+    plan_concert(club)
+    club.wait_until("2026-06-19")
+    assert len(club.holding) == 4
+
+    club.wait_until("2026-06-20")
+    assert club.holding == ["We wear black from now on.", "Ben prints posters."]
+
+
+def test_details_follow_a_meeting_that_is_moved_also_if_they_were_decided_apart(club: Club) -> None:
+    plan_concert(club)
+    club.decide("We sing in the church.", ends=("the hall",), only_for_the_occasion=["We sing"])
+    july = CONCERT | {"start": "2026-07-10T19:00", "end": "2026-07-10T21:00"}
+    club.decide("The concert is on 10 July.", ends=("19 June",), meetings=[july])
+    assert club.list_booked_days("ana") == []
+
+    club.wait_until("2026-07-09")
+    assert "We sing in the church." in club.holding
+    club.wait_until("2026-07-11")
+    assert club.find("the church").state == "past"
+
+
+def test_a_single_meeting_passes_beside_a_series_that_goes_on(club: Club) -> None:
+    club.decide("We rehearse on Tuesdays.", "The concert is on 19 June.", meetings=[TUESDAYS, CONCERT])
+    club.wait_until("2029-01-01")
+    assert club.holding == ["We rehearse on Tuesdays."]
+
+
+def test_a_menu_without_a_meeting_passes_after_a_week(club: Club) -> None:
+    club.decide("We order pizza.", "Ana holds the kitty.", dishes=[{"label": "Pizza", "line": "We order"}])
+    club.wait_until("2026-06-07")
+    assert len(club.holding) == 2
+    club.wait_until("2026-06-08")
+    assert club.holding == ["Ana holds the kitty."]
+
+
+@pytest.mark.parametrize("fact", [{"tasks": [POSTERS]}, {"meetings": [CONCERT | {"line": "Ben prints"}]}])
+def test_a_recurring_cost_outlives_the_line_that_states_it(club: Club, fact: dict[str, object]) -> None:
+    dues = {"label": "Dues", "line": "Ben prints", "amount": 5, "currency": "EUR", "per": "month"}
+    room = club.decide("Ben prints posters, and we all pay 5 euros a month.", costs=[dues], **fact)
+    if "tasks" in fact:
+        club.mark("ben", "done", "posters")
+    club.wait_until("2026-12-01")
+    assert club.holding == ["Dues: 5 EUR per month"]
+    assert list(club.bookings["cem", room].costs) == [club.find("Dues").id]
+
+
+def test_a_done_task_stays_done_when_its_decision_is_amended_and_its_owner_leaves(club: Club) -> None:
+    plan_concert(club)
+    club.mark("ben", "done", "posters")
+    club.decide("We sing in the church.", ends=("the hall",))
+    club.enter(MemberLeft(member="ben"))
+    assert (club.find("posters").state, club.find("posters").owner) == ("done", "ben")
+    assert (club.list_booked_tasks("ben"), club.list_booked_days("ben")) == ([], [])
+
+
+def test_a_chore_comes_again_and_a_retry_finishes_no_further_turn(club: Club) -> None:
+    club.decide("Ben takes out the bins every Monday.", tasks=[BINS])
+    club.mark("ben", "done", "bins")
+    club.mark("ben", "done", "bins")
+    assert (club.find("bins").state, club.find("bins").due) == ("holds", date(2026, 6, 15))
+
+    club.mark("ben", "open", "bins")
+    club.mark("ben", "open", "bins")
+    assert club.find("bins").due == date(2026, 6, 8)
+
+
+def test_a_chore_keeps_its_weekday_when_a_turn_is_moved_or_missed(club: Club) -> None:
+    club.decide("Ben takes out the bins every Monday.", tasks=[BINS])
+    club.mark("ben", "moved", "bins", "2026-06-06")
+    club.mark("ben", "done", "bins")
+    assert club.find("bins").due == date(2026, 6, 15)
+
+    club.wait_until("2026-06-24")
+    club.mark("ben", "done", "bins")
+    assert club.find("bins").due == date(2026, 6, 29)
+
+
+def test_a_chore_with_an_end_is_done_after_its_last_turn(club: Club) -> None:
+    club.decide("Ben takes out the bins twice.", tasks=[BINS | {"repeats": "FREQ=WEEKLY;COUNT=2"}])
+    club.mark("ben", "done", "bins")
+    club.wait_until("2026-06-15")
+    club.mark("ben", "done", "bins")
+    assert club.holding == []
+
+    club.mark("ben", "open", "bins")
+    assert club.find("bins").due == date(2026, 6, 15)
+
+
+def test_a_task_is_only_offered_to_somebody_who_has_not_agreed_and_anybody_can_take_it(club: Club) -> None:
+    plan_concert(club, agreed=("ana", "cem"))
+    assert club.find("posters").is_offered
+
+    club.mark("cem", "taken", "posters")
+    assert club.find("posters").text == "Ben prints posters. (Changed since: Cem has taken it.)"
+    assert (club.list_booked_tasks("ben"), club.list_booked_tasks("cem")) == ([], ["Posters"])
+    with pytest.raises(RequestError, match="Somebody else has taken"):
+        club.mark("ben", "taken", "posters")
+
+
+def test_a_member_who_joined_later_can_take_a_task_that_was_left_behind(club: Club) -> None:
+    plan_concert(club)
+    club.enter(MemberLeft(member="ben"))
+    assert club.find("posters").owner is None
+
+    club.mark("dora", "taken", "posters")
+    assert (club.list_booked_tasks("dora"), club.list_booked_days("dora")) == (["Posters"], [])
+
+
+@pytest.mark.parametrize(("member", "mark"), [("cem", "done"), ("ana", "moved"), ("ana", "handed_back")])
+def test_nobody_moves_or_gives_away_the_task_of_another(club: Club, member: str, mark: LineMark) -> None:
+    plan_concert(club)
+    with pytest.raises(RequestError, match="not yours"):
+        club.mark(member, mark, "posters", "2026-06-10")
+
+
+def test_a_moved_task_says_so_and_cannot_move_into_the_past(club: Club) -> None:
+    plan_concert(club)
+    club.mark("ben", "moved", "posters", "2026-06-10")
+    assert club.find("posters").text == "Ben prints posters. (Changed since: it is due on Wednesday 10 June 2026.)"
+    with pytest.raises(RequestError, match="past"):
+        club.mark("ben", "moved", "posters", "2026-05-31")
+
+
+def test_adding_an_open_task_again_has_no_effect(club: Club) -> None:
+    ben = Person(uid="ben", name="Ben")
+    for _ in range(2):
+        club.enter(admit_task(club.plan, "club", Task(label="Tune the piano", owner="ben"), ben, club.now))
+    assert club.holding == ["Tune the piano: Ben"]
+
+    club.mark("ben", "done", "piano")
+    club.enter(admit_task(club.plan, "club", Task(label="Tune the piano", owner="ben"), ben, club.now))
+    assert [line.state for line in club.plan.lines.values()] == ["holds", "done"]
+
+
+def test_only_the_owner_calls_off_one_date_of_a_series_and_that_evening_is_free(club: Club) -> None:
+    club.decide("We rehearse on Tuesdays.", meetings=[TUESDAYS])
+    with pytest.raises(RequestError, match="Only the project's owner"):
+        club.mark("ben", "called_off", "rehearse", "2026-06-09")
+    with pytest.raises(RequestError, match="no coming date"):
+        club.mark("ana", "called_off", "rehearse", "2026-06-10")
+
+    club.mark("ana", "called_off", "rehearse", "2026-06-09")
+    assert club.list_booked_days("cem") == [2, 16, 23, 30]
+    assert club.holding == ["We rehearse on Tuesdays. (Changed since: Tuesday 9 June 2026 is called off.)"]
+
+
+@pytest.mark.parametrize(
+    "exception", ["\nEXDATE:20260609T190000", ";EXDATE;VALUE=DATE:20260609", "\nEXDATE:2026-06-09"]
+)
+def test_a_resolution_can_skip_a_date(club: Club, exception: str) -> None:
+    club.decide("We rehearse on Tuesdays.", meetings=[TUESDAYS | {"repeats": TUESDAYS["repeats"] + exception}])
+    assert club.list_booked_days("cem") == [2, 16, 23, 30]
+
+
+def test_a_meeting_that_is_called_off_takes_its_details_with_it(club: Club) -> None:
+    plan_concert(club)
+    club.mark("ana", "called_off", "The concert")
+    assert club.holding == ["We wear black from now on.", "Ben prints posters."]
+    assert club.list_booked_days("ben") == []
+
+
+def test_a_challenge_that_closes_undecided_ends_the_lines_and_adds_anew_what_they_replaced(club: Club) -> None:
+    plan_concert(club)
+    original = club.find("19 June")
+    later = CONCERT | {"start": "2026-06-26T19:00", "end": "2026-06-26T21:00"}
+    moved = club.decide("The concert is on 26 June.", ends=("19 June",), agreed=("ana", "ben"), meetings=[later])
+    club.close(RoundEnd(Result(outcome="all_vetoed"), "deadline"), challenges=moved)
+
+    assert (club.find("26 June").state, club.plan.lines[original.id].state) == ("ended", "ended")
+    assert club.find("19 June").state == "holds"
+    assert club.list_booked_days("cem") == [19]
+    assert not any(decision.challengers for decision in club.plan.decisions)
+
+
+def test_who_can_challenge_and_until_when(club: Club) -> None:
+    plan_concert(club, agreed=("ana", "ben"))
+    [decision] = club.plan.decisions
+    read_at = club.now + timedelta(days=5)
+
+    assert find_obstacle(decision, "cem", read_at, read_at + timedelta(days=6)) is None
+    assert find_obstacle(decision, "cem", None, club.now + timedelta(days=18)) is None
+    assert "in person" in find_obstacle(decision, "ben", None, club.now)
+    assert "a week ago" in find_obstacle(decision, "cem", read_at, read_at + timedelta(days=7))
+    assert "has begun" in find_obstacle(decision, "cem", None, club.now + timedelta(days=19))
