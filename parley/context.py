@@ -68,11 +68,13 @@ class BriefedDecision(Value):
         heading: Its room's title, its day, and any headline.
         lines: By their IDs in the plan, each with its facts in words.
         may_end: The room that reads it waits for people, and includes the remaining members who made it.
+        is_new: It was made after that room opened, so the two may contradict each other.
     """
 
     heading: str
     lines: dict[str, str]
     may_end: bool = True
+    is_new: bool = False
 
     def describe(self) -> str:
         """Return it as plain text."""
@@ -106,6 +108,11 @@ class ProjectBriefing(Value):
     def lines(self) -> dict[str, str]:
         """The lines of all its `decisions` by ID, in order."""
         return {id: text for decision in self.decisions for id, text in decision.lines.items()}
+
+    def quote_new_lines(self, ends: Collection[str]) -> list[str]:
+        """Return the words of the lines that were decided while the room was open, except those that it `ends`."""
+        new = {id for decision in self.decisions if decision.is_new for id in decision.lines}
+        return self.quote_lines(new.difference(ends))
 
     def quote_lines(self, ids: Collection[str]) -> list[str]:
         """Return the words of the lines with these IDs, as far as they still hold."""

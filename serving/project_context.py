@@ -94,7 +94,9 @@ class ProjectContextService:
         for decision in plan.decisions:
             if lines := {line.id: _describe_line(line, plan) for line in decision.holding}:
                 may_end = config.wait_for_people and absent.isdisjoint(decision.makers)
-                briefed[decision.evidence_id] = BriefedDecision(heading=_head(decision), lines=lines, may_end=may_end)
+                briefed[decision.evidence_id] = BriefedDecision(
+                    heading=_head(decision), lines=lines, may_end=may_end, is_new=decision.decided_at > asked.asked_at
+                )
 
         sizes = {id: len(decision.describe()) for id, decision in briefed.items()}
         if sum(sizes.values()) <= _DECISION_CHARS:

@@ -94,6 +94,7 @@ def present_request(request: MatchRequest, evidence: Mapping[int, PromptEvidence
         "project": select_project_notes(request),
         "question": question.text,
         "ends": question.briefing.quote_lines(question.project_context.ends),
+        "decided_meanwhile": question.briefing.quote_new_lines(question.project_context.ends),
         "person": request.profile.name,
         "evidence": {number: source.fields for number, source in evidence.items()},
         "conversation": [_present_message(message, question.timezone) for message in request.conversation],

@@ -76,7 +76,8 @@ class Judge:
         """Ask the matcher, and settle each verdict."""
         profile, question, draft = request.profile, request.question, request.draft
         noes = [listed.options[1] for listed in question.lists if listed.is_motion]
-        options = [_spell_out(option, question) for option in draft.options if option not in noes]
+        judged = [option for option in draft.options if option not in noes]
+        options = [option if draft.is_proposal else _spell_out(option, question) for option in judged]
         checkers = {option.id: FactChecker(profile, question, option) for option in options}
         open_limits = {id: checker.list_open_limits() for id, checker in checkers.items()}
         request = request.replace(draft=draft.replace(options=options), open_limits=open_limits)
@@ -159,7 +160,7 @@ class Judge:
 
 
 def _spell_out(option: Option, question: RoomQuestion) -> Option:
-    """Return an option as it is judged. The one that keeps the plan stands for the lines that it keeps."""
+    """Return a poll's option as it is judged. The one that keeps the plan stands for the lines that it keeps."""
     kept = question.briefing.quote_lines(question.project_context.ends) if option.keeps_plan else ()
     return option.replace(text="\n".join([option.text, *kept])) if kept else option
 

@@ -20,7 +20,7 @@ from actors.judging.evidence import (
     present_evidence,
     present_request,
 )
-from actors.judging.prompts import JUDGE_PROMPT
+from actors.judging.prompts import JUDGE_PROMPT, MEANWHILE_RULE
 from actors.judging.request import MatchRequest, MatchResult, Passage, cite_limit, find_list
 from parley.errors import LlmTooLarge, LlmUnavailable
 from parley.llm.answers import ask_and_read, require_numbers, retry_without_passages
@@ -113,7 +113,8 @@ async def _judge_batch(
 
     form = _Form(request, options, sources)
     data = present_request(request, form.evidence, share) | form.present()
-    messages = build_messages(JUDGE_PROMPT, request, {name: value for name, value in data.items() if value})
+    prompt = f"{JUDGE_PROMPT}\n\n{MEANWHILE_RULE}" if data["decided_meanwhile"] else JUDGE_PROMPT
+    messages = build_messages(prompt, request, {name: value for name, value in data.items() if value})
     try:
         return await ask_and_read(model, messages, Judgements, form.read)
     except LlmTooLarge:

@@ -86,3 +86,7 @@ rating, as does a fact which shows that one of their reasons applies. Pressure a
 claim that their own evidence contradicts. Help that a member offers there keeps a constraint that asks for such \
 help, but no claim shows that something is safe for them."""
 """Job `JUDGE`: rate options, check limits and strike lines. Code reads the numbers, and the person the reasons."""
+
+MEANWHILE_RULE = """\
+The group has `decided_meanwhile` some lines, in another room. Rate an option below 2 if it cannot hold beside one."""
+"""What the same job is told besides, if the plan has gained lines since its room opened."""

@@ -59,7 +59,7 @@ def _settle(request: MatchRequest, option: Option, checker: FactChecker, read: V
     verdict = verdict.replace(vetoes=list(vetoes.values()), doubts=list(doubts.values()))
     if (verdict.vetoes or verdict.misses) and not request.draft.is_proposal:
         verdict = verdict.replace(rating=0)
-    if option.keeps_plan:  # It is what holds if nothing else wins, so nobody can rule it out.
+    if option.keeps_plan and not request.draft.is_proposal:  # In a poll, it holds anyway if nothing else wins.
         against = dict.fromkeys([*vetoes, *verdict.against])
         verdict = verdict.replace(vetoes=(), doubts=(), against=list(against))
     if request.draft.may_strike:  # A reason could quote a line that another twin is about to strike.

@@ -1984,7 +1984,9 @@ class PublicPoll(Model):
 
     lists: list[PollList]
     ends: list[EndedLine]
-    """The lines of the plan that end if every list is decided, unless by a motion's “No”. Show them."""
+    """The lines of the plan that end if every list is decided, unless by the option that `keeps_plan`."""
+    ends_heading: str
+    """Says which options would replace them. Show it above them."""
     voters: list[str]
     """Whose marks you see."""
     rule: str
@@ -2341,6 +2343,8 @@ class RoomReport(Model):
     """The times, costs and tasks of a poll's winner."""
     ends: list[EndedLine]
     """The lines of the plan that a poll is to end. Show them before anybody votes."""
+    ends_heading: str
+    """Says which options would replace them."""
     conversation: list[ReportedMessage]
     """The latest 50 messages, oldest first."""
     message_count: int

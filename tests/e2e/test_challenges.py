@@ -1,0 +1,105 @@
+"""A member who did not answer in person challenges a decision. The mediator's moves are scripted."""
+
+from collections.abc import Iterator
+from contextlib import closing
+from typing import Any
+
+import pytest
+
+from parley.client.models import PlanDecision, RoomState
+from tests.e2e.choir import Choir
+from tests.e2e.server import RunningServer
+from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
+
+HALL = Move("The hall", "- We sing in the hall.")
+STAGE = {"label": "stage", "owner": "Cem", "hours": 30, "last_day": "2026-06-20"}
+PARK = Move("The park", "- We sing in the park.\n- Cem builds the stage.", ends=["the hall"], facts={"tasks": [STAGE]})
+KEEPS = {"MediatorText": {"keeps_decision": True}}
+REASON = "I cannot spare thirty hours before my exams."
+
+
+class Team(Choir):
+    """Ana and Ben have moved the concert from the hall to the park, and given Cem a task. He has not answered."""
+
+    def __init__(self, server: RunningServer, llm: ScriptedEndpoint) -> None:
+        super().__init__(server)
+        self.llm = llm
+        self.join("cem", self.link).raise_for_status()
+        self.decide("Where do we sing?", HALL, "ana", "ben", "cem")
+        self.room = self.decide("Shall we sing outside?", PARK, "ana", "ben")
+
+    def decide(self, question: str, move: Move, *agreeing: str) -> str:
+        self.llm.play(Scenario(question=question, moves=[move]))
+        body = {"project": self.id, "question": question, "mode": "debate", "wait_for_people": True}
+        room = self["ana"].http.post("/rooms", json=body).raise_for_status().json()["room_id"]
+        assert self.settle(room, *agreeing).winner == move.headline
+        return room
+
+    def settle(self, room: str, *agreeing: str) -> RoomState:
+        """Have these people agree to a room's proposal, and then close it."""
+        for name in agreeing:
+            proposal = self[name].api.wait_for_result(room).debate.proposal
+            self[name].api.agree(room, self.uid(name), proposal=proposal.id)
+        self["ana"].api.wait_for_result(room)
+        self["ana"].api.close_room(room)
+        return self["ana"].api.wait_for_result(room)
+
+    def challenge(self, name: str = "cem", **terms: Any) -> str:
+        return self[name].api.challenge_decision(self.id, self.room, text=REASON, private=True, **terms).room_id
+
+    def list_decisions(self, name: str = "cem") -> list[PlanDecision]:
+        return self[name].api.get_plan(self.id).decisions
+
+    def list_holding(self) -> list[str]:
+        return [line.text for decision in self.list_decisions() for line in decision.lines]
+
+
+@pytest.fixture
+def team(server: RunningServer, llm: ScriptedEndpoint) -> Iterator[Team]:
+    with closing(Team(server, llm)) as team:
+        yield team
+
+
+def test_a_challenge_names_nobody_and_a_veto_brings_back_what_was_replaced(team: Team) -> None:
+    assert [team.list_decisions(name)[0].may_challenge for name in ("ben", "cem")] == [False, True]
+    path = f"{team.path}/decisions/{team.room}/challenge"
+    assert team["ben"].http.post(path, json={"text": "No."}).status_code == 409
+
+    team.llm.play(Scenario(answers=KEEPS))
+    room = team.challenge(veto=True)
+    assert team.challenge(veto=True) == room
+    seen = team["ana"].api.wait_for_result(room)
+    assert seen.debate.proposal.headline == "Keep it as it is"
+    assert team.llm.list_prompts("MediatorText", REASON)
+    assert "exams" not in seen.model_dump_json()
+    assert seen.config.opened_by is None
+    assert team.list_decisions("ana")[0].challenged_in == room
+    assert "We sing in the park." in team.list_holding()
+
+    assert team.settle(room, "ana", "ben").winner is None
+    assert team.list_holding() == ["We sing in the hall."]
+    assert team["cem"].api.get_plan(team.id).tasks == []
+    assert team["ana"].http.post(f"/rooms/{room}/reopen").status_code == 409
+
+
+def test_lines_that_most_want_to_keep_stay_as_they_are_and_are_not_challenged_again(team: Team) -> None:
+    [before] = team.list_decisions()
+    team.llm.play(Scenario(answers=KEEPS))
+    assert team.settle(team.challenge(), "ana", "ben").winner == "Keep it as it is"
+
+    [after] = team.list_decisions()
+    assert (after.lines, after.challenged_in, after.may_challenge) == (before.lines, None, False)
+    assert team["cem"].api.get_plan(team.id).tasks[0].is_offered
+
+
+def test_the_mediator_can_meet_a_challenge_also_after_the_room_was_deleted(team: Team) -> None:
+    team["ana"].http.delete(f"/rooms/{team.room}").raise_for_status()
+    hired = Move("We hire a stage", "- We hire a stage.", ends=["Cem builds"], when=REASON)
+    team.llm.play(Scenario(moves=[hired]))
+    room = team.challenge()
+    team["ana"].api.wait_for_result(room)
+    team["ana"].api.request_pass(room)
+
+    assert team.settle(room, "ana", "ben").winner == "We hire a stage"
+    assert team.list_holding() == ["We hire a stage.", "We sing in the park."]
+    assert not any(decision.may_challenge for decision in team.list_decisions())
