@@ -140,7 +140,7 @@ async def watch_deadline(
     deadline = None if has_noted_deadline(history) else find_deadline(history)
     retry_at = find_retry(history)
     debate = Debate(history) if history.get_config().has_debate else None
-    pass_at = debate and (find_next_pass(debate) or find_renewal(debate))
+    pass_at = (find_next_pass(debate) or find_renewal(debate)) if debate else None
     next_at = retry_at or pass_at  # After a failure, the pass waits for a round that succeeds.
 
     if deadline and (next_at is None or deadline <= max(next_at, journal.clock.now())):

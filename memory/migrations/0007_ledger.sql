@@ -81,3 +81,29 @@ RETURNS TABLE (ordinal bigint, id uuid, kind text, payload jsonb, wakes boolean)
     WHERE stream = 'project/' || in_project AND kind = 'plan_amended'
       AND occurred_at > at - interval '14 days' AND ordinal > read_until
 $$;
+
+-- The week in which a decision can be challenged begins when its notice is read, by Parley's clock.
+ALTER TABLE notification ADD COLUMN read_at timestamptz;
+
+-- A person's notifications that still apply.
+CREATE OR REPLACE FUNCTION notifications_of(reader text) RETURNS SETOF notification LANGUAGE sql STABLE
+BEGIN ATOMIC
+    SELECT * FROM notification n
+    WHERE person = reader AND NOT obsolete AND CASE
+        WHEN project IS NULL THEN true
+        WHEN kind = 'invited' AND stream IS NULL THEN project IN (SELECT project FROM invitation WHERE person = reader)
+        WHEN kind = 'removed'
+            THEN stream IS NOT NULL OR project NOT IN (SELECT project FROM project_member WHERE person = reader)
+        WHEN kind = 'seat' AND NOT EXISTS (SELECT FROM seat_request r WHERE r.stream = n.stream AND NOT r.is_declined)
+            THEN false
+        WHEN kind = 'noticed' AND (NOT EXISTS (
+            SELECT FROM standing_notice(reader, n.detail) e WHERE NOT is_taken_up(e, n.project)) OR EXISTS (
+            SELECT FROM event e WHERE e.kind = 'choice_made'
+              AND subject_of(e.stream, e.kind, e.payload) = 'twin/' || reader || ' recommendation:' || n.detail))
+            THEN false
+        -- A conflict already leads its person to the room's question about it.
+        WHEN kind = 'question' AND stream IN (SELECT stream FROM notification WHERE person = reader AND kind = 'conflict')
+            THEN false
+        ELSE project IN (SELECT project FROM project_member WHERE person = reader) OR may_read_room(reader, project, stream)
+    END;
+END;

@@ -38,7 +38,7 @@ from parley.events.twin import (
     TimeBooked,
     WordsPosted,
 )
-from parley.identity import parse_owner, project_address, room_address, twin_address
+from parley.identity import derive_event_id, parse_owner, project_address, room_address, twin_address
 from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.posts import derive_post_id
 from parley.profile.claims import fingerprint_claim
@@ -270,7 +270,7 @@ class JournalErasure:
     async def _detach_decision(self, room: str) -> None:
         """Note in the plan that a room's decision, if it has made one, has no room any more."""
         rewrite = self._rewrite
-        found = await rewrite.fetch_events("event_by_key", stream=self._projects[0], key=f"adopted:{room}")
+        found = await rewrite.load_events([str(derive_event_id(self._projects[0], f"adopted:{room}"))])
         for stored in select(found, PlanAmended):
             await rewrite.replace(stored, stored.event.replace(decision=stored.event.decision.replace(has_room=False)))
             self.remains.append(_KEPT_IN_PLAN)
