@@ -16,7 +16,10 @@ from parley.events.imports import (
     TextWithheld,
 )
 from parley.events.project import (
+    DecisionChallenged,
     DocumentShared,
+    LineMarked,
+    MemberLeft,
     MessagePosted,
     MessageWithdrawn,
     NoteAdded,
@@ -24,7 +27,6 @@ from parley.events.project import (
     PassagesReplaced,
     QuestionRaised,
     SentencesWithheld,
-    TaskMarked,
 )
 from parley.events.twin import (
     ChoiceMade,
@@ -72,6 +74,7 @@ from tests.fakes.events import (
     make_time_booked,
 )
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list
+from tests.ledgers import make_amendment
 from tests.profiles import make_entry
 
 ID = "00000000-0000-5000-8000-000000000001"
@@ -156,7 +159,6 @@ def list_twin_events() -> list[JournalEvent]:
         EntriesLinked(later=ID, earlier=ID, relation="ends"),
         SecrecyInherited(entry=ID, audience="self", confidential=False),
         LinkAnswered(entry=ID, other=ID, holds=False),
-        TaskMarked(project="p", room="r1", line="0123456789ab", is_done=False),
         ResultRemembered(project="trip", room="r1", text="Decided: a."),
         Erased(),
     ]
@@ -171,6 +173,9 @@ def list_project_events() -> list[JournalEvent]:
         SentencesWithheld(person="ana", cause=ID, fingerprints=["ab"]),
         MessagePosted(message=Message(id=ID, person="ana", text="Hi"), by="ana"),
         MessageWithdrawn(message=ID, by=None),
-        TaskMarked(project="p", room="r1", line="0123456789ab", is_done=True),
+        make_amendment("r1", "Dinner", "We eat soup.", at=AT),
+        LineMarked(line="r1-1", mark="moved", member="ana", day=AT.date()),
+        MemberLeft(member="ben"),
+        DecisionChallenged(decision="r1", room="r2"),
         QuestionRaised(message=ID, room="r1"),
     ]

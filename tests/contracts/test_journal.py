@@ -1,6 +1,7 @@
 """The `Journal` and `Leases` contracts, on external Postgres, embedded Postgres and in memory."""
 
 import asyncio
+from collections import Counter
 from collections.abc import AsyncIterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
@@ -14,7 +15,8 @@ from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
 from parley.clock import FixedClock
-from parley.errors import ClosingConflict, Fenced
+from parley.errors import ClosingConflict, Fenced, PlanConflict
+from parley.events.project import DecisionChallenged, LedgerEvent, LineMarked, MemberLeft, NoteAdded
 from parley.events.room import ResultReached, Submitted
 from parley.identity import derive_id
 from parley.journal import NewEvent, StoredEvent
@@ -25,6 +27,7 @@ from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from tests.contracts.journal_events import OCCURRED_AT, event, event_of, new_stream
 from tests.contracts.sample_events import list_room_events
 from tests.fakes.events import make_chunk
+from tests.ledgers import make_amendment
 from tests.stores_fixtures import new_database
 
 NOW = datetime(2026, 6, 1, 9, 0, tzinfo=UTC)
@@ -195,6 +198,35 @@ async def test_of_a_vote_and_a_closing_that_cross_only_one_is_stored(adapter: Ad
         results = await asyncio.gather(*appends, return_exceptions=True)
         assert {type(outcome) for outcome in results} == {list, ClosingConflict}
         assert await adapter.journal.head(stream) == 2
+
+
+LEDGER_ENTRIES = [
+    make_amendment("r1", "Dinner", "We eat soup.", at=NOW),
+    LineMarked(line="r1-1", mark="done"),
+    MemberLeft(member="ana"),
+    DecisionChallenged(decision="r1", room="r2"),
+]
+
+
+@pytest.mark.parametrize("entry", LEDGER_ENTRIES, ids=lambda entry: entry.kind)
+async def test_of_entries_against_the_same_plan_only_one_is_stored(journal: Journal, entry: LedgerEvent) -> None:
+    project = new_stream("project")
+    twin = new_stream()
+    checked = entry.replace(checked_version=0)
+    appends = (journal.append([event(twin, key), event_of(project, key, checked)], "t") for key in "abc")
+
+    results = await asyncio.gather(*appends, return_exceptions=True)
+    assert Counter(map(type, results)) == {list: 1, PlanConflict: 2}
+    assert (await journal.head(project), await journal.head(twin)) == (1, 1)
+
+
+async def test_neither_a_note_nor_a_retry_conflicts_with_the_plan(journal: Journal) -> None:
+    stream = new_stream("project")
+    first = event_of(stream, "first", MemberLeft(member="ana", checked_version=0))
+    second = event_of(stream, "second", MemberLeft(member="ben", checked_version=1))
+    for new in (first, event_of(stream, "note", NoteAdded(text="Hi", by="ana")), second, first):
+        await journal.append([new], "t")
+    assert [stored.key for stored in await journal.read(stream)] == ["first", "note", "second"]
 
 
 async def test_each_locked_append_sees_those_before_it(journal: LockingJournal) -> None:

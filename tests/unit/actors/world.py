@@ -1,10 +1,9 @@
 """In-memory twins in one project, with real parsing and rooms but fake projections."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
-from typing import Any, cast
-from unittest.mock import Mock
+from typing import Any, cast, override
 
 from actors.dependencies import Principal, TwinDependencies
 from actors.twin import Twin
@@ -26,11 +25,12 @@ from negotiation.shared.turns import PlainTeam
 from parley.chat import ChatToken
 from parley.clock import FixedClock
 from parley.events import JournalEvent
-from parley.events.project import NoteAdded
+from parley.events.project import NoteAdded, PlanAmended
 from parley.identity import project_address, project_group, twin_address
 from parley.journal import NewEvent
+from parley.ledger import Ledger, read_ledger
 from parley.people import Project
-from parley.plan import DecidedRoom, ProjectPlan, derive_plan
+from parley.plan import ProjectPlan
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
 from parley.profile.extraction import Author
@@ -42,12 +42,12 @@ from scenarios.volatile_journal import VolatileLeases
 from scenarios.volatile_twin import Discard, VolatileMemoryStore
 from serving.jobs import build_answerer, build_extractor, build_matcher, build_twin_jobs
 from serving.plan_store import PlanStore
-from serving.room_index import ListedRoom
 from tests.encoders import remembering_embedder
 from tests.fakes.events import make_stated
 from tests.fakes.project_journal import ProjectJournal
 from tests.fakes.scripted import ScriptedLlm
 from tests.file_events import build_file_events
+from tests.ledgers import append_entry
 from tests.profiles import make_entry
 from tests.room_configs import configure_room
 from tests.unit.parsers.builders import NOW, four_letter_pieces, make_parse_options
@@ -88,6 +88,14 @@ class FakeGraph:
         return len(removed)
 
 
+class _UncachedPlanStore(PlanStore):
+    """Reads its ledgers from a journal in memory."""
+
+    @override
+    async def _load_ledger(self, project: str) -> Ledger:
+        return await read_ledger(self.journal, project)
+
+
 class TwinWorld:
     """People in one project. The scripted `llm` does every job of their twins.
 
@@ -114,6 +122,7 @@ class TwinWorld:
         embedder = CachingEmbedder(remembering_embedder())
         self.memory_store = VolatileMemoryStore(embedder)
         self.graph = FakeGraph()
+        self.plans = _UncachedPlanStore(cast(Any, self.journal), self.clock, cast(Any, self.graph))
         self.model = model
         self.dependencies = TwinDependencies(
             journal=self.journal,
@@ -125,6 +134,7 @@ class TwinWorld:
             embedder=embedder,
             people=self,
             rooms=Rooms(self.journal, self.clock),
+            find_decisions=self.plans.find_for_chat,
             clock=self.clock,
             publish=self._publish,
             extractor=build_extractor(llm),
@@ -244,16 +254,13 @@ class TwinWorld:
             await twin.memory.observe([])
         return answers
 
-    def set_plan(self, rooms: Sequence[DecidedRoom]) -> None:
-        """Give the project the plan that follows from these rooms."""
+    async def amend_plan(self, *amendments: PlanAmended) -> None:
+        """Enter decisions in the project's plan, each at the time when it was made."""
+        for amendment in amendments:
+            await append_entry(self.journal, PROJECT, amendment, amendment.decision.decided_at)
 
-        class SetReader(PlanStore):
-            async def load(self, project: str, as_of: datetime | None = None) -> ProjectPlan:
-                then = [room for room in rooms if as_of is None or room.closings[-1].at <= as_of]
-                return derive_plan(then, {}, ("ana", "ben"), as_of or self.clock.now())
-
-        reader = SetReader(Mock(), Mock(), self.clock, self.graph)
-        self.dependencies = replace(self.dependencies, find_decisions=reader.find_for_chat)
+    async def read_plan(self) -> ProjectPlan:
+        return await self.plans.load(PROJECT)
 
     async def decide(self, question: str, *options: str) -> list[str]:
         """Run a room with everybody, and return the text of its messages."""
@@ -268,7 +275,5 @@ class TwinWorld:
         events = await self.journal.read("room/r1")
         names = {uid: name_or_default(name, uid) for uid, name in self.names.items()}
         await self.graph.put_facts(build_project_facts(PROJECT, events, names))
-        listed = ListedRoom.from_events(events)
-        self.set_plan([DecidedRoom(listed.title, listed.evidence_id, listed.closings)])
         assert {fact.group for fact in self.graph.stored} >= {project_group(PROJECT)}
         return [message.text for message in RoomHistory(events).conversation.list_messages()]

@@ -7,9 +7,8 @@ import pytest
 
 from actors.profile.selection import select_for_project
 from actors.profile.validity import resolve_entries
-from parley.events.project import TaskMarked
-from parley.journal import NewEvent
-from parley.plan import list_plan_lines
+from parley.events.project import LineMarked
+from parley.plan import LineMark
 from parley.profile.agenda import check_interval
 from parley.profile.calendars import Booking, Busy, KnownBusy
 from parley.profile.entries import Profile, ProfileEntry
@@ -21,6 +20,8 @@ from parley.rooms.requests import ListRequest
 from parley.rooms.submissions import CloseRequested
 from parley.schedule import Interval, Period, Recurrence, load_zone
 from tests.fakes.events import make_time_booked
+from tests.ledgers import append_entry
+from tests.unit.actors.world import PROJECT
 from tests.unit.negotiation.task_plans import task
 from tests.unit.privacy.group import Group, add_entry
 
@@ -161,8 +162,7 @@ async def test_a_closed_plan_keeps_its_hours() -> None:
 
 
 async def find_line(group: Group, room: str) -> str:
-    history = await group.get_history(room)
-    [line] = list_plan_lines(history.get_config().question, history.decision.result.adopted)
+    [line] = (await group.world.read_plan()).find_decision(room).lines
     return line.id
 
 
@@ -177,16 +177,13 @@ async def test_a_room_takes_over_the_hours_of_the_task_that_it_ends() -> None:
     assert not await fits(group, await plan(group, "roof", 5))
 
 
-@pytest.mark.parametrize("marks", [[True], [True, False]])
-async def test_a_task_takes_no_hours_while_it_is_done(marks: list[bool]) -> None:
+@pytest.mark.parametrize("marks", [["done"], ["done", "open"]])
+async def test_a_task_takes_no_hours_while_it_is_done(marks: list[LineMark]) -> None:
     group = await gather(10)
-    room = await plan(group, "backend", 20)
-    line = await find_line(group, room)
+    line = await find_line(group, await plan(group, "backend", 20))
 
-    for number, is_done in enumerate(marks):
+    for mark in marks:
         before = await group.twins["ana"].digest_limits()
-        mark = TaskMarked(project="p", room=room, line=line, is_done=is_done)
-        new = NewEvent(stream="twin/ana", key=f"mark:{number}", occurred_at=NOW, event=mark)
-        await group.world.journal.append([new], "t")
+        await append_entry(group.world.journal, PROJECT, LineMarked(line=line, mark=mark, member="ana"), NOW)
         assert await group.twins["ana"].digest_limits() != before, "so that open rooms check again"
-    assert await fits(group, await plan(group, "backend tests", 5)) == marks[-1]
+    assert await fits(group, await plan(group, "backend tests", 5)) == (marks[-1] == "done")

@@ -6,7 +6,6 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from parley.events.project import TaskMarked
 from parley.events.twin import TwinEvent
 from parley.journal import NewEvent
 from parley.rooms.question import RoomQuestion
@@ -36,7 +35,7 @@ def make_twin(*booked: str, kind: type[ScriptedTwin] = BookedTwin) -> ScriptedTw
     return kind("ana", {"10": 5, "15": 4}, frozenset(booked))
 
 
-async def project(harness: RoomHarness, event: TwinEvent, *booked: str, stream: str = "twin/ana") -> bool:
+async def project(harness: RoomHarness, event: TwinEvent, *booked: str) -> bool:
     """Project an event now that Ana is free at all but the `booked` times. Return whether it requests a recount."""
 
     class Journal:
@@ -47,7 +46,7 @@ async def project(harness: RoomHarness, event: TwinEvent, *booked: str, stream: 
         async def find_rooms(self, query: str, **_: object) -> list[str]:
             return ["room/r1"]
 
-    new = NewEvent(stream=stream, key="1", occurred_at=OPENED_AT, event=event)
+    new = NewEvent(stream="twin/ana", key="1", occurred_at=OPENED_AT, event=event)
     scheduler = RecountScheduler(
         cast(Any, Journal()), harness.clock, lambda _: make_handle(make_twin(*booked)), AsyncMock()
     )
@@ -83,10 +82,3 @@ async def test_only_an_open_room_is_recounted(harness: RoomHarness, is_open: boo
 async def test_news_that_changes_no_verdict_causes_no_recount(harness: RoomHarness) -> None:
     await harness.room(make_twin("10")).run()
     assert not await project(harness, make_time_booked(room="other", slots=[]), "10")
-
-
-@pytest.mark.parametrize("stream", ["twin/ana", "project/ana"])
-async def test_the_twins_copy_of_a_tasks_mark_causes_a_recount(harness: RoomHarness, stream: str) -> None:
-    await harness.room(make_twin("10")).run()
-    mark = TaskMarked(project="ana", room="other", line="line", is_done=True)
-    assert await project(harness, mark, stream=stream) is (stream == "twin/ana")
