@@ -47,6 +47,7 @@ class RoomRequest(RoomTerms):
     project: str
     question: str
     participants: tuple[str, ...]
+    timezone: str | None = None  # of whoever asks; default: the commonest among the participants
     title: str | None = None  # default: the parser's
     lists: tuple[ListRequest, ...] = ()
     topics: tuple[Topic, ...] | None = None  # default: the parser's

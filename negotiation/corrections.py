@@ -13,9 +13,13 @@ from parley.rooms.requests import ListRequest
 
 
 async def read_correction(
-    config: RoomConfig, lists: Sequence[ListRequest], parser: QuestionParser
+    config: RoomConfig, lists: Sequence[ListRequest], parser: QuestionParser, timezone: str | None = None
 ) -> tuple[OptionList, ...]:
-    """Return the lists that an organiser puts in place of a room's. Raises RequestError if they are invalid (400)."""
+    """Return the lists that an organiser puts in place of a room's. Raises RequestError if they are invalid (400).
+
+    Args:
+        timezone: The IANA zone of whoever wrote them, if it is not the room's.
+    """
     if not lists:
         return ()
 
@@ -25,10 +29,10 @@ async def read_correction(
         lists=tuple(_keep_unchanged(given, question.lists) for given in lists),
         participants={person: question.get_name(person) for person in question.participants},
         asked_at=question.asked_at,
-        timezone=question.timezone,
+        timezone=timezone or question.timezone,
         description="" if question.admits_guests else question.description,
     )
-    parsed = await parser.parse(request)
+    parsed = (await parser.parse(request)).move_days(question.zone)
     has_days = any(task.days for option in question.options for task in option.facts.tasks)
     return prepare_lists(parsed.lists, question.period if has_days else None, request)
 

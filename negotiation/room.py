@@ -22,7 +22,7 @@ from negotiation.debate.rounds import DebateRound
 from negotiation.poll.rounds import PollRound
 from negotiation.shared.deadline import find_llm_time, is_closing
 from negotiation.shared.journal import RoomJournal, RoomSuspended, RoundSuperseded, is_transient
-from negotiation.shared.panel import ActivateTwin, Panel, ProjectRecords, RoundContext
+from negotiation.shared.panel import ActivateTwin, LoadZones, Panel, ProjectRecords, RoundContext
 from negotiation.shared.parsing.interface import QuestionParser
 from negotiation.shared.turns import Chat, ChatTeam
 from negotiation.summary import summarise_room
@@ -54,6 +54,7 @@ class Room:
         learner: Lets twins learn that their people agreed to what a debate adopts.
         project: Supplies the project's current context and its earlier rooms.
         load_twins: Takes person IDs, and supplies the `participants` anew for each round.
+        load_zones: Tells the mediator whose clock it is when a member abroad names an hour.
         activate_twin: Loads a twin before it is first asked, so that its start does not count as a late answer.
         is_llm_available: Set if the twins use an LLM. Tells whether a count that met an outage is worth repeating.
         find_wake: Tells when the server last started or woke, after which people get time to answer.
@@ -71,6 +72,7 @@ class Room:
         project: ProjectRecords | None = None,
         learner: Learner | None = None,
         load_twins: Callable[[Iterable[str]], Awaitable[Mapping[str, Participant]]] | None = None,
+        load_zones: LoadZones | None = None,
         activate_twin: ActivateTwin | None = None,
         is_llm_available: Callable[[], Awaitable[bool]] | None = None,
         find_wake: FindWake | None = None,
@@ -83,7 +85,7 @@ class Room:
         self._mediator = mediator
         self._parser = parser
         self._learner = learner
-        self._context = RoundContext(journal, project)
+        self._context = RoundContext(journal, project, load_zones)
         self._load_twins = load_twins
         self._activate_twin = activate_twin
         self._is_llm_available = is_llm_available

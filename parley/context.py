@@ -92,6 +92,7 @@ class ProjectBriefing(Value):
         plan_version: The `PlanLine.version` of the latest change to its `decisions`, or 0.
         done_tasks: Those that were finished last.
         concessions: Who gave up what in its latest debates, newest first.
+        zones: By person ID, the IANA zone of each participant who does not live in the room's.
         sources: The journal IDs of all of these, by which an erasure finds the rooms that may repeat them.
     """
 
@@ -102,6 +103,7 @@ class ProjectBriefing(Value):
     plan_version: int = 0
     done_tasks: tuple[str, ...] = ()
     concessions: tuple[str, ...] = ()
+    zones: dict[str, str] = Field(default_factory=dict)
     sources: tuple[str, ...] = ()
 
     @property

@@ -118,6 +118,7 @@ def _present_briefing(briefing: Briefing) -> dict[str, object]:
     standing_ends = briefing.standing.resolution.ends if briefing.standing else ()
     return _present_question(question) | {
         "today": _describe_day(question, briefing.now),
+        "own_hours_are_in_zone": {question.get_name(person): zone for person, zone in project.zones.items()},
         "organiser": question.names.get(question.opened_by or ""),
         "project": _drop_empty({"notes": project.notes, "conversation": project.conversation}),
         "earlier": _drop_empty({"concessions": project.concessions, "done_tasks": project.done_tasks}),

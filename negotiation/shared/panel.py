@@ -41,6 +41,8 @@ _MAX_IDEAS = 5  # of one twin for one list
 MAX_RENEWALS = 3  # An import can bring new limits faster than its twin judges.
 
 type ActivateTwin = Callable[[str], Awaitable[None]]
+type LoadZones = Callable[[Sequence[str]], Awaitable[Mapping[str, str]]]
+"""Takes person IDs, and returns the IANA zone of each."""
 
 
 class ProjectRecords(Protocol):
@@ -64,12 +66,15 @@ class RoundContext:
 
     journal: RoomJournal
     project: ProjectRecords | None = None
+    load_zones: LoadZones | None = None
     briefing: ProjectBriefing = field(default_factory=ProjectBriefing)
 
     async def load(self) -> None:
         """Load the briefing, and journal the budgets if they have changed."""
         config = self.journal.history.get_config(self.journal.history.current)
-        self.briefing = await self._load_briefing()
+        zones = await self.load_zones(config.question.participants) if self.load_zones else {}
+        abroad = {person: zone for person, zone in zones.items() if zone != config.question.timezone}
+        self.briefing = (await self._load_briefing()).replace(zones=abroad)
         if self.project is None:
             return
 

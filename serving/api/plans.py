@@ -14,7 +14,7 @@ from parley.rooms.config import DEFAULT_WAIT, MAX_PARTICIPANTS, RoomConfig, chec
 from parley.rooms.submissions import DeadlineChanged, PlanSubmitted
 from parley.schedule import Timestamp
 from serving.api.operation import operation, route
-from serving.api.room_setup import configure_room, require_endable, require_group
+from serving.api.room_setup import configure_room, find_zone, require_endable, require_group
 from serving.api.rooms import RoomOut, SubmissionOut, create_room, present_opened
 from serving.api.schema import FreeText, Schema, Uid
 from serving.auth.access import Access
@@ -112,7 +112,7 @@ async def submit_plan(services: Services, access: Access, body: PlanIn, idempote
         raise RequestError("Checking a proposal needs an LLM, and this server has none.", 409, advice)
 
     plan = body.to_submission()
-    configure = partial(_configure_plan, body, services)
+    configure = partial(_configure_plan, body, services, access)
     return present_opened(await create_room(body, configure, services, access, idempotency_key, plan=plan))
 
 
@@ -152,10 +152,11 @@ async def _require_plan(room: str, services: Services, advice: str) -> RoomConfi
     return config
 
 
-async def _configure_plan(body: PlanIn, services: Services, room: str) -> RoomConfig:
+async def _configure_plan(body: PlanIn, services: Services, access: Access, room: str) -> RoomConfig:
     """Build the configuration of a planner's room, under the ID `room`. Raises RequestError (400, 404, 409, 422)."""
     people = body.participants or (await services.adapters.registry.get_project(body.project)).members
     request = require_group(RoomRequest(project=body.project, question=body.title, participants=tuple(people)))
     await require_endable(body.project, body.ends, people, services)
-    config = await configure_room(room, request.replace(mode="debate"), PlanParser(), services)
+    request = request.replace(mode="debate", timezone=await find_zone(access.caller.person, services))
+    config = await configure_room(room, request, PlanParser(), services)
     return config.replace(is_plan=True, read_by="planner")

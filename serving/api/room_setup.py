@@ -12,6 +12,8 @@ from negotiation.config import (
     make_parse_request,
 )
 from negotiation.shared.parsing.interface import QuestionParser
+from negotiation.view import RoomState
+from parley.description import describe_zone
 from parley.errors import RequestError
 from parley.plan import ProjectPlan
 from parley.rooms.config import RoomConfig
@@ -39,6 +41,23 @@ async def configure_room(room: str, request: RoomRequest, parser: QuestionParser
     config = build_room_config(request, environment, parsed)
     context = config.question.project_context.replace(budgets=await services.context.load_budgets(request.project))
     return config.replace(question=config.question.with_context(context))
+
+
+async def find_zone(person: str | None, services: Services) -> str | None:
+    """Return the IANA zone in which a person's days and hours are read. A program has none."""
+    return (await services.adapters.registry.get_person(person)).timezone if person else None
+
+
+async def name_zone(state: RoomState, services: Services) -> str:
+    """Return a sentence that names a room's time zone, or "" if it involves no time or all its people live there."""
+    question = state.config.question
+    proposal = state.debate.proposal if state.debate else None
+    if not (question.period or (proposal and proposal.facts.meetings)):
+        return ""
+
+    people = await services.adapters.registry.list_people(list(question.participants))
+    is_shared = all(person.timezone == question.timezone for person in people)
+    return "" if is_shared else f"Times are those of {describe_zone(question.timezone)}."
 
 
 def require_group(request: RoomRequest) -> RoomRequest:
@@ -95,7 +114,7 @@ async def list_challengeable(plan: ProjectPlan, project: str, person: str | None
 
 
 async def _load_environment(room: str, request: RoomRequest, services: Services) -> RoomEnvironment:
-    """Load what a new room needs: people's names, their commonest time zone, the project's notes and time limits.
+    """Load what a new room needs: people's names, its time zone, the project's notes and time limits.
 
     Raises:
         RequestError: A participant is unknown (404), or is neither a member nor a guest (422).
@@ -119,7 +138,7 @@ async def _load_environment(room: str, request: RoomRequest, services: Services)
         room=room,
         names={uid: known[uid].name for uid in (*project.members, *request.guests) if uid in known},
         asked_at=adapters.clock.now(),
-        timezone=mode(zones),
+        timezone=request.timezone or mode(zones),
         context=(*notes, description, project.title) if description else (*notes, project.title),
         description=description,
         answer_s=services.settings.room.answer_s,

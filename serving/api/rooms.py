@@ -41,7 +41,7 @@ from parley.rooms.submissions import PlanSubmitted
 from parley.schedule import Period, Timestamp
 from parley.system.log import bind_scope
 from serving.api.operation import operation, route
-from serving.api.room_setup import configure_room, list_challengeable, require_group
+from serving.api.room_setup import configure_room, find_zone, list_challengeable, name_zone, require_group
 from serving.api.schema import FreeText, Offset, PageSize, Schema, StreamEvent, Uid
 from serving.api.submissions.seats import seat_latecomers
 from serving.auth.access import Access
@@ -292,6 +292,7 @@ async def _configure(
         people = [person for person in earlier.participants if person in people or person in guests]
         fields["admits_guests"] |= earlier.admits_guests
 
+    fields["timezone"] = await find_zone(access.caller.person, services)
     request = RoomRequest(
         **fields, participants=tuple(people), guests=tuple(guests), rules=body.rules, lists=tuple(body.lists or ())
     )
@@ -674,12 +675,13 @@ async def get_record_markdown(services: Services, access: Access, id: Uid) -> st
     state = (await load_room(id, services, access)).build_state()
     proposal = state.debate and state.debate.proposal
     ends = await name_lines(state.project, [line.id for line in proposal.ends], id, services) if proposal else []
+    record = state.record.replace(byline=f"{state.record.byline} {await name_zone(state, services)}")
     if not ends:
-        return format_markdown(state.record)
+        return format_markdown(record)
 
     title = "This would have ended" if state.status == "closed" and not state.winner else "This ends"
     section = RecordSection(name="decision", title=title, lines=tuple(line.describe() for line in ends))
-    return format_markdown(state.record.replace(sections=(section,)))
+    return format_markdown(record.replace(sections=(section,)))
 
 
 @route("GET /rooms", errors=[404])

@@ -150,6 +150,7 @@ async def _repeat_question(
     return request.replace(
         question=config.question.text,
         lists=tuple(map(restate_list, config.question.lists)),
+        timezone=config.question.timezone,
         topics=config.question.topics,
         optional=tuple(uid for uid in config.optional if uid in request.participants),
         mode=config.mode,

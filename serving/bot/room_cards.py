@@ -19,6 +19,7 @@ from parley.rooms.public_poll import Answer, BallotRow
 from serving.api.calendars import get_room_calendar
 from serving.api.participants import OwnBallot, get_ballot, present_ballot
 from serving.api.reports import describe_votes
+from serving.api.room_setup import name_zone
 from serving.api.rooms import get_room_details, list_rooms, name_ended, name_lines
 from serving.auth.tokens import OWNER
 from serving.bot.context import BotMember, ChatBot
@@ -98,7 +99,7 @@ async def show_own_room(member: BotMember, room: str) -> None:
         if is_in_group:
             cards[f"{key} {_identify_edition(state, withdrawal)}"] = card
         else:
-            cards = await _build_cards(member.bot, state, withdrawal, {key: card}, ("remark", room))
+            cards = await _build_cards(member.bot, state, withdrawal, {key: card}, ("remark", room), is_direct=True)
         if own and own.notice:
             notice = Card([Titled(state.title, own.notice)], on_reply=("remark", room))
             cards[f"notice {notice.digest}"] = notice
@@ -160,14 +161,25 @@ async def _find_own_state(member: BotMember, room: str) -> RoomState | None:
 
 
 async def _build_cards(
-    bot: ChatBot, state: RoomState, withdrawal: int, proposal: dict[str, Card], on_reply: BotAction
+    bot: ChatBot,
+    state: RoomState,
+    withdrawal: int,
+    proposal: dict[str, Card],
+    on_reply: BotAction,
+    *,
+    is_direct: bool = False,
 ) -> dict[str, Card]:
     """Build a room's messages for any chat, by key: the debate, the `proposal` or poll, and the decision."""
     edition = _identify_edition(state, withdrawal)
     debate = Card(_describe_debate(bot, state), on_reply=on_reply)
+    zone = await name_zone(state, bot.services)
+    if zone and is_direct:
+        zone += " Those under “Facts”, “For you” and on your ballot are in your own time zone."
+    proposal = {key: _add_note(card, zone) for key, card in proposal.items()}
+
     cards = {}
     if state.status == "closed":
-        decision = await _build_decision(bot, state, on_reply)
+        decision = _add_note(await _build_decision(bot, state, on_reply), zone)
         cards[f"decision {decision.digest}"] = decision
         if state.debate and state.winner:  # The decision repeats it, and on Matrix no edit takes its buttons away.
             proposal = {}
@@ -176,6 +188,11 @@ async def _build_cards(
         past = replace(card, buttons={}, on_reply=on_reply, is_past=True)
         cards[f"{key} {edition}"] = card if state.status == "open" else past
     return cards
+
+
+def _add_note(card: Card, note: str) -> Card:
+    """Return a card with a note at its end, unless either is empty."""
+    return replace(card, blocks=[*card.blocks, note]) if note and card.blocks else card
 
 
 def _identify_edition(state: RoomState, withdrawal: int) -> str:
@@ -256,7 +273,8 @@ async def _build_group_card(bot: ChatBot, view: RoomView, state: RoomState) -> C
     if state.poll:
         ends = await name_lines(state.project, view.config.question.project_context.ends, view.id, bot.services)
         ballot = present_ballot(view)
-        options = list_lines("Options", [_name_option(row) for row in ballot.rows])
+        has_zones = bool(await name_zone(state, bot.services))
+        options = list_lines("Options", [_name_option(row, with_times=has_zones) for row in ballot.rows])
         blocks = [*([options] if options and state.status == "open" else _describe_poll(state))]
         blocks.append(_strike_out(ends, state.poll.ends_heading))
         buttons = {} if view.config.is_secret else _list_option_buttons(state.room_id, ballot)
@@ -317,8 +335,12 @@ def _describe_poll(state: RoomState) -> list[Block]:
     return [*blocks, "\n".join(describe_votes(state))]
 
 
-def _name_option(row: BallotRow) -> str:
-    return f"{row.option.label} (ruled out)" if row.ruled_out else row.option.label
+def _name_option(row: BallotRow, *, with_times: bool) -> str:
+    """Return an option's label. Where zones differ, it needs its times, since a label is on its writer's clock."""
+    meetings = zip(row.option.facts.meetings, row.fact_lines, strict=False) if with_times else ()
+    notes = [line.removeprefix(f"{meeting.label}: ") for meeting, line in meetings]
+    notes += ["ruled out"] if row.ruled_out else []
+    return f"{row.option.label} ({'; '.join(notes)})" if notes else row.option.label
 
 
 def _list_option_buttons(room: str, ballot: OwnBallot) -> dict[str, BotAction]:
@@ -390,7 +412,12 @@ async def _build_ballot(member: BotMember, state: RoomState, *, has_options: boo
     if all(row.answer or row.suggested or row.in_doubt for row in ballot.rows):
         buttons["Looks right"] = ("accept", room, *ballot.option_ids)
     buttons[_DELEGATE] = ("delegate", room)
-    blocks = [state.title, _strike_out(state.poll.ends, state.poll.ends_heading), *_describe_ballot(ballot)]
+    has_zones = bool(await name_zone(state, member.bot.services))
+    blocks = [
+        state.title,
+        _strike_out(state.poll.ends, state.poll.ends_heading),
+        *_describe_ballot(ballot, with_times=has_zones),
+    ]
     return Card(blocks, buttons, ("mark_ballot", room, *ballot.option_ids))
 
 
@@ -411,11 +438,11 @@ def _describe_own_answer(own: OwnAnswer, proposal: ShownProposal) -> Iterator[Bl
         yield Titled(_TWIN_VIEWS[own.twin], "\n".join(own.reasons))
 
 
-def _describe_ballot(ballot: OwnBallot) -> list[Block]:
+def _describe_ballot(ballot: OwnBallot, *, with_times: bool) -> list[Block]:
     """Describe a person's ballot as numbered lines, and how to mark them."""
     lines = []
     for number, row in enumerate(ballot.rows, 1):
-        line = f"{number}. {_name_option(row)}"
+        line = f"{number}. {_name_option(row, with_times=with_times)}"
         if row.answer:
             line += f": {MARKS[row.answer]}"
         elif row.suggested:

@@ -4,7 +4,7 @@ import asyncio
 import logging
 import os
 import time
-from collections.abc import AsyncGenerator, Iterable
+from collections.abc import AsyncGenerator, Iterable, Sequence
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass
 from datetime import datetime
@@ -223,6 +223,7 @@ class HostedRoomFactory:
                 project=ProjectContextService(adapters),
                 learner=_build_learner(adapters),
                 load_twins=partial(_load_twins, adapters, twins, config),
+                load_zones=partial(_load_zones, adapters),
                 activate_twin=partial(_activate_twin, twins, config),
                 is_llm_available=partial(_is_llm_available, adapters, config) if adapters.model else None,
                 find_wake=partial(_find_wake, adapters),
@@ -263,6 +264,11 @@ async def _load_twins(
     """Return the twins of those people who may still read the room, by UID. The others' are never called."""
     readers = await SeatStore(adapters.postgres).list_readers(config.question.project, config.question.room)
     return {person: twins.twin(person) for person in people if person in readers}
+
+
+async def _load_zones(adapters: Adapters, people: Sequence[str]) -> dict[str, str]:
+    """Return these people's time zones, by UID."""
+    return {person.uid: person.timezone for person in await adapters.registry.list_people(list(people))}
 
 
 async def _activate_twin(twins: Directory, config: RoomConfig, person: str) -> None:

@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 from pydantic import Field
 
 from parley.attributes import Price, RoomRules, Topic
-from parley.options import Option, OptionList
+from parley.options import Meeting, Option, OptionList, make_option
 from parley.records import Value
 from parley.rooms.question import RoomQuestion
 from parley.rooms.requests import ListRequest
@@ -104,6 +104,24 @@ class ParsedQuestion(Value):
     def options(self) -> list[Option]:
         """The options of all its lists, in order."""
         return [option for listed in self.lists for option in listed.options]
+
+    def move_days(self, zone: ZoneInfo) -> "ParsedQuestion":
+        """Return it for a room in another `zone`. An hour stays the same moment, and a mere day the same date."""
+
+        def move(meeting: Meeting) -> Meeting:
+            if not meeting.is_whole_days(written := ZoneInfo(self.timezone)):
+                return meeting
+            start, end = (time.astimezone(written).replace(tzinfo=zone) for time in (meeting.start, meeting.end))
+            return meeting.replace(start=start, end=end)
+
+        lists = []
+        for listed in self.lists:
+            options = []
+            for option in listed.options:
+                facts = option.facts.replace(meetings=list(map(move, option.facts.meetings)))
+                options.append(make_option(option.text, facts))
+            lists.append(listed.replace(options=options))
+        return self.replace(lists=lists)
 
 
 class QuestionParser(Protocol):

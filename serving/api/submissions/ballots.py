@@ -9,7 +9,6 @@ from pydantic import ConfigDict, Field, model_validator
 
 from actors.twin import Twin
 from negotiation.commands import CastVote
-from negotiation.shared.parsing.interface import QuestionParser
 from parley.errors import LlmError, RequestError, VoteError
 from parley.identity import Title
 from parley.options import Option, make_option
@@ -52,17 +51,22 @@ class VoteIn(Schema):
             raise ValueError("give an option or scores, or else a ballot's answers or ideas")
         return self
 
-    async def read(self, person: str, question: RoomQuestion, parser: QuestionParser) -> CastVote:
+    async def read(self, person: str, question: RoomQuestion, services: Services) -> CastVote:
         """Return it as this person's vote on a question, with the facts of their ideas."""
-        ideas = dict(zip(self.ideas, await _read_ideas(list(self.ideas.values()), question, parser), strict=True))
+        options = await _read_ideas(list(self.ideas.values()), person, question, services)
+        ideas = dict(zip(self.ideas, options, strict=True))
         return CastVote(person, ideas=ideas, **self.model_dump(exclude={"ideas"}))
 
 
-async def _read_ideas(labels: Sequence[str], question: RoomQuestion, parser: QuestionParser) -> Sequence[Option]:
-    """Return an option for each label. If they cannot be read they have no facts, so that voting still works."""
+async def _read_ideas(
+    labels: Sequence[str], person: str, question: RoomQuestion, services: Services
+) -> Sequence[Option]:
+    """Return an option for each label, read in its person's zone. If that fails, they have no facts, so voting works."""
     if labels:
         with suppress(LlmError, RequestError):
-            return (await parser.parse_options(question.text, labels, question.asked_at, question.timezone)).options
+            timezone = (await services.adapters.registry.get_person(person)).timezone
+            parsed = await services.parser.parse_options(question.text, labels, question.asked_at, timezone)
+            return parsed.move_days(question.zone).options
     return list(map(make_option, labels))
 
 

@@ -18,6 +18,7 @@ from parley.rooms.submissions import (
     RoomCancelled,
 )
 from serving.api.operation import operation, route
+from serving.api.room_setup import find_zone
 from serving.api.rooms import SubmissionOut, identify_reader
 from serving.api.schema import Schema, Uid
 from serving.api.submissions.seats import seat_latecomers
@@ -86,7 +87,8 @@ async def change_room(services: Services, access: Access, id: Uid, body: RoomCha
     config = view.config
     if body.confirmed or body.lists is not None:
         await access.spend("rooms")
-        lists = await read_correction(config, body.lists, services.parser) if body.lists else ()
+        timezone = await find_zone(access.caller.person, services)
+        lists = await read_correction(config, body.lists or (), services.parser, timezone)
         await services.rooms.submit(id, ListsReviewed(lists=lists))
         await seat_latecomers(id, services)
         return describe_understanding(config.apply_review(lists))

@@ -48,7 +48,7 @@ async def take_seat(
     join = Joined(person=person, name=(await registry.get_person(person)).name, link=link.id)
     is_member = link.project in await registry.get_memberships(person)
     for_guests = "needed_if_full" if await services.links.admits_freely(link.id) else "needed"
-    vote = await body.read(person, view.config.question, services.parser) if body else None
+    vote = await body.read(person, view.config.question, services) if body else None
     agreement = Agreed(person=person, proposal=agree) if agree else None
     command = TakeSeat(join, "not_needed" if is_member else for_guests, vote or agreement)
 
@@ -85,7 +85,7 @@ async def _approve(question: RoomQuestion, request: SeatRequest, services: Servi
     join = Joined(person=person.uid, name=person.name, link=request.link)
     vote = None
     with suppress(ValidationError):  # They gave none, or in a form that is no longer taken. The room asks them.
-        vote = await VoteIn.model_validate_json(request.vote or "").read(person.uid, question, services.parser)
+        vote = await VoteIn.model_validate_json(request.vote or "").read(person.uid, question, services)
     await services.rooms.submit(question.room, TakeSeat(join, "given", vote, request.seen_version))
 
 

@@ -98,7 +98,7 @@ async def cast_vote(services: Services, access: Access, id: Uid, uid: Uid, body:
     config = (await services.rooms.view(id)).config
     if body.ideas:  # An LLM may have to read them.
         await access.spend("comments")
-    command = await body.read(uid, config.question, services.parser)
+    command = await body.read(uid, config.question, services)
     try:
         receipt = await services.rooms.submit(id, command)
     except NotSeated:
