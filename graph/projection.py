@@ -91,7 +91,7 @@ def build_personal_facts(person: str, name: str, events: Iterable[StoredEvent]) 
             case Corrected(statements=corrected):
                 for id, statement in corrected.items():
                     facts.append(_build_statement_fact(owner, id, statement))
-            case AppointmentImported(busy=busy) if event.reading != "free":
+            case AppointmentImported(busy=busy) if event.reading not in ("free", "deadline"):
                 facts.append(_build_busy_fact(owner, stored, busy))
             case CalendarCovered(live_id=None):  # A live one can become stale.
                 facts.append(_build_free_fact(owner, stored, event))

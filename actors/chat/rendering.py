@@ -113,6 +113,7 @@ def select_evidence(request: AnswerRequest, max_tokens: int) -> list[EvidenceIte
     values = map(_present_value, request.profile.value_summary)
     items += _take_within(values, max_tokens * _VALUE_SHARE)
     items += _present_calendar(request, max_tokens * _CALENDAR_SHARE)
+    items += _take_within(_present_deadlines(request), max_tokens * _CALENDAR_SHARE / 2)
     items += _take_within(_present_decisions(request), max_tokens * _DECISION_SHARE)
 
     space = min(searched_tokens * _PASSAGE_SHARE, max_tokens - sum(item.tokens for item in items))
@@ -345,6 +346,18 @@ def _present_calendar(request: AnswerRequest, tokens: float) -> list[EvidenceIte
     if omitted:
         note += f", but appointments from {format_day(min(omitted).astimezone(request.zone))} on are not all listed"
     return [*items, *_take_within(_present_coverage(request, note), tokens)]
+
+
+def _present_deadlines(request: AnswerRequest) -> Iterator[EvidenceItem]:
+    """Yield the open tasks of the owner's calendars, each once, those nearest to today first. A guest gets none."""
+    nearest: dict[str, KnownBusy] = {}
+    for known in sorted(request.profile.deadlines, key=lambda known: abs(known.busy.start - request.now)):
+        nearest.setdefault(known.busy.title, known)
+
+    for title, known in nearest.items() if request.is_owner else ():
+        due = format_day(known.busy.start.date())
+        evidence = cite_appointment(known, request.zone).replace(quote=f"a task is due on {due}")
+        yield EvidenceItem(evidence, _CALENDAR, encode_line({"open task": title[:_MAX_QUOTE_CHARS], "due": due}))
 
 
 def _present_series(dates: Sequence[KnownBusy], request: AnswerRequest) -> EvidenceItem:

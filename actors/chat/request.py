@@ -141,6 +141,7 @@ class _View:
             timezone=profile.timezone,
             entries=entries,
             busy=profile.busy,
+            deadlines=profile.deadlines,
             calendars=profile.calendars,
             decisions=profile.decisions,
             corrected=profile.corrected,

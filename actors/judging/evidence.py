@@ -31,6 +31,7 @@ DEBATE_CHARS = 16_000
 MAX_QUOTE_CHARS = 400
 MAX_TEXT_CHARS = 2_000
 
+_BEFORE_DEADLINE = timedelta(days=2)  # in which a person may need their time for it
 _SECOND = timedelta(seconds=1)
 
 
@@ -231,7 +232,10 @@ def _present_choice(id: str, decision: OwnChoice, timezone: str) -> PromptEviden
 
 
 def _present_calendar(request: MatchRequest, times: Sequence[Interval]) -> Iterator[PromptEvidence]:
-    """Yield as evidence the appointments on the days of these times, and those of which the mediator was told."""
+    """Yield as evidence the appointments on the days of these times, and those of which the mediator was told.
+
+    Then come the person's own tasks that are due on those days or just after.
+    """
     question = request.question
     zone = question.zone
     dates = {(time.start.astimezone(zone).date(), (time.end - _SECOND).astimezone(zone).date()) for time in times}
@@ -243,6 +247,12 @@ def _present_calendar(request: MatchRequest, times: Sequence[Interval]) -> Itera
             end = _format_time(busy.end, question.timezone)
             title = mask_text(busy.title)[:MAX_QUOTE_CHARS]
             yield PromptEvidence((known.evidence_id,), {"appointment": title, "start": start, "end": end})
+
+    for known in request.profile.deadlines:
+        due = known.busy
+        if any(day.start < due.end and due.start < day.end + _BEFORE_DEADLINE for day in days):
+            title = mask_text(due.title)[:MAX_QUOTE_CHARS]
+            yield PromptEvidence((known.evidence_id,), {"their_open_task": title, "due": f"{due.start:%a %Y-%m-%d}"})
 
 
 def _take_within(sources: Iterable[PromptEvidence], budget: float) -> list[PromptEvidence]:

@@ -128,6 +128,7 @@ class DisclosurePolicy:
             entries=tuple(self._narrow(entry) for entry in profile.entries if entry.id not in unused),
             busy=list_competing(profile.busy, state.bookings, self._question) if self._question else profile.busy,
             plans=select_other_duties(state.bookings, self._question) if self._question else {},
+            deadlines=profile.deadlines,
             calendars=profile.calendars,
             decisions={id: choice for id, choice in profile.decisions.items() if not choice.is_secret},
             corrected=profile.corrected,

@@ -328,12 +328,14 @@ class ProfileFold:
             return {entry_id: item for entry_id, item in items.items() if is_visible(entry_id)}
 
         state = self.state
+        appointments = self._list_appointments(is_visible)
         return Profile(
             person=self.person,
             name=self.name,
             timezone=self.timezone,
             entries=self._resolve(select(state.statements)),
-            busy=self._list_appointments(is_visible),
+            busy=tuple(known for known in appointments if not known.is_deadline),
+            deadlines=tuple(known for known in appointments if known.is_deadline),
             calendars=self._list_calendars(is_visible),
             decisions=dict(sorted(select(state.decisions).items(), key=lambda item: (item[1].at, item[0]))),
             corrected=select(state.corrected),
@@ -381,7 +383,7 @@ class ProfileFold:
         return tuple(sorted(visible, key=lambda calendar: (calendar.start, calendar.evidence_id)))
 
     def _list_appointments(self, is_visible: Callable[[str], bool]) -> tuple[KnownBusy, ...]:
-        """List the visible appointments and bookings by their start, without those that are no obstacle.
+        """List the visible appointments, deadlines and bookings by their start, without those that are no obstacle.
 
         A booking replaces its copies in calendars, which may be outdated. Whoever sees a calendar sees the times of all
         bookings, without their titles.
@@ -440,6 +442,7 @@ class ProfileFold:
                     repeats=repeats,
                     added_at=revision.read_at,
                     is_free=event.reading == "free",
+                    is_deadline=event.reading == "deadline",
                 )
             case TimeBooked(booking=booking):
                 self._add_booking(stored, booking)

@@ -25,7 +25,7 @@ from parley.settings import CalendarSettings
 
 logging.getLogger("caldav").setLevel(logging.CRITICAL + 1)  # Even its errors quote URLs and events.
 
-_COMPONENT = re.compile(r"(?ms)^BEGIN:(VEVENT|VTIMEZONE)\r?$.*?(?:^END:\1|\Z)")
+_COMPONENT = re.compile(r"(?ms)^BEGIN:(VEVENT|VTODO|VTIMEZONE)\r?$.*?(?:^END:\1|\Z)")
 _SESSION_S = 300
 
 
@@ -124,7 +124,9 @@ class _GuardedDavClient(DAVClient):
 
 
 def _find_calendars(client: Any, name: str) -> list[Any]:
-    """Return the calendar at the client's URL, or else the account's event calendars called `name` (all if empty).
+    """Return the calendar at the client's URL, or else the account's event calendars called `name`.
+
+    Without a name, those are all of them, and its lists of tasks.
 
     Raises `RejectedInputError` if there is none.
     """
@@ -134,10 +136,15 @@ def _find_calendars(client: Any, name: str) -> list[Any]:
         return [direct]
 
     everything = client.principal().get_calendars()
-    calendars = [calendar for calendar in everything if "VEVENT" in calendar.get_supported_components()]
+    calendars = _select_holding(everything, "VEVENT")
     if chosen := [calendar for calendar in calendars if not name or calendar.get_display_name() == name]:
-        return chosen
+        return chosen if name else everything
     raise RejectedInputError("not_found", "The account has no such calendar.", _advise_choice(calendars))
+
+
+def _select_holding(calendars: list[Any], component: str) -> list[Any]:
+    """Return the calendars that can hold a component, such as "VTODO"."""
+    return [calendar for calendar in calendars if component in calendar.get_supported_components()]
 
 
 def _advise_choice(calendars: list[Any]) -> str:
@@ -147,18 +154,21 @@ def _advise_choice(calendars: list[Any]) -> str:
 
 
 def _read_components(calendars: list[Any]) -> list[str]:
-    """Download the calendars' events and time zones as distinct, sorted iCalendar components."""
-    events = (event for calendar in calendars for event in calendar.get_events())
-    return sorted({found[0] for event in events for found in _COMPONENT.finditer(event.data)})
+    """Download the calendars' events, tasks and time zones as distinct, sorted iCalendar components."""
+    items = [event for calendar in _select_holding(calendars, "VEVENT") for event in calendar.get_events()]
+    for calendar in _select_holding(calendars, "VTODO"):
+        items += calendar.get_todos(include_completed=True)  # Otherwise it omits a task that was opened again.
+    return sorted({found[0] for item in items for found in _COMPONENT.finditer(item.data)})
 
 
 def _write_events(calendars: list[Any], person: str, events: Mapping[str, str]) -> None:
     """Add, update and delete the events written for a person, so that they equal `events` (iCalendar texts by UID).
 
     A property on each copy identifies its person and contents, so no state is kept and a retry is safe. Raises
-    `RejectedInputError` if there is more than one calendar.
+    `RejectedInputError` unless exactly one of the calendars takes events.
     """
-    if len(calendars) > 1:
+    calendars = _select_holding(calendars, "VEVENT")
+    if len(calendars) != 1:
         raise RejectedInputError("bad_connection", "Write-back needs a single calendar.", _advise_choice(calendars))
 
     calendar = calendars[0]

@@ -71,7 +71,7 @@ def build_snapshot(kind: str, name: str, text: str, cursor: Mapping[str, Any], n
 
     # Feeds may repeat their secret URL, and many reorder and restamp their events for every request.
     body = "\n".join(line for line in lines if not re.match(r"(?i)(METHOD|SOURCE|URL|X-ORIGINAL-URL)[:;]", line))
-    parts = sorted(re.split(r"(?:BEGIN|END):VEVENT", re.sub(r"(?m)^DTSTAMP.*\n", "", body)))
+    parts = sorted(re.split(r"(?:BEGIN|END):(?:VEVENT|VTODO)", re.sub(r"(?m)^DTSTAMP.*\n", "", body)))
     digest = hashlib.sha256(f"{now:%G-%V}{parts}".encode()).hexdigest()
 
     files: tuple[FetchedFile, ...] = ()

@@ -1,6 +1,7 @@
 """Build the journal events for the appointments of a calendar."""
 
 from datetime import UTC
+from functools import partial
 
 from ingestion.events.upload import UploadContext, build_event, shorten_key
 from ingestion.events.versions import hash_parts
@@ -12,11 +13,12 @@ from parley.records import Span
 
 
 def build_appointment_events(document: ParsedDocument, upload: UploadContext) -> list[NewEvent[AppointmentImported]]:
-    """Build an event for each busy or unknown time. Files that list the same appointment give it the same key."""
+    """Build an event for each busy or unknown time and each deadline. All files that list it give it one key."""
     if document.calendar is None:
         return []
-    events = (*document.events, *document.unknown_times)
-    return [_build_appointment(event, document.calendar.origin.id, upload) for event in events]
+    build = partial(_build_appointment, calendar=document.calendar.origin.id, upload=upload)
+    deadlines = [new.replace(event=new.event.replace(reading="deadline")) for new in map(build, document.deadlines)]
+    return [*map(build, (*document.events, *document.unknown_times)), *deadlines]
 
 
 def _build_appointment(event: CalendarEvent, calendar: str, upload: UploadContext) -> NewEvent[AppointmentImported]:

@@ -128,7 +128,7 @@ def summarize_contents(
         items: Tells which of the document's messages or posts the user wrote.
         events: The events from `build_document_events`.
     """
-    fields = len(document.events or document.cancelled) + len(document.stated)
+    fields = len((*document.events, *document.deadlines) or document.cancelled) + len(document.stated)
     written = sum(items.is_own(item) for item in document.items if item.kind != "repost")
     owned = written + (fields if items.authorship.owns_fields else 0)
     found = fields + len(document.items)

@@ -243,6 +243,7 @@ class ParsedDocument(Value):
         items: Individual messages or posts in text order. Empty for continuous text.
         stated: Facts from structured fields.
         events: Busy times of a calendar.
+        deadlines: The days on which a calendar's open tasks are due. They are no busy times.
         unknown_times: When the events that could not be read may take place.
         calendar: The interval that the calendar covers.
         cancelled: Cancelled events, in the form of `Cancellation.encoded`.
@@ -266,6 +267,7 @@ class ParsedDocument(Value):
     items: tuple[Item, ...] = ()
     stated: tuple[StructuredFact, ...] = ()
     events: tuple[CalendarEvent, ...] = ()
+    deadlines: tuple[CalendarEvent, ...] = ()
     unknown_times: tuple[CalendarEvent, ...] = ()
     calendar: CalendarWindow | None = None
     cancelled: tuple[tuple[str, str], ...] = ()

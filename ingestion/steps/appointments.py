@@ -21,13 +21,15 @@ type _Series = tuple[str, str]
 
 
 async def append_appointments(stores: IngestionStores, file: ParsedFile, progress: ProgressReporter) -> None:
-    """Journal the appointments and unknown times of a calendar. Other files have none."""
+    """Journal the appointments, unknown times and deadlines of a calendar. Other files have none."""
     appointments = build_appointment_events(file.document, file.upload)
     if not appointments:
         return
 
-    readings = await _read_coming(stores, file, appointments)
-    appointments = [_add_reading(new, readings.get(_identify(new))) for new in appointments]
+    readings = await _read_coming(stores, file, [new for new in appointments if new.event.reading is None])
+    appointments = [
+        new if new.event.reading else _add_reading(new, readings.get(_identify(new))) for new in appointments
+    ]
     for batch in batched(appointments, _EVENTS_PER_COMMIT):
         stored = await stores.journal.append(batch, file.job.transaction_id)
         progress.track(stored)
@@ -46,7 +48,7 @@ async def _read_coming(
     for new in sorted(appointments, key=lambda new: new.occurred_at):
         busy = new.event.busy
         known = earlier.get(new.key)
-        if isinstance(known, AppointmentImported) and known.reading:
+        if isinstance(known, AppointmentImported) and known.reading and known.reading != "deadline":
             readings[_identify(new)] = known.reading
         elif known is None and busy.title and busy.end > file.upload.uploaded_at:
             coming.setdefault(_identify(new), busy)

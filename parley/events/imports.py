@@ -234,14 +234,15 @@ class EntitiesFound(FileEvent):
 class AppointmentImported(ProjectScoped):
     """One occurrence of an event was read from the calendar with the ID `calendar`.
 
-    Its `reading` is None if no LLM has read it. It then counts as its calendar says.
+    Its `reading` is None if no LLM has read it. It then counts as its calendar says. A `deadline` is no event,
+    but the day on which an open task is due.
     """
 
     kind: Literal["appointment_imported"] = "appointment_imported"
     revision: Revision
     calendar: str
     busy: Busy
-    reading: AppointmentReading | None = None
+    reading: AppointmentReading | Literal["deadline"] | None = None
 
 
 class CalendarOrigin(Value):

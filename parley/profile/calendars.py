@@ -46,6 +46,7 @@ class KnownBusy(Value):
         repeats: It is one occurrence of a calendar's series.
         added_at: When it was imported. None for a booking.
         is_free: It was read as no obstacle, so no profile has it.
+        is_deadline: It is the day on which a task is due, and takes no time.
         lines: If it is booked, those of its `Slot`.
     """
 
@@ -56,6 +57,7 @@ class KnownBusy(Value):
     repeats: bool = False
     added_at: AwareDatetime | None = None
     is_free: bool = False
+    is_deadline: bool = False
     lines: tuple[str, ...] = ()
 
     def is_freed(self, gone: Collection[str]) -> bool:

@@ -361,6 +361,7 @@ class Profile(Value):
     Attributes:
         entries: Current and superseded entries, oldest first.
         busy: Calendar appointments, earliest first.
+        deadlines: The days on which the open tasks of their calendars are due, earliest first.
         plans: In a room, the work that other rooms have booked, by journal ID.
         calendars: The periods that calendars cover. Inside them, a time without an appointment is free.
         decisions: The person's own choices and votes by journal ID, oldest first.
@@ -376,6 +377,7 @@ class Profile(Value):
     timezone: str = "UTC"
     entries: tuple[ProfileEntry, ...] = ()
     busy: tuple[KnownBusy, ...] = ()
+    deadlines: tuple[KnownBusy, ...] = ()
     plans: dict[str, Booking] = Field(default_factory=dict)
     calendars: tuple[CalendarSpan, ...] = ()
     decisions: dict[str, OwnChoice] = Field(default_factory=dict)
@@ -386,9 +388,9 @@ class Profile(Value):
     titles: dict[str, str] = Field(default_factory=dict)
 
     def without_passages(self) -> "Profile":
-        """Return the profile without the text that no LLM has read: appointments' titles."""
+        """Return the profile without the text that no LLM has read: the titles of appointments and tasks."""
         busy = [known.replace(busy=known.busy.replace(title="")) for known in self.busy]
-        return self.replace(busy=tuple(busy))
+        return self.replace(busy=tuple(busy), deadlines=())
 
     @cached_property
     def current(self) -> tuple[ProfileEntry, ...]:

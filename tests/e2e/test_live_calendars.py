@@ -10,6 +10,10 @@ import httpx
 import pytest
 from icalendar import Calendar
 
+from ingestion.connectors.caldav import CalDavConnector
+from ingestion.parsers.registry import parse_file
+from parley.clock import FixedClock
+from parley.settings.ingestion import CalendarSettings
 from parley.system.processes import find_free_port
 from tests.e2e.agent_protocols import read_tool
 from tests.e2e.conftest import IngestionEnv
@@ -20,6 +24,7 @@ from tests.fakes.http_server import Answer
 from tests.fakes.scripted import Scenario, ScriptedLlm, entry
 from tests.integration.calendar_feeds import CHOIR, SECRET, make_calendar
 from tests.patience import PATIENCE_S
+from tests.unit.parsers.builders import make_parse_options
 
 DAYS = {EARLY: "2026-06-16", NEXT_DAY: "2026-06-17"}
 
@@ -104,6 +109,26 @@ def test_google_calendar_is_unknown_while_access_is_revoked(client: ApiClient) -
         wait_for_status(client, person, EARLY, status)
     client.http.delete(endpoint).raise_for_status()
     wait_for_status(client, person, EARLY, "unknown")
+
+
+async def test_caldav_brings_the_tasks_of_an_accounts_lists(radicale: httpx.Client) -> None:
+    only_tasks = (
+        '<mkcalendar xmlns="urn:ietf:params:xml:ns:caldav" xmlns:D="DAV:"><D:set><D:prop>'
+        '<supported-calendar-component-set><comp name="VTODO"/></supported-calendar-component-set>'
+        "</D:prop></D:set></mkcalendar>"
+    )
+    radicale.request("MKCALENDAR", "/ana/home/").raise_for_status()
+    radicale.request("MKCALENDAR", "/ana/tasks/", content=only_tasks).raise_for_status()
+    reopened = "UID:t\nSUMMARY:Thesis\nDUE;VALUE=DATE:20260612\nSTATUS:NEEDS-ACTION\nCOMPLETED:20260530T100000Z"
+    task = f"BEGIN:VCALENDAR\nVERSION:2.0\nBEGIN:VTODO\n{reopened}\nEND:VTODO\nEND:VCALENDAR\n"
+    radicale.put("/ana/tasks/thesis.ics", content=task).raise_for_status()
+
+    options = make_parse_options()
+    connector = CalDavConnector(CalendarSettings(allow_private=True), FixedClock(options.now))
+    config = {"name": "Home", "url": str(radicale.base_url), "username": "ana", "password": SECRET, "write_back": True}
+    [file] = (await connector.fetch(config, {})).files
+    assert [due.title for due in parse_file(file.name, file.data, options).deadlines] == ["Thesis"]
+    await connector.write(config, "ana", {})  # The list is no second calendar.
 
 
 def test_caldav_is_read_and_decisions_are_written_on_request(

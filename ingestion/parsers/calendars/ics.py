@@ -1,4 +1,4 @@
-"""Parse iCalendar files into busy times.
+"""Parse iCalendar files into busy times and deadlines.
 
 icalendar and recurring-ical-events handle recurrence. Large or expensive calendars are parsed in the sandbox.
 """
@@ -27,6 +27,7 @@ from ingestion.parsers.calendars.occurrences import (
     normalize_uids,
 )
 from ingestion.parsers.calendars.parsing import parse_components
+from ingestion.parsers.calendars.tasks import read_tasks
 from ingestion.parsers.calendars.unreadable import UnreadableEvent, estimate_times
 from ingestion.parsers.calendars.zones import ZoneResolver
 from ingestion.parsers.documents.text import decode_text
@@ -116,7 +117,7 @@ def _parse_calendar(name: str, text: str, options: ParseOptions, identity: Calen
 
     Raises `RejectedInputError` if it is damaged and has no readable event, or has too many occurrences.
     """
-    calendar, left_out, unreadable = parse_components(text, options.now.year)
+    calendar, left_out, unreadable, todos = parse_components(text, options.now.year)
     title = _get_header(calendar, "X-WR-CALNAME")
     zone_name = _get_header(calendar, "X-WR-TIMEZONE")
     stated_zone = ZoneResolver((), options.now.year).resolve(zone_name) if zone_name else None
@@ -131,16 +132,20 @@ def _parse_calendar(name: str, text: str, options: ParseOptions, identity: Calen
     has_authorship = is_snapshot and not identity.id  # Authorship is unknown in invitations and API responses.
     expanded = expand_calendar(calendar, context, rendered.lines, options)
     cancelled = expanded.cancelled if is_snapshot else [*expanded.cancelled, *expanded.free]
+    tasks = read_tasks(todos, context, len(rendered.text.encode()), options)
+    text_with_tasks = rendered.text + tasks.text
 
     unreadable = [] if _get_header(calendar, "METHOD").upper() == "CANCEL" else unreadable + expanded.unreadable
     unknown_times, is_complete = estimate_times(unreadable, options)
-    if not (events or unknown_times) and (left_out or not has_end):
+    if not (events or unknown_times or todos) and (left_out or not has_end):
         raise RejectedInputError(
             "malformed", f"{name!r} holds no event that can be read.", "Export the calendar again."
         )
 
     span = _clip_window(_infer_window(expanded.events, title or name, is_snapshot, options), calendar)
     origin = _describe_origin(calendar, name, identity, unreadable, options).replace(is_whole=is_snapshot)
+    if not events:
+        origin = origin.replace(stamp=origin.stamp or _find_latest(todos, "DTSTAMP", "LAST-MODIFIED"))
     if is_snapshot and has_end:
         origin = origin.replace(period=_find_period(calendar, expanded.events, span, identity, options))
 
@@ -150,6 +155,9 @@ def _parse_calendar(name: str, text: str, options: ParseOptions, identity: Calen
         left_out.append("An event has no readable date, so this calendar does not show when you are free.")
     elif unknown_times:
         left_out.append("The dates of events that cannot be read do not count as free. You will be asked about them.")
+    elif todos and not events:
+        span = span.replace(end=span.start)
+        left_out.append("This calendar has only tasks, so it does not show when you are free.")
     elif is_snapshot and _has_ended(calendar, expanded.events, origin, options):
         span = span.replace(end=span.start)
         left_out.append(
@@ -160,16 +168,17 @@ def _parse_calendar(name: str, text: str, options: ParseOptions, identity: Calen
     return ParsedDocument(
         name=name,
         media_type=identity.media_type,
-        text=rendered.text,
+        text=text_with_tasks,
         invitations=rendered.invitations if has_authorship else ((0, len(rendered.text.encode())),),
-        private=rendered.private,
+        private=(*rendered.private, (len(rendered.text), len(text_with_tasks))) if tasks.text else rendered.private,
         notes=rendered.notes if has_authorship else (),
         text_is_upload=False,
         source="calendar",
         events=tuple(expanded.events),
         calendar=span.replace(live_id=identity.live_id, origin=origin),
+        deadlines=tuple(tasks.deadlines),
         unknown_times=tuple(unknown_times),
-        cancelled=tuple(sorted({cancellation.encoded for cancellation in cancelled})),
+        cancelled=tuple(sorted({cancellation.encoded for cancellation in (*cancelled, *tasks.cancelled)})),
         warnings=tuple(left_out),
     ).with_skipped(expanded.skipped)
 

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 
 from ingestion.parsers.base import RejectedInputError
 
-MAX_EVENTS = 100_000  # VEVENT components, before expansion.
+MAX_EVENTS = 100_000  # VEVENT and VTODO components, before expansion.
 _MAX_DATES = 50_000  # RDATE and EXDATE of all events
 _MAX_ZONES = 2_000
 _MAX_STEPS = 8_000_000  # About 15 seconds.
@@ -18,7 +18,7 @@ _MAX_RULE_LENGTH = 1_000
 _LAST_YEAR = 9999
 
 _LINE = re.compile(
-    r"^(?P<name>BEGIN|END|DTSTART|RRULE|EXRULE|RDATE|EXDATE)(?:;[^:\r\n]{0,300})?:(?P<value>[^\r\n]*)",
+    r"^(?P<name>BEGIN|END|DTSTART|DUE|RRULE|EXRULE|RDATE|EXDATE)(?:;[^:\r\n]{0,300})?:(?P<value>[^\r\n]*)",
     re.IGNORECASE | re.MULTILINE,
 )
 _PERIODS_PER_YEAR = {"YEARLY": 1, "MONTHLY": 12, "WEEKLY": 53, "DAILY": 366, "HOURLY": 8784}
@@ -85,12 +85,14 @@ class _CostEstimator:
             case "BEGIN":
                 self._begin(value.upper())
             case "END" if self.stack:
-                if self.stack.pop() == "VEVENT":
+                if self.stack.pop() in ("VEVENT", "VTODO"):
                     self.steps += sum(
                         _estimate_rule_steps(self.name, rule, self.start, self.last_year) for rule in self.rules
                     )
             case "DTSTART":
                 self.start = value
+            case "DUE":
+                self.start = self.start or value
             case "RRULE" | "EXRULE" if "VTIMEZONE" in self.stack:
                 self.zone_rules += 1
                 _check_zone(self.name, value)
@@ -104,7 +106,7 @@ class _CostEstimator:
         self.stack.append(part)
         if len(self.stack) > _MAX_DEPTH:
             raise _malformed_error(self.name, "nests its parts too deeply")
-        if part == "VEVENT":
+        if part in ("VEVENT", "VTODO"):
             self.events += 1
             self.start = ""
             self.rules = []

@@ -18,6 +18,7 @@ _FIELDS = TIME_PROPERTIES | RULE_PROPERTIES | {
     "X-APPLE-TRAVEL-RETURN-DURATION", "CREATED",
 }  # fmt: skip
 """The event properties in use. Others are dropped, so a damaged attachment cannot spoil an event."""
+_TASK_FIELDS = _FIELDS - {"DTEND"} | {"COMPLETED", "PERCENT-COMPLETE"}
 
 _DAYS = re.compile(r'(?P<head>[^:"]*(?:"[^"]*"[^:"]*)*):(?P<days>\d{8}(?:,\d{8})*)')
 _ZONE_OR_TYPE = re.compile(r';(?:TZID|VALUE)=(?:"[^"]*"|[^;:"]*)', re.IGNORECASE)
@@ -32,12 +33,13 @@ class CalendarLines:
 
     headers: dict[str, str] = field(default_factory=dict)
     events: list[list[str]] = field(default_factory=list)
+    tasks: list[list[str]] = field(default_factory=list)
     zones: list[list[str]] = field(default_factory=list)
     strays: int = 0
 
 
 def split_calendars(text: str) -> Iterator[CalendarLines]:
-    """Yield the lines of each VCALENDAR in a text, grouped into headers, events and zones."""
+    """Yield the lines of each VCALENDAR in a text, grouped into headers, events, tasks and zones."""
     part = CalendarLines()
     within: list[str] = []
     for line in unfold_lines(text).split("\n"):
@@ -62,17 +64,19 @@ def split_calendars(text: str) -> Iterator[CalendarLines]:
                 yield part
                 part = CalendarLines()
 
-    if part.headers or part.events:
+    if part.headers or part.events or part.tasks:
         yield part
 
 
 def _open_component(part: CalendarLines, within: list[str], kind: str) -> None:
-    """Push a component onto the stack `within`, and start a new list of lines if it is an event or a zone."""
-    if kind in ("VCALENDAR", "VEVENT", "VTIMEZONE") and kind in within:  # the one before was never closed
+    """Push a component onto the stack `within`, and start a new list of lines if it has one."""
+    if kind in ("VCALENDAR", "VEVENT", "VTODO", "VTIMEZONE") and kind in within:  # the one before was never closed
         del within[within.index(kind) :]
     within.append(kind)
     if kind == "VEVENT":
         part.events.append([])
+    elif kind == "VTODO":
+        part.tasks.append([])
     elif kind == "VTIMEZONE":
         part.zones.append([])
 
@@ -81,6 +85,10 @@ def _add_property(part: CalendarLines, within: str, name: str, line: str) -> Non
     """Store a content line of the component `within` in `part`, unless it is a property that is not used."""
     if within == "VEVENT" and name in _FIELDS:
         part.events[-1].append(_repair_property(name, line))
+    elif within == "VTODO" and name == "DUE":  # It is then repaired, and given its zone, as an event's end is.
+        part.tasks[-1].append(_repair_property("DTEND", f"DTEND{line.strip()[len(name) :]}"))
+    elif within == "VTODO" and name in _TASK_FIELDS:
+        part.tasks[-1].append(_repair_property(name, line))
     elif within == "VCALENDAR" and name in _HEADERS:
         part.headers.setdefault(name, line.strip())
     elif within == "VFREEBUSY" and name == "FREEBUSY":

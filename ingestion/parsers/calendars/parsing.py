@@ -20,11 +20,12 @@ _END_PROPERTIES = frozenset({"DTEND", "DURATION"})
 
 
 class ParsedCalendar(NamedTuple):
-    """A calendar with resolved time zones, warnings about skipped content, and the events whose times are in doubt."""
+    """A calendar with resolved zones, warnings about skipped content, events whose times are in doubt, and tasks."""
 
     calendar: Calendar
     left_out: list[str]
     unreadable: list[UnreadableEvent]
+    tasks: list[Any]
 
 
 def parse_components(text: str, year: int) -> ParsedCalendar:
@@ -40,6 +41,7 @@ def parse_components(text: str, year: int) -> ParsedCalendar:
     unknown: Counter[str] = Counter()
     calendar: Calendar | None = None
     doubtful: list[UnreadableEvent] = []
+    tasks: list[Any] = []
 
     for part in split_calendars(text):
         zones = ZoneResolver(("\n".join(zone) for zone in part.zones), year)
@@ -57,10 +59,13 @@ def parse_components(text: str, year: int) -> ParsedCalendar:
             if doubt := _find_doubt(event, lines, zones):
                 doubtful.append(doubt)
             calendar.subcomponents.append(event)
+        for task in filter(None, map(_parse_event, part.tasks)):
+            _apply_zones(task, zones)
+            tasks.append(task)
         unknown.update(zones.unknown)
 
     warnings = list(_format_warnings(strays, unreadable, truncated, sorted(unknown)))
-    return ParsedCalendar(calendar or Calendar(), warnings, doubtful)
+    return ParsedCalendar(calendar or Calendar(), warnings, doubtful, tasks)
 
 
 def _find_doubt(event: Any, lines: list[str], zones: ZoneResolver) -> UnreadableEvent | None:

@@ -61,7 +61,7 @@ class VoteIn(Schema):
 async def _read_ideas(
     labels: Sequence[str], person: str, question: RoomQuestion, services: Services
 ) -> Sequence[Option]:
-    """Return an option for each label, read in its person's zone. If that fails, they have no facts, so voting works."""
+    """Return an option for each label, read in its person's zone. If that fails, it has no facts, so voting works."""
     if labels:
         with suppress(LlmError, RequestError):
             timezone = (await services.adapters.registry.get_person(person)).timezone

@@ -15,6 +15,7 @@ from ingestion.events.appointments import build_appointment_events
 from ingestion.events.normalise import build_document_events
 from ingestion.events.upload import UploadContext
 from ingestion.events.versions import collect_retracted_ids, get_file_hash
+from ingestion.parsers.calendars.ics import LIVE_HEADER
 from ingestion.parsers.registry import parse_file
 from ingestion.replacements.newer import Replacement
 from memory.journal.file_queries import FileQueries
@@ -285,3 +286,19 @@ def test_two_outlook_accounts() -> None:
 
 def test_older_export() -> None:
     assert read_reported("outlook-work.ics", "outlook-work-june.ics").busy == ["03-16", "06-27"]
+
+
+@pytest.mark.parametrize(
+    ("change", "days"),
+    [("DUE;VALUE=DATE:20260615", [15]), ("DUE;VALUE=DATE:20260612\nSTATUS:COMPLETED", []), ("PRIORITY:1", [])],
+)
+@pytest.mark.parametrize("header", ["BEGIN:VCALENDAR", "BEGIN:VCALENDAR\nX-WR-CALNAME:Tasks", f"{LIVE_HEADER}live-1"])
+def test_a_newer_export_moves_or_finishes_a_task(header: str, change: str, days: list[int]) -> None:
+    stream = Stream()
+    for number, lines in enumerate(["DUE;VALUE=DATE:20260612", change], 1):
+        task = f"UID:t\nSUMMARY:Thesis\nLAST-MODIFIED:2026052{number}T080000Z\n{lines}"
+        stream.read("tasks.ics", f"{header}\nBEGIN:VTODO\n{task}\nEND:VTODO\nEND:VCALENDAR".encode(), number * HOUR)
+
+    fold = ProfileFold("ana", "Ana", "Europe/Lisbon")
+    fold.read(stream.stored)
+    assert ([known.busy.start.day for known in fold.profile.deadlines], fold.profile.busy) == (days, ())

@@ -116,6 +116,14 @@ def test_the_calendar_shows_coming_dates_hides_titles_from_guests_and_admits_gap
     assert "are not all listed" in for_guest
 
 
+def test_only_the_owner_is_told_of_a_deadline() -> None:
+    due = Busy(start=NOW + timedelta(days=1), end=NOW + timedelta(days=2), title="Hand in thesis")
+    profile = make_profile(deadlines=[KnownBusy(evidence_id="task", busy=due, is_deadline=True)])
+    [task] = read_items(build_prompt(make_request("What is due?", profile=profile)))
+    assert (task["open task"], task["due"]) == ("Hand in thesis", "Saturday 21 November 2026")
+    assert "task" not in build_prompt(make_request("What is due?", profile=profile, asker="ben"))
+
+
 def test_a_far_appointment_is_listed_if_the_owner_names_it() -> None:
     busy = []
     for number, title in enumerate([*(f"Lesson {number}" for number in range(300)), "Dentist"], 1):
