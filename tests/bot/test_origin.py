@@ -117,3 +117,19 @@ def test_what_was_sent_while_the_server_was_off_counts_although_the_deadline_has
 
         wait_for(ring_deadline, "the room closes")
         assert not ApiClient(club.api).room(room)["result"]["winner"]
+
+
+def test_hours_are_their_writers_and_the_bot_says_whose_clock_it_shows(club: Club) -> None:
+    club.llm.play(Scenario())
+    group, (ana, ben, cleo) = club.link_group()
+    chats = [join(user, group) for user in (ana, ben, cleo)]
+    for user, chat, city in zip((ana, ben, cleo), chats, ("Berlin", "New York", "New York"), strict=True):
+        user.say(chat, f"/timezone {city}")
+        see(user, chat, city.split()[-1])
+
+    ana.say(group, "/poll Shall we meet on 12 June 2026 at 15:00 or on 13 June 2026 at 15:00?")
+    assert "(Friday 12 June 2026 15:00" in see(ana, group, "Times are those of Europe/Berlin.").text
+    assert "(Friday 12 June 2026 09:00" in see(ben, chats[1], "Your ballot").text
+
+    [room] = [each.room_id for each in club.api.list_rooms(project=club.find_project())]
+    assert "Times are those of Europe/Berlin" in club.api.get_record_markdown(room)

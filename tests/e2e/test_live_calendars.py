@@ -13,7 +13,7 @@ from icalendar import Calendar
 from ingestion.connectors.caldav import CalDavConnector
 from ingestion.parsers.registry import parse_file
 from parley.clock import FixedClock
-from parley.settings.ingestion import CalendarSettings
+from parley.settings import CalendarSettings
 from parley.system.processes import find_free_port
 from tests.e2e.agent_protocols import read_tool
 from tests.e2e.conftest import IngestionEnv
@@ -124,7 +124,7 @@ async def test_caldav_brings_the_tasks_of_an_accounts_lists(radicale: httpx.Clie
     radicale.put("/ana/tasks/thesis.ics", content=task).raise_for_status()
 
     options = make_parse_options()
-    connector = CalDavConnector(CalendarSettings(allow_private=True), FixedClock(options.now))
+    connector = CalDavConnector(CalendarSettings(networks="127.0.0.0/8"), FixedClock(options.now))
     config = {"name": "Home", "url": str(radicale.base_url), "username": "ana", "password": SECRET, "write_back": True}
     [file] = (await connector.fetch(config, {})).files
     assert [due.title for due in parse_file(file.name, file.data, options).deadlines] == ["Thesis"]

@@ -12,7 +12,7 @@ from parley.profile.tastes import Preference
 from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, ListsReviewed
 from tests.unit.privacy.group import Group
-from tests.unit.rating.decisions import DINNER, WHEN, make_list, open_room
+from tests.unit.rating.decisions import DINNER, WHEN, decide, make_list, open_room
 from tests.unit.rating.fixtures import PEANUT
 
 PLACE = make_list("place", "Park", "Hall")
@@ -63,10 +63,12 @@ async def test_if_it_wins_or_ties_nothing_else_is_adopted(group: Group, lists: l
     [([PLACE], ["Park"]), ([WHEN], ["Friday"]), ([PLACE, DINNER], ["Park", "rice"]), ([TASKS], ["Posters", "Tickets"])],
 )
 async def test_any_other_winner_replaces_the_lines(group: Group, lists: list[Any], liked: list[str]) -> None:
-    room = await open_room(group, *lists, ends=["line"])
+    await decide(group, make_list("song", "Hymn", "Round"))
+    [line] = (await group.world.read_plan()).lines
+    room = await open_room(group, *lists, ends=[line])
     assert (await group.read(room, "ana")).poll.ends_heading == "Every option but “Keep it as it is” would replace"
     result = await choose(group, room, *liked)
-    assert ([option.label for option in result.adopted], result.ends) == (liked, ("line",))
+    assert ([option.label for option in result.adopted], result.ends) == (liked, (line,))
     assert "left open" not in str((await group.read(room, "ana")).record).lower()
 
 
