@@ -176,7 +176,8 @@ class _StoryRun:
         self.narrator.print_heading("The twins negotiate")
         self.narrator.print_line(asked.question, "bold")
         request = asked.model_dump(exclude_none=True, exclude_defaults=True)
-        request |= {"wait_for_people": asked.wait_for_people, "participants": self.story.members, "ends": ends}
+        request |= {"participants": self.story.members, "ends": ends}
+        request["wait_for_people"] = True  # A decision is final, so people answer their questions before it.
         id = self.client.open_room(project=self.story.project.id, **request).room_id
         self.narrator.print_line(f"Watch it live: {_build_room_url(str(self.client.http.base_url), id)}\n", "dim")
 
@@ -216,7 +217,7 @@ class _StoryRun:
         people = [person.replace(reply="") for person in self.story.people]  # Those were for the first question.
         self.story = self.story.replace(people=people)
         question = news.question if draft.is_post else draft.question
-        room = self._decide(StoryRoom(question=question, wait_for_people=True), ends=draft.ends)
+        room = self._decide(StoryRoom(question=question), ends=draft.ends)
         plan = self.client.get_plan(project)
         self.narrator.print_plan(plan)
         if not any(line.ended_by == room.room_id for decision in plan.history for line in decision.lines):

@@ -64,7 +64,6 @@ class StoryRoom(Value):
     rule: Rule | None = None
     seed: int | None = None
     deadline_s: float | None = None
-    wait_for_people: bool = False
 
 
 class StoryNews(Value):
@@ -122,10 +121,9 @@ class Story(Value):
         return self
 
     def adapt_to_llm(self) -> Self:
-        """Return the story without its expected words and result, and with a room whose mediator may ask people."""
+        """Return the story without its expected words and result."""
         return self.replace(
             people=[person.replace(names=()) for person in self.people],
-            room=self.room.replace(wait_for_people=True),
             expect=Expectation(outcome=None, private=self.expect.private),
         )
 

@@ -90,7 +90,7 @@ def test_a_dinner_poll_sends_one_calendar_mail_for_each_decision(
         second = as_ana.api.answer_question(ana, question=f"{room}:conflict", answer=RECONSIDER).room_id
     assert wait_for_count(client, second)["config"]["opened_by"] is None
     for person in people:
-        state = vote(client, second, person, pizza=0, sushi=5)
+        state = vote(client, second, person, **{"pizza": 0, "sushi": 5, "Keep it as it is": 0})
     assert (state["status"], state["winner"]) == ("closed", "sushi")
     wait_for(lambda: ("CONFIRMED", "sushi") in list_invitations(), "the new decision is mailed")
     assert sorted(status for status, _ in list_invitations()) == ["CANCELLED", "CONFIRMED", "CONFIRMED"]
