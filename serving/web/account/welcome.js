@@ -17,10 +17,7 @@ const STEPS = [
     "Let your twins answer next time",
     "Each twin learns from its person’s votes, notes and calendar, and shows where it learned each thing.",
   ],
-  [
-    "Get a result you can check",
-    "See which option won, and why. A decision is final: only a new one changes it.",
-  ],
+  ["Get a result you can check", "See which option won, and why. A decision is final: only a new one changes it."],
 ];
 
 /** @param {Session} me */

@@ -125,7 +125,11 @@ export function renderObjectionFields(room, suggested = "", isPrivate = false) {
       "Everybody in this room sees it with your name, unless you tick “Only to the mediator”.",
     ),
     tick("private", "Only to the mediator", "The mediator, an AI, reads these words. No other member does.", isPrivate),
-    tick("veto", "Not possible for me", "Then neither this nor a revision is adopted until you agree or leave it to your twin."),
+    tick(
+      "veto",
+      "Not possible for me",
+      "Then neither this nor a revision is adopted until you agree or leave it to your twin.",
+    ),
   ];
 }
 
