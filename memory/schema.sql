@@ -36,6 +36,7 @@ CREATE TABLE project (
     transaction_id   text NOT NULL,
     PRIMARY KEY (id)
 );
+CREATE TRIGGER orphan_mailed_events AFTER DELETE ON project FOR EACH ROW EXECUTE FUNCTION orphan_mailed_events();
 
 -- The member with the lowest `place` owns the project. `link` is the invitation link through which they came.
 CREATE TABLE project_member (
@@ -139,8 +140,8 @@ CREATE TRIGGER notify_of_message AFTER INSERT ON event FOR EACH ROW WHEN (new.ki
     FUNCTION notify_of_message();
 CREATE TRIGGER queue_deliveries AFTER INSERT ON event FOR EACH ROW WHEN (new.kind = 'result' AND (new.payload ->>
     'closed_by') IS NOT NULL) EXECUTE FUNCTION queue_deliveries();
-CREATE TRIGGER queue_reminders AFTER INSERT ON event FOR EACH ROW WHEN (new.kind IN ('plan_amended', 'line_marked',
-    'member_left', 'decision_challenged')) EXECUTE FUNCTION queue_reminders();
+CREATE TRIGGER queue_reminders AFTER INSERT OR UPDATE OF payload ON event FOR EACH ROW WHEN (new.kind IN
+    ('plan_amended', 'line_marked', 'member_left', 'decision_challenged')) EXECUTE FUNCTION queue_reminders();
 CREATE TRIGGER queue_room_notifications AFTER INSERT ON event FOR EACH ROW WHEN ((new.kind IN ('opened', 'submission',
     'result', 'action')) AND new.stream ~~ 'room/%' AND (COALESCE(new.payload #>> '{submission,kind}', '') <> ALL
     (ARRAY['vote', 'comment']))) EXECUTE FUNCTION queue_room_notifications();
@@ -652,7 +653,6 @@ CREATE INDEX room_stage ON room (project, stage_at, stream) INCLUDE (stage);
 CREATE INDEX room_importing ON room (stream) WHERE met_import AND status = 'open';
 CREATE INDEX room_with_input ON room (stream) WHERE input_version > handled_version;
 CREATE INDEX room_unconfirmed ON room USING gin ((summary::jsonb -> 'unconfirmed')) WHERE status = 'closed';
-CREATE TRIGGER orphan_mailed_events AFTER DELETE ON room FOR EACH ROW EXECUTE FUNCTION orphan_mailed_events();
 
 -- A room's opener, and everybody who has ever had a seat in it.
 CREATE TABLE room_participant (
@@ -1540,14 +1540,17 @@ BEGIN
     RETURN NULL;
 END $$;
 
--- A CANCEL is due once the room is gone, or its person may no longer read it.
+-- A CANCEL is due once its person has lost their place, or the project is gone. A deleted room's meetings still hold.
 CREATE FUNCTION orphan_mailed_events() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
-    IF TG_TABLE_NAME = 'room' THEN
-        UPDATE mailed_event SET next_at = '-infinity' WHERE stream = OLD.stream;
-    ELSE
+    IF TG_TABLE_NAME = 'project' THEN
+        UPDATE mailed_event SET next_at = '-infinity' WHERE project = OLD.id;
+    ELSIF TG_TABLE_NAME = 'project_member' THEN
         UPDATE mailed_event SET next_at = '-infinity'
         WHERE (person, project) = (OLD.person, OLD.project) AND NOT may_read_room(person, project, stream);
+    ELSIF EXISTS (SELECT FROM stream WHERE address = OLD.stream) THEN
+        UPDATE mailed_event SET next_at = '-infinity'
+        WHERE (person, stream) = (OLD.person, OLD.stream) AND NOT may_read_room(person, project, stream);
     END IF;
     RETURN NULL;
 END $$;

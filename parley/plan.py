@@ -127,6 +127,11 @@ class Decision(Value):
         is_bound = tasks or (person in self.makers and person not in line.absent)
         return line.facts.select(person).replace(tasks=tasks) if is_bound else Facts()
 
+    def select_meetings(self, line: PlanLine, person: str) -> list[Meeting]:
+        """Return the meetings of one of its lines that a person attends. A shift that is only offered is none."""
+        meetings = self.select_facts(line, person).meetings
+        return [meeting for meeting in meetings if not (line.is_offered and meeting.people == (line.owner,))]
+
     def number_meetings(self) -> dict[int, list[tuple[PlanLine, Meeting]]]:
         """Return each of its meetings by its number from 1, with all lines that state it. No number ever changes."""
         stated: dict[object, list[tuple[PlanLine, Meeting]]] = {}

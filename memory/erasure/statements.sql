@@ -47,6 +47,11 @@ WITH waiting AS (DELETE FROM outbox WHERE stream = %(stream)s),
      deliveries AS (DELETE FROM webhook_delivery WHERE event IN (SELECT id FROM event WHERE stream = %(stream)s))
 DELETE FROM event WHERE stream = %(stream)s RETURNING ordinal;
 
+-- Before a room is deleted. Whoever has read of its decision is not told again, and gets no new week to challenge it.
+-- name: detach_decided_notices
+UPDATE notification SET stream = NULL, kind = 'decided', occasion = %(room)s, detail = %(room)s
+WHERE stream = 'room/' || %(room)s AND topic = 'decided' AND person = ANY(%(people)s::text[]);
+
 -- name: drop_stream
 WITH owner AS (DELETE FROM lease WHERE address = %(stream)s)
 DELETE FROM stream WHERE address = %(stream)s;

@@ -22,6 +22,9 @@ NotificationKind = Literal[
     "noticed",
     "task_due",
     "task_overdue",
+    "task_free",
+    "meeting_soon",
+    "called_off",
 ]
 NOTIFICATION_KINDS: tuple[NotificationKind, ...] = get_args(NotificationKind)
 
@@ -38,7 +41,7 @@ class Notification(Value):
         stream: The room's address, or None if it is not about a room.
         attempts: How often its e-mail has been tried.
         detail: For "destinations", where people's text has been sent since. For "noticed", the recommendation's ID.
-            For a task's reminder, the ID of its line in the plan.
+            For a notice of the plan, the ID of its line and then its occasion, or the ID of a deleted room.
     """
 
     id: int
@@ -50,6 +53,11 @@ class Notification(Value):
     read: bool
     attempts: int
     detail: str = ""
+
+    @property
+    def subject(self) -> str | None:
+        """The ID of the line or the decision, if it is a notice of the plan."""
+        return self.detail.split()[0] if self.project and self.detail and self.kind != "noticed" else None
 
 
 class UnreadInProject(Value):

@@ -42,32 +42,53 @@ class RoomNotifications(Value):
 
 
 class ReminderCheck(Value):
-    """A project whose reminders may have changed, and the `ids` of the rows that ask to check that."""
+    """A project whose notices of the plan may have changed, and the `ids` of the rows that ask to check that."""
 
     project: str
     ids: list[int]
 
 
-class TaskReminder(Value):
-    """A reminder that applies to a `line` of the plan, from the room at `stream`. Unless `may_send`, it is not new."""
+class PlanReader(Value):
+    """A member of a project, or a guest of its room at `stream`."""
 
     person: str
-    stream: str
-    line: str
+    timezone: str
+    stream: str | None = None
+
+
+class PlanNotice(Value):
+    """A notice of the plan that applies now. Unless it `may_send`, it is kept, but not added.
+
+    Attributes:
+        stream: Set for a guest, who reads nothing but their room.
+        detail: As in `Notification`. A person gets one notice for each kind and detail.
+    """
+
+    person: str
+    stream: str | None
     kind: NotificationKind
+    detail: str
     may_send: bool
 
 
 class EventCancellation(Value):
-    """What a CANCEL needs once its room is gone. `last_day` is None for a series."""
+    """What a CANCEL needs once its person no longer has the event. `last_day` is None for a series."""
 
     start: AwareDatetime | date = Field(union_mode="left_to_right")
     last_day: date | None
     sequence: int
 
 
+class MailedEvent(Value):
+    """A calendar event that a person may have. Without a `sequence` that is unsure, and without `cancellation` over."""
+
+    uid: str
+    sequence: int | None
+    cancellation: EventCancellation | None
+
+
 class OrphanedEvent(Value):
-    """A mailed event whose room was deleted, or whose person left the project. It may be cancelled already."""
+    """A mailed event whose person has lost their place in the project or the room. It may be cancelled already."""
 
     person: str
     stream: str
@@ -122,22 +143,26 @@ class NotificationOutbox:
         """List up to `limit` projects whose plan has changed, or in which a reminder may be due at `now`."""
         return await self._postgres.fetch_records(ReminderCheck, "due_reminder_checks", now=now, limit=limit)
 
+    async def list_readers(self, project: str) -> list[PlanReader]:
+        """List a project's members, and each seat of its guests."""
+        return await self._postgres.fetch_records(PlanReader, "plan_readers", project=project)
+
     async def settle_check(
-        self, check: ReminderCheck, reminders: Sequence[TaskReminder], again_at: datetime | None
+        self, check: ReminderCheck, notices: Sequence[PlanNotice], again_at: datetime | None
     ) -> None:
-        """Store a project's new reminders, hide those that are not listed, and schedule any next check."""
+        """Store the new notices of a project's plan, hide those that are not listed, and schedule any next check."""
         values = check.model_dump() | {
-            "people": [reminder.person for reminder in reminders],
-            "streams": [reminder.stream for reminder in reminders],
-            "lines": [reminder.line for reminder in reminders],
-            "kinds": [reminder.kind for reminder in reminders],
-            "may_send": [reminder.may_send for reminder in reminders],
+            "people": [notice.person for notice in notices],
+            "streams": [notice.stream for notice in notices],
+            "kinds": [notice.kind for notice in notices],
+            "details": [notice.detail for notice in notices],
+            "may_send": [notice.may_send for notice in notices],
             "again_at": again_at,
             "transaction_id": new_transaction(),
         }
 
         async def work(connection: Connection) -> None:
-            for statement in ("retire_reminders", "put_reminders", "settle_reminder_checks"):
+            for statement in ("retire_plan_notices", "put_plan_notices", "settle_reminder_checks"):
                 await connection.execute(SQL[statement], values)
 
         await self._postgres.run(work)
@@ -150,10 +175,10 @@ class NotificationOutbox:
         """Take a notification off the e-mail queue or, with `retry_in_s`, schedule its next attempt."""
         await self._postgres.execute("settle_email", id=notification.id, again_s=retry_in_s)
 
-    async def list_mailed_events(self, notification: Notification) -> dict[str, int | None]:
-        """Return the last delivered sequence number of each calendar event of this person and room, by UID."""
-        rows = await self._postgres.fetch_all("mailed_events", person=notification.person, stream=notification.stream)
-        return dict(rows)
+    async def list_mailed_events(self, notification: Notification) -> list[MailedEvent]:
+        """List the calendar events that were mailed to this person, of this room's decision."""
+        recipient = notification.model_dump(include={"person", "stream"})
+        return await self._postgres.fetch_records(MailedEvent, "mailed_events", **recipient)
 
     async def record_mailed_event(
         self, notification: Notification, uid: str, sequence: int | None, cancellation: EventCancellation | None
@@ -163,7 +188,7 @@ class NotificationOutbox:
         Args:
             uid: The event's iCalendar UID.
             sequence: The iCalendar SEQUENCE number that was delivered.
-            cancellation: What is needed to cancel the event once its room is gone, or None if it is already cancelled.
+            cancellation: What is needed to cancel the event later, or None if it is already cancelled.
         """
         recipient = notification.model_dump(include={"person", "stream", "project"})
         await self._postgres.execute(
@@ -175,7 +200,7 @@ class NotificationOutbox:
         )
 
     async def claim_orphan(self) -> OrphanedEvent | None:
-        """Claim a mailed calendar event whose room is gone or whose person has left, and count the attempt.
+        """Claim a mailed calendar event whose person has left, and count the attempt.
 
         None if no such event is due to be cancelled.
         """

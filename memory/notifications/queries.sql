@@ -57,7 +57,7 @@ UPDATE email_settings SET last_error = %(error)s WHERE person = %(person)s;
 
 -- name: notifications
 SELECT id, person, project, stream, kind, created_at, read OR mark_of(%(credential)s) = ANY(read_by) AS read, attempts, detail
-FROM notifications_of(%(person)s)
+FROM notifications_of(%(person)s) WHERE kind <> 'changed' OR stream IS NOT NULL
 ORDER BY id DESC LIMIT %(limit)s OFFSET %(offset)s;
 
 -- name: count_unread
@@ -117,7 +117,7 @@ WHERE stream = %(stream)s AND version = %(version)s;
 UPDATE notification
 SET obsolete = (person, topic) NOT IN (
     SELECT * FROM unnest(%(people)s::text[], array_replace(%(kinds)s::text[], 'changed', 'decided')))
-WHERE stream = %(stream)s AND kind NOT IN ('seat', 'conflict', 'message', 'task_due', 'task_overdue');
+WHERE stream = %(stream)s AND kind NOT IN ('seat', 'conflict', 'message') AND occasion = '';
 
 -- The order is random, so that a project whose check fails holds up no other.
 -- name: due_reminder_checks
@@ -125,19 +125,27 @@ SELECT project, array_agg(id) AS ids FROM reminder_check
 WHERE project IN (SELECT project FROM reminder_check WHERE due_at <= %(now)s)
 GROUP BY project ORDER BY random() LIMIT %(limit)s;
 
--- A reminder is only hidden, so that it is not sent again if its task is opened again.
--- name: retire_reminders
-UPDATE notification SET obsolete = NOT obsolete
-WHERE person IN (SELECT person FROM project_member WHERE project = %(project)s)
-  AND project = %(project)s AND kind IN ('task_due', 'task_overdue')
-  AND obsolete = ((person, kind, detail) IN (SELECT * FROM unnest(%(people)s::text[], %(kinds)s::text[], %(lines)s::text[])));
+-- name: plan_readers
+SELECT person, timezone, NULL AS stream FROM project_member JOIN person ON uid = person WHERE project = %(project)s
+UNION ALL
+SELECT person, timezone, stream FROM link_seat JOIN person ON uid = person
+WHERE project = %(project)s AND person NOT IN (SELECT person FROM project_member WHERE project = %(project)s);
 
--- name: put_reminders
-INSERT INTO notification (person, project, stream, kind, occasion, detail, next_at, transaction_id)
-SELECT due.person, %(project)s, due.stream, kind, line, line,
+-- A notice is only hidden, so that it is not sent again if its task is opened again.
+-- name: retire_plan_notices
+UPDATE notification SET obsolete = NOT obsolete
+WHERE person = ANY(ARRAY(
+    SELECT person FROM project_member WHERE project = %(project)s UNION SELECT person FROM link_seat WHERE project = %(project)s))
+  AND project = %(project)s AND occasion <> '' AND kind <> 'noticed'
+  AND obsolete = ((person, kind, detail) IN (SELECT * FROM unnest(%(people)s::text[], %(kinds)s::text[], %(details)s::text[])));
+
+-- A change to one's own task is no news. It only takes an update to one's calendar, and the inbox leaves it out.
+-- name: put_plan_notices
+INSERT INTO notification (person, project, stream, kind, occasion, detail, read, next_at, transaction_id)
+SELECT due.person, %(project)s, due.stream, kind, detail, detail, kind = 'changed',
        (SELECT now() FROM email_settings WHERE person = due.person AND address IS NOT NULL), %(transaction_id)s
-FROM unnest(%(people)s::text[], %(streams)s::text[], %(kinds)s::text[], %(lines)s::text[], %(may_send)s::boolean[])
-     AS due (person, stream, kind, line, may_send)
+FROM unnest(%(people)s::text[], %(streams)s::text[], %(kinds)s::text[], %(details)s::text[], %(may_send)s::boolean[])
+     AS due (person, stream, kind, detail, may_send)
 WHERE may_send ON CONFLICT DO NOTHING;
 
 -- name: settle_reminder_checks
@@ -239,13 +247,12 @@ RETURNING id, person, project, stream, kind, created_at, read, attempts, detail;
 UPDATE notification SET next_at = now() + make_interval(secs => %(again_s)s::float) WHERE id = %(id)s;
 
 -- name: mailed_events
-SELECT uid, sequence FROM mailed_event WHERE stream = %(stream)s AND person = %(person)s;
+SELECT uid, sequence, cancellation FROM mailed_event WHERE stream = %(stream)s AND person = %(person)s;
 
--- Its room or its person's access may have ended while it was being sent. The locks wait for such a deletion.
+-- Its person's access may have ended while it was being sent. The locks wait for such a deletion.
 -- name: put_mailed_event
 INSERT INTO mailed_event (person, stream, uid, sequence, project, cancellation, transaction_id, next_at)
 SELECT %(person)s, %(stream)s, %(uid)s, %(sequence)s, %(project)s, %(cancellation)s::jsonb, %(transaction_id)s, CASE
-    WHEN NOT EXISTS (SELECT FROM room WHERE stream = %(stream)s FOR KEY SHARE) THEN now()
     WHEN NOT EXISTS (SELECT FROM project_member WHERE (project, person) = (%(project)s, %(person)s) FOR KEY SHARE)
      AND NOT EXISTS (SELECT FROM link_seat WHERE (stream, person) = (%(stream)s, %(person)s) FOR KEY SHARE) THEN now()
 END
@@ -254,8 +261,7 @@ ON CONFLICT (stream, person, uid) DO UPDATE SET sequence = excluded.sequence, ca
 -- name: claim_orphaned_event
 UPDATE mailed_event SET attempts = attempts + 1, next_at = now() + make_interval(secs => %(lease_s)s)
 WHERE (stream, person, uid) = (
-    SELECT stream, person, uid FROM mailed_event e
-    WHERE next_at <= now() AND (SELECT may_read_room(e.person, project, stream) FROM room WHERE stream = e.stream) IS NOT true
+    SELECT stream, person, uid FROM mailed_event WHERE next_at <= now() AND NOT may_read_room(person, project, stream)
     LIMIT 1 FOR UPDATE SKIP LOCKED)
 RETURNING person, stream, uid, cancellation, attempts;
 

@@ -582,6 +582,9 @@ class EmailSettingsOut(Model):
             "noticed",
             "task_due",
             "task_overdue",
+            "task_free",
+            "meeting_soon",
+            "called_off",
         ]
     ]
     """What is sent by e-mail. The inbox gets everything."""
@@ -1225,6 +1228,9 @@ class NotificationOut(Model):
             "noticed",
             "task_due",
             "task_overdue",
+            "task_free",
+            "meeting_soon",
+            "called_off",
         ]
         | Literal["token", "sign_in", "export", "destinations"]
     )
@@ -1235,7 +1241,7 @@ class NotificationOut(Model):
     recommendation: str | None = None
     """For `noticed`, the ID for GET /recommendations/{id}."""
     task: str | None = None
-    """For a task's reminder, the ID of its line in the project's plan."""
+    """For a notice of a task, the ID of its line in the project's plan."""
     heading: str
     title: str
     """The room's question, the project's title, a task, or the account's news."""

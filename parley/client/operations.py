@@ -71,7 +71,7 @@ class Operations:
 
     @operation("GET", "/calendar/{secret}.ics")
     def get_calendar_feed(self, secret: str) -> str:
-        """Get a person's current decisions as iCalendar. The secret in the URL replaces the token."""
+        """Get a person's meetings and tasks as iCalendar. The secret in the URL replaces the token."""
 
     @operation("POST", "/dead-letters/redrive", query=["id", "person"])
     def redrive(self, *, id: str | None = NOT_GIVEN, person: str | None = NOT_GIVEN) -> models.RedriveOut:
@@ -197,6 +197,9 @@ class Operations:
                 "noticed",
                 "task_due",
                 "task_overdue",
+                "task_free",
+                "meeting_soon",
+                "called_off",
             ]
         ]
         | None = NOT_GIVEN,
@@ -264,6 +267,9 @@ class Operations:
             "noticed",
             "task_due",
             "task_overdue",
+            "task_free",
+            "meeting_soon",
+            "called_off",
         ]
         | Literal["token", "sign_in", "export", "destinations"]
         | None = NOT_GIVEN,

@@ -11,7 +11,7 @@ from serving.api.operation import operation, route
 from serving.api.schema import ShownLink, Uid
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, in_room, is_self
-from serving.notifications.calendar_events import list_events, list_feed_events, render_icalendar
+from serving.notifications.calendar_events import list_events, list_feed_decisions, render_feed, render_icalendar
 from serving.room_index import load_listed_room
 from serving.runtime.links import find_link_base, write_link_notice
 from serving.services import Services
@@ -49,10 +49,10 @@ async def create_calendar_feed(services: Services, access: Access, uid: Uid, bas
 @route("GET /calendar/{secret}.ics", errors=[404])
 @operation(PUBLIC)
 async def get_calendar_feed(services: Services, access: Access, secret: Annotated[str, Field(max_length=100)]) -> bytes:
-    """Get a person's current decisions as iCalendar. The secret in the URL replaces the token."""
+    """Get a person's meetings and tasks as iCalendar. The secret in the URL replaces the token."""
     person = await CalendarFeedStore(services.adapters.postgres).find_owner(secret)
     if person is None:
         raise RequestError("There is no such feed.", 404, "Make a new one: POST /people/{uid}/calendar-feed.")
 
-    events = await list_feed_events(services.adapters.journal, services.adapters.plans, person)
-    return await asyncio.to_thread(render_icalendar, events, "Parley")
+    decisions = await list_feed_decisions(services.adapters.journal, services.adapters.plans, person)
+    return await asyncio.to_thread(render_feed, decisions, person)

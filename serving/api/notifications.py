@@ -51,7 +51,7 @@ class NotificationOut(Schema):
     project: str | None = Field(description="Null if it is about the account. Those cannot be muted.")
     room_id: str | None = Field(description="Null if it is not about a room.")
     recommendation: str | None = Field(None, description="For `noticed`, the ID for GET /recommendations/{id}.")
-    task: str | None = Field(None, description="For a task's reminder, the ID of its line in the project's plan.")
+    task: str | None = Field(None, description="For a notice of a task, the ID of its line in the project's plan.")
     heading: str = Field(examples=["Decided"])
     title: str = Field(description="The room's question, the project's title, a task, or the account's news.")
     text: str
@@ -162,7 +162,7 @@ async def load_inbox(services: Services, access: Access, uid: Uid, limit: int, o
     notifications = []
     for notification in latest:
         room = rooms.get(notification.stream or "")
-        content = await describe_notification(notification, room, adapters.registry, adapters.journal, person.timezone)
+        content = await describe_notification(notification, room, adapters.registry, adapters.plans, person.timezone)
         if content and room and notification.kind == "conflict":
             content = await _name_conflict(content, uid, room, services)
         if content and room and notification.kind == "question":  # E-mail leaves out what is asked.
@@ -171,7 +171,7 @@ async def load_inbox(services: Services, access: Access, uid: Uid, limit: int, o
         if content:
             fields = notification.model_dump(include={"id", "kind", "project", "created_at", "read"})
             fields |= content.model_dump()
-            fields["task"] = notification.detail if notification.kind in ("task_due", "task_overdue") else None
+            fields["task"] = notification.subject if notification.kind.startswith("task_") else None
             fields["recommendation"] = notification.detail if notification.kind == "noticed" else None
             room_id = notification.stream and parse_owner(notification.stream)
             notifications.append(NotificationOut(**fields, room_id=room_id))

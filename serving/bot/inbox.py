@@ -42,9 +42,9 @@ async def _show_notices(member: BotMember) -> None:
     inbox = await member.call(load_inbox, member.uid, limit=50)
     cards = {}
     for notice in reversed(inbox.notifications):
-        is_invitation = notice.kind == "invited" and notice.room_id is None
+        has_no_room = notice.kind in ("invited", "decided") and notice.room_id is None
         # A cancellation only edits a room's cards, of which no phone tells its owner.
-        if is_invitation or notice.kind not in _SHOWN_OTHERWISE or notice.heading == "Cancelled":
+        if has_no_room or notice.kind not in _SHOWN_OTHERWISE or notice.heading == "Cancelled":
             card = Card(
                 [Titled(f"{notice.heading}: {notice.title}", notice.text)],
                 _list_buttons(notice),
@@ -58,7 +58,7 @@ async def _show_notices(member: BotMember) -> None:
 
 def _list_buttons(notice: NotificationOut) -> dict[str, BotAction]:
     project = notice.project or ""
-    if notice.task:
+    if notice.task and notice.kind != "task_free":
         return {"Done": ("mark_task", project, notice.task, "Done")}
     if notice.recommendation:
         return {"Send it": ("take_up", notice.recommendation, project), "Dismiss": ("dismiss", notice.recommendation)}

@@ -273,6 +273,7 @@ class JournalErasure:
         found = await rewrite.load_events([str(derive_event_id(self._projects[0], f"adopted:{room}"))])
         for stored in select(found, PlanAmended):
             await rewrite.replace(stored, stored.event.replace(decision=stored.event.decision.replace(has_room=False)))
+            await rewrite.run("detach_decided_notices", room=room, people=list(stored.event.decision.challengers))
             self.remains.append(_KEPT_IN_PLAN)
 
     async def _erase_person(self) -> None:

@@ -1,23 +1,26 @@
-"""Converts the times of the plan's decisions to iCalendar events (RFC 5545 and RFC 7986)."""
+"""Converts the meetings and tasks of the plan to iCalendar (RFC 5545 and RFC 7986)."""
 
-from collections.abc import Iterable, Iterator
-from dataclasses import dataclass, field
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import UTC, date, datetime, timedelta
-from typing import TYPE_CHECKING, Literal
+from typing import TYPE_CHECKING, Any, Literal
 from zoneinfo import ZoneInfo
 
 from memory.journal.events import PostgresJournal
+from memory.notifications.outbox import MailedEvent
 from parley.identity import derive_id, sanitize_title
 from parley.options import Meeting
-from parley.plan import Decision
+from parley.plan import Decision, PlanLine
 from parley.profile.calendars import build_slot, derive_event_uid
 from parley.schedule import write_rule
 from serving.plan_store import PlanStore
 
 if TYPE_CHECKING:
-    from icalendar import Calendar
+    from icalendar import Calendar, Todo
 
 type EventStatus = Literal["CONFIRMED", "TENTATIVE", "CANCELLED"]
+
+_FIRST_SEQUENCE = 100  # Above those of 0.6, which counted the changes of a room. A calendar ignores a lower one.
 
 
 @dataclass(frozen=True)
@@ -30,6 +33,7 @@ class FeedEvent:
         end: Exclusive, of the same type as `start`. None if unknown.
         sequence: Increases whenever the event changes.
         rrule: The RFC 5545 rule of a series.
+        exdates: The starts that a series leaves out, of the same type and zone as `start`.
         transparency: Set if it takes no time.
     """
 
@@ -42,6 +46,7 @@ class FeedEvent:
     changed_at: datetime = field(compare=False)
     sequence: int = field(default=0, compare=False)
     rrule: str | None = None
+    exdates: tuple[date, ...] = ()
     transparency: Literal["TRANSPARENT"] | None = None
 
 
@@ -53,34 +58,78 @@ def list_events(decision: Decision, person: str | None = None) -> list[FeedEvent
     return [*_list_meetings(decision, person), *_list_due_dates(decision, person)]
 
 
+def list_updates(decision: Decision, person: str, mailed: Sequence[MailedEvent]) -> list[FeedEvent]:
+    """Return the events that a person lacks after those `mailed`, with a cancellation of any that is not theirs now.
+
+    Nobody is invited to a tentative event.
+    """
+    events = {event.uid: event for event in list_events(decision, person)}
+    held = {sent.uid: sent.cancellation for sent in mailed if sent.cancellation}
+    latest = max(decision.lines, key=lambda line: line.version)
+    for uid in held.keys() - events.keys():
+        events[uid] = FeedEvent(uid, decision.title, "", held[uid].start, None, "CANCELLED", **_stamp(latest, decision))
+
+    delivered = {sent.uid: sent.sequence for sent in mailed}
+    wanted = [event for event in events.values() if event.status == "CONFIRMED" or event.uid in held]
+    return [event for event in wanted if delivered.get(event.uid) != event.sequence]
+
+
 def _list_meetings(decision: Decision, person: str | None) -> Iterator[FeedEvent]:
     """Yield an event for each meeting. Its UID depends on the room and the meeting's number."""
+    zone = decision.zone
     meetings = decision.number_meetings()
     for number, stated in meetings.items():
-        line, meeting = max(stated, key=lambda pair: pair[0].version)
-        first = _find_first_time(meeting, decision.zone)
-        if first is None:
+        attended = [(line, one) for line, one in stated if not person or one in decision.select_meetings(line, person)]
+        if not attended:
+            continue
+        line, meeting = max(attended, key=lambda pair: (pair[0].state != "ended", pair[0].version))
+        times = meeting.list_times(zone, decision.decided_at)  # Earlier dates belong to any series that it replaced.
+        if not times:
             continue
 
-        attended = [one for one, _ in stated if not person or meeting in decision.select_facts(one, person).meetings]
-        if attended or person in line.absent:
-            series = meeting.find_series(decision.zone)
-            yield FeedEvent(
-                derive_event_uid(decision.room_id, number),
-                sanitize_title(meeting.label, decision.title) if len(meetings) > 1 else decision.title,
-                sanitize_title(decision.headline or line.text, ""),
-                *first,
-                status=_find_status(decision, is_on=any(one.state != "ended" for one in attended)),
-                changed_at=line.changed_at or decision.decided_at,
-                sequence=line.version,
-                rrule=write_rule(series, decision.zone) if series else None,
-            )
+        ended_at = line.left_at if line.state == "ended" else None
+        is_on = ended_at is None or times[0].end <= ended_at
+        slot = build_slot(times[0], zone)
+        start, end = (edge.date() if slot.all_day else edge.astimezone(UTC) for edge in (slot.start, slot.end))
+        event = FeedEvent(
+            derive_event_uid(decision.room_id, number),
+            sanitize_title(meeting.label, decision.title) if len(meetings) > 1 else decision.title,
+            sanitize_title(decision.headline or line.text, ""),
+            start,
+            end,
+            status=_find_status(decision, is_on=is_on),
+            rrule=_write_series(meeting, zone, ended_at if is_on else None),
+            exdates=meeting.skips,
+            **_stamp(max((one for one, _ in stated), key=lambda one: one.version), decision),
+        )
+        if meeting.repeats and not slot.all_day:
+            skipped = tuple(datetime.combine(day, slot.start.timetz()) for day in meeting.skips)
+            event = replace(event, start=slot.start, end=slot.end, exdates=skipped)
+        yield event
+
+
+def _write_series(meeting: Meeting, zone: ZoneInfo, ended_at: datetime | None) -> str | None:
+    """Return the rule of a meeting that repeats. One that was ended keeps its past dates.
+
+    Any end is written as a day, since a count would be wrong once the first date is called off.
+    """
+    series = meeting.find_series(zone)
+    if series is None:
+        return None
+
+    if meeting.is_whole_days(zone):  # Its end must be a date, like its start.
+        series = series.replace(start_time=None, end_time=None)
+    if ended_at and (dropped := meeting.list_times(zone, ended_at)):
+        series = series.replace(last_day=dropped[0].start.date() - timedelta(days=1))
+    elif series.has_end:
+        series = series.replace(last_day=meeting.list_times(zone)[-1].start.date())
+    return write_rule(series, zone)
 
 
 def _list_due_dates(decision: Decision, person: str | None) -> Iterator[FeedEvent]:
-    """Yield an event on the last day of each task, unless that is a shift, which has its own."""
+    """Yield an event on the last day of each accepted task, since most calendars show no VTODO. A shift has its own."""
     for number, line in enumerate((line for line in decision.lines if line.task), 1):
-        if line.task and line.due and person in (None, line.owner) and not line.facts.meetings:
+        if line.task and line.due and person in (None, line.owner) and not (line.is_offered or line.facts.meetings):
             yield FeedEvent(
                 str(derive_id("calendar", decision.room_id, "task", number)),
                 sanitize_title(f"Due: {line.task.label}", ""),
@@ -88,9 +137,8 @@ def _list_due_dates(decision: Decision, person: str | None) -> Iterator[FeedEven
                 line.due,
                 line.due + timedelta(days=1),
                 status=_find_status(decision, is_on=line.state == "holds"),
-                changed_at=line.changed_at or decision.decided_at,
-                sequence=line.version,
                 transparency="TRANSPARENT",
+                **_stamp(line, decision),
             )
 
 
@@ -100,54 +148,71 @@ def _find_status(decision: Decision, *, is_on: bool) -> EventStatus:
     return "TENTATIVE" if decision.is_provisional else "CONFIRMED"
 
 
-def _find_first_time(meeting: Meeting, zone: ZoneInfo) -> tuple[date, date] | None:
-    """Return the start and end of a meeting's first occurrence, as in `FeedEvent`, or None if it never takes place."""
-    times = meeting.list_times(zone)
-    if not times:
-        return None
-
-    slot = build_slot(times[0], zone)
-    if slot.all_day:
-        return slot.start.date(), slot.end.date()
-    return (slot.start, slot.end) if meeting.repeats else (slot.start.astimezone(UTC), slot.end.astimezone(UTC))
+def _stamp(line: PlanLine, decision: Decision) -> dict[str, Any]:
+    """Return the fields that tell a calendar which version of a line it has."""
+    return {"changed_at": line.changed_at or decision.decided_at, "sequence": _FIRST_SEQUENCE + line.version}
 
 
-async def list_feed_events(journal: PostgresJournal, plans: PlanStore, person: str) -> list[FeedEvent]:
-    """Return a person's calendar events in all their projects, including those that are cancelled."""
-    events = []
+async def list_feed_decisions(journal: PostgresJournal, plans: PlanStore, person: str) -> list[Decision]:
+    """Return the decisions of all projects in which a person is a member or a guest. Few of them may be theirs."""
+    decisions = []
     for project in await journal.find_rooms("feed_projects", person=person):
-        for decision in (await plans.load(project)).decisions:
-            events += list_events(decision, person)
-    return events
+        decisions += (await plans.load(project)).decisions
+    return decisions
 
 
-def render_icalendar(events: Iterable[FeedEvent], feed_name: str | None = None) -> bytes:
-    """Serialise events as an iCalendar file.
+def render_feed(decisions: Sequence[Decision], person: str) -> bytes:
+    """Serialise a person's events, and the tasks that they have accepted, for a subscription."""
+    calendar = build_icalendar(event for decision in decisions for event in list_events(decision, person))
+    calendar.calendar_name = "Parley"  # Only here, since some programs import a named file as a separate calendar.
+    calendar.add("refresh-interval", timedelta(hours=1), {"VALUE": "DURATION"})
+    for decision in decisions:
+        for line in decision.lines:
+            if line.owner == person and line.state != "ended" and not line.is_offered:
+                calendar.add_component(_build_todo(line, decision))
+    return calendar.to_ical()
 
-    Args:
-        feed_name: Set this only for a subscription. Some programs import a named file as a separate calendar.
-    """
-    return build_icalendar(events, feed_name).to_ical()
+
+def _build_todo(line: PlanLine, decision: Decision) -> "Todo":
+    """Build the VTODO of a task, or of a chore's present turn. Programs disagree on what a rule would mean."""
+    from icalendar import Todo
+
+    assert line.task is not None
+    stamp = _stamp(line, decision)
+    todo = Todo.new(
+        uid=derive_id("todo", line.id),
+        summary=sanitize_title(line.task.label, "A task"),
+        description=sanitize_title(decision.headline or decision.title, ""),
+        end=line.due,
+        status="COMPLETED" if line.state == "done" else "NEEDS-ACTION",
+        sequence=stamp["sequence"],
+        stamp=stamp["changed_at"],
+        last_modified=stamp["changed_at"],
+    )
+    if line.left_at:
+        todo.add("completed", line.left_at.astimezone(UTC))
+    return todo
 
 
-def build_icalendar(events: Iterable[FeedEvent], feed_name: str | None = None) -> "Calendar":
-    """Build a calendar of events.
+def render_icalendar(events: Iterable[FeedEvent]) -> bytes:
+    """Serialise events as an iCalendar file."""
+    return build_icalendar(events).to_ical()
 
-    Args:
-        feed_name: Set this only for a subscription. Some programs import a named file as a separate calendar.
-    """
+
+def build_icalendar(events: Iterable[FeedEvent]) -> "Calendar":
+    """Build a calendar of events."""
     from icalendar import Calendar, Event, vRecur  # a replica starts without it
 
     calendar = Calendar(version="2.0", prodid="-//Parley//Decisions//EN")
-    if feed_name is not None:
-        calendar.calendar_name = feed_name
-        calendar.add("refresh-interval", timedelta(hours=1), {"VALUE": "DURATION"})
-
     for event in events:
-        properties = {name: value for name, value in vars(event).items() if name not in ("changed_at", "rrule")}
+        properties = {
+            name: value for name, value in vars(event).items() if name not in ("changed_at", "rrule", "exdates")
+        }
         component = Event.new(**properties, stamp=event.changed_at, last_modified=event.changed_at)
         if event.rrule:
             component.add("rrule", vRecur.from_ical(event.rrule))
+        for skipped in event.exdates:
+            component.add("exdate", skipped)
         calendar.add_component(component)
 
     if years := [component.start.year for component in calendar.events if "rrule" in component]:

@@ -5,7 +5,7 @@ They hold the room's question, its headline, and what that means for the reader.
 """
 
 from collections.abc import Sequence
-from datetime import datetime
+from datetime import date, datetime
 from textwrap import shorten
 from zoneinfo import ZoneInfo
 
@@ -17,15 +17,15 @@ from negotiation.records import describe_for_person
 from negotiation.shared.deadline import find_deadline
 from negotiation.shared.reader import Reader
 from negotiation.shared.state import RoomHistory
-from parley.description import format_day
+from parley.description import format_day, format_period
 from parley.identity import sanitize_title
-from parley.ledger import read_ledger
 from parley.options import Option
-from parley.plan import ProjectPlan
-from parley.ports import Journal
+from parley.plan import Decision, PlanLine, ProjectPlan
 from parley.records import Value
 from parley.rooms.public_debate import ENDS
 from parley.rooms.summary import Closing
+from parley.schedule import span_days
+from serving.plan_store import PlanStore
 from serving.room_index import ListedRoom, read_listed_room
 
 _REMOVED_FROM_PROJECT = (
@@ -57,6 +57,10 @@ _ACCOUNT_WORDS = {
 }
 _ACCEPT = "No time suits everybody. You can accept the best attended one, or offer others."
 _WITHOUT_YOU = "It goes ahead without you, as you or your twin said no to it. Nothing is booked for you."
+_MAY_CHALLENGE = (
+    "You did not answer in person, so you can challenge this: within a week of reading this notice, "
+    "and before its first meeting."
+)
 _MAX_CHANGED_LINES = 5
 _MAX_QUESTION_CHARS = 300
 _FIXED_WORDS = {
@@ -67,6 +71,13 @@ _FIXED_WORDS = {
         "Something that your twin knows may conflict with this decision. "
         "Only you are told. The room shows you what it is, and what you can do.",
     ),
+}
+_WHAT_TO_DO = "Mark it once it is done, move its date, or hand it back."
+_TASK_WORDS = {
+    "task_due": ("Due soon", "Your task from “{source}” is due on {day}. " + _WHAT_TO_DO),
+    "task_overdue": ("Overdue", "Your task from “{source}” was due on {day}. " + _WHAT_TO_DO),
+    "task_free": ("Who takes this?", "This task from “{source}” has no owner.{due} Any member can take it."),
+    "changed": ("Changed", "This task from “{source}” has changed. This message updates your calendar."),
 }
 _WAITS = {
     "llm": "The LLM is unavailable, so nothing is final. The room counts again when it is back.",
@@ -87,7 +98,7 @@ async def describe_notification(
     notification: Notification,
     room: ListedRoom | None,
     registry: Registry,
-    journal: Journal,
+    plans: PlanStore,
     timezone: str,
 ) -> NotificationContent | None:
     """Return a notification's heading, title, text and link, or None if it has just ceased to apply.
@@ -99,6 +110,8 @@ async def describe_notification(
         lines = [text, notification.detail or _IF_UNEXPECTED]
         return NotificationContent(heading="Your account", title=title, text="\n".join(lines), link="#/account")
 
+    if notification.subject:
+        return _describe_plan_notice(notification, await plans.load(notification.project), ZoneInfo(timezone))
     if notification.stream is None:
         title = sanitize_title((await registry.get_project(notification.project)).title, "A project")
         heading, text = _PROJECT_WORDS[notification.kind]
@@ -108,14 +121,16 @@ async def describe_notification(
 
     if room is None:
         return None
-    if notification.kind in ("task_due", "task_overdue"):
-        return _describe_reminder(
-            notification, room, (await read_ledger(journal, notification.project)).read(notification.created_at)
-        )
     heading, text = _describe_room(notification, room, timezone)
+    if notification.kind in ("decided", "changed") and room.summary.status == "closed":
+        plan = await plans.load(notification.project)
+        if not (room.closing and room.closing.winner):
+            text = "\n".join([text, *_describe_challenge(plan, room.asked.room)])
+        if decision := plan.find_decision(room.asked.room):
+            text = "\n".join([text, *_list_choices(decision, notification.person)])
     if notification.kind in ("proposed", "question") and room.summary.status == "open" and room.summary.has_debate:
         # A proposal can be withdrawn, so no summary holds it.
-        history = RoomHistory(await read_listed_room(journal, room.stream))
+        history = RoomHistory(await read_listed_room(plans.journal, room.stream))
         if history.opening:
             if (words := describe_debate(notification.kind, notification.person, history, timezone)) is None:
                 return None
@@ -127,19 +142,61 @@ async def describe_notification(
     return NotificationContent(heading=heading, title=room.title, text=text, link=link)
 
 
-def _describe_reminder(notification: Notification, room: ListedRoom, plan: ProjectPlan) -> NotificationContent | None:
-    """Return the reminder of a task that a room has given the reader. None if it has just decided anew."""
-    for line in plan.lines.values():
-        if line.id == notification.detail and line.task and line.due:
-            heading, verb = ("Overdue", "was") if notification.kind == "task_overdue" else ("Due soon", "is")
-            return NotificationContent(
-                heading=heading,
-                title=sanitize_title(line.task.label, "A task"),
-                text=f"Your task from “{room.title}” {verb} due on {format_day(line.due)}. "
-                "Mark it once it is done, or ask the group for a new date or owner.",
-                link=f"#/projects/{notification.project}",
-            )
-    return None
+def _describe_plan_notice(notice: Notification, plan: ProjectPlan, zone: ZoneInfo) -> NotificationContent | None:
+    """Return the words of a notice that `plan_notices.py` has derived, for a reader in this `zone`."""
+    subject, _, occasion = notice.detail.partition(" ")
+    line = plan.lines.get(subject)
+    decision = plan.find_decision(line.room_id if line else subject)
+    if decision is None:
+        return None
+
+    title = decision.title
+    if line is None:
+        heading = "Decided"
+        lines = [*(held.text for held in decision.holding), "Its room has been deleted."]
+        lines += _list_choices(decision, notice.person)
+    elif notice.kind in ("meeting_soon", "called_off"):
+        heading = "Coming up" if notice.kind == "meeting_soon" else "Called off"
+        lines = _list_times(decision, line, notice.person, date.fromisoformat(occasion) if occasion else None, zone)
+        lines.append(line.text if notice.kind == "meeting_soon" else "The project's owner has called this off.")
+    else:
+        title = sanitize_title(line.task.label if line.task else "", "A task")
+        heading, text = _TASK_WORDS[notice.kind]
+        due = f" Its last day is {format_day(line.due)}." if line.due else ""
+        lines = [text.format(source=decision.title, due=due, day=line.due and format_day(line.due))]
+
+    link = f"#/rooms/{decision.room_id}" if notice.stream else f"#/projects/{notice.project}"
+    return NotificationContent(heading=heading, title=title, text="\n".join(lines), link=link)
+
+
+def _list_times(decision: Decision, line: PlanLine, person: str, day: date | None, viewer: ZoneInfo) -> list[str]:
+    """Return a person's meetings on a line in words: all of each, or only its date on this `day` of the decision's."""
+    zone = decision.zone
+    described = []
+    for meeting in decision.select_meetings(line, person):
+        if day is None:
+            described.append(f"{meeting.label}: {meeting.describe_time(zone, viewer)}")
+            continue
+        for time in meeting.replace(skips=()).list_times(zone, span_days(day, day, zone).start):
+            if time.start.astimezone(zone).date() == day:
+                when = format_period(time.start, time.end, zone if meeting.is_whole_days(zone) else viewer)
+                described.append(f"{meeting.label}: {when}")
+    return described
+
+
+def _list_choices(decision: Decision, person: str) -> list[str]:
+    """Return sentences on what a decision leaves to somebody who did not agree to it in person."""
+    offered = [line.task for line in decision.holding if line.task and line.is_offered and line.owner == person]
+    lines = [f"“{task.label}” is only offered to you. Accept or decline it in the plan." for task in offered]
+    return [*lines, _MAY_CHALLENGE] if person in decision.challengers and decision.holding else lines
+
+
+def _describe_challenge(plan: ProjectPlan, room: str) -> list[str]:
+    """Return what a room that closed undecided has done to the plan. Only a challenge does anything."""
+    lines = plan.lines.values()
+    ended = [f"Ended: {line.text}" for line in lines if line.ended_by == room]
+    restored = [f"Holds again: {line.text}" for line in lines if line.room_id == room]
+    return ["So the challenged lines have ended.", *ended, *restored] if ended else restored
 
 
 def describe_debate(kind: str, person: str, history: RoomHistory, timezone: str) -> tuple[str, str] | None:

@@ -4,7 +4,6 @@ import asyncio
 import logging
 from collections.abc import Awaitable
 from datetime import UTC, date, datetime
-from zoneinfo import ZoneInfo
 
 from memory.journal.events import PostgresJournal
 from memory.journal.registry import Registry
@@ -12,10 +11,11 @@ from memory.notifications.addresses import AddressStore, EmailSettings
 from memory.notifications.inbox import InboxStore, Notification
 from memory.notifications.outbox import EventCancellation, FormerAddress, NotificationOutbox, OrphanedEvent
 from memory.postgres import Postgres
-from parley.identity import room_address
+from parley.identity import parse_owner, room_address
+from parley.ledger import read_ledger
 from parley.settings import Settings
 from parley.system.concurrency import Backoff
-from serving.notifications.calendar_events import FeedEvent, list_events
+from serving.notifications.calendar_events import FeedEvent, list_updates
 from serving.notifications.content import NotificationContent, describe_notification
 from serving.notifications.emails import (
     attach_invitation,
@@ -24,10 +24,10 @@ from serving.notifications.emails import (
     compose_notification,
 )
 from serving.notifications.mailer import Mailer, MailError
-from serving.notifications.reminders import derive_reminders
+from serving.notifications.plan_notices import derive_notices
 from serving.notifications.rules import derive_notifications
 from serving.plan_store import PlanStore
-from serving.room_index import ListedRoom, load_listed_rooms, read_listed_room
+from serving.room_index import load_listed_rooms, read_listed_room
 from serving.runtime.record import find_base_url
 
 log = logging.getLogger(__name__)
@@ -38,11 +38,11 @@ _MERGE_DELAY_S = 20.0  # E-mail about a room waits this long, so that quick chan
 _MAX_ROOMS_PER_STEP = 25
 _RECENT_NOTIFICATIONS = 50
 _MAX_BACKOFF_S = 7200.0
-_CALENDAR_KINDS = ("decided", "changed", "removed")
+_CALENDAR_KINDS = ("decided", "changed", "removed", "called_off")
 _ORPHANED = NotificationContent(
     heading="Cancelled",
     title="An event from Parley",
-    text="Its room was deleted, or you no longer take part. This message removes it from your calendar.",
+    text="You no longer take part. This message removes it from your calendar.",
     link="#/projects",
 )
 
@@ -65,14 +65,12 @@ class NotificationWorker:
         self.sending: asyncio.Task[None] | None = None
 
     async def remind_due(self) -> None:
-        """Update the reminders of tasks, in the projects whose plan has changed or in which it is morning."""
+        """Update the notices of the plan, in the projects whose plan has changed or in which it is morning."""
         now = self._settings.clock.now()
         for check in await self._outbox.list_due_checks(now, _MAX_ROOMS_PER_STEP):
-            members = (await self._registry.get_project(check.project)).members
-            people = await self._registry.list_people(list(members))
-            zones = {person.uid: ZoneInfo(person.timezone) for person in people}
-            reminders, again_at = derive_reminders(await self._plans.load(check.project), zones, now)
-            await self._outbox.settle_check(check, reminders, again_at)
+            ledger = await read_ledger(self._journal, check.project)
+            notices, again_at = derive_notices(ledger, await self._outbox.list_readers(check.project), now)
+            await self._outbox.settle_check(check, notices, again_at)
 
     async def notify_due(self) -> None:
         """Update the inboxes, and start sending e-mail. Work that raises is due again when its lease ends."""
@@ -177,15 +175,16 @@ class NotificationWorker:
         base_url = find_base_url(self._settings)
         rooms = await load_listed_rooms(self._journal, [notification.stream]) if notification.stream else []
         room = next(iter(rooms), None)
-        content = await describe_notification(notification, room, self._registry, self._journal, person.timezone)
+        content = await describe_notification(notification, room, self._registry, self._plans, person.timezone)
         if content is None:
             return
         if notification.project is None and recipient.address:
             await self._mailer.deliver(compose_account_notification(self._mailer, content, recipient.address, base_url))
             return
 
-        events = await self._list_unsent_events(notification, room)
-        if not events:
+        events = await self._list_unsent_events(notification)
+        is_only_update = notification.kind == "changed" and notification.stream is None
+        if not (events or is_only_update):
             await self._mailer.deliver(compose_notification(self._mailer, content, recipient, base_url))
 
         for about, event in events:
@@ -197,35 +196,30 @@ class NotificationWorker:
             remaining = None if event.status == "CANCELLED" else cancellation
             await self._outbox.record_mailed_event(about, event.uid, event.sequence, remaining)
 
-    async def _list_unsent_events(
-        self, notification: Notification, room: ListedRoom | None
-    ) -> list[tuple[Notification, FeedEvent]]:
-        """List new and changed events, and the cancellations of those that the person may have received.
+    async def _list_unsent_events(self, notification: Notification) -> list[tuple[Notification, FeedEvent]]:
+        """List the new and changed events of its decision, and the cancellations of those that the person may have.
 
-        They include those of the rooms whose lines this one has ended. Each comes with the notification as if it were
+        They include the changes to decisions whose lines it has ended. Each comes with the notification as if it were
         about its own room, under which it is recorded.
         """
-        if room is None or notification.kind not in _CALENDAR_KINDS:
+        subject = notification.subject or (notification.stream and parse_owner(notification.stream))
+        if not (subject and notification.project and notification.kind in _CALENDAR_KINDS):
             return []
 
-        plan = await self._plans.load(room.asked.project)
         unsent = []
-        for decision in plan.decisions:
-            is_own = decision.room_id == room.asked.room
-            if not (is_own or any(line.ended_by == room.asked.room for line in decision.lines)):
-                continue
-
-            about = notification.replace(stream=room_address(decision.room_id))
-            mailed = await self._outbox.list_mailed_events(about)
-            for event in list_events(decision, notification.person):
-                is_new = is_own and event.status != "CANCELLED"
-                if mailed.get(event.uid) != event.sequence and (event.uid in mailed or is_new):
-                    unsent.append((about, event))
+        for decision in (await self._plans.load(notification.project)).decisions:
+            is_own = subject in (decision.room_id, *(line.id for line in decision.lines))
+            if is_own or any(line.ended_by == subject for line in decision.lines):
+                about = notification.replace(stream=room_address(decision.room_id))
+                mailed = await self._outbox.list_mailed_events(about)
+                known = {sent.uid for sent in mailed}
+                updates = list_updates(decision, notification.person, mailed)
+                unsent += [(about, event) for event in updates if is_own or event.uid in known]
         return unsent
 
 
 def _prepare_cancellation(event: FeedEvent) -> EventCancellation:
-    """Return what is needed to cancel a mailed event after its room is gone: times and a sequence, but no text."""
+    """Return what is needed to cancel a mailed event after its person has left: times and a sequence, but no text."""
     start = event.start.astimezone(UTC) if isinstance(event.start, datetime) else event.start
     last_day = None if event.rrule else date.fromordinal((event.end or event.start).toordinal())
     return EventCancellation(start=start, last_day=last_day, sequence=event.sequence + 1)

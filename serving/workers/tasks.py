@@ -38,7 +38,7 @@ from parley.settings import Settings
 from serving.composition import Adapters, build_directory
 from serving.ingestion_composition import build_ingestion_stores, load_connectors
 from serving.jobs import build_extractor
-from serving.notifications.calendar_events import list_feed_events, render_icalendar
+from serving.notifications.calendar_events import list_events, list_feed_decisions, render_icalendar
 from serving.workers.periodic import (
     RECONCILE,
     SELFTEST,
@@ -246,5 +246,6 @@ async def _poll(adapters: Adapters, args: dict[str, Any], reading: ReadingChoice
 
 async def _render_decisions(adapters: Adapters, person: str) -> dict[str, str]:
     """Return the events of a person's feed that are not cancelled, as iCalendar texts by UID."""
-    events = await list_feed_events(adapters.journal, adapters.plans, person)
+    decisions = await list_feed_decisions(adapters.journal, adapters.plans, person)
+    events = [event for decision in decisions for event in list_events(decision, person)]
     return {event.uid: render_icalendar([event]).decode() for event in events if event.status != "CANCELLED"}

@@ -3,11 +3,11 @@
 import ssl
 from collections.abc import AsyncIterator, Iterator
 from contextlib import suppress
-from datetime import timedelta
+from datetime import date, timedelta
 from email.message import EmailMessage
 from pathlib import Path
 from typing import Any
-from unittest.mock import patch
+from unittest.mock import Mock, patch
 from uuid import uuid4
 
 import pytest
@@ -23,9 +23,13 @@ from memory.notifications.inbox import InboxStore
 from memory.notifications.outbox import NotificationOutbox
 from memory.postgres import Postgres
 from negotiation.commands import CastVote, Command
+from negotiation.debate.mediator import Move
 from negotiation.shared.journal import RoomSuspended
+from parley.events.project import LineMarked, MemberLeft
+from parley.options import KEEP_AS_IT_IS, Facts, Task
 from parley.people import Person, Project
-from parley.plan import list_plan_lines
+from parley.plan import Decision, LineMark
+from parley.rooms.requests import OptionRequest
 from parley.rooms.submissions import (
     CloseRequested,
     ContextChanged,
@@ -37,16 +41,19 @@ from parley.rooms.submissions import (
     RoomCancelled,
     Submission,
 )
+from parley.schedule import Period
 from parley.settings import Settings
 from parley.system.processes import find_free_port
 from serving.erasure.journal import JournalErasure
 from serving.erasure.receipts import ErasureTarget
-from serving.notifications.calendar_events import RoomCalendar
+from serving.notifications.calendar_events import list_events
+from serving.notifications.content import describe_notification
 from serving.notifications.mailer import Mailer, MailError
 from serving.notifications.rules import derive_notifications
 from serving.notifications.worker import MAX_ATTEMPTS, NotificationWorker
-from serving.room_index import ListedRoom
+from serving.plan_store import PlanStore
 from tests.certificates import write_self_signed
+from tests.fakes.debaters import Debater, ScriptedMediator, make_proposal
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, answer, make_config, make_list, make_time
 from tests.mail import MailServer, read_calendar, read_text
 
@@ -67,10 +74,11 @@ class Group:
         self.ben = f"ben-{self.id}"
         self.addresses = AddressStore(postgres)
         self.configure()
+        self.plans = PlanStore(journal, self.room.clock, Mock())
 
-    def configure(self, suffix: str = "", **request: Any) -> None:
+    def configure(self, suffix: str = "", model: str | None = None, **request: Any) -> None:
         request = {"project": self.id, "question": "Café?", "lists": [WHEN], "mode": "poll", **request}
-        config = make_config([self.ana, self.ben], request, room=self.id + suffix)
+        config = make_config([self.ana, self.ben], request, room=self.id + suffix, model=model)
         self.room = RoomHarness(config.replace(question=config.question.replace(opened_by=self.ana)))
         self.room.journal = self.journal
         self.room.leases = PostgresLeases(self.postgres)
@@ -78,6 +86,7 @@ class Group:
     async def count(self, *liked: str, submission: Command | None = None, **anas: Any) -> None:
         await self.room.submit(submission or ContextChanged())
         likes = {day: 5 if day in liked else 2 for day in ("fri", "sun") if liked}
+        likes |= {KEEP_AS_IT_IS: 0} if self.room.config.question.project_context.ends else {}
         with suppress(RoomSuspended):
             await self.room.room(ScriptedTwin(self.ana, likes, **anas), ScriptedTwin(self.ben, likes)).run()
 
@@ -93,12 +102,34 @@ class Group:
             public_url="https://parley.example/",
             now=OPENED_AT + timedelta(minutes=minutes),
         )
-        worker = NotificationWorker(settings, self.postgres, self.journal)
+        worker = NotificationWorker(settings, self.postgres, self.journal, self.plans)
         with patch.multiple("serving.notifications.worker", FIRST_RETRY_S=retry_s, MAX_ATTEMPTS=tries):
+            await worker.remind_due()
             await worker.notify_due()
             if worker.sending:
                 await worker.sending
         return [message for message in self.mail.messages if self.id in message["To"]]
+
+    async def read_decision(self) -> Decision:
+        return (await self.plans.load(self.id)).decisions[0]
+
+    async def mark(self, mark: LineMark, member: str, day: date | None = None) -> None:
+        """Mark the last line of the latest decision."""
+        entry = LineMarked(line=(await self.read_decision()).lines[-1].id, mark=mark, member=member, day=day)
+        await self.plans.append(self.id, lambda _: entry)
+
+    async def give_up_seat(self, departure: Left | Removed) -> None:
+        await self.room.submit(departure)
+        await self.plans.append(self.id, lambda _: MemberLeft(member=departure.person, room=self.id))
+
+    async def delete_room(self) -> None:
+        target = ErasureTarget(what="room", name=self.id)
+        await self.postgres.run(lambda connection: JournalErasure(JournalRewrite(connection), None, None).erase(target))
+
+    async def seat_ben_as_guest(self) -> None:
+        await MembershipStore(self.postgres).leave(self.id, self.ben)
+        await self.confirm(self.ben)
+        await self.room.submit(Joined(person=self.ben, name="Ben", link="link"))
 
     async def confirm(self, person: str) -> None:
         await self.addresses.request(person, f"{person}@example.org", person)
@@ -152,9 +183,9 @@ async def test_invitation_is_sent_once_under_the_rooms_uid(group: Group) -> None
     await group.count("sun")
     assert await group.deliver() == []
 
-    [in_file] = RoomCalendar(ListedRoom.from_events(await group.room.events())).list_events()
+    [in_file] = list_events(await group.read_decision())
     [event] = read_calendar(message).events
-    assert (event.uid, event.sequence) == (in_file.uid, 0)
+    assert (event.uid, event.sequence) == (in_file.uid, in_file.sequence)
     assert (event["organizer"], event["attendee"]) == ("mailto:parley@example.org", f"mailto:{message['To']}")
     assert f"https://parley.example/#/rooms/{group.id}" in read_text(message)
     assert dict(message.raw_items())["List-Unsubscribe"].startswith("<https://parley.example/email/unsubscribe/")
@@ -163,28 +194,85 @@ async def test_invitation_is_sent_once_under_the_rooms_uid(group: Group) -> None
 async def test_the_room_that_ends_a_meeting_cancels_its_invitation(group: Group) -> None:
     await group.count("fri")
     sent = await group.deliver()
-    closing = ListedRoom.from_events(await group.room.events()).closing
-    group.configure("b", ends=[line.id for line in list_plan_lines(closing.question, closing.adopted)])
+    group.configure("b", ends=[line.id for line in (await group.read_decision()).lines])
     await group.count("sun")
 
     await group.count("sun", submission=CloseRequested())
     sent += (messages := await group.deliver())
     assert summarise(messages) == [("Decided", "CANCEL", 12, "CANCELLED"), ("Decided", "REQUEST", 14, "CONFIRMED")]
     events = [read_calendar(message).events[0] for message in sent]
-    assert [event.sequence for event in events if event.start.day == 12] == [0, 1]
+    invited, cancelled = (event.sequence for event in events if event.start.day == 12)
+    assert invited < cancelled
 
 
-@pytest.mark.parametrize("is_deleted", [True, False])
-async def test_deleting_the_room_or_leaving_its_project_cancels_the_event(group: Group, is_deleted: bool) -> None:
+async def test_deleting_the_room_cancels_nothing_and_its_meeting_can_still_be_called_off(group: Group) -> None:
+    await group.count("fri")
+    await group.seat_ben_as_guest()
+    assert len(await group.deliver()) == 2
+    await group.delete_room()
+    assert await group.deliver() == []
+    await group.mark("called_off", group.ana)
+    assert summarise(await group.deliver()) == [("Called off", "CANCEL", 12, "CANCELLED")]
+
+
+async def test_members_and_guests_are_reminded_of_a_date_and_told_once_of_one_that_is_called_off(group: Group) -> None:
+    weekly = Facts(meetings=[FRIDAY.facts.meetings[0].replace(repeats="FREQ=WEEKLY;BYDAY=FR")])
+    group.configure(lists=[make_list("when", OptionRequest(text="fri", facts=weekly), SUNDAY)])
+    await group.count("fri")
+    await group.seat_ben_as_guest()
+    await group.deliver()
+    await group.mark("called_off", group.ana, date(2026, 6, 19))
+    messages = await group.deliver()
+    assert summarise(messages) == [("Called off", "REQUEST", 12, "CONFIRMED")] * 2
+    assert "Saturday 20 June 2026 03:00-05:00" in read_text(messages[0])
+    assert [start.day for start in read_calendar(messages[0]).events[0].exdates] == [19]
+
+    days = (9, 11, 11, 18, 25)  # 11 days after the opening is the evening before in Tokyo.
+    sent = [summarise(await group.deliver(minutes=day * 24 * 60)) for day in days]
+    assert sent == [[], [("Coming up",)] * 2, [], [], [("Coming up",)] * 2]
+    assert await group.list_kinds(group.ben) == ["called_off", "decided", "meeting_soon"]
+
+
+async def decide_task(group: Group) -> None:
+    """Adopt a debate's proposal that nobody has answered, with a task for Ana that is due on 10 June."""
+    task = Task(label="Hosting", owner=group.ana, days=Period(start=date(2026, 6, 2), end=date(2026, 6, 10)))
+    group.configure(model="scripted", mode="debate", wait_for_people=False)
+    mediator = ScriptedMediator([Move(make_proposal("Pizza.", facts=Facts(tasks=[task])))])
+    await group.room.room(Debater(group.ana), Debater(group.ben), mediator=mediator).run()
+
+
+async def test_a_task_that_is_handed_over_moves_to_the_calendar_of_its_new_owner(group: Group) -> None:
+    await group.confirm(group.ben)
+    await decide_task(group)
+    assert summarise(await group.deliver()) == [("Decided",)] * 2
+    await group.mark("taken", group.ana)
+    assert summarise(await group.deliver()) == [("Changed", "REQUEST", 10, "CONFIRMED")]
+    await group.mark("handed_back", group.ana)
+    assert summarise(await group.deliver()) == [("Changed", "CANCEL", 10, "CANCELLED"), ("Who takes this?",)]
+    assert await group.list_kinds(group.ben) == ["decided", "task_free"]
+
+    await group.mark("taken", group.ben)
+    [message] = await group.deliver()
+    assert (message["To"][:3], summarise([message])) == ("ben", [("Changed", "REQUEST", 10, "CONFIRMED")])
+    assert await group.list_kinds(group.ben) == await group.list_kinds(group.ana) == ["decided"]
+
+
+@pytest.mark.parametrize("was_told", [True, False])
+async def test_the_notice_of_a_decision_that_can_be_challenged_outlives_its_room(group: Group, was_told: bool) -> None:
+    await decide_task(group)
+    sent = await group.deliver() if was_told else []
+    await group.delete_room()
+    assert summarise([*sent, *await group.deliver()]) == [("Decided",)]
+    [notice] = await InboxStore(group.postgres).list_latest(group.ben, 50)
+    assert (notice.kind, notice.stream, notice.detail) == ("decided", None, group.id)
+    content = await describe_notification(notice, None, Mock(), group.plans, "UTC")
+    assert "you can challenge this" in content.text
+
+
+async def test_leaving_the_project_cancels_the_event(group: Group) -> None:
     await group.count("fri")
     [invitation] = await group.deliver()
-    if is_deleted:
-        target = ErasureTarget(what="room", name=group.id)
-        await group.postgres.run(
-            lambda connection: JournalErasure(JournalRewrite(connection), None, None).erase(target)
-        )
-    else:
-        await MembershipStore(group.postgres).leave(group.id, group.ana)
+    await MembershipStore(group.postgres).leave(group.id, group.ana)
     [message] = await group.deliver()
     assert summarise([message]) == [("Cancelled", "CANCEL", 12, "CANCELLED")]
     before, after = (read_calendar(email).events[0] for email in (invitation, message))
@@ -195,11 +283,9 @@ async def test_deleting_the_room_or_leaving_its_project_cancels_the_event(group:
 
 async def test_a_removed_guest_is_told_and_gets_one_cancellation(group: Group) -> None:
     await group.count("fri")
-    await MembershipStore(group.postgres).leave(group.id, group.ben)
-    await group.confirm(group.ben)
-    await group.room.submit(Joined(person=group.ben, name="Ben", link="link"))
+    await group.seat_ben_as_guest()
     await group.deliver()
-    await group.room.submit(Removed(person=group.ben))
+    await group.give_up_seat(Removed(person=group.ben))
     assert summarise(await group.deliver()) == [("Removed", "CANCEL", 12, "CANCELLED")]
     await group.room.submit(Removed(person=group.ben, discards_vetoes=True))
     assert summarise(await group.deliver()) == [("Removed",)]
@@ -312,7 +398,7 @@ async def test_organiser_accepts_a_time_and_whoever_refused_it_is_not_invited(gr
 async def test_only_the_result_is_mailed_to_somebody_who_has_seen_the_room(group: Group) -> None:
     await group.count("fri", unchecked=frozenset({"fri"}))
     await group.deliver(host=None)
-    await InboxStore(group.postgres).mark_read(group.ana, room=group.id)
+    await InboxStore(group.postgres).mark_read(group.ana, OPENED_AT, room=group.id)
     assert summarise(await group.deliver()) == [("Provisional",)]
 
 
@@ -340,7 +426,7 @@ async def test_departure_concerns_only_its_person(group: Group, departure: Any, 
     await group.confirm(group.ben)
     await group.count("fri")
     await group.deliver()
-    await group.room.submit(departure(person=group.ben))
+    await group.give_up_seat(departure(person=group.ben))
     assert summarise(await group.deliver()) == expected
 
 

@@ -89,7 +89,7 @@ class Ana:
         twins = {person: Debater(person, says="I am hungry.") for person in ("ana", "ben")}
         journal = RoomJournal(id, adapters.journal, adapters.leases, adapters.clock, "test")
         await Room(config, twins, journal, PlainTeam, mediator=ScriptedMediator([move])).run()
-        await NotificationWorker(adapters.settings, adapters.postgres, adapters.journal).notify_due()
+        await NotificationWorker(adapters.settings, adapters.postgres, adapters.journal, adapters.plans).notify_due()
 
     async def submit(self, submission: Submission, room: str = "closed") -> None:
         history = RoomHistory(await self.adapters.journal.read(f"room/{room}"))
@@ -117,7 +117,7 @@ async def ana(
         adapters = harness.adapters
         await ana.run_room("closed")
         await ana.run_room("open", expected=3)
-        await NotificationWorker(adapters.settings, adapters.postgres, adapters.journal).notify_due()
+        await NotificationWorker(adapters.settings, adapters.postgres, adapters.journal, adapters.plans).notify_due()
         await harness.projector().rebuild_project("p")
         yield ana
 
@@ -167,7 +167,10 @@ async def assign_tasks(ana: Ana) -> dict[str, str]:
     ]
     proposal = make_proposal("Pizza.", facts=Facts(tasks=tuple(map(Task.model_validate, tasks))))
     await ana.run_debate("dinner", Move(proposal), wait_for_people=False)
-    return {task.label: task.id for task in (await get_plan(*ana.calls, "p")).tasks}
+    lines = {task.label: task.id for task in (await get_plan(*ana.calls, "p")).tasks}
+    for label in ("Flyers", "Hosting", "Tidying"):
+        await mark_task(*ana.calls, "p", lines[label], TaskMarkIn(is_mine=True))
+    return lines
 
 
 async def end_line(ana: Ana, line: str) -> None:
@@ -212,8 +215,8 @@ async def remind(ana: Ana, day: str, mail: MailServer | None = None) -> list[str
     """Run a new worker at noon on a day of 2026, as after a restart, and return the reminders in Ana's inbox."""
     adapters = ana.adapters
     settings = Settings(now=f"2026-{day}T12:00:00Z", smtp=mail.settings if mail else {}, public_url="https://p.example")
-    worker = NotificationWorker(settings, adapters.postgres, adapters.journal)
-    await worker.remind_due(adapters.plans)
+    worker = NotificationWorker(settings, adapters.postgres, adapters.journal, adapters.plans)
+    await worker.remind_due()
     await worker.notify_due()
     if worker.sending:
         await worker.sending
@@ -250,7 +253,7 @@ async def test_a_reminder_goes_when_its_task_is_done_or_ended_and_is_never_new_a
     await end_line(ana, lines["Flyers"])
     assert await remind(ana, "06-20") == []
 
-    await InboxStore(ana.adapters.postgres).mark_read("ana")
+    await InboxStore(ana.adapters.postgres).mark_read("ana", ana.adapters.clock.now())
     await mark_task(*ana.calls, "p", lines["Hosting"], TaskMarkIn(is_done=False))
     assert await remind(ana, "06-20") == ["Overdue: Hosting"]
     assert (await list_notifications(*ana.calls, "ana")).unread == 0

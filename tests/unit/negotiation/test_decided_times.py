@@ -2,8 +2,7 @@
 
 from parley.events.twin import TimeBooked
 from parley.profile.calendars import Booking
-from serving.notifications.calendar_events import FeedEvent, RoomCalendar
-from serving.room_index import ListedRoom
+from serving.notifications.calendar_events import FeedEvent, list_events
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list, make_time
 
 WHEN = {"lists": [make_list("when", make_time("tue", 361), make_time("fri", 433), kind="times")], "mode": "poll"}
@@ -20,7 +19,7 @@ async def read_booking(harness: RoomHarness, person: str, calendar_of: str = "")
     *_, last = (
         stored for stored in await harness.journal.read(f"twin/{person}") if isinstance(stored.event, TimeBooked)
     )
-    [event] = RoomCalendar(ListedRoom.from_events(await harness.events())).list_events(calendar_of or person)
+    [event] = list_events((await harness.read_plan()).decisions[0], calendar_of or person)
     return last.event.booking, event
 
 
@@ -35,5 +34,5 @@ async def test_twin_knows_the_uid_of_an_event_that_its_person_declined() -> None
     required = (ScriptedTwin(uid, {"tue": 5, "fri": 0}) for uid in ("ana", "ben"))
     await harness.room(*required, ScriptedTwin("cleo", busy_at=frozenset({"tue"}))).run()
     booking, event = await read_booking(harness, "cleo", calendar_of="ana")
-    assert not RoomCalendar(ListedRoom.from_events(await harness.events())).list_events("cleo")
+    assert not list_events((await harness.read_plan()).decisions[0], "cleo")
     assert (booking.slots, booking.uids) == ((), (event.uid,))

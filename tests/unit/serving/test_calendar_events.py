@@ -11,9 +11,8 @@ from parley.journal import select
 from parley.options import Facts, Meeting
 from parley.profile.calendars import derive_event_uid
 from parley.rooms.requests import OptionRequest
-from serving.notifications.calendar_events import RoomCalendar, render_icalendar
+from serving.notifications.calendar_events import list_events, render_icalendar
 from serving.notifications.webhooks import _build_event
-from serving.room_index import ListedRoom
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list, make_time
 
 SATURDAY = make_time("sat", 267, 24)  # midnight in Auckland
@@ -34,11 +33,8 @@ async def build_calendars(*people: ScriptedTwin, **request: object) -> dict[str 
     terms = {"lists": [WHEN], **request}
     harness = RoomHarness(make_config(uids, terms, timezone="Pacific/Auckland", keyless=not terms["lists"]))
     await harness.room(*people).run()
-    events = await harness.events()
-    return {
-        uid: Calendar.from_ical(render_icalendar(RoomCalendar(ListedRoom.from_events(events)).list_events(uid))).events
-        for uid in (None, *uids)
-    }
+    [decision] = (await harness.read_plan()).decisions
+    return {uid: Calendar.from_ical(render_icalendar(list_events(decision, uid))).events for uid in (None, *uids)}
 
 
 async def test_all_day_event_uses_room_timezone_and_escapes_the_question() -> None:
@@ -84,7 +80,8 @@ async def test_a_provisional_time_is_tentative(unchecked: set[str], status: str)
     await harness.room(ana, ScriptedTwin("ben", {"sat": 4})).run()
 
     events = await harness.events()
-    assert [event.status for event in RoomCalendar(ListedRoom.from_events(events)).list_events()] == [status]
+    [decision] = (await harness.read_plan()).decisions
+    assert [event.status for event in list_events(decision)] == [status]
     assert _build_event(select(events, ResultReached)[-1], harness.config).data.provisional == bool(unchecked)
 
 

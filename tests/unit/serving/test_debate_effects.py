@@ -25,7 +25,7 @@ from parley.rooms.submissions import CloseRequested, DeadlineChanged
 from parley.schedule import Period
 from scenarios.simulation.room import build_stored_event
 from serving.erasure.redaction import HiddenWords, Pseudonym, remove_evidence
-from serving.notifications.calendar_events import RoomCalendar, render_icalendar
+from serving.notifications.calendar_events import list_events, render_icalendar
 from serving.notifications.content import describe_debate, describe_notification
 from serving.notifications.rules import derive_notifications
 from serving.projection.recounts import RecountScheduler
@@ -142,9 +142,10 @@ async def test_people_hear_of_a_proposal_once_and_then_of_what_has_changed() -> 
     assert {"We have sushi.", "New: It is fresh.", "Dropped: It costs little."} <= set(text.splitlines())
 
 
-async def read_notice(room: DebateHarness, kind: str) -> list[str]:
+async def read_notice(room: DebateHarness, kind: str, person: str = "ana") -> list[str]:
+    plans = Mock(journal=room.journal, load=AsyncMock(return_value=await room.read_plan()))
     listed = ListedRoom.from_events(await room.events())
-    content = await describe_notification(Mock(kind=kind, person="ana"), listed, Mock(), room.journal, "UTC")
+    content = await describe_notification(Mock(kind=kind, person=person, subject=None), listed, Mock(), plans, "UTC")
     return content.text.splitlines()
 
 
@@ -217,14 +218,25 @@ async def test_a_plan_that_its_planner_adopts_is_no_longer_under_review() -> Non
     assert not (await room.run()).is_under_review
 
 
+async def test_the_result_says_what_is_left_to_whoever_did_not_answer() -> None:
+    room = make_room(PIZZA)
+    await room.run()
+    await room.send(Agree("ana", (await room.read()).proposal.id))
+    await room.send(CloseRequested())
+    *_, offer, challenge = await read_notice(room, "decided", "ben")
+    assert offer.startswith("“Book a table” is only offered to you.")
+    assert "you can challenge this" in challenge
+    assert not {offer, challenge} & set(await read_notice(room, "decided", "ana"))
+
+
 async def test_a_calendar_gets_the_meetings_and_the_readers_own_due_dates() -> None:
     room = make_room(PIZZA)
     await room.run()
-    await room.submit(CloseRequested())
-    await room.run()
-    calendar = RoomCalendar(ListedRoom.from_events(await room.events()))
-    assert [event.start for event in calendar.list_events("ana")] == [START]
-    _, due = calendar.list_events("ben")
+    await room.send(Agree("ben", (await room.read()).proposal.id))
+    await room.send(CloseRequested())
+    [decision] = (await room.read_plan()).decisions
+    assert [event.start for event in list_events(decision, "ana")] == [START]
+    _, due = list_events(decision, "ben")
     assert (due.summary, due.start) == ("Due: Book a table", START.date())
     assert b"TRANSP:TRANSPARENT" in render_icalendar([due])
 

@@ -1,7 +1,7 @@
 """Who is told what leads, and what a result means for its reader."""
 
 from typing import Any
-from unittest.mock import Mock
+from unittest.mock import AsyncMock, Mock
 
 import pytest
 
@@ -42,7 +42,10 @@ class Poll(RoomHarness):
 
     async def read_notice(self, kind: str, person: str, timezone: str = "UTC") -> list[str]:
         room = ListedRoom.from_events(await self.events())
-        content = await describe_notification(Mock(kind=kind, person=person), room, Mock(), Mock(), timezone)
+        plans = Mock(load=AsyncMock(return_value=await self.read_plan()))
+        content = await describe_notification(
+            Mock(kind=kind, person=person, subject=None), room, Mock(), plans, timezone
+        )
         return content.text.splitlines()
 
 
@@ -64,7 +67,10 @@ async def test_a_poll_does_not_announce_what_leads(terms: dict[str, Any]) -> Non
 async def test_everybody_reads_only_their_own_tasks() -> None:
     poll = Poll(make_tasks(cooking=3, driving=1), {"cooking": 5}, {"driving": 5})
     await poll.count(CloseRequested())
-    assert (await poll.read_notice("decided", "ana"))[1:] == ["For you: cooking: Ana, 3 h"]
+    assert (await poll.read_notice("decided", "ana"))[1:] == [
+        "For you: cooking: Ana, 3 h",
+        "“cooking” is only offered to you. Accept or decline it in the plan.",
+    ]
     assert (await poll.read_notice("decided", "cem"))[1:] == []
 
 

@@ -1,0 +1,125 @@
+"""Derives from a project's plan who is told of what.
+
+A notice's `detail` is the ID of its line, and then what makes it a new notice, such as a day. Each is sent once.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date, datetime, time, timedelta
+from zoneinfo import ZoneInfo
+
+from memory.notifications.inbox import NotificationKind
+from memory.notifications.outbox import PlanNotice, PlanReader
+from parley.events.project import LineMarked, MemberLeft
+from parley.identity import room_address
+from parley.journal import select
+from parley.ledger import Ledger
+from parley.options import MAX_FIXED_PERIOD
+from parley.plan import Decision, PlanLine, ProjectPlan
+
+_MORNING = time(9)
+_EVENING = time(21)
+_STALE_AFTER = timedelta(days=60)  # An upgrade finds old tasks that nobody could mark as done.
+
+
+def derive_notices(
+    ledger: Ledger, readers: Sequence[PlanReader], now: datetime
+) -> tuple[list[PlanNotice], datetime | None]:
+    """Return the notices that apply, and when to look again: on the next morning of anybody, if a day is to come."""
+    plan = ledger.read(now)
+    notices = []
+    mornings = []
+    for reader in readers:
+        news = _News(ledger, plan, reader, now.astimezone(ZoneInfo(reader.timezone)))
+        notices += [*news.remind_of_meetings(), *news.tell_of_marks()]
+        if reader.stream is None:  # A guest can neither mark a task nor take one.
+            notices += [*news.remind_of_tasks(), *news.announce_free_tasks(), *news.tell_of_deleted_rooms()]
+        mornings.append(news.next_morning)
+
+    holding = [line for decision in plan.decisions for line in decision.holding]
+    is_waiting = any(line.facts.meetings or (line.due and not _is_stale(line, now.date())) for line in holding)
+    return notices, min(mornings, default=None) if is_waiting else None
+
+
+def _is_stale(line: PlanLine, today: date) -> bool:
+    return line.is_overdue(today - _STALE_AFTER)
+
+
+@dataclass(frozen=True)
+class _News:
+    """What a plan has to tell one `reader`. `now` is on their clock."""
+
+    ledger: Ledger
+    plan: ProjectPlan
+    reader: PlanReader
+    now: datetime
+
+    @property
+    def next_morning(self) -> datetime:
+        """When their next day begins."""
+        morning = datetime.combine(self.now.date(), _MORNING, self.now.tzinfo)
+        return morning if self.now < morning else morning + timedelta(days=1)
+
+    @property
+    def is_daytime(self) -> bool:
+        """Whether a reminder would not disturb them."""
+        return _MORNING <= self.now.time() < _EVENING
+
+    def remind_of_tasks(self) -> Iterator[PlanNotice]:
+        """Yield a reminder of each task that they have accepted, from the day before it is due."""
+        today = self.now.date()
+        for line in self.plan.list_tasks():
+            if line.owner == self.reader.person and not line.is_offered and line.due and (line.due - today).days <= 1:
+                kind = "task_overdue" if line.is_overdue(today) else "task_due"
+                yield self._tell(kind, f"{line.id} {line.due}", may_send=self.is_daytime and not _is_stale(line, today))
+
+    def remind_of_meetings(self) -> Iterator[PlanNotice]:
+        """Yield a reminder of each date that they attend today or tomorrow. At night, only if it cannot wait."""
+        for decision in filter(self._may_read, self.plan.decisions):
+            for line, meeting in (stated[0] for stated in decision.number_meetings().values()):
+                if line.state != "holds" or meeting not in decision.select_meetings(line, self.reader.person):
+                    continue
+
+                zone = decision.zone if meeting.is_whole_days(decision.zone) else self.now.tzinfo
+                for when in meeting.list_times(decision.zone, self.now):
+                    days_left = (when.start.astimezone(zone).date() - self.now.date()).days
+                    if days_left in (0, 1) and self.now < when.end <= when.start + MAX_FIXED_PERIOD:
+                        detail = f"{line.id} {when.start.astimezone(decision.zone).date()}"
+                        may_send = self.is_daytime or when.start <= self.next_morning
+                        yield self._tell("meeting_soon", detail, may_send=may_send)
+
+    def announce_free_tasks(self) -> Iterator[PlanNotice]:
+        """Yield a notice of each open task without an owner, unless they have given it up themselves."""
+        entries = select(self.ledger.entries, LineMarked, MemberLeft)
+        own_changes = {stored.version for stored in entries if stored.event.member == self.reader.person}
+        for line in self.plan.list_tasks():
+            if line.owner is None and line.version not in own_changes:
+                yield self._tell(
+                    "task_free", f"{line.id} {line.version}", may_send=not _is_stale(line, self.now.date())
+                )
+
+    def tell_of_marks(self) -> Iterator[PlanNotice]:
+        """Yield a notice of what is called off for them, and an update of their calendar for a task that they had."""
+        lines = self.plan.lines
+        for stored in select(self.ledger.entries, LineMarked):
+            mark = stored.event
+            line = lines[mark.line]
+            if mark.mark == "called_off":
+                decision = self.plan.get_decision(line)
+                if self._may_read(decision) and decision.select_meetings(line, self.reader.person):
+                    yield self._tell("called_off", f"{line.id} {mark.day or ''}".strip())
+            elif self.reader.stream is None and self.reader.person in (mark.member, line.owner):
+                yield self._tell("changed", f"{line.id} {line.version}")
+
+    def tell_of_deleted_rooms(self) -> Iterator[PlanNotice]:
+        """Yield a notice of each decision that they may challenge, and that no room can tell them of any more."""
+        for decision in self.plan.decisions:
+            if not decision.has_room and self.reader.person in decision.challengers:
+                yield self._tell("decided", decision.room_id)
+
+    def _may_read(self, decision: Decision) -> bool:
+        return self.reader.stream in (None, room_address(decision.room_id))
+
+    def _tell(self, kind: NotificationKind, detail: str, *, may_send: bool = True) -> PlanNotice:
+        reader = self.reader
+        return PlanNotice(person=reader.person, stream=reader.stream, kind=kind, detail=detail, may_send=may_send)
