@@ -8,7 +8,7 @@ import pytest
 
 from parley.client.models import PlanDecision, RoomState
 from tests.e2e.choir import Choir
-from tests.e2e.server import RunningServer
+from tests.e2e.server import RunningServer, wait_for
 from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
 
 HALL = Move("The hall", "- We sing in the hall.")
@@ -80,6 +80,13 @@ def test_a_challenge_names_nobody_and_a_veto_brings_back_what_was_replaced(team:
     assert team.list_holding() == ["We sing in the hall."]
     assert team["cem"].api.get_plan(team.id).tasks == []
     assert team["ana"].http.post(f"/rooms/{room}/reopen").status_code == 409
+
+    def read_result() -> list[str]:
+        inbox = team["ben"].api.list_notifications(team.uid("ben")).notifications
+        return next((each.text.splitlines() for each in inbox if (each.room_id, each.kind) == (room, "decided")), [])
+
+    told = wait_for(read_result, "Ben is told the result")
+    assert {"Ended: We sing in the park.", "Holds again: We sing in the hall."} <= set(told)
 
 
 def test_lines_that_most_want_to_keep_stay_as_they_are_and_are_not_challenged_again(team: Team) -> None:

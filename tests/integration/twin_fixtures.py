@@ -131,7 +131,7 @@ class TwinHarness:
 
     @property
     def plans(self) -> PlanStore:
-        return PlanStore(self.adapters.journal, self.adapters.registry, self.adapters.clock, self.graph)
+        return PlanStore(self.adapters.journal, self.adapters.clock, self.graph)
 
     def projector(self) -> Projector:
         adapters = self.adapters
