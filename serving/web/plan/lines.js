@@ -6,7 +6,7 @@ import { actions } from "../lib/widgets.js";
 
 /** @import { Reading } from "./plan.js" */
 
-export const POLL_REPLACES = 
+export const POLL_REPLACES =
   "A poll also offers “Keep it as it is”. Every other option replaces these whole lines, with any task or time in them.";
 
 /** @param {string} id @param {Child} label */
