@@ -7,6 +7,7 @@ import time
 from collections.abc import AsyncGenerator, Awaitable, Callable, Coroutine, Sequence
 from contextlib import aclosing, asynccontextmanager
 from functools import partial
+from importlib import import_module
 from pathlib import Path
 from typing import Any
 
@@ -401,7 +402,8 @@ async def migrate(connection: Connection) -> None:
     if applied and BASELINE not in applied:
         raise ServerFailed(f"{describe_too_old('The database')} If it comes from a backup, restore that with 0.6.0.")
 
-    files = sorted(MIGRATIONS.glob("[0-9]*.sql"))
+    # Those in Python read and write events with today's types, so they follow all that are in SQL.
+    files = [*sorted(MIGRATIONS.glob("[0-9]*.sql")), *sorted(MIGRATIONS.glob("[0-9]*.py"))]
     if newer := sorted(applied - {file.name for file in files}):
         raise ServerFailed(
             f"A newer Parley made these tables (this one does not know {', '.join(newer)}). "
@@ -417,7 +419,10 @@ async def migrate(connection: Connection) -> None:
 async def _apply_migration(connection: Connection, file: Path) -> None:
     """Run a migration file and record it. Raises ServerFailed unless its failure is transient."""
     try:
-        await connection.execute(file.read_bytes())
+        if file.suffix == ".py":
+            await import_module(f"memory.migrations.{file.stem}").upgrade(connection)
+        else:
+            await connection.execute(file.read_bytes())
     except psycopg.Error as cause:
         if _is_transient(cause):
             raise

@@ -59,8 +59,8 @@ _IMPORTED_STATES: dict[TextState, TextState] = {"again": "offline", "failed": "w
 _ID = re.compile(r"[0-9a-f]{64}|[0-9a-f]{32}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _LOCAL_KINDS = {
     kind.get_kind() for kind in (ConsentChanged, ReleaseChanged, Disclosed, DisclosureWithdrawn, Explained, TimeBooked)
-}
-"""Events that are left out, because a project of the same name here has other members and rooms."""
+} | {"task_marked"}
+"""Events that are left out, because a project of the same name here has other members and rooms. Only 0.6.0 marked."""
 _ARCHIVE_ERRORS = (BadZipFile, zlib.error, EOFError, RuntimeError, ValueError, LookupError, TypeError, AttributeError)
 
 

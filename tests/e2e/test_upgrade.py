@@ -1,7 +1,11 @@
 """This version opens the states that released ones saved in `tests/releases/`."""
 
+import re
 import tomllib
 from collections import Counter
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+from operator import itemgetter
 from pathlib import Path
 from typing import Any
 
@@ -16,12 +20,15 @@ from memory.stored_format import FOLDED
 from negotiation.shared.state import RoomHistory
 from parley.clock import FixedClock
 from parley.events.room import ProposalMade, ResultReached
+from parley.events.twin import TimeBooked
 from parley.journal import select
 from parley.settings import REPOSITORY
 from serving.room_index import load_listed_rooms
-from tests.e2e.server import ApiClient, get_winner, run_command, running_server, wait_for
+from tests.e2e import stores
+from tests.e2e.server import ApiClient, RunningServer, get_winner, run_command, running_server, wait_for
 from tests.fakes.events import AT
 from tests.fakes.scripted import ScriptedEndpoint
+from tests.releases import plans
 from tests.releases.events import place_samples, store_old_events
 from tests.releases.state import (
     ANA,
@@ -176,6 +183,109 @@ def assert_debate_is_decided(client: ApiClient, room: str) -> None:
     client.api.agree(room, BEN, proposal=state["debate"]["proposal"]["id"])
     wait_for(lambda: client.room(room)["status"] == "closed", "both agreements close the debate")
     assert get_winner(client.room(room)) == "hiking"
+
+
+@pytest.fixture(scope="module")
+def club(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[RunningServer, ApiClient]]:
+    """The club of `tests/releases/plans/`, upgraded five minutes after the deadline of its open poll."""
+    state = tmp_path_factory.mktemp("club")
+    load_state(plans.STATE, state)
+    now = datetime.fromisoformat(plans.DEADLINE) + timedelta(minutes=5)
+    with (
+        ScriptedEndpoint() as llm,
+        running_server(state, now.isoformat(), **SETTINGS | llm.environment) as server,
+        (client := ApiClient.at(server.url)).http,
+    ):
+        client.wait_for_jobs()
+        yield server, client
+
+
+def read_plan(client: ApiClient, **query: str) -> dict[str, Any]:
+    return client.http.get(f"/projects/{PROJECT}/plan", params=query).raise_for_status().json()
+
+
+def map_lines(plan: dict[str, Any]) -> dict[str, tuple[str, str, str]]:
+    """Return the title, the adopted words and the state of each line of a plan, by ID."""
+    return {
+        line["id"]: (decision["title"], line["text"].partition(" (Changed since")[0], line["state"])
+        for decision in (*plan["decisions"], *plan["history"])
+        for line in decision["lines"]
+    }
+
+
+def list_states(client: ApiClient, title: str) -> list[tuple[str, str]]:
+    """Return the words and the state of each line under a title, sorted."""
+    return sorted((text, state) for found, text, state in map_lines(read_plan(client)).values() if found == title)
+
+
+def test_the_plan_of_0_6_0_stands_as_it_stood(club: tuple[RunningServer, ApiClient]) -> None:
+    server, client = club
+    release = read_release(plans.STATE)
+    before = release.observed["plan"]
+    plan = read_plan(client, as_of=plans.DEADLINE)  # Other tests decide more.
+    assert map_lines(plan) == map_lines(before)
+
+    describe_task = itemgetter("id", "owner", "due", "hours", "is_done")
+    assert list(map(describe_task, plan["tasks"])) == list(map(describe_task, before["tasks"]))
+    assert not any(task["is_offered"] for task in plan["tasks"])
+
+    at_first = map_lines(read_plan(client, as_of="2026-06-01T10:00:00+01:00"))
+    assert {(title, state) for title, _, state in at_first.values()} == {("Concert?", "holds")}
+
+    calendar = client.api.get_room_calendar(release.rooms["Concert"])
+    meeting = re.compile(r"UID:(\S+)")
+    assert meeting.findall(calendar)[0] == meeting.findall(release.observed["calendar"])[0]
+
+    facts = [fact for fact in stores.facts(server, f"project-{PROJECT}") if fact["relation"] == "DECIDED"]
+    valid = {fact["text"]: fact["invalid_at"] is None for fact in facts}
+    assert valid.keys() >= {f"{title} {text}" for title, text, _ in map_lines(before).values() if "tickets" not in text}
+    assert (valid["Concert? Ana sees to the piano."], valid["Concert? Ben sees to the posters."]) == (True, False)
+
+
+def test_an_upgraded_twin_knows_what_holds_for_it_and_gets_no_news(club: tuple[RunningServer, ApiClient]) -> None:
+    server, _ = club
+    booked = {event.booking.room: event.booking for event in stores.read_events(server, BEN, TimeBooked)}
+    rooms = read_release(plans.STATE).rooms
+    concert = booked[rooms["Concert"]]
+    assert (len(concert.slots), concert.tasks, len(concert.costs)) == (1, {}, 1), "one is done, the other ended"
+    assert booked[rooms["Trip"]].slots == ()
+    own = {event.booking.room: event.booking for event in stores.read_events(server, ANA, TimeBooked)}
+    assert [task.label for task in own[rooms["Concert"]].tasks.values()] == ["piano"]
+
+    entries = [payload for _, _, _, kind, _, payload in stores.events(server, "project/") if kind == "plan_amended"]
+    assert {len(entry["decision"]["challengers"]) for entry in entries} == {0}
+
+    with psycopg.connect(embedded_postgres.start_or_join(server.state / "postgres"), autocommit=True) as connection:
+        waiting = "SELECT count(*) FROM reminder_check WHERE due_at <= %s"
+        wait_for(lambda: connection.execute(waiting, [server.now]).fetchone() == (0,), "the plan's notices are derived")
+        told = connection.execute(
+            "SELECT person, kind FROM notification WHERE project <> '' AND detail <> '' AND NOT read"
+        )
+        assert told.fetchall() == [(ANA, "task_due")], "the reminder of 0.6.0"
+
+
+def test_a_poll_whose_deadline_passed_meanwhile_keeps_its_votes(
+    club: tuple[RunningServer, ApiClient],
+) -> None:
+    _, client = club
+    room = read_release(plans.STATE).rooms["Outing"]
+    state = client.wait_for_result(room)
+    assert (state["status"], get_winner(state), state["poll"]["voters"]) == ("open", "bowling", [ANA])
+
+    client.api.cast_vote(room, BEN, option="bowling")
+    wait_for(lambda: client.room(room)["status"] == "closed", "his vote and Ana's saved one close the room")
+
+
+def test_a_room_that_was_open_again_replaces_its_earlier_decision(club: tuple[RunningServer, ApiClient]) -> None:
+    _, client = club
+    rooms = read_release(plans.STATE).rooms
+    for name in ("Rehearsal", "Motto"):
+        assert [state for _, state in list_states(client, f"{name}?")] == ["holds"]
+        client.api.close_room(rooms[name])
+        wait_for(lambda name=name: client.room(rooms[name])["status"] == "closed", f"{name} closes")
+
+    assert list_states(client, "Rehearsal?") == [("Monday", "ended"), ("Tuesday", "holds")], "Ana's saved vote"
+    assert list_states(client, "Motto?") == [("Our motto is joy.", "ended"), ("Our motto is joy.", "holds")]
 
 
 def test_a_backup_from_before_0_6_0_is_refused(tmp_path: Path) -> None:

@@ -23,7 +23,7 @@ def conninfo(postgres_folder: Path) -> Iterator[str]:
 @pytest.fixture
 def migrations(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """The folder of a version that has all of today's migrations, and may get more."""
-    for file in postgres.MIGRATIONS.iterdir():
+    for file in postgres.MIGRATIONS.glob("[0-9]*"):
         (tmp_path / file.name).write_bytes(file.read_bytes())
     monkeypatch.setattr(postgres, "MIGRATIONS", tmp_path)
     return tmp_path
