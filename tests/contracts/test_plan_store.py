@@ -1,61 +1,41 @@
-"""A plan is read from the rooms in Postgres, and its lines are facts on FalkorDB and Neo4j."""
+"""A plan is read from its ledger in Postgres, and its lines are facts on FalkorDB and Neo4j."""
 
-from contextlib import suppress
+import asyncio
 from datetime import datetime, timedelta
-from unittest.mock import AsyncMock, Mock, patch
+from unittest.mock import Mock, patch
 
 import pytest
 
 from graph.graphiti_graph import GraphitiGraph
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
-from negotiation.shared.journal import RoomSuspended
-from parley.errors import RequestError, RetrievalError
-from parley.rooms.submissions import CloseRequested, Reopened, RoomCancelled
+from parley.errors import RetrievalError
+from parley.events.project import PlanAmended
+from parley.plan import ProjectPlan
 from serving.plan_store import PlanStore
 from serving.projection.projector import Projector
-from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config, make_list
+from tests.fakes.room_people import OPENED_AT
+from tests.ledgers import make_amendment
 from tests.unit.actors.world import ManualClock
 
 ON_FALKORDB = pytest.mark.parametrize("graph", ["falkordb"], indirect=True)
-PEOPLE = ("ana", "ben")
 
 
 class Trip:
-    """A project whose polls run in memory, a day apart, and are copied to Postgres."""
+    """A project whose decisions are a day apart."""
 
     def __init__(self, postgres: Postgres, graph: GraphitiGraph) -> None:
         self.clock = ManualClock(OPENED_AT)
         self.journal = PostgresJournal(postgres, self.clock)
         self.graph = graph
-        self.rooms = dict[str, RoomHarness]()
-        registry = AsyncMock(get_project=AsyncMock(return_value=Mock(members=PEOPLE)))
-        self.plans = PlanStore(self.journal, registry, self.clock, graph)
+        self.plans = PlanStore(self.journal, self.clock, graph)
         self.projector = Projector(Mock(journal=self.journal, graph=graph, plans=self.plans))
 
-    def open(self, id: str, question: str, *options: str, **request: object) -> None:
-        asked = {"project": "trip", "question": question, "lists": [make_list("Choice", *options, "other")]}
-        self.rooms[id] = RoomHarness(make_config(PEOPLE, asked | request, room=id), self.clock)
-
-    async def run(self, id: str, favourite: str = "") -> datetime:
-        """Count a room, and return a time after that."""
-        with suppress(RoomSuspended):  # a draft
-            await self.rooms[id].room(*(ScriptedTwin(person, {favourite: 5, "other": 1}) for person in PEOPLE)).run()
-        await self.store(id)
-        return self.clock.advance(timedelta(days=1)) - timedelta(hours=1)
-
-    async def store(self, id: str) -> None:
-        await self.journal.append(await self.rooms[id].events(), "t")
-
     async def decide(self, id: str, question: str, answer: str, ends: str = "") -> datetime:
-        """Adopt an answer, which `ends` the lines of the room with that ID."""
-        lines = (await self.plans.load("trip")).lines.values()
-        self.open(id, question, answer, wait_for_people=bool(ends), ends=[x.id for x in lines if x.room_id == ends])
-        at = await self.run(id, answer)
-        if ends:
-            await self.rooms[id].submit(CloseRequested())
-            at = await self.run(id, answer)
-        return at
+        """Adopt an answer, which `ends` the line of the room with that ID, and return a time after that."""
+        amendment = make_amendment(id, question, answer, at=self.clock.now(), ends=[f"{ends}-1"] if ends else [])
+        await self.plans.append("trip", lambda _: amendment)
+        return self.clock.advance(timedelta(days=1)) - timedelta(hours=1)
 
     async def project(self) -> None:
         await self.projector.repair_project("trip", {})
@@ -78,7 +58,7 @@ async def trip(postgres: Postgres, graph: GraphitiGraph) -> Trip:
     return Trip(postgres, graph)
 
 
-async def test_a_fact_ends_with_its_line_and_holds_again_if_that_is_cancelled(trip: Trip) -> None:
+async def test_a_fact_ends_with_its_line(trip: Trip) -> None:
     first = await trip.decide("a", "City?", "Lisbon")
     await trip.project()
     second = await trip.decide("b", "Elsewhere?", "Porto", ends="a")
@@ -87,47 +67,24 @@ async def test_a_fact_ends_with_its_line_and_holds_again_if_that_is_cancelled(tr
     assert (await trip.list_facts(second), await trip.list_holding()) == (["Elsewhere? Porto"], ["Porto"])
     assert await trip.plans.compare_graph("trip") == ([], [])
 
-    await trip.rooms["b"].submit(RoomCancelled())
-    third = await trip.run("b")
-    await trip.project()
-    assert (await trip.list_facts(third), await trip.list_holding()) == (["City? Lisbon"], ["Lisbon"])
-    assert await trip.list_holding(second) == ["Porto"]
-
 
 @ON_FALKORDB
-async def test_a_reopened_room_keeps_its_lines_until_it_closes_again(trip: Trip) -> None:
-    trip.open("a", "City?", "Lisbon", "Porto")
-    first = await trip.run("a", "Lisbon")
-    await trip.project()
-    await trip.rooms["a"].submit(Reopened())
-    await trip.store("a")
-    [(_, _, summary, *_)] = await trip.journal.read_summaries(["room/a"])
-    assert summary is None, "it lacks the reopening"
-    assert await trip.list_holding() == ["Lisbon"]
-
-    second = await trip.run("a", "Porto")
-    await trip.project()
-    assert await trip.list_holding() == ["Porto"]
-    assert [await trip.list_facts(at) for at in (first, second)] == [["City? Lisbon"], ["City? Porto"]]
-
-
-@ON_FALKORDB
-async def test_an_erased_project_has_no_facts(trip: Trip) -> None:
+async def test_an_erased_project_has_no_plan_and_no_facts(trip: Trip, postgres: Postgres) -> None:
     at = await trip.decide("a", "City?", "Lisbon")
     await trip.project()
-    with patch.object(trip.plans.registry, "get_project", side_effect=RequestError("There is no such project.", 404)):
-        await trip.project()
-    assert await trip.list_facts(at) == []
+    await postgres.run(lambda connection: connection.execute("TRUNCATE stream CASCADE"))
+    await trip.project()
+    assert (await trip.list_holding(), await trip.list_facts(at)) == ([], [])
 
 
 @ON_FALKORDB
-async def test_only_what_has_been_adopted_is_in_the_plan(trip: Trip) -> None:
-    for id, request in {"draft": {"confirm": True}, "open": {}, "cancelled": {}}.items():
-        trip.open(id, "City?", "Lisbon", wait_for_people=True, **request)
-        await trip.run(id, "Lisbon")
-    await trip.rooms["cancelled"].submit(RoomCancelled())
-    await trip.run("cancelled")
-    assert (await trip.plans.load("trip")).decisions == ()
+async def test_each_of_several_writers_writes_against_the_entries_before_it(trip: Trip) -> None:
+    def add_next(plan: ProjectPlan) -> PlanAmended:
+        number = str(len(plan.decisions))
+        return make_amendment(f"r{number}", "Next?", number, at=OPENED_AT)
+
+    await asyncio.gather(*(trip.plans.append("trip", add_next) for _ in range(4)))
+    assert await trip.list_holding() == ["3", "2", "1", "0"]
 
 
 @ON_FALKORDB

@@ -4,20 +4,24 @@ from unittest.mock import AsyncMock, patch
 
 import pytest
 
+from negotiation.adoption import build_amendment
 from negotiation.debate.commands import Agree, RequestPass
 from negotiation.debate.count import adopt, count_debate
 from negotiation.debate.state import Debate
+from negotiation.shared.ending import RoundEnd
 from negotiation.shared.reader import Reader
 from parley.context import BriefedDecision, ProjectBriefing
 from parley.errors import RequestError
 from parley.options import Facts
-from parley.plan import list_plan_lines
+from parley.plan import ProjectPlan
 from parley.rooms.proposals import Proposal, make_resolution
+from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, DeadlineChanged, PlanSubmitted, ProfileChanged
 from serving.notifications.content import describe_debate
 from tests.fakes.debaters import DebateHarness, Debater, ScriptedMediator
 from tests.fakes.room_people import OPENED_AT, make_config
 from tests.fakes.scripted import Move, Scenario
+from tests.ledgers import append_entry, make_amendment
 from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group
 
@@ -68,7 +72,8 @@ async def test_a_line_that_twins_strike_for_disagreeing_with_the_facts_is_revise
     assert (setback["struck"], fact in setback["lines"]) == (["- Dinner is at 20:00."], True)
 
     [version] = debate.versions
-    lines = list_plan_lines(debate.config.question, [version.resolution])
+    ending = RoundEnd(Result(outcome="decided", adopted=[version.resolution]))
+    lines = build_amendment(debate.config, ending, group.twins, ProjectPlan(), OPENED_AT).decision.lines
     assert [(line.text, len(line.facts.meetings)) for line in lines] == [("Bring cash.", 0), ("Dinner is at 19:00.", 1)]
 
 
@@ -91,9 +96,11 @@ async def test_a_twin_disregards_only_the_bookings_of_what_the_resolution_ends()
 
 async def test_a_planners_proposal_ends_lines_only_once_it_is_put_to_the_people() -> None:
     room = DebateHarness(ScriptedMediator([]), Debater("ana"), Debater("ben"))
+    earlier = make_amendment("day", "Meals", "We eat on Mondays.", at=OPENED_AT)
+    await append_entry(room.journal, room.config.question.project, earlier, OPENED_AT)
     await room.open_plan("Fridays", "- At seven")
-    revised = await room.send(PlanSubmitted(title="Fridays", text="- At seven", ends=["day"]))
-    assert (revised.proposal.version, [line.id for line in revised.proposal.ends]) == (2, ["day"])
+    revised = await room.send(PlanSubmitted(title="Fridays", text="- At seven", ends=["day-1"]))
+    assert (revised.proposal.version, [line.id for line in revised.proposal.ends]) == (2, ["day-1"])
 
     with pytest.raises(RequestError, match="only people can decide"):
         await room.send(CloseRequested())
@@ -103,7 +110,7 @@ async def test_a_planners_proposal_ends_lines_only_once_it_is_put_to_the_people(
     await room.send(DeadlineChanged(closes_at=OPENED_AT.replace(day=9)))
     for person in room.twins:
         await room.send(Agree(person, revised.proposal.id))
-    assert (await room.history()).current.result.ends == ("day",)
+    assert (await room.history()).current.result.ends == ("day-1",)
 
 
 async def test_a_notice_says_that_lines_end_and_neither_it_nor_a_guest_gets_their_ids() -> None:

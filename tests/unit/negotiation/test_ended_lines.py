@@ -1,33 +1,31 @@
 """What polls end of a plan, and what that frees for real twins."""
 
-from datetime import timedelta
-from typing import Any
-
 import pytest
 
 from negotiation.shared.reader import Reader
 from negotiation.view import RoomView
 from parley.errors import RequestError
-from parley.plan import list_plan_lines
 from parley.rooms.submissions import CloseRequested, Left
-from serving.notifications.calendar_events import Removal, RoomCalendar
-from serving.room_index import ListedRoom
+from serving.notifications.calendar_events import FeedEvent, list_events
+from tests.ledgers import make_amendment
 from tests.unit.negotiation.polls import is_firm
 from tests.unit.privacy.group import Group, add_entry, list_ruled_out
 from tests.unit.rating.decisions import DINNER, WHEN, check, decide, import_appointment, make_list, open_room
 from tests.unit.rating.fixtures import PEANUT
 
+LINE = "old-1"
 PLACE = make_list("place", "Park", "Hall")
 
 
 @pytest.fixture
 async def group() -> Group:
-    return await Group.create(ana="", ben="", cy="")
+    group = await Group.create(ana="", ben="", cy="")
+    await group.world.amend_plan(make_amendment("old", "Where?", "We meet at the lake.", at=group.world.clock.now()))
+    return group
 
 
 async def list_lines(group: Group, room: str) -> list[str]:
-    history = await group.get_history(room)
-    return [line.id for line in list_plan_lines(history.get_config().question, history.decision.result.adopted)]
+    return [line.id for line in (await group.world.read_plan()).find_decision(room).lines]
 
 
 async def count_booked(group: Group, person: str) -> int:
@@ -36,37 +34,37 @@ async def count_booked(group: Group, person: str) -> int:
 
 @pytest.mark.parametrize(("answer", "is_ended"), [("Yes", True), ("No", False)])
 async def test_a_motion_ends_lines_unless_it_is_refused(group: Group, answer: str, is_ended: bool) -> None:
-    room = await open_room(group, make_list("drop it", "Yes", "No"), ends=["line"])
-    assert [line.id for line in (await group.read(room, "ana")).poll.ends] == ["line"]
+    room = await open_room(group, make_list("drop it", "Yes", "No"), ends=[LINE])
+    assert [line.id for line in (await group.read(room, "ana")).poll.ends] == [LINE]
     for person in group.twins:
         await group.vote(room, person, option=answer)
     result = await group.submit(room, CloseRequested())
 
-    assert (result.winner.label, result.ends) == (answer, ("line",) if is_ended else ())
+    assert (result.winner.label, result.ends) == (answer, (LINE,) if is_ended else ())
     assert ("This ends what the room" in str((await group.read(room, "ana")).record)) == is_ended
 
 
 async def test_a_result_that_is_not_firm_ends_lines(group: Group) -> None:
-    room = await open_room(group, PLACE, ends=["line"])
+    room = await open_room(group, PLACE, ends=[LINE])
     await group.vote(room, "ana", answers={"Park": "yes", "Hall": "if_need_be"})
     await group.vote(room, "ben", answers={"Park": "if_need_be", "Hall": "yes"})
     result = await group.submit(room, CloseRequested())
-    assert (is_firm(result), result.ends) == (False, ("line",))
+    assert (is_firm(result), result.ends) == (False, (LINE,))
 
 
 async def test_a_poll_with_an_undecided_list_ends_nothing(group: Group) -> None:
     await add_entry(group, "cy", PEANUT)
-    room = await open_room(group, PLACE, make_list("dinner", "peanut stew", "peanut soup"), ends=["line"])
+    room = await open_room(group, PLACE, make_list("dinner", "peanut stew", "peanut soup"), ends=[LINE])
     await group.vote(room, "ana", answers={"Park": "yes"})
     result = await group.submit(room, CloseRequested())
     assert (result.outcome, result.adopted, result.ends) == ("all_vetoed", (), ())
 
 
 async def test_a_room_that_changes_the_plan_waits_for_people_and_admits_no_guests(group: Group) -> None:
-    room = await group.decide("Park", "Hall", ends=["line"])
+    room = await group.decide("Park", "Hall", ends=[LINE])
     assert (await group.get_history(room)).status == "open"
     with pytest.raises(RequestError, match="admits no guests"):
-        await group.decide("Park", "Hall", ends=["line"], admits_guests=True)
+        await group.decide("Park", "Hall", ends=[LINE], admits_guests=True)
 
 
 async def test_a_meeting_does_not_stand_in_the_way_of_the_room_that_ends_it(group: Group) -> None:
@@ -106,29 +104,34 @@ async def test_only_the_lines_that_hold_can_conflict(group: Group) -> None:
     assert await find_label() is None
 
 
-async def test_a_closed_room_asks_nothing_for_an_ended_line(group: Group) -> None:
+@pytest.mark.parametrize(("ended", "count"), [(0, 0), (1, 1)], ids=["time", "place"])
+async def test_a_closed_room_asks_nothing_for_an_ended_line(group: Group, ended: int, count: int) -> None:
     room = await decide(group, WHEN, PLACE)
+    await decide(group, PLACE, ends=[(await list_lines(group, room))[ended]])
+    decision = (await group.world.read_plan()).find_decision(room)
+    assert len((await group.view(room, "ana")).describe_for_reader(decision=decision)) == count
+
+
+async def test_a_calendar_event_is_cancelled_with_its_line_and_a_higher_sequence(group: Group) -> None:
+    room = await decide(group, WHEN, PLACE)
+
+    async def read_event() -> FeedEvent:
+        [event] = list_events((await group.world.read_plan()).find_decision(room), "ana")
+        return event
+
     when, place = await list_lines(group, room)
-    view = RoomView((await group.get_history(room)).events, Reader("ana", insider=True))
-    assert [len(view.describe_for_reader(gone=[line])) for line in (place, when)] == [1, 0]
+    first = await read_event()
+    await decide(group, PLACE, ends=[place])
+    second = await read_event()
+    await decide(group, PLACE, ends=[when])
+    third = await read_event()
 
-
-async def test_a_calendar_event_is_cancelled_and_restored_with_a_rising_sequence(group: Group) -> None:
-    id = await decide(group, WHEN, PLACE)
-    when, place = await list_lines(group, id)
-    room = ListedRoom.from_events((await group.get_history(id)).events)
-    steps = [("a", [place]), ("b", [when]), ("c", [when]), ("b", []), ("c", [])]
-    removals = [Removal(room.closings[0].at + timedelta(days=day), *step) for day, step in enumerate(steps, 1)]
-
-    states: list[Any] = []
-    for count in range(1, len(removals) + 1):
-        [event] = RoomCalendar(room, removals[:count]).list_events("ana")
-        states.append((event.status, event.sequence))
-    assert states == [("CONFIRMED", 0), *[("CANCELLED", 1)] * 3, ("CONFIRMED", 2)]
+    assert [event.status for event in (first, second, third)] == ["CONFIRMED", "CONFIRMED", "CANCELLED"]
+    assert first.sequence == second.sequence < third.sequence
 
 
 async def test_a_guest_is_not_told_which_lines_a_poll_ends(group: Group) -> None:
     """A room from 0.5.0 can have both."""
-    room = await open_room(group, PLACE, ends=["line"])
+    room = await open_room(group, PLACE, ends=[LINE])
     events = (await group.get_history(room)).events
     assert RoomView(events, Reader("cy", insider=True, is_guest=True)).build_state().poll.ends == ()

@@ -8,6 +8,7 @@ import pytest
 from actors.profile.selection import select_for_project
 from actors.profile.validity import resolve_entries
 from parley.events.project import LineMarked
+from parley.options import Task
 from parley.plan import LineMark
 from parley.profile.agenda import check_interval
 from parley.profile.calendars import Booking, Busy, KnownBusy
@@ -59,10 +60,9 @@ def busy(start: datetime, end: datetime, **fields: Any) -> KnownBusy:
     return KnownBusy(evidence_id=str(start), busy=Busy(start=start, end=end, title="x", **fields))
 
 
-def booked(project: str, daily: float, **fields: Any) -> Booking:
-    return make_time_booked(
-        project=project, work={"line": dict.fromkeys(WEEK.list_days()[:5], daily)}, **fields
-    ).booking
+def booked(project: str, daily: float) -> Booking:
+    work = Task(label="Work", owner="ana", hours=5 * daily, days=Period(start=MONDAY, end=date(2030, 1, 11)))
+    return make_time_booked(project=project, tasks={"line": work}).booking
 
 
 def build_profile(*parts: Any) -> Profile:
@@ -172,6 +172,7 @@ async def test_a_room_takes_over_the_hours_of_the_task_that_it_ends() -> None:
     assert not await fits(group, await plan(group, "backend tests", 5))
 
     second = await plan(group, "backend tests", 5, ends=[line])
+    await group.vote(second, "ana", answers={"Keep it as it is": "no"})
     assert (await group.submit(second, CloseRequested())).ends == (line,)
     assert await fits(group, await plan(group, "maps", 15))
     assert not await fits(group, await plan(group, "roof", 5))

@@ -42,7 +42,8 @@ async def decide(group: Group, *lists: dict[str, Any], **terms: Any) -> str:
 
 async def check(group: Group, room: str, person: str = "ana") -> RoomConflict | None:
     history = await group.get_history(room)
-    return await find_conflict(history, person, group.twins[person].find_conflicts, group.world.clock.now())
+    decision = (await group.world.read_plan()).find_decision(room)
+    return await find_conflict(history, decision, person, group.twins[person].find_conflicts)
 
 
 async def import_appointment(group: Group, uid: str = "audit") -> None:

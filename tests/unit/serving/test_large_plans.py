@@ -5,9 +5,9 @@ from datetime import date
 from types import SimpleNamespace
 from unittest.mock import AsyncMock
 
-from parley.plan import PlanLine
+from parley.options import Facts
 from serving.api.planning import _select_decisions
-from serving.api.project_plan import PlanDecision, PlanOut
+from serving.api.project_plan import PlanDecision, PlanOut, ShownLine
 from serving.integrations.reports import report_plan
 
 TEXT = "We meet in the workshop on the first Monday of each month, from seven to nine."
@@ -15,13 +15,26 @@ TEXT = "We meet in the workshop on the first Monday of each month, from seven to
 
 def make_decision(number: int) -> PlanDecision:
     room = f"{number:016}"
-    lines = [PlanLine(id=f"{number:011}{place}", room_id=room, text=TEXT) for place in range(4)]
-    title = "When and where do we meet?"
-    return PlanDecision(room_id=room, title=title, headline="", is_firm=True, decided_on=date(2026, 6, 1), lines=lines)
+    line = {"room_id": room, "text": TEXT, "facts": Facts(), "lifetime": "stands", "state": "holds"}
+    line |= {"times": [], "coming_days": [], "left_at": None, "ended_by": None}
+    return PlanDecision(
+        room_id=room,
+        has_room=True,
+        title="When and where do we meet?",
+        headline="",
+        is_firm=True,
+        decided_on=date(2026, 6, 1),
+        timezone="UTC",
+        challenged_in=None,
+        may_challenge=False,
+        lines=[ShownLine(id=f"{number:011}{place}", **line) for place in range(4)],
+    )
 
 
 DECISIONS = list(map(make_decision, range(50)))
-PLAN = PlanOut(project="club", title="Club", open=[], tasks=[], decisions=DECISIONS, history=DECISIONS)
+PLAN = PlanOut(
+    project="club", title="Club", open=[], tasks=[], decisions=DECISIONS, history=DECISIONS, may_call_off=False
+)
 
 
 def test_the_tools_report_has_every_line_in_7000_tokens() -> None:
