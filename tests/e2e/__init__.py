@@ -2,4 +2,4 @@
 
 import pytest
 
-pytest.register_assert_rewrite("tests.e2e.agent_protocols")
+pytest.register_assert_rewrite("tests.e2e.agent_protocols", "tests.e2e.club")

@@ -1,0 +1,155 @@
+"""Ana, Ben and Cem in Berlin, who decide things together, and the moves of their scripted mediator."""
+
+from datetime import date
+from typing import Any
+
+import httpx
+import icalendar
+import recurring_ical_events
+
+from parley.client import models
+from tests.e2e.choir import Choir
+from tests.e2e.server import ApiClient, RunningServer, list_options, wait_for
+from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
+
+type Json = dict[str, Any]
+
+MEMBERS = ("ana", "ben", "cem")
+
+
+def meeting(label: str, day: str, start: str = "19:00", end: str = "21:00", repeats: str = "") -> Json:
+    return {"label": label, "start": f"{day}T{start}", "end": f"{day}T{end}", "repeats": repeats}
+
+
+def task(label: str, owner: str, last_day: str, **more: object) -> Json:
+    return {"label": label, "owner": owner, "last_day": last_day, **more}
+
+
+def cost(label: str, euros: float, per: str = "person") -> Json:
+    return {"label": label, "amount": euros, "currency": "EUR", "per": per}
+
+
+def resolve(headline: str, *lines: str, ends: tuple[str, ...] = (), **facts: list[Json]) -> Move:
+    """Return the mediator's move for a decision with these points. A fact is stated in the line that has its label."""
+    return Move(headline, "\n".join(f"- {line}" for line in lines), facts=facts, ends=ends)
+
+
+STAGE = resolve(
+    "Cem builds the stage",
+    "Cem builds the stage by 20 June, in 30 hours.",
+    tasks=[task("stage", "Cem", "2026-06-20", hours=30)],
+)
+
+
+class Club(Choir):
+    """A project that Ana owns. All twins speak, and each has one entry to speak from."""
+
+    def __init__(self, server: RunningServer, llm: ScriptedEndpoint) -> None:
+        super().__init__(server)
+        self.llm = llm
+        self.operator = self.clients["operator"] = ApiClient.at(server.url)
+        self.join("cem", self.link).raise_for_status()
+        for name in MEMBERS:
+            self.move_to(name, "Europe/Berlin")
+            self[name].api.change_disclosure(self.uid(name), self.id, mode="speak_for_me")
+            self.enter(name, type="preference", subject="eating out", score=0.6)
+
+    def reconnect(self, server: RunningServer) -> None:
+        """Use a server that has been started again. Everybody keeps their token."""
+        self.server = server
+        for client in self.clients.values():
+            client.http.base_url = server.url
+
+    def move_to(self, name: str, timezone: str) -> None:
+        self[name].create_person(self.uid(name), timezone=timezone)
+
+    def enter(self, name: str, **value: object) -> None:
+        """Fill in the profile's form."""
+        body = {"entries": [{"value": value}]}
+        self[name].http.post(f"/twin/{self.uid(name)}/profile/entries", json=body).raise_for_status()
+
+    # --- rooms
+
+    def open(self, question: str, by: str = "ana", **terms: Any) -> str:
+        """Put a question to all members, and return its room once that has a first result."""
+        self.operator.wait_for_jobs()
+        body = {"project": self.id, "question": question, "mode": "debate", "wait_for_people": True} | terms
+        room = self[by].http.post("/rooms", json=body).raise_for_status().json()["room_id"]
+        self.see(room, by)
+        return room
+
+    def propose(self, question: str, move: Move, by: str = "ana", **terms: Any) -> str:
+        """Open a debate in which the mediator makes this move."""
+        self.llm.play(Scenario(question=question, moves=[move]))
+        return self.open(question, by, **terms)
+
+    def adopt(self, question: str, move: Move, by: str = "ana", **terms: Any) -> str:
+        """Hold a debate in which everybody agrees to this move."""
+        room = self.propose(question, move, by, **terms)
+        self.agree(room, *MEMBERS)
+        assert self.wait_until_closed(room)["winner"] == move.headline
+        return room
+
+    def poll(self, question: str, *liked: str, **terms: Any) -> None:
+        """Hold a poll in which everybody says Yes to the options that have any of these words, and No to the others."""
+        room = self.open(question, mode="poll", **terms)
+        labels = list_options(self.see(room))
+        answers = {label: "yes" if any(words in label for words in liked) else "no" for label in labels}
+        for name in MEMBERS:
+            self[name].api.cast_vote(room, self.uid(name), answers=answers)
+        assert self.wait_until_closed(room)["winner"]
+
+    def see(self, room: str, name: str = "ana") -> Json:
+        """Return a room as somebody sees it, once it has counted all that has come in."""
+        self[name].wait_for_result(room)
+        self.operator.wait_for_jobs()
+        return self[name].wait_for_result(room)
+
+    def agree(self, room: str, *names: str) -> None:
+        proposal = self.see(room)["debate"]["proposal"]["id"]
+        for name in names:
+            self[name].api.agree(room, self.uid(name), proposal=proposal)
+
+    def confide(self, room: str, name: str, text: str, *, veto: bool = False) -> None:
+        """Object to the mediator alone."""
+        self[name].api.object_to_proposal(room, self.uid(name), text=text, private=True, veto=veto)
+
+    def end_pause(self, room: str) -> Json:
+        """Hold the pass that would follow the pause."""
+        self["ana"].api.request_pass(room)
+        return self.see(room)
+
+    def close_room(self, room: str) -> Json:
+        self["ana"].api.close_room(room)
+        return self.wait_until_closed(room)
+
+    def wait_until_closed(self, room: str) -> Json:
+        wait_for(lambda: self["ana"].room(room)["status"] == "closed", "the room closes")
+        return self["ana"].room(room)
+
+    # --- the plan
+
+    @property
+    def plan(self) -> models.PlanOut:
+        return self["ana"].api.get_plan(self.id)
+
+    def list_holding(self, words: str = "") -> list[str]:
+        return [line.text for decision in self.plan.decisions for line in decision.lines if words in line.text]
+
+    def list_tasks(self, *, is_done: bool) -> list[str]:
+        return [task.label for task in self.plan.tasks if task.is_done == is_done]
+
+    def find_line(self, words: str) -> str:
+        [id] = [line.id for decision in self.plan.decisions for line in decision.lines if words in line.text]
+        return id
+
+    def finish(self, name: str, label: str) -> None:
+        [id] = [task.id for task in self.plan.tasks if task.label == label]
+        self[name].api.mark_task(self.id, id, is_done=True)
+
+    def list_calendar_days(self, name: str) -> list[int]:
+        """Return the days of June 2026 on which a calendar program shows an event from a person's feed."""
+        url = self[name].api.create_calendar_feed(self.uid(name)).url
+        calendar = icalendar.Calendar.from_ical(self[name].http.get(httpx.URL(url).path).raise_for_status().text)
+        events = recurring_ical_events.of(calendar).between(date(2026, 6, 1), date(2026, 7, 1))
+        return sorted(event.start.day for event in events if event.get("status") != "CANCELLED")
