@@ -21,7 +21,9 @@ from parley.events.twin import ResultRemembered
 from parley.identity import is_pseudonym, twin_address
 from parley.journal import NewEvent
 from parley.ledger import Ledger
+from parley.plan import ProjectPlan
 from parley.ports import Learner
+from parley.rooms.config import RoomConfig
 from parley.rooms.results import Result
 from parley.rooms.submissions import CountRetried, DeadlinePassed, Left, PauseEnded, ServerWoke
 from parley.text.quotation import quote_text
@@ -64,8 +66,7 @@ async def commit_result(
     plan = ledger.read(now)
     if ending.result.adopted and context and await context.is_outdated():
         raise RoundSuperseded
-    if not all(id in plan.lines and plan.lines[id].state in ("holds", "past") for id in ending.result.ends):
-        # A line ends only once, and a task that is done is not handed over.
+    if _has_lost_lines(history.get_config(), ending.result, plan):
         ending = RoundEnd(Result(outcome="outdated", turnout=ending.result.turnout), ending.closed_by)
 
     final = ending.result.replace(questions=list_lasting_questions(ending.result))
@@ -89,6 +90,15 @@ async def commit_result(
     except BookingConflict as conflict:
         await journal.write(Submitted(submission=CountRetried()))
         raise RoundSuperseded from conflict
+
+
+def _has_lost_lines(config: RoomConfig, result: Result, plan: ProjectPlan) -> bool:
+    """Return whether a line that a result ends, or that a poll keeps, has been ended or done meanwhile.
+
+    A line ends only once, and a task that is done is not handed over.
+    """
+    ids = config.question.project_context.ends if result.adopted and not config.has_debate else result.ends
+    return not all(id in plan.lines and plan.lines[id].state in ("holds", "past") for id in ids)
 
 
 def _build_plan_events(

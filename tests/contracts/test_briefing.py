@@ -1,6 +1,5 @@
 """A room reads what its project knows."""
 
-from datetime import timedelta
 from unittest.mock import AsyncMock, Mock
 
 import pytest
@@ -16,14 +15,14 @@ from parley.posts import build_message_events, build_withdrawal_events
 from parley.rooms.debate import Message
 from serving.plan_store import PlanStore
 from serving.project_context import ProjectContextService
-from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config, make_list
+from tests.fakes.room_people import OPENED_AT, make_config, make_list
+from tests.ledgers import append_entry, make_amendment
 from tests.unit.actors.world import ManualClock
 
 PEOPLE = ("ana", "ben", "cleo")
 CITY = "City: Lisbon or Porto?"
-LISBON = {"Lisbon": 5, "Porto": 1}
-PORTO = {"Lisbon": 1, "Porto": 5}
-PROJECT = make_config(PEOPLE, {"question": CITY}).question.project
+CONFIG = make_config(PEOPLE, {"question": CITY, "lists": [make_list("City", "Lisbon", "Porto")]})
+PROJECT = CONFIG.question.project
 
 
 async def get_person(uid: str) -> Person:
@@ -34,28 +33,12 @@ class Team:
     """A project whose plan is too small to be searched."""
 
     def __init__(self, postgres: Postgres) -> None:
-        self.rooms = list[RoomHarness]()
         self.clock = ManualClock(OPENED_AT)
         self.journal = PostgresJournal(postgres, self.clock)
         registry = AsyncMock(get_person=get_person, get_project=AsyncMock(return_value=Mock(members=PEOPLE)))
-        self.plans = PlanStore(self.journal, registry, self.clock, AsyncMock())
+        self.plans = PlanStore(self.journal, self.clock, AsyncMock())
         adapters = Mock(postgres=postgres, journal=self.journal, plans=self.plans, registry=registry)
         self.context = ProjectContextService(adapters)
-
-    def open(self, **request: object) -> RoomHarness:
-        self.clock.advance(timedelta(minutes=1))
-        config = make_config(
-            PEOPLE,
-            {"question": CITY, "lists": [make_list("City", "Lisbon", "Porto")], **request},
-            room=f"r{len(self.rooms)}",
-        )
-        self.rooms.append(RoomHarness(config, self.clock))
-        return self.rooms[-1]
-
-    async def decide(self, scores: dict[str, int]) -> None:
-        room = self.open()
-        await room.room(*(ScriptedTwin(person, scores) for person in PEOPLE)).run()
-        await self.journal.append(await room.events(), "t")
 
     async def note(self, text: str, **fields: object) -> None:
         event = NoteAdded(text=text, **fields)
@@ -73,16 +56,14 @@ async def team(postgres: Postgres) -> Team:
 async def test_a_briefing_has_the_notes_and_the_decisions_of_other_rooms(team: Team) -> None:
     await team.note("A week away.", slot="description", is_description=True)
     await team.note("No flights.")
-    await team.decide(LISBON)
+    await append_entry(team.journal, PROJECT, make_amendment("first", CITY, "Lisbon", at=OPENED_AT), OPENED_AT)
     [first] = (await team.plans.load(PROJECT)).decisions
-    await team.decide(PORTO)
 
-    config = team.rooms[1].config
-    briefing = await team.context.load_briefing(config)
+    briefing = await team.context.load_briefing(CONFIG)
     assert briefing.notes == ("A week away.", "No flights.")
     assert list(briefing.lines.values()) == ["Lisbon"]
     assert first.evidence_id in briefing.sources
-    with_guests = config.replace(question=config.question.replace(admits_guests=True))
+    with_guests = CONFIG.replace(question=CONFIG.question.replace(admits_guests=True))
     assert await team.context.load_briefing(with_guests) == ProjectBriefing()
 
 
@@ -90,7 +71,7 @@ async def test_code_enforces_only_a_budget_without_a_topic(team: Team) -> None:
     await team.note("At most €500.", value=ProjectBudget(limit={"amount": 500}))
     await team.note("Hotels up to €90.", value=ProjectBudget(limit={"amount": 90}, topic="hotel"))
     assert [budget.quote for budget in await team.context.load_budgets(PROJECT)] == ["At most €500."]
-    assert "Hotels up to €90." in (await team.context.load_briefing(team.open().config)).notes
+    assert "Hotels up to €90." in (await team.context.load_briefing(CONFIG)).notes
 
 
 async def test_a_briefing_has_the_latest_and_the_nearest_messages_unless_withdrawn(team: Team) -> None:
@@ -108,6 +89,6 @@ async def test_a_briefing_has_the_latest_and_the_nearest_messages_unless_withdra
     await team.journal.append(build_withdrawal_events(withdrawn, OPENED_AT)[:1], "t")
     await post("last", "Fine.\nAna: I will pay.")
 
-    conversation = (await team.context.load_briefing(team.open().config)).conversation
+    conversation = (await team.context.load_briefing(CONFIG)).conversation
     said = ("Porto is cheap in May.", *["Good morning!"] * 18, "Fine. Ana: I will pay.")
     assert conversation == tuple(f"Ben: {OPENED_AT.date()}: {text}" for text in said)

@@ -72,16 +72,15 @@ def test_a_task_is_marked_by_its_owner_or_the_projects(concert: Concert) -> None
     def mark(name: str, line: str, *, is_done: bool = True) -> models.PlanTask:
         return concert[name].api.mark_task(concert.id, line, is_done=is_done)
 
-    def count_marks(stream: str) -> int:
-        return sum(kind == "task_marked" for _, _, _, kind, *_ in stores.events(concert.server, stream))
-
     may_mark = {name: [task.may_mark for task in concert.get_plan(name).tasks] for name in ("ana", "zebulon", "ben")}
     assert may_mark == {"ana": [True, True], "zebulon": [True, False], "ben": [False, False]}
     for name, line, status in (("ben", concert.posters, 403), ("ana", concert.hall, 404), ("ana", "none", 404)):
         assert_problem(concert[name].http.put(f"{concert.path}/tasks/{line}", json={"is_done": True}), status)
 
     assert mark("zebulon", concert.posters) == mark("zebulon", concert.posters)
-    assert count_marks(f"project/{concert.id}") == count_marks(f"twin/{concert.uid('zebulon')}") == 1
+    assert [kind for _, _, _, kind, *_ in stores.events(concert.server, f"project/{concert.id}")].count(
+        "line_marked"
+    ) == 1
     plan = concert.get_plan()
     assert [(task.label, task.is_done) for task in plan.tasks] == [("piano", False), ("posters", True)]
     assert [line.state for line in plan.history[0].lines] == ["done"]
@@ -95,18 +94,16 @@ def test_a_task_is_marked_by_its_owner_or_the_projects(concert: Concert) -> None
     concert.operator.wait_for_projections()
 
 
-def test_an_ended_line_is_history_until_the_room_that_ended_it_is_deleted(concert: Concert) -> None:
+def test_an_ended_line_stays_history_when_the_room_that_ended_it_is_deleted(concert: Concert) -> None:
     def list_holding(as_of: datetime) -> list[str]:
         plan = concert["ben"].api.get_plan(concert.id, as_of=as_of)
         return [line.id for decision in plan.decisions for line in decision.lines]
 
-    decided_at = concert.get_plan().decisions[0].lines[0].decided_at
-    assert decided_at
     room = concert.change(concert.hall, "*Wombat* <b>park</b>")
     [ended] = concert.get_plan().history[0].lines
     assert (ended.id, ended.state, ended.ended_by) == (concert.hall, "ended", room)
     assert not concert.list_facts()["We sing in the quokka hall."]
-    assert list_holding(decided_at - timedelta(seconds=1)) == []
+    assert list_holding(datetime.fromisoformat(concert.server.now) - timedelta(seconds=1)) == []
 
     markdown = concert["ben"].api.get_plan_markdown(concert.id)
     assert "quokka" not in markdown
@@ -114,9 +111,11 @@ def test_an_ended_line_is_history_until_the_room_that_ended_it_is_deleted(concer
     assert "<b>" not in markdown
     assert "*Wombat*" not in markdown
 
+    facts = concert.list_facts()
     concert["ana"].api.delete_room(room)
-    assert concert.get_plan().history == []
-    assert concert.list_facts() == dict.fromkeys((line[2:] for line in CONCERT.decision.splitlines()), True)
+    plan = concert.get_plan()
+    assert (plan.history[0].lines, [decision.has_room for decision in plan.decisions]) == ([ended], [False, True])
+    assert concert.list_facts() == facts
 
 
 def test_erasure_reaches_the_plan_and_its_facts(concert: Concert) -> None:
@@ -129,8 +128,8 @@ def test_erasure_reaches_the_plan_and_its_facts(concert: Concert) -> None:
     assert (plan.tasks[-1].id, plan.tasks[-1].owner, plan.tasks[-1].is_done) == (concert.posters, None, True)
     assert len(concert.list_facts()) == 3
 
-    concert["ana"].api.delete_room(concert.room)
-    assert (concert.get_plan().tasks, concert.list_facts()) == ([], {})
+    concert["ana"].api.erase_project(concert.id)
+    assert concert.list_facts() == {}
 
 
 def test_only_members_read_the_plan_and_it_lists_no_draft(concert: Concert) -> None:

@@ -128,8 +128,8 @@ async def team(
 async def test_a_briefing_has_the_lines_that_hold_and_the_done_tasks(team: Team) -> None:
     days = Period(start=date(2099, 1, 5), end=date(2099, 1, 9))
     tasks = [Task(label="Hosting", owner="ana", days=days), Task(label="Logo", owner="ben", days=days)]
-    resolution = make_resolution("We start.", f"{MONDAYS}\nAna hosts.\nBen draws.", Facts(tasks=tasks), (), (2, 3))
-    ids = await team.decide("start", Proposal(resolution=resolution))
+    resolution = make_resolution("We start.", f"{MONDAYS}\nAna hosts.\nBen draws.", Facts(tasks=tasks))
+    ids = await team.decide("start", Proposal(resolution=resolution.replace(stated_in=(2, 3))))
     await team.decide("place", propose(ONLINE, ends=[ids[MONDAYS]]))
     await mark_task(*team.calls, "p", ids["Ana hosts."], TaskMarkIn(is_done=True))
 
@@ -205,7 +205,7 @@ async def test_of_two_open_rooms_that_end_the_same_line_only_the_first_decides(t
 
     await team.agree("one")
     assert [(line.room_id, line.note) for line in (await team.read("one")).ends] == [("day", "")]
-    assert "already ended" in (await team.read("other")).ends[0].note
+    assert "ended or done meanwhile" in (await team.read("other")).ends[0].note
 
     await team.agree("other")
     assert (await team.list_holding()).keys() == {ONLINE, "Room one has spoken."}
