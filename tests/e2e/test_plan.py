@@ -128,8 +128,9 @@ def test_erasure_reaches_the_plan_and_its_facts(concert: Concert) -> None:
     assert (plan.tasks[-1].id, plan.tasks[-1].owner, plan.tasks[-1].is_done) == (concert.posters, None, True)
     assert len(concert.list_facts()) == 3
 
-    concert["ana"].api.erase_project(concert.id)
-    assert concert.list_facts() == {}
+    facts = concert.list_facts()
+    concert["ana"].api.delete_room(concert.room)
+    assert (concert.get_plan().tasks, concert.list_facts()) == (plan.tasks, facts)
 
 
 def test_only_members_read_the_plan_and_it_lists_no_draft(concert: Concert) -> None:

@@ -329,7 +329,12 @@ async def test_news_is_checked_against_exactly_the_decisions_that_it_can_break(a
     async def list_checked(event: Event | None = None) -> set[str]:
         checked.clear()
         notifier = ConflictNotifier(
-            ConflictStore(adapters.postgres), adapters.journal, adapters.clock, lambda _: Mock(call=call), AsyncMock()
+            ConflictStore(adapters.postgres),
+            adapters.journal,
+            adapters.plans,
+            adapters.clock,
+            lambda _: Mock(call=call),
+            AsyncMock(),
         )
         await notifier.follow_twin("ana", [event or (await adapters.journal.read("twin/ana"))[-1].event], None)
         return set(checked)
@@ -351,7 +356,8 @@ async def test_news_is_checked_against_exactly_the_decisions_that_it_can_break(a
         for room_id in ("closed", "meeting"):
             [room] = await load_listed_rooms(adapters.journal, [f"room/{room_id}"])
             asked = room.closing.question
-            conflict = RoomConflict(build_decision_query(room.closing, asked, "ana", start), (), room.title)
+            decision = (await adapters.plans.load("p")).find_decision(room_id)
+            conflict = RoomConflict(build_decision_query(room.closing, decision, asked, "ana"), (), room.title)
             await ConflictStore(adapters.postgres).put("ana", asked, conflict.keys)
         return await list_checked(event)
 
@@ -371,7 +377,7 @@ async def test_news_is_checked_against_exactly_the_decisions_that_it_can_break(a
 async def test_a_twin_that_objects_to_a_decision_is_asked_once(ana: Ana) -> None:
     [room] = await load_listed_rooms(ana.adapters.journal, ["room/closed"])
     ask_twin = AsyncMock(return_value=[Mock(option=make_option("up").id, kind="violated", ids=["new"])])
-    assert await room.find_conflict("ana", ask_twin, ana.adapters.journal, ana.adapters.clock.now())
+    assert await room.find_conflict("ana", ask_twin, ana.adapters.journal, await ana.adapters.plans.load("p"))
     ask_twin.assert_awaited_once()
 
 

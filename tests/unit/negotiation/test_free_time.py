@@ -8,7 +8,7 @@ import pytest
 from actors.profile.selection import select_for_project
 from actors.profile.validity import resolve_entries
 from parley.events.project import LineMarked
-from parley.options import Task
+from parley.options import KEEP_AS_IT_IS, Task
 from parley.plan import LineMark
 from parley.profile.agenda import check_interval
 from parley.profile.calendars import Booking, Busy, KnownBusy
@@ -18,7 +18,6 @@ from parley.profile.tastes import Preference
 from parley.profile.time import Availability
 from parley.profile.work import Capacity
 from parley.rooms.requests import ListRequest
-from parley.rooms.submissions import CloseRequested
 from parley.schedule import Interval, Period, Recurrence, load_zone
 from tests.fakes.events import make_time_booked
 from tests.ledgers import append_entry
@@ -172,8 +171,9 @@ async def test_a_room_takes_over_the_hours_of_the_task_that_it_ends() -> None:
     assert not await fits(group, await plan(group, "backend tests", 5))
 
     second = await plan(group, "backend tests", 5, ends=[line])
-    await group.vote(second, "ana", answers={"Keep it as it is": "no"})
-    assert (await group.submit(second, CloseRequested())).ends == (line,)
+    for person in group.twins:
+        result = await group.vote(second, person, answers={"backend tests": "yes", KEEP_AS_IT_IS: "no"})
+    assert result.ends == (line,)
     assert await fits(group, await plan(group, "maps", 15))
     assert not await fits(group, await plan(group, "roof", 5))
 

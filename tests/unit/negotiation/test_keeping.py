@@ -11,17 +11,21 @@ from parley.options import KEEP_AS_IT_IS, OptionList, make_option
 from parley.profile.tastes import Preference
 from parley.rooms.results import Result
 from parley.rooms.submissions import CloseRequested, ListsReviewed
+from tests.ledgers import make_amendment
 from tests.unit.privacy.group import Group
-from tests.unit.rating.decisions import DINNER, WHEN, decide, make_list, open_room
+from tests.unit.rating.decisions import DINNER, WHEN, make_list, open_room
 from tests.unit.rating.fixtures import PEANUT
 
+LINE = "old-1"
 PLACE = make_list("place", "Park", "Hall")
 TASKS = {"name": "work", "kind": "tasks", "options": ["Posters", "Tickets"]}
 
 
 @pytest.fixture
 async def group() -> Group:
-    return await Group.create(ana="", ben="", cy="")
+    group = await Group.create(ana="", ben="", cy="")
+    await group.world.amend_plan(make_amendment("old", "Which song?", "Hymn", at=group.world.clock.now()))
+    return group
 
 
 async def list_offered(group: Group, room: str) -> list[str]:
@@ -50,7 +54,7 @@ async def choose(group: Group, room: str, *labels: str) -> Result:
     ],
 )
 async def test_if_it_wins_or_ties_nothing_else_is_adopted(group: Group, lists: list[Any], liked: list[str]) -> None:
-    room = await open_room(group, *lists, ends=["line"])
+    room = await open_room(group, *lists, ends=[LINE])
     result = await choose(group, room, KEEP_AS_IT_IS, *liked)
     assert ([option.keeps_plan for option in result.adopted], result.ends) == ([True], ())
     record = (await group.read(room, "ana")).record
@@ -63,17 +67,15 @@ async def test_if_it_wins_or_ties_nothing_else_is_adopted(group: Group, lists: l
     [([PLACE], ["Park"]), ([WHEN], ["Friday"]), ([PLACE, DINNER], ["Park", "rice"]), ([TASKS], ["Posters", "Tickets"])],
 )
 async def test_any_other_winner_replaces_the_lines(group: Group, lists: list[Any], liked: list[str]) -> None:
-    await decide(group, make_list("song", "Hymn", "Round"))
-    [line] = (await group.world.read_plan()).lines
-    room = await open_room(group, *lists, ends=[line])
+    room = await open_room(group, *lists, ends=[LINE])
     assert (await group.read(room, "ana")).poll.ends_heading == "Every option but “Keep it as it is” would replace"
     result = await choose(group, room, *liked)
-    assert ([option.label for option in result.adopted], result.ends) == (liked, (line,))
+    assert ([option.label for option in result.adopted], result.ends) == (liked, (LINE,))
     assert "left open" not in str((await group.read(room, "ana")).record).lower()
 
 
 async def test_it_is_offered_once_after_a_correction_and_only_about_the_plan(group: Group) -> None:
-    room = await open_room(group, make_list("place", "Park", "keep it as it is"), ends=["line"])
+    room = await open_room(group, make_list("place", "Park", "keep it as it is"), ends=[LINE])
     assert await list_offered(group, room) == ["Park", KEEP_AS_IT_IS]
     await group.submit(room, ListsReviewed(lists=[OptionList(name="place", options=[make_option("Hall")])]))
     assert await list_offered(group, room) == ["Hall", KEEP_AS_IT_IS]
@@ -81,7 +83,7 @@ async def test_it_is_offered_once_after_a_correction_and_only_about_the_plan(gro
 
 
 async def test_the_no_of_a_motion_is_that_option_and_says_so(group: Group) -> None:
-    room = await open_room(group, make_list("drop it", "Yes", "No"), ends=["line"])
+    room = await open_room(group, make_list("drop it", "Yes", "No"), ends=[LINE])
     preview = describe_understanding((await group.get_history(room)).get_config())
     assert "“No” keeps it as it is, and “Yes” would replace 1 line of the plan" in preview.notes
     await group.vote(room, "ana", option="No")
@@ -91,11 +93,11 @@ async def test_the_no_of_a_motion_is_that_option_and_says_so(group: Group) -> No
 
 async def test_twins_judge_it_by_the_lines_that_it_keeps_and_never_veto_it() -> None:
     group = await Group.create_keyless(ana=[Preference(subject="peanut stew", score=1)], ben=[PEANUT])
-    decision = BriefedDecision(heading="Dinner", lines={"line": "We eat peanut stew."})
+    decision = BriefedDecision(heading="Dinner", lines={LINE: "We eat peanut stew."})
     project = AsyncMock()
     project.load_briefing.return_value = ProjectBriefing(decisions=[decision])
     project.load_budgets.return_value = ()
-    room = await open_room(group, make_list("dinner", "rice"), ends=["line"])
+    room = await open_room(group, make_list("dinner", "rice"), ends=[LINE])
     await group.submit(room, ListsReviewed(), project=project)
 
     assert (await group.find_scores(room, "ana"))[KEEP_AS_IT_IS] > 3

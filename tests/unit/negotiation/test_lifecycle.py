@@ -10,6 +10,7 @@ import pytest
 from negotiation.closing import MAX_FAILURES
 from negotiation.commands import CastVote, Command, VacateSeat
 from negotiation.room import Room
+from negotiation.rooms import Rooms
 from negotiation.shared.deadline import find_deadline
 from negotiation.shared.journal import RoomJournal, RoomSuspended, build_submission_event
 from negotiation.shared.state import RoomHistory
@@ -57,6 +58,12 @@ class Rehearsal(RoomHarness):
 
     async def vote(self, person: str, option: str) -> RoomHistory:
         return await self.count(CastVote(person, option))
+
+    async def vacate(self, *departures: Left | Removed) -> RoomHistory:
+        """Give up seats as a request does, which also frees people from what the room has adopted."""
+        for departure in departures:
+            await Rooms(self.journal, self.clock).submit(self.config.question.room, VacateSeat(departure))
+        return await self.count()
 
     async def is_booked(self, person: str) -> bool:
         bookings = select(await self.journal.read(f"twin/{person}"), TimeBooked)
@@ -139,7 +146,8 @@ async def test_closed_room_changes_its_seats_but_not_its_decision() -> None:
     room = Rehearsal(expected=3)
     closed = await room.count(CloseRequested())
     room.twins["ben"].rules_out = frozenset({"early"})
-    later = (ProfileChanged(person="ben"), Left(person="cleo"), Joined(person="dev", name="Dev"), CloseRequested())
+    await room.vacate(Left(person="cleo"))
+    later = (ProfileChanged(person="ben"), Joined(person="dev", name="Dev"), CloseRequested())
     assert (await room.count(*later)).current.number == closed.current.number
     assert [await room.is_booked(twin) for twin in room.twins] == [True, True, False, False]
 
@@ -257,7 +265,7 @@ async def close_in_doubt(*people: str, **terms: Any) -> tuple[Rehearsal, list[Qu
 @pytest.mark.parametrize("departure", [Left, Removed])
 async def test_a_departure_changes_no_decision(departure: type[Left | Removed]) -> None:
     room, _ = await close_in_doubt("ben", expected=3)
-    history = await room.count(VacateSeat(departure(person="ben")), VacateSeat(departure(person="cleo")))
+    history = await room.vacate(departure(person="ben"), departure(person="cleo"))
     assert (history.status, len(history.closings), get_decided(history)) == ("closed", 1, "early")
     assert (await room.is_booked("ana"), await room.is_booked("ben")) == (True, False)
 

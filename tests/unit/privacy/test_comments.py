@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from negotiation.commands import CastVote, PostComment
-from negotiation.conflicts import RoomConflict, find_conflict
+from negotiation.conflicts import RoomConflict
 from negotiation.debate.commands import StatePosition
 from negotiation.rooms import Rooms
 from negotiation.shared.messages import write_comment, write_hiding, write_withdrawal
@@ -31,6 +31,7 @@ from tests.profiles import make_entry
 from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group, list_ruled_out
 from tests.unit.privacy.posts import post
+from tests.unit.rating import decisions
 
 ALLERGY = "I am allergic to peanuts."
 STEW = "peanut stew"
@@ -89,8 +90,7 @@ async def wait(group: Group, room: str, time: timedelta = timedelta(minutes=1)) 
 
 async def check(group: Group, room: str, person: str = "ana") -> RoomConflict | None:
     await group.twins[person].memory.read_ahead_of_queue()
-    history = await group.get_history(room)
-    return await find_conflict(history, person, group.twins[person].find_conflicts, group.world.clock.now())
+    return await decisions.check(group, room, person)
 
 
 @pytest.mark.parametrize("terms", [{}, {"admits_guests": True}])
