@@ -147,6 +147,15 @@ class Club(Choir):
         [id] = [task.id for task in self.plan.tasks if task.label == label]
         self[name].api.mark_task(self.id, id, is_done=True)
 
+    def wait_until_told(self, name: str, kind: str, about: str) -> None:
+        """Wait for a notification of this kind that has these words in its title or text."""
+
+        def is_told() -> bool:
+            notices = self[name].api.list_notifications(self.uid(name)).notifications
+            return any(notice.kind == kind and about in f"{notice.title} {notice.text}" for notice in notices)
+
+        wait_for(is_told, f"{name} is told of {about}")
+
     def list_calendar_days(self, name: str) -> list[int]:
         """Return the days of June 2026 on which a calendar program shows an event from a person's feed."""
         url = self[name].api.create_calendar_feed(self.uid(name)).url

@@ -174,7 +174,7 @@ def test_the_others_are_told_when_a_task_loses_its_owner(club: Club) -> None:
     club.adopt(HOW, CONCERT)
     club["ben"].api.leave_project(club.id, club.uid("ben"))
     for name in ("ana", "cem"):
-        assert "posters" in club.read_notice(name, "task_free")
+        club.wait_until_told(name, "task_free", "posters")
 
 
 # --- what repeats goes on

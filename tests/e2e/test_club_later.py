@@ -100,7 +100,7 @@ def prepare_an_assembly(club: Club) -> None:
     ids=["own task", "meeting", "task of a leaver"],
 )
 def test_somebody_has_been_told_the_day_before(clubs: Clubs, name: str, kind: str, words: str) -> None:
-    assert words in clubs[prepare_an_assembly].read_notice(name, kind)
+    clubs[prepare_an_assembly].wait_until_told(name, kind, words)
 
 
 # --- rooms wait for people
