@@ -340,7 +340,7 @@ def test_erasure_reaches_every_role_that_a_person_had(owner: ApiClient, isolated
         her = choir["ottoline"]
         uid = choir.uid("ottoline")
         reopened = choir.ask()
-        choir.refuse_all(reopened, "ana", "ben")
+        choir.refuse_all(reopened, "ana")
         choir.join("ottoline", choir.link).raise_for_status()
         choir["ana"].api.change_project(choir.id, owner=uid)
         her.api.reopen_room(reopened)

@@ -278,7 +278,8 @@ async def test_a_feed_follows_a_decision_until_it_is_revoked(
             ]
             return event.start, event.status, event.sequence
 
-        assert read_feed() == (date(2026, 6, 13), "CONFIRMED", 0)
+        day, status, sequence = read_feed()
+        assert (day, status) == (date(2026, 6, 13), "CONFIRMED")
         plan = await ana.get_plan(ROOM["project"])
         ends = [line.id for decision in plan.decisions if decision.room_id == room for line in decision.lines]
         second = (await ana.open_room(**ROOM, ends=ends)).room_id
@@ -286,7 +287,8 @@ async def test_a_feed_follows_a_decision_until_it_is_revoked(
             client.api.cast_vote(second, person, option="Sunday 14 June")
         await ana.close_room(second)
         await ana.wait_for_result(second)
-        assert read_feed() == (date(2026, 6, 13), "CANCELLED", 1)
+        assert read_feed()[:2] == (day, "CANCELLED")
+        assert read_feed()[2] > sequence
         assert "VEVENT" not in client.http.get(client.api.create_calendar_feed(EVE).url).text
         assert_problem(client.http.get(old), 404)
         await ana.create_calendar_feed(ANA)

@@ -107,12 +107,15 @@ def test_no_score_of_others_or_in_another_room_depends_on_a_secret_vote(client: 
     lists = [{"name": "chair", "options": make_options("Kim", "Lee")}]
 
     def open_poll(*, secret: bool) -> dict[str, Any]:
-        return client.decide("hush", "Who chairs?", everybody, lists=lists, mode="poll", secret=secret, expected=3)
+        room = client.open_room("hush", "Who chairs?", everybody, lists=lists, mode="poll", secret=secret, expected=3)
+        client.api.wait_for_room(room["room_id"])
+        return room
 
     def vote(room: str) -> None:
         for uid in voters:
             assert_accepted(client.http.put(f"/rooms/{room}/votes/{uid}", json={"option": "Kim"}))
-        wait_for(lambda: client.room(room)["phase"] == "done", "the votes are counted")
+        client.api.close_room(room)
+        client.api.wait_for_result(room)
 
     def predict(uid: str) -> dict[str, float | None]:
         body = {"person": uid, "project": "hush", "context": "Who chairs?", "options": ["Kim", "Lee"]}

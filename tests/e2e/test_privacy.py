@@ -82,10 +82,13 @@ class Club:
     def decide(
         self, *labels: str, by: ApiClient | None = None, question: str = "What for dinner?", **terms: Any
     ) -> str:
-        """Open a room of Ana and Ben, wait for its result, and return its ID. Without labels, the twins propose."""
+        """Open a room of Ana and Ben, wait for its count, and return its ID. Without labels, the twins propose."""
         lists = [{"name": "dinner"} | ({"options": make_options(*labels)} if labels else {})]
         people = [self.uid("ana"), self.uid("ben")]
-        return (by or self.ben).decide(self.project, question, people, lists=lists, **terms)["room_id"]
+        opener = by or self.ben
+        room = opener.open_room(self.project, question, people, lists=lists, **terms)["room_id"]
+        opener.api.wait_for_room(room)
+        return room
 
     def read_own(self, path: str) -> Any:
         return self.ana.http.get(f"/people/{self.uid('ana')}/{path}").raise_for_status().json()

@@ -292,8 +292,13 @@ def test_a_revision_says_each_thing_once_to_whoever_vetoed(
     expect(tab.page.get_by_role("list", name="What changed")).to_have_count(0)
     tab.check_layout("revised")
 
-    for person in people:
+    for person in set(people) - {ben}:
         client.api.agree(room, person, proposal=client.room(room)["debate"]["proposal"]["id"])
+    client.api.close_room(room)
+    expect(tab.record).to_contain_text("An answer to the last version is missing.")
+    tab.check_layout("answer-missing")
+    tab.press("Agree")
+    expect(tab.record).to_contain_text("3 of 3 agreed to this wording in person.")
     expect(tab.decision).to_have_text(revised.headline)
     expect(own.first).to_have_text("Trip: 350 EUR per person")
 
