@@ -1,6 +1,7 @@
 """Project context: the budgets that code enforces, and the prose that the mediator and the twins read."""
 
 from collections.abc import Collection
+from decimal import Decimal
 from typing import Literal
 
 from pydantic import Field
@@ -10,7 +11,10 @@ from parley.records import Value
 
 
 class ProjectBudget(Value):
-    """The most that one decision may cost: for the whole group, unless `limit.per` says otherwise."""
+    """The most that one decision may cost: for the whole group, unless `limit.per` says otherwise.
+
+    A limit per week, month or year is for each member, and also counts the plan's recurring costs.
+    """
 
     type: Literal["budget"] = "budget"
     limit: Price
@@ -43,9 +47,14 @@ class ContextCitation(Value):
 
 
 class CitedBudget(ContextCitation):
-    """A budget that applies to every question of its project, with the words of its entry."""
+    """A budget that applies to every question of its project, with the words of its entry.
+
+    Attributes:
+        spent: What the plan's recurring costs take of a limit per week, month or year, by the ID of their line.
+    """
 
     limit: Price
+    spent: dict[str, Decimal] = Field(default_factory=dict, exclude_if=lambda spent: not spent)
 
 
 class ProjectContext(Value):

@@ -11,7 +11,7 @@ from parley.attributes import Phrase, Price
 from parley.description import describe_recurrence, format_day, format_period
 from parley.identity import PersonId, derive_id
 from parley.records import Value
-from parley.schedule import Interval, Period, Recurrence, Timestamp, list_occurrences, span_days
+from parley.schedule import SERIES_HORIZON, Interval, Period, Recurrence, Timestamp, list_occurrences, span_days
 
 MAX_RATING = 5.0
 NO_OPINION = 2.5
@@ -126,11 +126,22 @@ class Task(Value):
 
     def find_next_due(self, after: date) -> date | None:
         """Return the next day on which it is due again, if any. Raises ValueError if `repeats` is no valid rule."""
+        return next(iter(self._list_dues(after)), None)
+
+    def list_turns(self) -> list[Period]:
+        """Return its days, and those of each further turn for a year. A turn begins when the one before it is due."""
+        if self.days is None:
+            return []
+        turns = [self.days]
+        for due in self._list_dues(self.days.end):
+            turns.append(Period(start=max(turns[-1].end + timedelta(days=1), due - SERIES_HORIZON), end=due))
+        return turns
+
+    def _list_dues(self, after: date) -> list[date]:
         if not (self.repeats and self.days):
-            return None
+            return []
         series = Recurrence(rrule=self.repeats, first_day=self.days.end)
-        turns = list_occurrences(series, span_days(after, after, _UTC).end, _UTC)
-        return next((turn.start.date() for turn in turns), None)
+        return [turn.start.date() for turn in list_occurrences(series, span_days(after, after, _UTC).end, _UTC)]
 
     def describe_rule(self) -> str:
         """Return how it repeats, as in "every Monday", or "" if it is done once."""

@@ -17,6 +17,7 @@ from parley.identity import room_address
 from parley.iterables import take_fitting
 from parley.journal import select
 from parley.plan import Decision, PlanLine, ProjectPlan
+from parley.rooms.budgets import measure_spending
 from parley.rooms.config import RoomConfig
 from serving.composition import Adapters
 from serving.room_index import read_listed_room
@@ -49,11 +50,13 @@ class ProjectContextService:
     async def load_budgets(self, project: str) -> tuple[CitedBudget, ...]:
         """Return the budgets that code enforces. Only an LLM can tell what one with a topic applies to."""
         entries = await self.store.list_entries(project)
-        return tuple(
-            CitedBudget(source=entry.id, quote=entry.text, limit=entry.value.limit)
-            for entry in entries
-            if entry.value and entry.value.topic is None
-        )
+        plan = await self._adapters.plans.load(project)
+        budgets = []
+        for entry in entries:
+            if entry.value and entry.value.topic is None:
+                spent = measure_spending(plan, entry.value.limit)
+                budgets.append(CitedBudget(source=entry.id, quote=entry.text, limit=entry.value.limit, spent=spent))
+        return tuple(budgets)
 
     async def load_briefing(self, config: RoomConfig) -> ProjectBriefing:
         """Return what the project knows that bears on a room's question. A room that admits guests gets nothing."""

@@ -1,29 +1,25 @@
 """Compare the facts of an option with a person's typed limits. Only what they have stated can veto."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from datetime import timedelta
 from decimal import Decimal
-from itertools import product
-from math import ceil
+from itertools import chain, product
 
 from actors.judging.request import add_leanings, cite_limit, find_list, is_in_force
 from actors.judging.times import check_times, is_at_night
-from actors.judging.workload import span_undated_work
+from actors.judging.workload import Workload, list_booked
 from actors.profile.typed_links import get_category
-from parley.options import Dish, Expense, Option, Task
+from parley.options import Dish, Expense, Option
 from parley.profile.agenda import Diary, check_interval
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Allergy, Diet
-from parley.profile.hours import FEWEST_DAYS
-from parley.profile.money import PriceLimit, find_least_amount
+from parley.profile.money import PriceLimit, find_least_amount, sum_recurring
 from parley.profile.time import Availability
 from parley.profile.work import Capacity
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import NIGHT_EVIDENCE, Breach, Verdict
-from parley.schedule import SERIES_HORIZON, Period, load_zone, span_days
+from parley.schedule import load_zone, span_days
 from parley.text.words import STOP_WORDS, space_characters, split_words, stem
 
-_DAY = timedelta(days=1)
 _LOOKALIKES = ("eggplant", "nutmeg")  # Unlike eggnog and a nutloaf, these have no egg or nut.
 
 _NIGHT_LEANING = -0.5
@@ -96,8 +92,10 @@ class FactChecker:
         return not any(map(get_category, [budget, *exceptions]))
 
     def _check_budget(self, entry: ProfileEntry, limit: PriceLimit) -> Iterator[Breach]:
-        """Yield a budget if the least that the costs add up to, in its period, exceeds it."""
-        if self._covers_all_costs(entry) and exceeds_budget(limit, self._option, self._question, self._profile.person):
+        """Yield a budget if the least that the costs add up to in its period, with those that stand, exceeds it."""
+        person = self._profile.person
+        standing = [cost for booking in list_booked(self._profile, entry) for cost in chain(*booking.costs.values())]
+        if self._covers_all_costs(entry) and exceeds_budget(limit, self._option, self._question, person, standing):
             counted = [cost for cost in self._own.costs if cost.price.amount and _is_comparable(cost, limit)]
             yield cite_limit(entry, [self._lines[cost] for cost in counted])
 
@@ -167,72 +165,35 @@ class FactChecker:
                 yield cite_limit(entry, lines)
 
     def _check_work(self, entry: ProfileEntry, limit: Capacity) -> Iterator[Breach]:
-        """Yield a limit on work if the person's tasks exceed it, however they are spread over their days."""
+        """Yield a limit on work if these tasks do not fit beside the person's others, however all are spread."""
         unplanned = [task for task in self._own.tasks if not (task.owner or task.days)]
         if unplanned and entry.doubt and self._option.id not in entry.undoubted:  # No solver keeps a doubtful limit.
             yield cite_limit(entry, [self._lines[task] for task in unplanned])
 
-        for days, group in _group_by_days(self._own.tasks):
-            if not self._holds_throughout(entry, days):
-                continue
-
-            load = len(group) if limit.unit == "tasks" else sum(task.hours or 0 for task in group)
-            if not limit.amount:
-                is_exceeded = True
-            elif limit.per == "total":
-                is_exceeded = load > limit.amount
-            elif days and load:
-                booked = self._sum_booked(entry, days) if limit.unit == "hours" else 0
-                is_exceeded = load + booked > limit.amount * ceil(len(days.list_days()) / FEWEST_DAYS[limit.per])
-            else:  # Work without dates can take as many weeks as it needs.
-                is_exceeded = False
-
-            if is_exceeded:
-                yield cite_limit(entry, [self._lines[task] for task in group])
-
-    def _holds_throughout(self, entry: ProfileEntry, days: Period | None) -> bool:
-        """Return whether a limit holds on the first and the last of these days or, without days, for the solver."""
-        if days is None:
-            span = span_undated_work(entry, self._question)
-            return entry.holds_during(span.start, span.end)
-        span = span_days(days.start, days.end, load_zone(self._profile.timezone))
-        edges = (span.start, span.end - _DAY)
-        return all(entry.holds_during(start, start + _DAY) for start in edges)
-
-    def _sum_booked(self, entry: ProfileEntry, days: Period) -> float:
-        """Return the hours of work that other rooms have booked on these days, where a limit applies."""
-        total = 0.0
-        for booking in self._profile.plans.values():
-            if entry.scope.project in (None, booking.project):
-                total += sum(hours for day, hours in booking.list_work() if days.start <= day <= days.end)
-        return total
+        if excessive := Workload(self._profile, self._question, entry, limit).list_excessive(self._own.tasks):
+            yield cite_limit(entry, [self._lines[task] for task in excessive])
 
 
-def exceeds_budget(limit: PriceLimit, option: Option, question: RoomQuestion, person: str) -> bool:
-    """Return whether the least that a person's costs add up to is over a limit. Other currencies are left out."""
-    total = Decimal(0)
+def exceeds_budget(
+    limit: PriceLimit, option: Option, question: RoomQuestion, person: str, standing: Iterable[Expense] = ()
+) -> bool:
+    """Return whether an option takes the least that a person pays over a limit. Other currencies are left out.
+
+    Args:
+        standing: The recurring costs that they pay beside it. Only a limit per week, month or year counts those.
+    """
+    added = Decimal(0)
     for cost in option.facts.select(person).costs:
         if _is_comparable(cost, limit):
             payers = max(1, len(cost.people or question.participants))
-            total += find_least_amount(cost.price, limit.per, option.facts.meetings, payers)
-    return total > limit.amount
+            added += find_least_amount(cost.price, limit.per, option.facts.meetings, payers)
+    spent = sum_recurring([cost.price for cost in standing if _is_comparable(cost, limit)], limit.per)
+    return added > 0 and spent + added > limit.amount
 
 
 def _is_comparable(cost: Expense, limit: PriceLimit) -> bool:
     """Return whether a cost is in a limit's currency, as far as both have one, or is nothing."""
     return len({cost.price.currency, limit.currency} - {None}) < 2 or not cost.price.amount
-
-
-def _group_by_days(tasks: Sequence[Task]) -> Iterator[tuple[Period | None, Sequence[Task]]]:
-    """Yield all tasks without days, and then each run of days with the tasks that must be done within it."""
-    if tasks:
-        yield None, tasks
-
-    dated = [(task.days, task) for task in tasks if task.days]
-    for start, end in product({days.start for days, _ in dated}, {days.end for days, _ in dated}):
-        within = [task for days, task in dated if start <= days.start and days.end <= end]
-        if within and end - start <= SERIES_HORIZON:
-            yield Period(start=start, end=end), within
 
 
 def _contains(dish: Dish, entry: ProfileEntry) -> bool:

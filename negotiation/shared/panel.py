@@ -84,7 +84,10 @@ class RoundContext:
             await self.journal.write(ContextRead(context=known.replace(budgets=budgets)))
 
     async def is_outdated(self) -> bool:
-        """Return whether lines of the plan that bear on the room have changed since the briefing was loaded."""
+        """Return whether what is left of a budget, or lines of the plan that bear on the room, have changed since."""
+        asked = self.journal.history.get_config(self.journal.history.current).question
+        if self.project and await self.project.load_budgets(asked.project) != asked.project_context.budgets:
+            return True
         return (await self._load_briefing()).plan_version > self.briefing.plan_version
 
     async def _load_briefing(self) -> ProjectBriefing:

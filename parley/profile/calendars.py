@@ -164,15 +164,16 @@ class Booking(Value):
         return self.replace(slots=(), tasks={}, costs={})
 
     def list_work(self, working_days: Container[date] = ()) -> list[tuple[date, float]]:
-        """Return the days and hours of all its tasks, each spread evenly over its `working_days`, if it has any.
+        """Return the days and hours of each turn of its tasks, spread evenly over its `working_days`, if it has any.
 
         A day may occur several times.
         """
         work = []
         for task in self.tasks.values():
-            if task.days and task.hours:
-                days = [day for day in task.days.list_days() if day in working_days] or task.days.list_days()
-                work += [(day, task.hours / len(days)) for day in days]
+            if task.hours:
+                for turn in task.list_turns():
+                    days = [day for day in turn.list_days() if day in working_days] or turn.list_days()
+                    work += [(day, task.hours / len(days)) for day in days]
         return work
 
     def list_appointments(self, id: str) -> list[KnownBusy]:

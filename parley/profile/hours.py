@@ -27,7 +27,6 @@ from parley.schedule import MAX_SITTING, Period
 FULL_DAY_HOURS = 8.0
 """The length of a working day, unless the person's working hours or capacity make it longer."""
 
-FEWEST_DAYS = {"day": 1, "week": 7, "month": 28}
 _HOUR = timedelta(hours=1)
 _MONTH = timedelta(days=31)
 
@@ -209,10 +208,9 @@ class _Workdays:
         """
         if limit.per == "total":
             return [sorted(self._select_held(entry, self._period.list_days()))]
-        groups: defaultdict[str, list[date]] = defaultdict(list)
-        pattern = {"day": "%Y %j", "week": "%G %V", "month": "%Y %m"}
+        groups: defaultdict[int, list[date]] = defaultdict(list)
         for day in self._days:
-            groups[day.strftime(pattern[limit.per])].append(day)
+            groups[limit.number_period(day)].append(day)
         return groups.values()
 
     def _select_held(self, entry: ProfileEntry, days: Iterable[date]) -> set[date]:

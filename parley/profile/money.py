@@ -1,6 +1,6 @@
 """Price limits, and how prices are compared with them."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import time, timedelta
 from decimal import Decimal
 from typing import ClassVar, Literal, override
@@ -66,7 +66,15 @@ class MaxPrice(ExtractedClaim):
 
 _PAID_ONCE = ("person", "household", "group")
 _UNIT_DAYS: dict[PriceUnit | None, int] = {"night": 1, "day": 1, "week": 7, "month": 30, "year": 365}
+_TIMES_A_YEAR: dict[PriceUnit | None, int] = {"week": 52, "month": 12, "year": 1}
 _WHOLE_DAY = timedelta(hours=20)
+
+
+def sum_recurring(prices: Iterable[Price], unit: PriceUnit | None) -> Decimal:
+    """Return what prices per week, month or year come to in one of those periods, or 0 in any other unit."""
+    if unit not in _TIMES_A_YEAR:
+        return Decimal(0)
+    return sum((price.amount * _TIMES_A_YEAR[price.per] for price in prices), Decimal(0)) / _TIMES_A_YEAR[unit]
 
 
 def find_least_amount(price: Price, unit: PriceUnit, meetings: Sequence[Meeting], people: int) -> Decimal:
@@ -87,6 +95,8 @@ def find_least_amount(price: Price, unit: PriceUnit, meetings: Sequence[Meeting]
     wanted = _count_units(unit, meetings, price.nights)
     if paid and wanted:
         return amount * paid / wanted
+    if price.per in _TIMES_A_YEAR and unit in _TIMES_A_YEAR:  # It would stand in the plan, and come again.
+        return sum_recurring([price], unit)
     if price.per in _UNIT_DAYS and unit in _UNIT_DAYS:
         return min(price.amount, amount * _UNIT_DAYS[unit] / _UNIT_DAYS[price.per])
     return amount if wants_total else Decimal(0)

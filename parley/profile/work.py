@@ -1,5 +1,6 @@
 """How much work a person can take on, and what they are good at."""
 
+from datetime import date
 from typing import ClassVar, Literal, override
 from zoneinfo import ZoneInfo
 
@@ -38,6 +39,11 @@ class Capacity(Limit, title="Capacity for work"):
         """Describe it, as in "Can take on at most 5 hours per week"."""
         unit = self.unit.removesuffix("s") if self.amount == 1 else self.unit
         return f"Can take on at most {self.amount:g} {unit} {_PERIODS[self.per].lower()}"
+
+    def number_period(self, day: date) -> int:
+        """Return the number of the calendar day, week or month that a day is in. A total has one period."""
+        week = (day.toordinal() - 1) // 7  # The first day of the calendar was a Monday.
+        return {"total": 0, "day": day.toordinal(), "week": week, "month": day.year * 12 + day.month}[self.per]
 
 
 class Skill(BaseValue):

@@ -102,6 +102,12 @@ def test_a_week_has_only_its_sure_hours(case: str) -> None:
     assert hours.total == sure
 
 
+def test_each_coming_turn_of_a_chore_takes_its_hours() -> None:
+    chore = Task(label="Bins", hours=4, days=WEEK, repeats="FREQ=WEEKLY")
+    profile = build_profile(offer(10), make_time_booked(tasks={"line": chore}).booking)
+    assert compute_working_hours(profile, TWO_WEEKS).total == 12
+
+
 @pytest.mark.parametrize("per", ["week", "total"])
 def test_a_temporary_capacity_holds_only_in_its_week(per: str) -> None:
     profile = build_profile(offer(10), offer(30, per, valid_from=at(14), valid_until=at(21)))

@@ -1,5 +1,6 @@
 """A project's budgets and briefing in its rooms."""
 
+from itertools import chain, repeat
 from unittest.mock import patch
 
 import pytest
@@ -9,12 +10,13 @@ from negotiation.view import RoomView
 from parley.attributes import Price
 from parley.context import BriefedDecision, CitedBudget, ProjectBriefing, ProjectContext
 from parley.options import Expense, Facts, Option, make_option
-from parley.rooms.budgets import find_broken_budget
+from parley.plan import Decision, PlanLine, ProjectPlan
+from parley.rooms.budgets import find_broken_budget, measure_spending
 from parley.rooms.config import RoomConfig
 from parley.rooms.requests import OptionRequest
 from parley.rooms.results import Result
 from parley.rooms.submissions import ContextChanged
-from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list, read_record
+from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config, make_list, read_record
 
 PEOPLE = ("ana", "ben")
 PRICES = {"Disneyland": 2600, "Cornwall": 1500}
@@ -91,6 +93,47 @@ async def test_twins_get_the_briefing_for_their_verdicts_and_it_is_not_stored() 
         await harness.room(ana, ScriptedTwin("ben", LIKES), project=Project()).run()
     assert cast.call_args.args[0].briefing == BRIEFING
     assert "theme parks" not in str(await harness.events())
+
+
+def limit_dues(**spent: int) -> CitedBudget:
+    return CitedBudget(source="note", quote="20 a month", limit=Price(amount=20, per="month"), spent=spent)
+
+
+def test_a_budget_for_a_period_counts_the_shared_costs_that_stand() -> None:
+    costs = {
+        "dues": cost(10, per="month"),
+        "insurance": cost(24, per="year"),
+        "trip": cost(500),
+        "server": cost(5, "EUR", "month"),
+        "lessons": cost(5, per="month").replace(people=["ben"]),
+    }
+    lines = [PlanLine(id=id, room_id="r", text=id, facts=Facts(costs=[each])) for id, each in costs.items()]
+    lines.append(lines[0].replace(id="old dues", state="ended"))
+    decision = Decision(room_id="r", title="Money", decided_at=OPENED_AT, timezone="UTC", makers=PEOPLE, lines=lines)
+    plan = ProjectPlan(decisions=[decision])
+    assert measure_spending(plan, Price(amount=20, currency="GBP", per="month")) == {"dues": 10, "insurance": 2}
+    assert measure_spending(plan, Price(amount=20, currency="GBP", per="group")) == {}
+
+
+@pytest.mark.parametrize(
+    ("spent", "amount", "ends", "is_broken"),
+    [(15, 5, [], False), (15, 6, [], True), (15, 20, ["dues"], False), (25, 0, [], False)],
+)
+def test_a_resolution_gets_what_the_plan_leaves_of_a_budget(
+    spent: int, amount: int, ends: list[str], is_broken: bool
+) -> None:
+    asked = open_room().config.question.with_context(ProjectContext(budgets=[limit_dues(dues=spent)], ends=["dues"]))
+    resolution = make_option("Fee", Facts(costs=[cost(amount, per="month")]), ends)
+    assert bool(find_broken_budget(asked, resolution)) == is_broken
+
+
+async def test_a_room_does_not_close_on_a_budget_that_another_has_spent_meanwhile() -> None:
+    options = [OptionRequest(text=text, facts=Facts(costs=[cost(5 * LIKES[text], per="year")])) for text in LIKES]
+    harness = RoomHarness(make_config(PEOPLE, {"lists": [make_list("club", *options)], "mode": "poll"}))
+    budget = limit_dues().replace(limit=Price(amount=30, per="year"))
+    project = Project(budget.replace(spent={"dues": 10}))
+    with patch.object(project, "load_budgets", side_effect=chain([(budget,)], repeat(project.budgets))):
+        assert get_result(await run(project, harness)) == "Cornwall"
 
 
 def test_only_prices_that_certainly_exceed_a_budget_break_it() -> None:
