@@ -1,1 +1,1 @@
-"""Hypothesis state machines that play whole histories of a room. `python -m tests.histories --help` runs many."""
+"""State machines that play whole histories of a room or a plan. `python -m tests.histories --help` runs many."""

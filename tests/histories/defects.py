@@ -7,6 +7,7 @@ from functools import partial
 from typing import Any
 from unittest.mock import AsyncMock, patch
 
+from actors.judging.workload import Workload
 from negotiation.debate import count
 from negotiation.debate.rounds import DebateRound
 from negotiation.debate.state import Debate
@@ -16,10 +17,19 @@ from negotiation.poll.rounds import PollRound
 from negotiation.poll.state import Poll
 from negotiation.shared.conversation import Conversation
 from negotiation.shared.deadline import is_closing
-from negotiation.shared.panel import Panel
-from parley.events.room import ProposalMade
-from parley.rooms.submissions import Agreed
+from negotiation.shared.journal import RoomJournal
+from negotiation.shared.panel import Panel, RoundContext
+from negotiation.shared.state import RoomHistory, apply_event
+from parley.events.project import PlanAmended
+from parley.events.room import ProposalMade, Submitted
+from parley.identity import project_address
+from parley.journal import select
+from parley.ledger import Ledger
+from parley.profile.work import Capacity
+from parley.rooms.submissions import Agreed, Objected
 from parley.rooms.verdicts import Check
+from scenarios.volatile_journal import VolatileJournal
+from tests.histories.plan.system import PROJECT, System
 
 _find_stance = count.find_stance
 _is_vetoed = count.is_vetoed
@@ -27,6 +37,9 @@ _record = Debate._record
 _add = Conversation._add
 _judge = Panel.judge
 _apply = Answers.apply
+_delete = System.delete
+_read = Ledger.read
+_read_ledger = RoomJournal.read_ledger
 
 
 async def _judge_without_memory(panel: Panel, person: str, question: Any, draft: Any, before: Any = None) -> Any:
@@ -70,6 +83,48 @@ def _add_as_underived(conversation: Conversation, to: Any, contribution: Any) ->
     _add(conversation, to, replace(contribution, is_derived=False))
 
 
+def _delete_with_lines(system: System, room: str) -> None:
+    _delete(system, room)
+    events = system._journal.share(project_address(PROJECT)).events
+    for stored in select(events, PlanAmended):
+        if stored.event.decision.room_id == room:
+            emptied = stored.event.replace(decision=stored.event.decision.replace(lines=()))
+            system._journal.overwrite(stored.replace(event=emptied))
+
+
+def _revive_replaced(decision: Any, challenged: Any, plan: Any) -> Any:
+    replaced = [line for line in plan.lines.values() if line.ended_by == challenged.room_id]
+    return decision.replace(lines=[line.replace(state="holds", ended_by=None) for line in replaced])
+
+
+def _open_tasks_of_leavers(ledger: Ledger, entry: Any) -> Any:
+    return [line.replace(state="holds") for line in ledger._lines.values() if line.owner == entry.member]
+
+
+def _hold_all(ledger: Ledger, now: Any) -> Any:
+    """Return a plan in which ended lines seem to hold."""
+    plan = _read(ledger, now)
+    decisions = [each.replace(lines=[line.replace(state="holds") for line in each.lines]) for each in plan.decisions]
+    return plan.replace(decisions=decisions)
+
+
+async def _read_ledger_without_history(journal: RoomJournal) -> Ledger:
+    ledger = await _read_ledger(journal)
+    ledger.read = partial(_hold_all, ledger)
+    return ledger
+
+
+def _count_all_as_answered(debate: Debate) -> Any:
+    return debate.config.question.participants
+
+
+def _forget_objections_on_restart(history: RoomHistory, stored: Any) -> None:
+    """Replay a room as a process would that had kept a person's veto only in its memory."""
+    if isinstance(stored.event, Submitted) and isinstance(stored.event.submission, Objected):
+        stored = stored.replace(event=stored.event.replace(submission=stored.event.submission.replace(is_veto=False)))
+    apply_event(history, stored)
+
+
 DEFECTS: dict[str, Callable[[], AbstractContextManager[Any]]] = {
     # Polls
     "absence-lifts-veto": partial(patch.object, Panel, "judge", _judge_without_memory),
@@ -96,4 +151,20 @@ DEFECTS: dict[str, Callable[[], AbstractContextManager[Any]]] = {
     "vetoed-text-is-posted": partial(patch, "negotiation.debate.review.find_setback", lambda *_: None),
     "withdrawal-spares-the-mediator": partial(patch.object, Conversation, "_add", _add_as_underived),
     "retry-counts-twice": partial(patch, "negotiation.rooms.find_original", lambda *_: None),
+    # The plan
+    "deleting-takes-lines": partial(patch.object, System, "delete", _delete_with_lines),
+    "leaver-keeps-tasks": partial(patch.object, Ledger, "_list_bound", lambda *_: []),
+    "challenge-revives": partial(patch, "negotiation.adoption._restore_replaced", _revive_replaced),
+    "leaving-opens-tasks": partial(patch.object, Ledger, "_list_bound", _open_tasks_of_leavers),
+    "closing-ignores-ends": partial(patch.object, RoomJournal, "read_ledger", _read_ledger_without_history),
+    "closings-are-not-fenced": partial(patch.object, VolatileJournal, "_has_stale_plan", lambda *_: False),
+    "closing-trusts-old-plan": partial(patch.object, RoundContext, "is_outdated", AsyncMock(return_value=False)),
+    "hours-are-per-room": partial(patch.object, Workload, "_list_booked", lambda *_: []),
+    "dues-are-per-room": partial(patch, "actors.judging.facts.list_booked", lambda *_: []),
+    "budget-is-per-room": partial(patch, "serving.project_context.measure_spending", lambda *_: {}),
+    "silence-binds": partial(patch, "negotiation.debate.rounds.list_answered", _count_all_as_answered),
+    "result-is-not-told": partial(patch, "serving.notifications.rules._announce", lambda *_: []),
+    "restart-forgets-vetoes": partial(patch, "negotiation.shared.journal.apply_event", _forget_objections_on_restart),
+    "weeks-run-together": partial(patch.object, Capacity, "number_period", lambda *_: 0),
+    "waking-closes-rooms": partial(patch, "negotiation.closing.is_postponed_by", lambda *_: False),
 }

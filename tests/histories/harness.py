@@ -1,4 +1,4 @@
-"""What the machines of polls and of debates share: crashes, a repeatable order of events, and Hypothesis."""
+"""What the machines share: crashes, a repeatable order of events, and Hypothesis."""
 
 import asyncio
 from collections import Counter
@@ -40,6 +40,9 @@ class MortalJournal:
         self.read = journal.read
         self.read_room = journal.read_room
 
+    async def read_kinds(self, stream: str, kinds: Any) -> list[StoredEvent]:
+        return await self._journal.read_kinds(stream, kinds)
+
     async def append(
         self, events: Sequence[NewEvent], transaction: str, *, fence: Fence | None = None
     ) -> list[StoredEvent]:
@@ -61,7 +64,7 @@ class _InlineExecutor(ThreadPoolExecutor):
 
 
 class RoomMachine(RuleBasedStateMachine):
-    """One room, from its opening on. `seen` counts what all histories of this process have reached."""
+    """A room or a plan, from its beginning. `seen` counts what all histories of this process have reached."""
 
     max_steps: ClassVar[int]
     seen: ClassVar[Counter[str]]

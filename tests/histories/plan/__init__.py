@@ -1,0 +1,1 @@
+"""Histories of a project's plan, over several rooms."""
