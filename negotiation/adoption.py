@@ -38,6 +38,7 @@ def build_amendment(
     """Return what a result that closes a room enters in the ledger, or None if it changes nothing.
 
     If a challenge closes undecided, the challenged lines end, and those that they had replaced are added anew.
+    If none of them holds any more, the plan has moved on, and stays as it is.
 
     Args:
         members: The IDs of the people who have access to the room. It binds no others.
@@ -65,7 +66,7 @@ def build_amendment(
         lines=_list_lines(question, adopted, ending, members),
     )
     ends = result.ends
-    if challenged and not result.adopted and result.outcome not in ("failed", "cancelled"):
+    if challenged and challenged.holding and not result.adopted and result.outcome not in ("failed", "cancelled"):
         decision = _restore_replaced(decision, challenged, plan)
         ends = [line.id for line in challenged.holding]
 

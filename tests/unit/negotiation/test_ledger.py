@@ -283,6 +283,16 @@ def test_a_challenge_that_closes_undecided_ends_the_lines_and_adds_anew_what_the
     assert not any(decision.challengers for decision in club.plan.decisions)
 
 
+def test_a_challenge_brings_nothing_back_once_a_later_decision_has_replaced_its_lines(club: Club) -> None:
+    club.decide("We sing in the hall.")
+    church = club.decide("We sing in the church.", ends=("the hall",), agreed=("ana", "ben"))
+    club.decide("We sing in the park.", ends=("the church",))
+    club.close(RoundEnd(Result(outcome="all_vetoed"), "deadline"), challenges=church)
+
+    assert club.holding == ["We sing in the park."]
+    assert not club.plan.find_decision(church).challengers
+
+
 def test_who_can_challenge_and_until_when(club: Club) -> None:
     plan_concert(club, agreed=("ana", "ben"))
     [decision] = club.plan.decisions
