@@ -537,10 +537,13 @@ async def stream_room_events(services: Services, access: Access, id: Uid, after:
     return _follow_while_allowed(id, _follow_events(id, after, reader, services), access)
 
 
-@route("DELETE /rooms/{id}", errors=[404])
+@route("DELETE /rooms/{id}", errors=[404, 409])
 @operation(manages_room("id"), limit="erasures")
 async def delete_room(services: Services, access: Access, id: Uid) -> ErasureReceipt:
-    """Erase a room with its verdicts, votes, debate and results."""
+    """Erase a room with its verdicts, votes, debate and results. What it has added to the plan stays."""
+    room = await services.rooms.find(id)
+    if room and room.is_final and room.status == "open":  # Its lines would stay challenged for ever.
+        raise RequestError("This room has yet to settle a challenge.", 409, "Close it first.")
     return await services.hosts.erase(ErasureTarget(what="room", name=id))
 
 

@@ -73,6 +73,7 @@ def test_a_challenge_names_nobody_and_a_veto_brings_back_what_was_replaced(team:
     assert team.llm.list_prompts("MediatorText", REASON)
     assert "exams" not in seen.model_dump_json()
     assert seen.config.opened_by is None
+    assert team["ana"].http.delete(f"/rooms/{room}").status_code == 409
     assert team.list_decisions("ana")[0].challenged_in == room
     assert "We sing in the park." in team.list_holding()
 
