@@ -763,7 +763,7 @@ class Operations:
 
     @operation("DELETE", "/rooms/{id}")
     def delete_room(self, id: str) -> models.ErasureReceipt:
-        """Erase a room with its verdicts, votes, debate and results."""
+        """Erase a room with its verdicts, votes, debate and results. What it has added to the plan stays."""
 
     @operation("GET", "/rooms/{id}", query=["person", "wait_s", "seen"])
     def get_room(
