@@ -5,6 +5,7 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
 from itertools import count
+from types import SimpleNamespace
 from typing import Any
 
 from actors.profile.forms import Form
@@ -121,6 +122,7 @@ class System:
         self._conflicts = ConflictNotifier(
             self.inbox,
             _Journal(self._world.journal),
+            SimpleNamespace(load=lambda _: self._world.read_plan()),
             self.clock,
             self.twins.get,
             lambda person, streams: self._conflicts.check(streams, [person]),
