@@ -175,7 +175,7 @@ def render_feed(decisions: Sequence[Decision], person: str) -> bytes:
 
 def _build_todo(line: PlanLine, decision: Decision) -> "Todo":
     """Build the VTODO of a task, or of a chore's present turn. Programs disagree on what a rule would mean."""
-    from icalendar import Todo
+    from icalendar import STATUS, Todo
 
     assert line.task is not None
     stamp = _stamp(line, decision)
@@ -184,7 +184,7 @@ def _build_todo(line: PlanLine, decision: Decision) -> "Todo":
         summary=sanitize_title(line.task.label, "A task"),
         description=sanitize_title(decision.headline or decision.title, ""),
         end=line.due,
-        status="COMPLETED" if line.state == "done" else "NEEDS-ACTION",
+        status=STATUS.COMPLETED if line.state == "done" else STATUS.NEEDS_ACTION,
         sequence=stamp["sequence"],
         stamp=stamp["changed_at"],
         last_modified=stamp["changed_at"],
