@@ -69,8 +69,8 @@ function groupAnswers(messages) {
 
 /** @param {Message} message @param {number} colour @param {Message | undefined} answered @param {Child} controls */
 function renderMessage(message, colour, answered, controls) {
-  const { id, label, voice, kind, to, text, at, replies_to, is_withdrawn } = message;
-  const purpose = to ? `answers ${to}` : !["position", "guess"].includes(kind) && kind;
+  const { id, label, voice, kind, text, at, replies_to, is_withdrawn } = message;
+  const purpose = !["position", "guess", "reply"].includes(kind) && kind;
   const origin = at ? formatTime(at) : purpose;
   const isBeneath = leadsThread(answered);
   return h(
