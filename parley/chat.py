@@ -9,9 +9,6 @@ from parley.cost import Cost
 from parley.profile.values import ProfileValue
 from parley.records import Evidence, Value
 
-SEND = "Send"
-"""The whole message by which a person lets a question go to their teammates' twins. A button sends it too."""
-
 
 class PageLink(Value):
     """A link to a view of the web page."""
@@ -32,9 +29,9 @@ class GroupQuestion(Value):
     options: tuple[str, ...] = Field(default=(), description="The labels of its one list, the recommended first.")
     ends: tuple[str, ...] = Field(default=(), description="The IDs of the lines of the plan that it would change.")
     is_post: bool = Field(default=False, description="If true, `question` is for POST /projects/{id}/messages.")
-    readers: tuple[str, ...] = Field(
-        default=(),
-        description=f"If it has names, `question` is for their twins, and goes if the next chat message is `{SEND}`.",
+    readers: tuple[str, ...] = Field(default=(), description="If it has names, `question` is for their twins.")
+    approval: str = Field(
+        default="", description="The chat message that sends this question to `readers`, if it is the next one."
     )
 
 

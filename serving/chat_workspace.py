@@ -18,10 +18,10 @@ from actors.chat.workspace import (
     ToolTarget,
 )
 from negotiation.view import RoomState, RoomView
-from parley.chat import SEND, Answer, GroupQuestion, OptionCard, PageLink, PickList
+from parley.chat import Answer, GroupQuestion, OptionCard, PageLink, PickList
 from parley.description import format_day, join_phrases
 from parley.errors import RequestError
-from parley.identity import derive_event_id, room_address, twin_address
+from parley.identity import derive_event_id, derive_id, room_address, twin_address
 from parley.plan import Decision, PlanLine
 from parley.records import Evidence
 from parley.rooms.outcomes import Question
@@ -212,10 +212,13 @@ class ChatWorkspace:
         if not readers:
             return ToolResult(f"I found nobody to ask in “{project.title}”.")
 
-        offered = GroupQuestion(project=project.id, question=" ".join(tool.question.split()), readers=tuple(readers))
+        # The approval names the question and its readers, so that a tap on an older card cannot send this one.
+        question = " ".join(tool.question.split())
+        approval = f"Send {derive_id('inquiry', project.id, question, *readers).int % 10_000:04}"
+        offered = GroupQuestion(project=project.id, question=question, readers=tuple(readers), approval=approval)
         text = (
             f"Nothing is sent yet. {join_phrases(readers)} would see that you asked, and this question: "
-            f"“{offered.question}”\nReply “{SEND}” to put it to their twins."
+            f"“{question}”\nReply “{approval}” to put it to their twins."
         )
         return ToolResult(text, group_question=offered)
 

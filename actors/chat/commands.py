@@ -37,7 +37,7 @@ from actors.profile.corrections import build_correction, plan_correction
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import cite_memory
 from actors.similarity import SimilarityService
-from parley.chat import SEND, Answer, GroupQuestion, PickList, Receipt
+from parley.chat import Answer, GroupQuestion, PickList, Receipt
 from parley.commands import Command
 from parley.errors import LlmError, RetrievalError
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
@@ -593,14 +593,14 @@ def find_picked(turns: Sequence[StoredEvent[ChatTurn]], message: StoredEvent[Mes
 
 
 def find_approved(turns: Sequence[StoredEvent[ChatTurn]], message: StoredEvent[MessageSent]) -> GroupQuestion | None:
-    """Return the question for other twins that the last answer has shown, if the message says only to send it."""
+    """Return the question for other twins that the last answer has shown, if the message is just its approval."""
     answer = _get_last_answer(turns)
     if answer is None or turns[-1].version > message.version:  # sent before the question was shown
         return None
 
     offered = answer.group_question
-    is_approved = message.event.content.strip(" .\n").capitalize() == SEND
-    return offered if offered and offered.readers and is_approved else None
+    said = message.event.content.strip(" .\n").capitalize()
+    return offered if offered and offered.readers and said == offered.approval else None
 
 
 def _get_last_answer(turns: Sequence[StoredEvent[ChatTurn]]) -> Answer | None:

@@ -6,7 +6,7 @@ from datetime import timedelta
 from textwrap import shorten
 
 from memory.erasure.references import ERASED_ANSWER
-from parley.chat import SEND, GroupQuestion
+from parley.chat import GroupQuestion
 from parley.events.chat import WITHDRAWN_ANSWER
 from parley.identity import derive_id
 from parley.profile.sources import POSTED
@@ -197,7 +197,7 @@ async def _list_buttons(member: BotMember, answer: TurnOut) -> dict[str, BotActi
 
     offer = answer.group_question
     if offer and offer.readers:
-        buttons["Ask their twins"] = ("tell_twin", SEND)
+        buttons["Ask their twins"] = ("tell_twin", offer.approval)
     elif offer and offer.room:
         buttons["Post it"] = ("pass_on", answer.message_id, "")
     elif offer:

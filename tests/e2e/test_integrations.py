@@ -178,7 +178,7 @@ def test_edit_replaces_a_message_only_with_chat_id_and_history(
     assert client.list_preferences(uid) == [f"dealbreaker {food}" for food in left]
 
 
-def test_a_chat_program_sends_a_question_to_the_team_with_one_word(client: ApiClient, llm: ScriptedEndpoint) -> None:
+def test_a_chat_program_sends_a_question_to_the_team_with_its_approval(client: ApiClient, llm: ScriptedEndpoint) -> None:
     uid, other = (client.create_person(name) for name in ("asks-team", "is-asked"))
     arguments = {"project": client.create_project("asked-team", uid, other), "question": "Who has a van?"}
     calls = json.dumps({"calls": [{"name": "ask_team", "arguments": arguments}]})
@@ -190,9 +190,29 @@ def test_a_chat_program_sends_a_question_to_the_team_with_one_word(client: ApiCl
 
     asked = make_user_message("What do the others drive?")
     offer = complete(asked)
-    assert "Reply “Send”" in offer["content"]
+    approval = offer["content"].partition("Reply “")[2].partition("”")[0]
     assert client.api.list_disclosures(other) == []
-    assert "Their twin does not know" in complete(asked, offer, make_user_message("send"))["content"]
+    assert "Their twin does not know" in complete(asked, offer, make_user_message(approval))["content"]
+    assert [logged.question for logged in client.api.list_disclosures(other)] == ["Who has a van?"]
+
+
+def test_a_tap_on_an_older_card_sends_no_newer_question(client: ApiClient, llm: ScriptedEndpoint) -> None:
+    uid, other = (client.create_person(name) for name in ("taps-late", "hears-nothing"))
+    project = client.create_project("tapped-late", uid, other)
+
+    def offer(question: str) -> str:
+        calls = {"calls": [{"name": "ask_team", "arguments": {"project": project, "question": question}}]}
+        llm.play(Scenario(replies={question: f"[tools] {json.dumps(calls)}"}))
+        offered = client.api.chat(uid, message=question).group_question
+        assert offered is not None
+        return offered.approval
+
+    older = offer("Who has a van?")
+    offer("Who would lend me money?")
+    client.api.chat(uid, message=older)
+    assert client.api.list_disclosures(other) == []
+
+    client.api.chat(uid, message=offer("Who has a van?"))
     assert [logged.question for logged in client.api.list_disclosures(other)] == ["Who has a van?"]
 
 

@@ -60,10 +60,10 @@ function renderComment(room, person, text) {
 }
 
 /**
- * Show a question for teammates' twins, and who would read it. The next message sends it.
+ * Show a question for teammates' twins, and who would read it. Its approval sends it, and no other.
  * @param {Conversation} conversation @param {Api.GroupQuestion} offered
  */
-export const renderInquiry = ({ send }, { question, readers }) =>
+export const renderInquiry = ({ send }, { question, readers, approval }) =>
   h(
     ".card.stack.group-question",
     { role: "group", "aria-label": "Ask their twins" },
@@ -71,7 +71,7 @@ export const renderInquiry = ({ send }, { question, readers }) =>
     h("b", { dir: "auto" }, question),
     h(
       ".actions.latest-only",
-      button("Ask their twins", () => send("Send"), { class: "primary" }),
+      button("Ask their twins", () => send(approval), { class: "primary" }),
     ),
   );
 

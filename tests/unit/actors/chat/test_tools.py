@@ -154,7 +154,7 @@ async def test_missing_or_broken_calls_are_repaired(broken: str) -> None:
     assert (await send(world, "Anything for me?")).text == "One vote."
 
 
-INQUIRY = GroupQuestion(project="club", question="Who would pay?", readers=("Ben", "Cleo"))
+INQUIRY = GroupQuestion(project="club", question="Who would pay?", readers=("Ben", "Cleo"), approval="Send 4711")
 
 
 def offer_inquiry(*then: Script) -> tuple[TwinWorld, ScriptedModel, AsyncMock]:
@@ -169,22 +169,22 @@ async def test_the_team_gets_only_the_question_that_the_owner_has_read_and_sent(
     assert (await send(world, "My locker is broken. Who would pay?")).group_question == INQUIRY
     workspace.send_inquiry.assert_not_called()
 
-    assert "zqxsaid" in (await send(world, "send.")).full_text
+    assert "zqxsaid" in (await send(world, "send 4711.")).full_text
     assert len(model.prompts) == 1
-    await send(world, "Send")
+    await send(world, "Send 4711")
     workspace.send_inquiry.assert_called_once_with("ana", INQUIRY)
 
 
-@pytest.mark.parametrize("messages", [["Do not send"], ["Send?"], ["Hello", "Send"]])
+@pytest.mark.parametrize("messages", [["Do not send 4711"], ["Send 4711?"], ["Send"], ["Hello", "Send 4711"]])
 async def test_no_llm_can_send_a_question_to_the_team(messages: list[str]) -> None:
-    world, _, workspace = offer_inquiry("Send [chat]")
+    world, _, workspace = offer_inquiry("Send 4711 [chat]")
     await send(world, "Who would pay?", *messages)
     workspace.send_inquiry.assert_not_called()
 
 
 async def test_another_twins_guess_is_shown_but_enters_no_later_prompt() -> None:
     world, model, _ = offer_inquiry("I see. [statement]")
-    answer = await send(world, "Who would pay?", "Send")
+    answer = await send(world, "Who would pay?", "Send 4711")
     assert [(receipt.kind, receipt.text) for receipt in answer.receipts] == [
         ("result", "Ben: zqxsaid"),
         ("guess", "Cleo: zqxguess"),
