@@ -309,6 +309,20 @@ def amendments(
 
 
 @register
+def club_year(
+    decisions: Annotated[int, Option(min=5, max=100, help="End the year after so many.")] = 100,
+    baseline: Baseline = None,
+) -> Benchmark:
+    """Play a club's year with a scripted LLM. Count the plan's wrong lines, and time reading it.
+
+    --baseline takes 0.6.0. `first` is the first read after a change. The exit status is 1 if a line is wrong.
+    """
+    from evals.club_year.runner import has_failed, run
+
+    return Benchmark(run, options={"decisions": decisions, "baseline": baseline}, has_failed=has_failed)
+
+
+@register
 def watch(
     data: Annotated[Path, Option(help="A folder with month.json and key.json.")],
     extra: Annotated[Path | None, Option(help="Further entries, as JSON: a list of sentences for each name.")] = None,

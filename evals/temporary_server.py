@@ -10,6 +10,7 @@ import time
 from collections.abc import Callable, Generator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
+from datetime import datetime
 from pathlib import Path
 from typing import Any
 
@@ -22,6 +23,7 @@ from parley.settings.model_choice import LLM_VARIABLES
 
 NOW = "2026-06-01T09:00:00+00:00"
 _TIMEOUT_S = 1_800.0
+_MOVING_CLOCK = REPOSITORY / "evals/moving_clock"
 _NOT_INHERITED = (
     "PARLEY_STORES__",
     "PARLEY_EMBEDDING__",
@@ -63,11 +65,18 @@ class TemporaryServer:
         """Stop the server and its embedded stores, keeping the state folder."""
         self._run_command("stop")
 
+    def set_clock(self, at: datetime) -> None:
+        """Stop the clock of a server that `has_moving_clock` at another time."""
+        draft = self.state / "clock.new"  # The server must never read half a file.
+        draft.write_text(at.isoformat())
+        draft.replace(self.environment["CLOCK_FILE"])
+
     def _run_command(self, command: str) -> None:
         """Run a `parley` command in this server's environment. Raise `ValueError` if it fails."""
         folder = self.checkout or REPOSITORY
         python = folder / ".venv/bin/python" if self.checkout else sys.executable
-        environment = {**self.environment, "PYTHONPATH": str(folder)}
+        paths = [folder, _MOVING_CLOCK] if "CLOCK_FILE" in self.environment else [folder]
+        environment = {**self.environment, "PYTHONPATH": os.pathsep.join(map(str, paths))}
         result = subprocess.run(
             [python, "-m", "serving", command],
             cwd=folder,
@@ -167,6 +176,7 @@ def temporary_server(
     endpoint: Mapping[str, str] | None = None,
     checkout: Path | None = None,
     kept_state: Path | None = None,
+    has_moving_clock: bool = False,
 ) -> Generator[TemporaryServer]:
     """Run a server in a temporary state folder, which is removed afterwards.
 
@@ -178,9 +188,14 @@ def temporary_server(
         endpoint: Variables for another LLM: `OPENAI_BASE_URL` and its key.
         checkout: See `TemporaryServer`.
         kept_state: Use this state folder instead, and remove nothing from it.
+        has_moving_clock: Let `set_clock` change the time while it runs.
     """
     state = kept_state or Path(tempfile.mkdtemp(prefix="parley-bench-"))
     environment = build_environment(state, settings, with_model=with_model, endpoint=endpoint)
+    if has_moving_clock:
+        environment["CLOCK_FILE"] = str(state / "clock")
+        (state / "clock").write_text(environment["PARLEY_NOW"])
+
     with Client(timeouts=Timeouts(request_s=_TIMEOUT_S, wait_s=_TIMEOUT_S, pause_s=0.1)) as api:
         server = TemporaryServer(state, api, environment, checkout=checkout)
         failed = False

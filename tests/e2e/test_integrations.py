@@ -178,7 +178,9 @@ def test_edit_replaces_a_message_only_with_chat_id_and_history(
     assert client.list_preferences(uid) == [f"dealbreaker {food}" for food in left]
 
 
-def test_a_chat_program_sends_a_question_to_the_team_with_its_approval(client: ApiClient, llm: ScriptedEndpoint) -> None:
+def test_a_chat_program_sends_a_question_to_the_team_with_its_approval(
+    client: ApiClient, llm: ScriptedEndpoint
+) -> None:
     uid, other = (client.create_person(name) for name in ("asks-team", "is-asked"))
     arguments = {"project": client.create_project("asked-team", uid, other), "question": "Who has a van?"}
     calls = json.dumps({"calls": [{"name": "ask_team", "arguments": arguments}]})
