@@ -146,10 +146,12 @@ def _split_choice(question: RoomQuestion, option: Option) -> list[_Part]:
     if len(facts.tasks) == 1 and (not option.details or option.label == facts.tasks[0].label):  # It is only that task.
         return [own_lines[-1]._replace(facts=rest), *own_lines[:-1]]
 
-    names = [listed.name for listed in question.lists if option in listed.options and len(question.lists) > 1]
+    lists = [listed for listed in question.lists if option in listed.options]
+    names = [listed.name for listed in lists if len(question.lists) > 1]
     remarks = f" ({' '.join(option.details.split())})" if option.details else ""
     text = ": ".join([*names[:1], option.label]) + remarks
-    return [_Part(text, rest.replace(tasks=()), is_for_occasion=True), *own_lines]
+    is_lasting = any(listed.is_lasting for listed in lists)
+    return [_Part(text, rest.replace(tasks=()), is_for_occasion=not is_lasting), *own_lines]
 
 
 def _split_resolution(question: RoomQuestion, option: Option) -> list[_Part]:

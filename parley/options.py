@@ -291,6 +291,7 @@ class OptionList(Value):
         options: If there are none, code lists days for `times`, and twins add what their people like to a `choice`.
         picks: How many of the best options it takes.
         takes_ideas: Twins and people may add options to the listed ones.
+        is_lasting: What it picks, such as a rule or a name, outlives the meetings that its room decides.
     """
 
     name: str = Field(min_length=1, max_length=200)
@@ -298,6 +299,7 @@ class OptionList(Value):
     options: tuple[Option, ...] = Field(default=(), max_length=MAX_OPTIONS)
     picks: int = Field(default=1, ge=1, le=MAX_OPTIONS)
     takes_ideas: bool = False
+    is_lasting: bool = Field(default=False, exclude_if=lambda lasts: not lasts)
 
     @property
     def is_open(self) -> bool:

@@ -50,7 +50,9 @@ class ClubEndpoint(LocalEndpoint):
         raise ValueError(f"the script has no answer of the type {schema}")
 
     def _write_list(self, name: str, options: Sequence[Line]) -> Json:
-        return {"name": name, "options": [{"label": line.text, "facts": self._write_facts([line])} for line in options]}
+        written = [{"label": line.text, "facts": self._write_facts([line])} for line in options]
+        lifetime = {"is_lasting": options[0].last_day is None} if self.knows_lifetimes else {}
+        return {"name": name, "options": written, **lifetime}
 
     def _propose(self, debate: Debate, briefing: Json) -> Json:
         """Write a debate's lines, and end those of the briefing's plan that they replace."""

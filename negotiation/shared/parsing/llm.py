@@ -60,6 +60,7 @@ class ListOutput(Value):
     options: tuple[OptionOutput, ...] = ()
     picks: int = Field(default=1, ge=1, le=MAX_OPTIONS, description="how many of the options are taken")
     takes_ideas: bool = Field(default=False, description="the question welcomes options beyond the listed ones")
+    is_lasting: bool = Field(default=False, description="it settles a rule, name or role, and no detail of an event")
     occasion: WrittenMeeting | None = Field(default=None, description="what people attend, whichever option wins")
     open_time: OpenTimeOutput | None = Field(default=None, description="for `times` without options")
 
@@ -220,7 +221,8 @@ def _read_list(
 
     if output.kind == "times" and output.open_time and not options:
         options = _list_open_times(output.open_time, answer.title or output.name, answer.period, request)
-    return OptionList(options=tuple(options), **output.model_dump(include={"name", "kind", "picks", "takes_ideas"}))
+    terms = output.model_dump(include={"name", "kind", "picks", "takes_ideas", "is_lasting"})
+    return OptionList(options=tuple(options), **terms)
 
 
 def _list_open_times(

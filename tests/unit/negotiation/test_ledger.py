@@ -1,6 +1,9 @@
 """How long a line of the plan holds, what members can do to it, and what that books. It is Monday, 1 June 2026."""
 
+import json
+from collections.abc import Sequence
 from datetime import UTC, date, datetime, timedelta
+from unittest.mock import AsyncMock
 from zoneinfo import ZoneInfo
 
 import pytest
@@ -9,12 +12,14 @@ from negotiation.adoption import build_amendment
 from negotiation.challenges import find_obstacle
 from negotiation.marks import admit_mark, admit_task
 from negotiation.shared.ending import RoundEnd
+from negotiation.shared.parsing.interface import ParseRequest
+from negotiation.shared.parsing.llm import read_question
 from negotiation.shared.written_facts import WrittenFacts, read_facts
 from parley.errors import RequestError
 from parley.events.project import LedgerEvent, LineMarked, MemberLeft
 from parley.events.twin import TimeBooked
 from parley.ledger import Ledger
-from parley.options import Task
+from parley.options import OptionList, Task
 from parley.people import Person
 from parley.plan import LineMark, PlanLine, ProjectPlan
 from parley.profile.calendars import Booking
@@ -62,12 +67,13 @@ class Club:
                 stored = new.to_stored(version=version, recorded_at=self.now, transaction_id="test")
                 self.ledger = Ledger("club", [*self.ledger.entries, stored])
 
-    def close(self, ending: RoundEnd, challenges: str = "") -> str:
+    def close(self, ending: RoundEnd, challenges: str = "", lists: Sequence[OptionList] = ()) -> str:
         room = f"room-{self.ledger.version}"
         config = make_config(MEMBERS, {"mode": "debate"}, model="scripted")
         context = config.question.project_context.replace(challenges=challenges)
         names = {person: person.capitalize() for person in MEMBERS}
-        config = config.replace(question=config.question.replace(room=room, names=names, project_context=context))
+        question = config.question.replace(room=room, names=names, project_context=context, lists=lists)
+        config = config.replace(question=question)
         self.enter(build_amendment(config, ending, MEMBERS, self.plan, self.now))
         return room
 
@@ -134,6 +140,22 @@ def test_a_single_meeting_passes_beside_a_series_that_goes_on(club: Club) -> Non
     club.decide("We rehearse on Tuesdays.", "The concert is on 19 June.", meetings=[TUESDAYS, CONCERT])
     club.wait_until("2029-01-01")
     assert club.holding == ["We rehearse on Tuesdays."]
+
+
+async def test_a_lasting_choice_outlives_the_meeting_that_its_poll_decides(club: Club) -> None:
+    written = [
+        {"name": "day", "options": [{"label": "Friday", "facts": {"meetings": [CONCERT]}}]},
+        {"name": "place", "options": [{"label": "Hall"}]},
+        {"name": "name", "options": [{"label": "Voices"}], "is_lasting": True},
+    ]
+    model = AsyncMock(complete=AsyncMock(return_value=json.dumps({"lists": written})))
+    request = ParseRequest(question="Friday, in the hall? Are we the Voices?", participants={}, asked_at=club.now)
+    lists = (await read_question(model, request)).lists
+    result = Result(outcome="decided", adopted=[listed.options[0] for listed in lists])
+    club.close(RoundEnd(result, "organiser"), lists=lists)
+
+    club.wait_until("2026-06-20")
+    assert club.holding == ["name: Voices"]
 
 
 def test_a_menu_without_a_meeting_passes_after_a_week(club: Club) -> None:
