@@ -30,11 +30,9 @@ def admit_mark(plan: ProjectPlan, mark: LineMarked, now: datetime, *, owns_proje
 
     _require_right(line, mark, owns_project=owns_project)
     today = now.astimezone(zone).date()
-    if mark.mark == "done":
-        is_turn_done = line.done_through and today <= line.done_through[-1]  # A retry must not finish the next turn.
-        return None if line.state == "done" or is_turn_done else mark
-    if mark.mark == "open":
-        return mark if line.state == "done" or (line.done_through and today <= line.done_through[-1]) else None
+    if mark.mark in ("done", "open"):
+        is_done = line.state == "done" or line.is_turn_done(today)  # A retry must not finish the next turn.
+        return None if is_done == (mark.mark == "done") else mark
     if line.state == "done":
         raise RequestError("This task is done.", 409, "Open it again first.")
     if mark.mark == "moved":
@@ -95,6 +93,7 @@ def admit_task(plan: ProjectPlan, project: str, task: Task, owner: Person, now: 
     decision = Decision(
         room_id=id,
         has_room=False,
+        is_added=True,
         title=f"Added by {owner.name}",
         decided_at=now,
         timezone=owner.timezone,

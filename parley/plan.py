@@ -73,6 +73,15 @@ class PlanLine(Value):
         """Return whether it is an open task whose last day has passed. `today` is its owner's."""
         return self.state == "holds" and self.due is not None and self.due < today
 
+    def is_turn_done(self, today: date) -> bool:
+        """Return whether its task repeats, and the turn that `today` is in has been finished."""
+        return bool(self.done_through) and today <= self.done_through[-1]
+
+    def list_local_times(self, zone: ZoneInfo, viewer: ZoneInfo) -> list[str]:
+        """Describe its meetings on the clock of a `viewer`, unless its words, which are in a `zone`, do so."""
+        meetings = self.facts.meetings if viewer != zone and self.state == "holds" else ()
+        return [meeting.describe_time(zone, viewer) for meeting in meetings if not meeting.is_whole_days(zone)]
+
     def change_task(self, **changes: object) -> "PlanLine":
         """Return a copy in which these fields of its task are changed."""
         return self.replace(facts=self.facts.replace(tasks=[task.replace(**changes) for task in self.facts.tasks]))
@@ -84,6 +93,7 @@ class Decision(Value):
     Attributes:
         room_id: It identifies the decision, also without a room.
         has_room: False if its room was deleted, or if it never had one.
+        is_added: It is a member's own task, which no room has decided.
         evidence_id: The journal ID by which it is cited.
         headline: That of a debate's resolution. It sums up all lines, so it is empty once any has been ended.
         is_firm: It is not provisional, a best guess, or drawn at random.
@@ -98,6 +108,7 @@ class Decision(Value):
 
     room_id: RoomId
     has_room: bool = True
+    is_added: bool = False
     evidence_id: str = ""
     title: str
     headline: str = ""

@@ -134,6 +134,7 @@ def list_ended(plan: ProjectPlan, ids: Collection[str], room: str) -> list[Ended
     for line in plan.lines.values():
         if line.id in ids:
             note = _ALREADY_GONE if line.state in ("ended", "done") and line.ended_by != room else ""
-            title = plan.get_decision(line).title
-            ended.append(EndedLine(id=line.id, text=line.text, room_id=line.room_id, title=title, note=note))
+            decision = plan.get_decision(line)
+            source = line.room_id if decision.has_room else ""
+            ended.append(EndedLine(id=line.id, text=line.text, room_id=source, title=decision.title, note=note))
     return ended

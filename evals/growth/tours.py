@@ -14,7 +14,7 @@ EXEMPT = {
         ("agree", "object_to_proposal", "request_pass", "follow_with_poll", "revise_plan", "put_plan_to_people"),
         _NEEDS_DEBATE,
     ),
-    **dict.fromkeys(("state_position", "correct_note", "submit_plan"), _NEEDS_DEBATE),
+    **dict.fromkeys(("state_position", "correct_note", "submit_plan", "challenge_decision"), _NEEDS_DEBATE),
     "run_llm_checks": "It needs an LLM, and sends it fixed samples.",
     "create_bot_code": "It needs a chat service, and writes one row.",
     "start_google_consent": "It needs a client of Google's, and builds a URL.",
@@ -149,7 +149,7 @@ def poll(team: Team) -> None:
 
 
 def decision(team: Team) -> None:
-    """Book a time, read its record, and decide the same question again."""
+    """Book a time, read its record, and call it off."""
     start = SystemClock().now().replace(hour=12, minute=0, second=0, microsecond=0) + timedelta(days=7)
     slot = {"label": "Noon", "start": start.isoformat(), "end": (start + timedelta(hours=1)).isoformat()}
     request = team.write_room(*DISHES)
@@ -164,17 +164,21 @@ def decision(team: Team) -> None:
     feed = team.visit("create_calendar_feed")
     team.visit("get_calendar_feed", secret=_get_secret(feed["url"]).removesuffix(".ics"))
 
-    team.call("change_room", id=room, cancelled=True)
+    [decided] = (decided for decided in team.call("get_plan")["decisions"] if decided["room_id"] == room)
+    team.visit("call_off_meeting", line=decided["lines"][0]["id"])
 
 
 def task(team: Team) -> None:
-    """Share out work, and finish it."""
+    """Share out work, add some, and finish it."""
     chore = {"text": "Sweep", "facts": {"tasks": [{"label": "Sweep", "hours": 1}]}}
     request = team.write_room() | {"lists": [{"name": "Work", "kind": "tasks", "options": [chore]}]}
     room = team.call("open_room", **request)["room_id"]
     [line] = (task["id"] for task in team.call("get_plan")["tasks"] if task["room_id"] == room)
     team.visit("mark_task", line=line, is_done=True)
     team.call("delete_room", id=room)
+
+    added = team.visit("add_task", label=f"Buy {team.prose.make_word()}")
+    team.call("mark_task", line=added["id"], is_done=True)
 
 
 def planning(team: Team) -> None:

@@ -599,7 +599,7 @@ class EndedLine(Model):
     text: str
     """Plain text."""
     room_id: str
-    """The room that decided it."""
+    """The room that decided it. Empty if there is none to read."""
     title: str
     """That room's."""
     note: str
@@ -1462,7 +1462,7 @@ class PersonalFact(Model):
 
 
 class PlanDecision(Model):
-    """The lines that one room has decided, or a task that a member has added."""
+    """The lines that one room has decided."""
 
     room_id: str
     has_room: bool
@@ -1505,7 +1505,7 @@ class PlanOut(Model):
     open: list[OpenQuestion]
     """The rooms that are open. Empty with `as_of`."""
     tasks: list[PlanTask]
-    """The open ones, by their date, and then those that are done."""
+    """The open ones by their date, then the done. What members have added for themselves is only here."""
     decisions: list[PlanDecision]
     """The lines that hold, open tasks among them. Newest first."""
     history: list[PlanDecision]
@@ -1526,6 +1526,8 @@ class PlanTask(Model):
     owner: str | None
     """Null if it was handed back or left behind. Any member can take it."""
     owner_name: str | None
+    added_by: str | None
+    """Who added it for themselves. Null if a room has decided it."""
     is_offered: bool
     """Its owner has yet to accept it. Any member can take it."""
     due: date | None
@@ -1536,6 +1538,8 @@ class PlanTask(Model):
     """If it repeats, the last day that its finished turns cover."""
     hours: float | None
     is_done: bool
+    is_turn_done: bool
+    """It repeats, and is done for now. `due` is then that of its next turn."""
     is_overdue: bool
     may_mark: bool
     """You own it or the project, so you may mark it as done or open."""

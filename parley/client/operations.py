@@ -589,8 +589,10 @@ class Operations:
     def get_plan_markdown(self, id: str, *, as_of: datetime | None = NOT_GIVEN) -> str:
         """Get a project's plan as Markdown, without its history."""
 
-    @operation("GET", "/projects/{id}/plan", query=["as_of"])
-    def get_plan(self, id: str, *, as_of: datetime | None = NOT_GIVEN) -> models.PlanOut:
+    @operation("GET", "/projects/{id}/plan", query=["as_of", "person"])
+    def get_plan(
+        self, id: str, *, as_of: datetime | None = NOT_GIVEN, person: str | None = NOT_GIVEN
+    ) -> models.PlanOut:
         """Get a project's plan: what is open, its tasks, and the lines of its decisions with their IDs."""
 
     @operation("POST", "/projects/{id}/tasks")

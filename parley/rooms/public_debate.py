@@ -22,7 +22,7 @@ class EndedLine(Public):
 
     id: str
     text: str = Field(default="A line of an earlier decision", description="Plain text.")
-    room_id: str = Field(default="", description="The room that decided it.")
+    room_id: str = Field(default="", description="The room that decided it. Empty if there is none to read.")
     title: str = Field(default="", description="That room's.")
     note: str = Field(default="", description="To show beside it: that another room has ended it already. Or empty.")
 

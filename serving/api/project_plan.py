@@ -31,6 +31,7 @@ from serving.services import Services
 _COMING_DAYS = 12
 
 AsOf = Annotated[Timestamp | None, Field(description="Get the plan as it was at this time.")]
+Reader = Annotated[PersonId | None, Field(description="Who reads it. Needed only without sign-in.")]
 Member = Annotated[PersonId | None, Field(description="Who does it. Needed only without sign-in.")]
 
 
@@ -60,18 +61,20 @@ class PlanTask(Schema):
     text: str = Field(description="Its whole line.")
     owner: PersonId | None = Field(description="Null if it was handed back or left behind. Any member can take it.")
     owner_name: str | None
+    added_by: PersonId | None = Field(description="Who added it for themselves. Null if a room has decided it.")
     is_offered: bool = Field(description="Its owner has yet to accept it. Any member can take it.")
     due: date | None = Field(description="If it repeats, that of its present turn.")
     repeats: str = Field(description="Such as “every Monday”, or empty.")
     done_through: date | None = Field(description="If it repeats, the last day that its finished turns cover.")
     hours: float | None
     is_done: bool
+    is_turn_done: bool = Field(description="It repeats, and is done for now. `due` is then that of its next turn.")
     is_overdue: bool
     may_mark: bool = Field(description="You own it or the project, so you may mark it as done or open.")
 
 
 class PlanDecision(Schema):
-    """The lines that one room has decided, or a task that a member has added."""
+    """The lines that one room has decided."""
 
     room_id: RoomId
     has_room: bool = Field(description="False if its room was deleted, or if it never had one.")
@@ -93,7 +96,9 @@ class PlanOut(Schema):
     project: ProjectId
     title: str
     open: list[OpenQuestion] = Field(description="The rooms that are open. Empty with `as_of`.")
-    tasks: list[PlanTask] = Field(description="The open ones, by their date, and then those that are done.")
+    tasks: list[PlanTask] = Field(
+        description="The open ones by their date, then the done. What members have added for themselves is only here."
+    )
     decisions: list[PlanDecision] = Field(description="The lines that hold, open tasks among them. Newest first.")
     history: list[PlanDecision] = Field(description="Done tasks, past occasions and ended lines.")
     may_call_off: bool = Field(description="You own the project, so you may call off its meetings.")
@@ -144,16 +149,19 @@ class CallOffIn(Schema):
 
 @route("GET /projects/{id}/plan", errors=[404], core=True)
 @operation(in_project("id"))
-async def get_plan(services: Services, access: Access, id: Uid, as_of: AsOf = None) -> PlanOut:
+async def get_plan(services: Services, access: Access, id: Uid, as_of: AsOf = None, person: Reader = None) -> PlanOut:
     """Get a project's plan: what is open, its tasks, and the lines of its decisions with their IDs."""
     project = await services.adapters.registry.get_project(id)
     plan = await services.adapters.plans.load(id, as_of)
-    view = await _view_plan(plan, id, services, access, as_of)
+    reader = person and (await identify_member(person, id, services, access)).uid
+    view = await _view_plan(plan, id, services, access, as_of, reader)
 
     done = [line for line in plan.lines.values() if line.state == "done"]
     decisions = []
     history = []
     for decision in plan.decisions:
+        if decision.is_added and decision.lines[0].state != "ended":
+            continue
         if decision.holding:
             decisions.append(view.present_decision(decision, decision.holding))
         if past := [line for line in decision.lines if line.state != "holds"]:
@@ -266,7 +274,8 @@ class _PlanView:
         """Convert a line that has a task. It is overdue once its last day is over for its owner."""
         task = line.task
         assert task is not None
-        zone = self.zones.get(task.owner or "") or self.plan.get_decision(line).zone
+        decision = self.plan.get_decision(line)
+        zone = self.zones.get(task.owner or "") or decision.zone
         return PlanTask(
             id=line.id,
             room_id=line.room_id,
@@ -274,12 +283,14 @@ class _PlanView:
             text=line.text,
             owner=task.owner,
             owner_name=task.owner and self.plan.names.get(task.owner, task.owner),
+            added_by=decision.makers[0] if decision.is_added else None,
             is_offered=line.is_offered,
             due=line.due,
             repeats=task.describe_rule(),
             done_through=line.done_through[-1] if line.done_through else None,
             hours=task.hours,
             is_done=line.state == "done",
+            is_turn_done=line.is_turn_done(self.now.astimezone(decision.zone).date()),
             is_overdue=line.is_overdue(self.now.astimezone(zone).date()),
             may_mark=self.owns_project or (task.owner is not None and task.owner == self.reader),
         )
@@ -302,11 +313,8 @@ class _PlanView:
 
     def _present_line(self, line: PlanLine, zone: ZoneInfo, viewer: ZoneInfo) -> ShownLine:
         """Convert a line whose words are in a `zone`, for a reader in the zone `viewer`."""
-        times = []
         coming = []
         for meeting in line.facts.meetings if line.state == "holds" else ():
-            if viewer != zone and not meeting.is_whole_days(zone):
-                times.append(meeting.describe_time(zone, viewer))
             coming += [
                 time.start.astimezone(zone).date() for time in meeting.list_times(zone, self.now) if time.end > self.now
             ]
@@ -316,7 +324,7 @@ class _PlanView:
             room_id=line.room_id,
             text=line.text,
             facts=line.facts,
-            times=times,
+            times=line.list_local_times(zone, viewer),
             coming_days=sorted(set(coming))[:_COMING_DAYS],
             lifetime=line.lifetime,
             state=line.state,
@@ -326,10 +334,15 @@ class _PlanView:
 
 
 async def _view_plan(
-    plan: ProjectPlan, project: str, services: Services, access: Access, as_of: datetime | None = None
+    plan: ProjectPlan,
+    project: str,
+    services: Services,
+    access: Access,
+    as_of: datetime | None = None,
+    reader: str | None = None,
 ) -> _PlanView:
-    """Return a plan as the caller sees it, now or `as_of` an earlier time."""
-    reader = access.caller.person
+    """Return a plan as a `reader` sees it, by default the caller, now or `as_of` an earlier time."""
+    reader = reader or access.caller.person
     concerned = {uid for uid in (reader, *(line.owner for line in plan.list_tasks())) if uid}
     zones = {
         person.uid: ZoneInfo(person.timezone)

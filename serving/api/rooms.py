@@ -504,10 +504,11 @@ async def name_lines(project: str, ids: Sequence[str], room: str, services: Serv
 def _list_ended_since(plan: ProjectPlan, state: RoomState) -> tuple[EndedLine, ...]:
     """Return the lines of a closed room that other rooms have ended. A guest does not learn which rooms."""
     titles = {decision.room_id: decision.title for decision in plan.decisions}
+    deleted = {decision.room_id for decision in plan.decisions if not decision.has_room}
     ended = []
     for line in plan.lines.values():
         if line.room_id == state.room_id and line.ended_by and line.ended_by != state.room_id:
-            room = "" if state.you.is_guest else line.ended_by
+            room = "" if state.you.is_guest or line.ended_by in deleted else line.ended_by
             ended.append(EndedLine(id=line.id, text=line.text, room_id=room, title=titles.get(room, "")))
     return tuple(ended) if state.winner else ()  # which is hidden from a reader who may not read the lines
 
