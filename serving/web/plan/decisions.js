@@ -1,25 +1,30 @@
 // The decisions of a plan: their lines that hold, and those that are history. Tasks have their own lists.
 
+import { post } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { formatDate, formatShortDay, joinParts, pluralise } from "../lib/format.js";
-import { fold, tag } from "../lib/widgets.js";
-import { linkRoom, renderLine } from "./lines.js";
+import { formatDate, formatDay, formatShortDay, joinParts, pluralise } from "../lib/format.js";
+import { actions, button, field, fold, openFormDialog, select, tag, toast } from "../lib/widgets.js";
+import { renderChallenge } from "./challenge.js";
+import { linkRoom, nameDecision, renderLine } from "./lines.js";
 
 /** @import { Reading } from "./plan.js" */
 
 const UNFOLDED = 3; // decisions
 const VISIBLE = 10;
 
-/** @param {Api.PlanLine} line */
-const isTask = ({ facts }) => facts.tasks.length > 0;
+/** A task is listed apart, and also here if it comes with a meeting. @param {Api.ShownLine} line */
+const isTask = ({ facts }) => facts.tasks.length > 0 && facts.meetings.length === 0;
+
+/** @param {Api.PlanDecision} decision */
+const isInQuestion = ({ may_challenge, challenged_in }) => may_challenge || Boolean(challenged_in);
 
 /** A decision of which only tasks hold needs no card: they lead to its room. @param {Api.PlanDecision} decision */
-export const hasPoints = ({ lines }) => !lines.every(isTask);
+export const hasPoints = (decision) => isInQuestion(decision) || !decision.lines.every(isTask);
 
 /** The newest are shown in full, and older ones by their titles. @param {Api.PlanDecision[]} decisions @param {Reading} reading */
 export function renderDecisions(decisions, reading) {
   const rows = decisions.map((decision, index) =>
-    renderDecision(decision, reading.isFiltered || index < UNFOLDED, reading),
+    renderDecision(decision, reading.isFiltered || index < UNFOLDED || Boolean(decision.challenged_in), reading),
   );
   return h(
     "section",
@@ -30,20 +35,53 @@ export function renderDecisions(decisions, reading) {
 }
 
 /** @param {Api.PlanDecision} decision @param {boolean} isUnfolded @param {Reading} reading */
-function renderDecision({ room_id, title, headline, is_firm, decided_on, lines }, isUnfolded, reading) {
+function renderDecision(decision, isUnfolded, reading) {
+  const { room_id, has_room, title, headline, is_firm, decided_on, lines } = decision;
   const points = lines.filter((line) => !isTask(line));
   const tasks = lines.length - points.length;
   const facts = joinParts(formatShortDay(decided_on), tasks > 0 && `${pluralise(tasks, "open task")} above`);
   const heading = h(
     ".actions",
-    h("h3", { dir: "auto" }, isUnfolded ? linkRoom(room_id, title) : title),
+    h("h3", { dir: "auto" }, isUnfolded && has_room ? linkRoom(room_id, title) : title),
     !is_firm && tag("Not firm", "fair"),
   );
-  const items = points.map((line) => h("li", renderLine(line, line.text, reading)));
-  const body = [points.length > 1 && headline && h("p.summed-up", { dir: "auto" }, headline), h("ul.points", items)];
+  const items = points.map((line) => h("li", renderPoint(line, reading)));
+  const body = [
+    points.length > 1 && headline && h("p.summed-up", { dir: "auto" }, headline),
+    h("ul.points", items),
+    renderChallenge({ ...decision, project: reading.project }, reading.uid),
+  ];
   if (isUnfolded) return h("li.decision", { "aria-label": title }, heading, h("small", facts), body);
   const summary = h("summary", h("div", heading, h("small", facts)));
   return h("li.decision", { "aria-label": title }, h("details", { id: `decision-${room_id}` }, summary, body));
+}
+
+/** @param {Api.ShownLine} line @param {Reading} reading */
+function renderPoint(line, reading) {
+  const label = [line.text, line.times.map((time) => h("small", `Your time: ${time}`))];
+  const isCallable = reading.mayCallOff && line.coming_days.length > 0;
+  return renderLine(line, label, reading, {
+    marks: isCallable && button("Call off", () => openCallOff(line, reading)),
+  });
+}
+
+/** @param {Api.ShownLine} line @param {Reading} reading */
+function openCallOff({ id: line, text, coming_days }, { project: id, reload }) {
+  /** @param {Fields} data */
+  const callOff = async (data) => {
+    await post("/projects/{id}/meetings/{line}/call-off", { id, line, body: { day: data.get("day") || null } });
+    toast("It is called off.");
+    await reload();
+  };
+  const days = [...coming_days.map((day) => [day, `Only ${formatDay(day)}`]), ["", "All dates"]];
+  openFormDialog(
+    "Call off this meeting?",
+    callOff,
+    h("p", { dir: "auto" }, text),
+    coming_days.length > 1 && field("Which dates?", select("day", days)),
+    h("small", "Everybody is told. Only a new decision can bring it back."),
+    actions(h("button.primary.bad", "Call it off")),
+  );
 }
 
 /** Ended lines and past meetings, the latest first. @param {Api.PlanDecision[]} history @param {Reading} reading */
@@ -62,17 +100,17 @@ export function renderHistory(history, reading) {
   );
 }
 
-/** @param {Api.PlanLine} line @param {Reading} reading */
-function renderFormerLine({ text, room_id, left_at, ended_by }, { titles }) {
+/** @param {Api.ShownLine} line @param {Reading} reading */
+function renderFormerLine({ text, room_id, state, left_at, ended_by }, { decisions }) {
   const day = formatDate(left_at);
   const describeEnd = () => {
-    if (!ended_by) return `over since ${day}`;
-    if (ended_by === room_id) return `withdrawn there on ${day}`;
-    return [`ended on ${day} by `, linkRoom(ended_by, titles.get(ended_by) ?? "a later decision")];
+    if (state === "past") return `over since ${day}`;
+    if (!ended_by) return `called off on ${day}`;
+    return [`ended on ${day} by `, decisions.has(ended_by) ? nameDecision(decisions.get(ended_by)) : "a later room"];
   };
   return h(
     "li.former",
-    h("p", { dir: "auto" }, ended_by ? h("del", text) : text),
-    h("small", "Decided in ", linkRoom(room_id, titles.get(room_id)), ", ", describeEnd()),
+    h("p", { dir: "auto" }, state === "ended" ? h("del", text) : text),
+    h("small", "Decided in ", nameDecision(decisions.get(room_id)), ", ", describeEnd()),
   );
 }

@@ -40,7 +40,7 @@ export function narrowPlan(plan, query) {
   return {
     ...plan,
     open: plan.open.filter(({ title }) => matches(title)),
-    tasks: plan.tasks.filter(({ id }) => kept.has(id)),
+    tasks: plan.tasks.filter(({ id }) => kept.has(id) || matches(tasks.get(id))),
     decisions,
     history,
   };

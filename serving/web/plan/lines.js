@@ -12,19 +12,27 @@ export const POLL_REPLACES =
 /** @param {string} id @param {Child} label */
 export const linkRoom = (id, label) => h("a", { href: path`#/rooms/${id}`, dir: "auto" }, label);
 
+/** A decision's title, as a link unless its room is gone. @param {Api.PlanDecision} decision */
+export const nameDecision = ({ room_id, has_room, title }) => (has_room ? linkRoom(room_id, title) : `“${title}”`);
+
 /**
  * A line that shows what can be done with it when it is tapped, one line at a time.
  * @param {{ id: string, room_id: string }} line @param {Child} label @param {Reading} reading
- * @param {{ holds?: boolean, wording?: string }} more `wording` is the line in full, if the label is shorter.
+ * @param {{ holds?: boolean, wording?: string, marks?: Child }} more `wording` is the line in full, if the label is
+ *   shorter. `marks` are the buttons for what needs no room.
  */
-export function renderLine({ id, room_id }, label, { project, isCurrent, titles }, { holds = true, wording } = {}) {
-  const change = isCurrent && holds && h("a.button", { href: path`#/ask/${project}/${id}` }, "Change this");
+export function renderLine({ id, room_id }, label, reading, { holds = true, wording, marks } = {}) {
+  const decision = reading.decisions.get(room_id); // A task that a member has added has none.
+  const change = decision && h("a.button", { href: path`#/ask/${reading.project}/${id}` }, "Change this");
   return h(
     "details.line",
     { id: `line-${id}`, name: "line" },
     h("summary", h("span", { dir: "auto" }, label)),
-    wording && h("p", { dir: "auto" }, wording),
-    actions(change, h("small", "Decided in ", linkRoom(room_id, titles.get(room_id)))),
+    decision && wording && h("p", { dir: "auto" }, wording),
+    actions(
+      reading.isCurrent && holds && [marks, change],
+      h("small", decision ? ["Decided in ", nameDecision(decision)] : "Added by a member"),
+    ),
   );
 }
 

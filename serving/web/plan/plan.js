@@ -18,8 +18,10 @@ import { renderDoneTasks, renderTasks } from "./tasks.js";
  * @property {string} uid The reader's.
  * @property {boolean} isCurrent False for the plan of an earlier day, in which nothing can be changed.
  * @property {boolean} isFiltered Nothing is folded then.
- * @property {Map<string, string>} titles Those of the rooms, by ID.
- * @property {(task: Api.PlanTask, isDone: boolean) => Promise<void>} mark
+ * @property {boolean} mayCallOff
+ * @property {Map<string, Api.PlanDecision>} decisions By the IDs of their rooms.
+ * @property {(task: Api.PlanTask, change: Partial<Api.TaskMarkIn>) => Promise<void>} mark
+ * @property {() => Promise<void>} reload
  */
 
 const VISIBLE_OPEN = 3;
@@ -51,10 +53,11 @@ export function createPlan(me, id, reload) {
   const copies = renderCopies(id, () => earlier?.as_of);
 
   /** @type {Reading["mark"]} */
-  const mark = async (task, is_done) => {
-    if (is_done) ticked.add(task.id);
-    await put("/projects/{id}/tasks/{line}", { id, line: task.id, body: { is_done } });
-    await reload();
+  const mark = async (task, change) => {
+    if (change.is_done) ticked.add(task.id);
+    await put("/projects/{id}/tasks/{line}", { id, line: task.id, body: { ...change, person: me.uid } }).finally(
+      reload,
+    );
   };
 
   /** @param {string} wanted Empty for today. */
@@ -73,15 +76,24 @@ export function createPlan(me, id, reload) {
     const whole = (earlier ?? latest).plan;
     const query = filter.read();
     const plan = narrowPlan(whole, query);
-    const titles = new Map([...whole.decisions, ...whole.history].map(({ room_id, title }) => [room_id, title]));
+    const known = new Map([...whole.history, ...whole.decisions].map((decision) => [decision.room_id, decision]));
     const { unread_rooms: unread, waiting } = latest.news;
     /** @type {Reading} */
-    const reading = { project: id, uid: me.uid, isCurrent: !earlier, isFiltered: Boolean(query), titles, mark };
-    const view = [earlier?.day, query];
+    const reading = {
+      project: id,
+      uid: me.uid,
+      isCurrent: !earlier,
+      isFiltered: Boolean(query),
+      mayCallOff: whole.may_call_off,
+      decisions: known,
+      mark,
+      reload,
+    };
+    const view = [earlier?.day, query, [...known.values()].map(({ has_room }) => has_room)];
 
     redraw(notice, earlier?.day, () => earlier && renderEarlierNotice(earlier.day, () => showDay("")));
     filter.offer(listLines([...whole.decisions, ...whole.history]).length);
-    copies.hidden = !titles.size;
+    copies.hidden = !known.size && !whole.tasks.length;
 
     // The project's home lists those that wait for the reader, above the tabs.
     const rooms = plan.open.filter((room) => !waiting.some(({ room_id }) => room_id === room.room_id));
@@ -91,7 +103,7 @@ export function createPlan(me, id, reload) {
     redraw(tasks, [listed, view], () => renderTasks(listed, reading));
     const nothing = !listed.length && h("p.empty", describeNothing(whole, reading));
     const holding = plan.decisions.filter(hasPoints);
-    redraw(decisions, [holding, view, Boolean(nothing), titles.size], () =>
+    redraw(decisions, [holding, view, Boolean(nothing), whole.may_call_off], () =>
       holding.length ? renderDecisions(holding, reading) : nothing,
     );
 
@@ -111,10 +123,10 @@ export function createPlan(me, id, reload) {
 }
 
 /** @param {Api.PlanOut} plan @param {Reading} reading */
-function describeNothing({ history }, { isCurrent, isFiltered }) {
+function describeNothing({ history, tasks }, { isCurrent, isFiltered }) {
   if (isFiltered) return "Nothing that holds has these words. The history may.";
   if (!isCurrent) return "No decision held on that day.";
-  if (history.length) return "All that you decided is done or over.";
+  if (history.length || tasks.length) return "Everything in the plan is done or over.";
   return "What you decide becomes your plan: what holds, and who does what by when.";
 }
 

@@ -1,8 +1,21 @@
-// The tasks of a plan, with a check box for those that the reader may mark.
+// The tasks of a plan, and what the reader can do with each without a room.
 
+import { post } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { capitalise, formatNumber, formatShortDay, joinParts } from "../lib/format.js";
-import { fold, tag } from "../lib/widgets.js";
+import {
+  actions,
+  button,
+  field,
+  fold,
+  input,
+  openFormDialog,
+  quietButton,
+  submitButton,
+  tag,
+  toast,
+} from "../lib/widgets.js";
+import { getToday, openDayChoice } from "./days.js";
 import { renderLine } from "./lines.js";
 
 /** @import { Reading } from "./plan.js" */
@@ -13,10 +26,18 @@ const VISIBLE_TASKS = 4;
 export function renderTasks(tasks, reading) {
   const sorted = tasks.toSorted(compareDates); // Also those that were just ticked.
   const own = sorted.filter(({ owner }) => owner === reading.uid);
-  const others = sorted.filter(({ owner }) => owner !== reading.uid);
+  const others = sorted.filter(({ owner }) => owner && owner !== reading.uid);
+  const ownerless = sorted.filter(({ owner }) => !owner);
   return [
     renderGroup("Your tasks", "own", own, reading),
-    renderGroup(own.length ? "The others’ tasks" : "Tasks", "other", others, reading),
+    renderGroup("Tasks that need somebody", "free", ownerless, reading),
+    renderGroup("The others’ tasks", "other", others, reading),
+    reading.isCurrent &&
+      !reading.isFiltered &&
+      h(
+        ".add-task",
+        quietButton("Add a task for yourself", () => openNewTask(reading)),
+      ),
   ];
 }
 
@@ -43,30 +64,87 @@ function renderGroup(title, name, tasks, reading) {
 
 /** @param {Api.PlanTask} task @param {Reading} reading */
 function renderTask(task, reading) {
-  const { text, owner, owner_name, due, hours, is_done, is_overdue } = task;
+  const { text, owner, due, hours, is_offered, is_done, is_turn_done, is_overdue } = task;
   const label = capitalise(task.label);
+  const isOwn = owner === reading.uid;
+  const awaitsAnswer = isOwn && is_offered && reading.isCurrent;
   const facts = joinParts(
-    owner === reading.uid ? "You" : (owner_name ?? "No owner"),
+    is_offered ? `Offered to ${isOwn ? "you" : task.owner_name}` : isOwn ? "You" : (task.owner_name ?? "No owner"),
     hours && `${formatNumber(hours)} h`,
-    due && !is_overdue && `due ${formatShortDay(due)}`,
+    task.repeats,
+    due && !is_overdue && `${is_turn_done && !is_done ? "done for now, next" : "due"} ${formatShortDay(due)}`,
   );
   const lateness = is_overdue && [" · ", h("b.overdue", `was due ${formatShortDay(due)}`)];
   const summary = [h(is_done ? "s" : "span", label), h("small", facts, lateness)];
   return h(
     "li",
     { "aria-label": label },
-    h("label.tick", task.may_mark && reading.isCurrent && renderCheckBox(task, reading)),
-    renderLine(task, summary, reading, { holds: !is_done, wording: text }),
+    h("label.tick", task.may_mark && reading.isCurrent && !awaitsAnswer && renderCheckBox(task, reading)),
+    renderLine(task, summary, reading, { holds: !is_done, wording: text, marks: renderMarks(task, reading) }),
+    awaitsAnswer &&
+      actions(
+        button("Accept", () => take(task, reading)),
+        quietButton("Decline", () => handBack(task, reading)),
+      ),
+  );
+}
+
+/** @param {Api.PlanTask} task @param {Reading} reading */
+function renderMarks(task, reading) {
+  if (task.owner !== reading.uid)
+    return (task.is_offered || !task.owner) && button("Take it", () => take(task, reading));
+  /** @param {string} due */
+  const move = (due) => reading.mark(task, { due }).then(() => toast(`Moved to ${formatShortDay(due)}.`));
+  return (
+    !task.is_offered && [
+      button("Move", () => openDayChoice(`Move “${capitalise(task.label)}” to`, task.due, move)),
+      button("Hand back", () => handBack(task, reading)),
+    ]
+  );
+}
+
+/** @param {Api.PlanTask} task @param {Reading} reading */
+const take = (task, { mark }) => mark(task, { is_mine: true }).then(() => toast("It is your task now."));
+
+/** It is announced, so it takes a second tap. @param {Api.PlanTask} task @param {Reading} reading */
+function handBack(task, { mark }) {
+  const verb = task.is_offered ? "Decline" : "Hand back";
+  openFormDialog(
+    `${verb} “${capitalise(task.label)}”?`,
+    () => mark(task, { is_mine: false }),
+    h("p", "The others are told, and any member can take it."),
+    submitButton(`${verb} the task`),
+  );
+}
+
+/** @param {Reading} reading */
+function openNewTask({ project: id, uid: person, reload }) {
+  /** @param {Fields} data */
+  const add = (data) =>
+    post("/projects/{id}/tasks", { id, body: { label: data.get("label"), due: data.get("due") || null, person } }).then(
+      reload,
+    );
+  openFormDialog(
+    "Add a task for yourself",
+    add,
+    field(
+      "What will you do?",
+      input("label", { required: true, maxlength: 300, dir: "auto" }),
+      "All members see it in the plan.",
+    ),
+    field("By when? (optional)", input("due", { type: "date", min: getToday() })),
+    submitButton("Add it"),
   );
 }
 
 /** @param {Api.PlanTask} task @param {Reading} reading */
 function renderCheckBox(task, { mark }) {
+  const checked = task.is_done || task.is_turn_done;
   /** @param {ControlEvent} event */
   const onchange = ({ target }) =>
-    mark(task, target.checked).catch((error) => {
-      target.checked = task.is_done;
+    mark(task, { is_done: target.checked }).catch((error) => {
+      target.checked = checked;
       throw error;
     });
-  return h("input", { type: "checkbox", "aria-label": `Done: ${task.label}`, checked: task.is_done, onchange });
+  return h("input", { type: "checkbox", "aria-label": `Done: ${task.label}`, checked, onchange });
 }

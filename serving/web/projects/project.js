@@ -99,7 +99,8 @@ export async function projectView(context) {
 async function loadHome(me, id) {
   const news = await get("/people/{uid}/news", { uid: me.uid });
   if (!Object.hasOwn(news, id)) throw new Problem({ detail: "You are not a member of this project." });
-  const [project, plan] = await Promise.all([get("/projects/{id}", { id }), get("/projects/{id}/plan", { id })]);
+  const planned = get("/projects/{id}/plan", { id, person: me.owner ? me.uid : null });
+  const [project, plan] = await Promise.all([get("/projects/{id}", { id }), planned]);
   return { project, plan, news: news[id] };
 }
 

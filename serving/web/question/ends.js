@@ -30,7 +30,7 @@ export function createLineChoice(plan, first) {
     fill(summary, chosen.size ? "Choose further lines" : "Does it change the plan?");
   };
 
-  /** @param {Api.PlanLine} line */
+  /** @param {Api.ShownLine} line */
   const renderCandidate = ({ id, text }) => {
     /** @param {ControlEvent} event */
     const onchange = ({ target }) => {

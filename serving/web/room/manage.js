@@ -8,6 +8,9 @@ import { deadlineField, expectedField, readDeadline, readExpected } from "../que
 import { renderProposal } from "./proposal.js";
 import { announceChange, isActive, isBusy } from "./status.js";
 
+const LINES_STAY =
+  " Its title and the lines that it decided stay in the plan, and still hold. To end a line, choose “Change this” on it.";
+
 /** @param {Room} state @param {Api.RoomChangeIn} body */
 export const changeRoom = ({ room_id }, body) => patch("/rooms/{id}", { id: room_id, body }).then(announceChange);
 
@@ -211,7 +214,7 @@ export function renderEndings(state, remove) {
     quietButton("Delete the room", () =>
       confirm(
         "Delete this room?",
-        "Its question, votes, debate and record are erased for everybody. What it has decided stays in the plan.",
+        `Its votes, debate and record are erased for everybody.${state.is_final ? LINES_STAY : ""}`,
         "Delete permanently",
         () => remove(() => del("/rooms/{id}", { id: state.room_id })),
       ),

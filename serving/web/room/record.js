@@ -11,6 +11,8 @@ import { renderForYou, renderImpossible, renderList, renderProposal } from "./pr
 import { describeStanding, mayAnswer, renderCautions } from "./response.js";
 import { isActive } from "./status.js";
 
+const CHALLENGED =
+  "A member who missed this decision has challenged it. If nothing is adopted here, its lines end, and what they replaced holds again.";
 const OUTCOME = ["decision", "open_points", "next_steps"];
 const REASONS = ["reasons", "alternatives", "dissent", "notes"]; // The conversation has the positions.
 
@@ -37,8 +39,10 @@ function renderDebated(state) {
   const { proposal, impossible } = state.debate;
   const notice = mayAnswer(state) ? describeStanding(state.debate) : state.debate.notice;
   const isRejected = state.status === "closed" && !state.result?.winner;
+  const isChallenge = state.status === "open" && state.is_final; // No other room is final while it is open.
   return [
     h("p.kicker", nameProposal(state)),
+    isChallenge && h("p.standing", CHALLENGED),
     notice && h("p.standing", { class: proposal.is_vetoed || isRejected ? "bad" : "fair" }, notice),
     mayAnswer(state) && renderCautions(state.debate),
     renderImpossible(impossible),

@@ -5,6 +5,7 @@ import { renderPersonSwitcher } from "../account/welcome.js";
 import { get, path } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import { actions, toast } from "../lib/widgets.js";
+import { renderChallenge } from "../plan/challenge.js";
 import { renderEnded } from "../plan/lines.js";
 import { renderRoomChoiceOffer } from "../privacy/choice.js";
 import { renderNotices } from "../privacy/notices.js";
@@ -163,11 +164,16 @@ function createSharedParts(remove) {
     redraw(parts.ended, state.ended, () => state.ended.length > 0 && renderEndedSince(state));
     redraw(parts.headline, [record, result, state.for_you, debate], () => renderHeadline(state));
     const answer = mayAnswer(state) && [debate.proposal.id, debate.you];
-    redraw(parts.response, [answer, state.may_reopen, debate?.you?.notice], () => [
-      answer && renderResponse(state, state.me.uid, announceChange),
-      renderLateAgreement(state, announceChange),
-      renderOwnNotice(debate?.you),
-    ]);
+    redraw(
+      parts.response,
+      [answer, state.may_reopen, state.may_challenge, state.challenged_in, debate?.you?.notice],
+      () => [
+        answer && renderResponse(state, state.me.uid, announceChange),
+        renderLateAgreement(state, announceChange),
+        renderChallenge(state, state.me.uid),
+        renderOwnNotice(debate?.you),
+      ],
+    );
     const progress = [state.actions, state.closed_by, state.next_pass_at, state.waiting_for, isDebating(state)];
     redraw(parts.outcome, [record, result, debate, progress], () => renderOutcome(state));
     const maySpeak = status === "open" && Boolean(debate?.you) && !state.is_guest;

@@ -1,5 +1,7 @@
 """A project's plan, in a real browser. The LLM's words are scripted."""
 
+from datetime import date
+
 import psycopg
 from playwright.sync_api import expect
 
@@ -17,6 +19,7 @@ PRICE = "A plot costs 5 euros a year."
 FREE = "Societies pay nothing."
 HOSTING = "Ana sets up the hosting by 19 June."
 WHOLE_LINES = "replaces these whole lines, with any task or time in them"
+SERVERS_DAY = "2026-06-01T12:00:00Z"
 POINTS = (PRICE, FREE, HOSTING, "Ben draws the logo by 2 June.")
 TASKS = [
     {"label": "Hosting", "owner": "Ana", "hours": 4, "last_day": "2026-06-19", "line": HOSTING},
@@ -65,6 +68,11 @@ def test_tasks_are_marked_on_the_plan(
     tab.check_layout("plan")
     assert list_serious_findings(tab.page) == []
 
+    own.locator("summary").click()
+    tab.press("Move")
+    assert list_serious_findings(tab.page) == []
+    tab.press("Close")
+
     own.get_by_label("Done: Hosting").check()
     expect(own.locator("s")).to_have_text("Hosting")
     assert [task.label for task in client.api.get_plan("page-todo").tasks if task.is_done] == ["Hosting"]
@@ -86,6 +94,134 @@ def test_tasks_are_marked_on_the_plan(
     tab.expect_text("No decision held on that day.")
     tab.press("Back to today")
     expect(own).to_be_visible()
+
+
+def decide_without_cleo(client: ApiClient, llm: ScriptedEndpoint, project: str) -> tuple[list[str], str]:
+    """Create a project whose decision Cleo has missed, and return its members and that room."""
+    points = ("We rehearse on Mondays at 19:00.", "Ben takes the bins out every Friday.", "Cleo books the hall.")
+    rehearsal = {"label": "Rehearsal", "start": "2026-06-08T19:00", "end": "2026-06-08T21:00", "line": points[0]}
+    facts = {
+        "meetings": [rehearsal | {"repeats": "FREQ=WEEKLY"}],
+        "tasks": [
+            {"label": "Bins", "owner": "Ben", "last_day": "2026-06-05", "repeats": "FREQ=WEEKLY", "line": points[1]},
+            {"label": "Book the hall", "owner": "Cleo", "last_day": "2026-06-12", "line": points[2]},
+        ],
+    }
+    llm.play(Scenario(moves=[Move("We rehearse weekly", "\n".join(f"- {point}" for point in points), facts=facts)]))
+    people = client.create_group(project, {"ana": {}, "ben": {}, "cleo": {}}, "Europe/Oslo")
+    client.api.put_person(people[2], name="Cleo", timezone="America/New_York")
+    room = client.decide(project, "When do we meet?", people, mode="debate", title="Rehearsals", wait_for_people=True)
+    for person in people[:2]:
+        client.api.agree(room["room_id"], person, proposal=room["debate"]["proposal"]["id"])
+    client.api.close_room(room["room_id"], proposal=room["debate"]["proposal"]["id"])
+    wait_for(lambda: client.api.get_plan(project).decisions, "the room closes")
+    client.wait_for_jobs()
+    return people, room["room_id"]
+
+
+def test_a_task_is_moved_with_three_taps_and_no_llm(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    ana, _, _ = decide_launch(client, llm, "page-move")
+    client.wait_for_jobs()
+    llm.reset()
+    tab.page.clock.set_fixed_time(SERVERS_DAY)
+    tab.open_as(ana, f"{server.url}/#/projects/page-move")
+
+    tab.item("Hosting").locator("summary").click()
+    tab.check_layout("plan-task")
+    member = Newcomer("Ana", tab)
+    member.tap("Move")
+    tab.check_layout("plan-move")
+    member.tap("Tuesday 30 June 2026")
+    expect(tab.item("Hosting")).to_contain_text("due Tue 30 Jun")
+    client.wait_for_jobs()
+    assert (1 + len(member.taps), llm.calls) == (3, [])
+    assert client.api.get_plan("page-move").tasks[-1].due == date(2026, 6, 30)
+
+
+def test_members_change_tasks_and_the_owner_calls_off_a_date(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    (_, ben, cleo), room = decide_without_cleo(client, llm, "page-year")
+    hall = tab.item("Book the hall")
+    tab.page.clock.set_fixed_time(SERVERS_DAY)
+    tab.open_as(cleo, f"{server.url}/#/projects/page-year")
+    expect(hall).to_contain_text("Offered to you")
+    tab.expect_text("Your time: ")
+    tab.check_layout("plan-offered")
+    tab.press("Accept")
+    expect(hall.locator("summary")).to_contain_text("You · due")
+    hall.locator("summary").click()
+    tab.press("Hand back")
+    tab.press("Hand back the task")
+    expect(tab.page.get_by_role("region", name="Tasks that need somebody")).to_contain_text("Book the hall")
+
+    tab.continue_as(ben, "projects/page-year")
+    tab.page.get_by_label("Done: Bins").check()
+    expect(tab.item("Bins")).to_contain_text("done for now, next Fri 12 Jun")
+    hall.locator("summary").click()
+    tab.check_layout("plan-free")
+    tab.press("Take it")
+    tab.press("Add a task for yourself")
+    tab.type("What will you do?", "Print the posters")
+    tab.check_layout("plan-add")
+    tab.press("Add it")
+    own = tab.page.get_by_role("region", name="Your tasks")
+    expect(own.locator("summary > span > span")).to_have_text(["Bins", "Book the hall", "Print the posters"])
+    tab.page.get_by_label("Done: Bins").uncheck()
+    expect(tab.item("Bins")).to_contain_text("due Fri 5 Jun")
+
+    client.api.delete_room(room)
+    holding = tab.page.get_by_role("region", name="What holds")
+    expect(holding.get_by_role("heading", level=3)).to_have_text(["Rehearsals"])
+    expect(tab.page.locator(f".plan a[href='#/rooms/{room}']")).to_have_count(0)
+    holding.get_by_text("We rehearse on Mondays").click()
+    tab.press("Call off")
+    tab.check_layout("plan-call-off")
+    tab.press("Call it off")
+    expect(holding).to_contain_text("Monday 8 June 2026 is called off")
+    tab.press("Call off")
+    tab.page.get_by_label("Which dates?").select_option("All dates")
+    tab.press("Call it off")
+    expect(holding).to_have_count(0)
+    tab.unfold("History")
+    expect(tab.page.get_by_role("region", name="Ended or over")).to_contain_text("called off on")
+    tab.check_layout("plan-called-off")
+
+
+def test_whoever_missed_a_decision_challenges_it(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    (ana, _, cleo), room = decide_without_cleo(client, llm, "page-challenge")
+    challenge = tab.page.get_by_role("button", name="Challenge it")
+    tab.open_as(ana, f"{server.url}/#/projects/page-challenge")
+    tab.expect_text("We rehearse on Mondays")
+    expect(challenge).to_have_count(0)
+    tab.continue_as(cleo, "projects/page-challenge")
+    expect(challenge).to_be_visible()
+
+    tab.continue_as(cleo, f"rooms/{room}")
+    expect(challenge).to_be_visible()
+    tab.check_layout("room-missed")
+    tab.press("Challenge it")
+    tab.type("What should change?", "I work on zqx evenings.")
+    tab.check_layout("plan-challenge")
+    tab.press("Send my challenge")
+    tab.expect_text("You have objected.")
+    opened = tab.last_segment
+
+    tab.continue_as(ana, "projects/page-challenge")
+    tab.expect_text("It holds meanwhile.")
+    tab.check_layout("plan-challenged")
+    tab.follow("See the challenge")
+    assert tab.last_segment == opened
+    expect(tab.record).to_contain_text("If nothing is adopted here, its lines end")
+    expect(tab.record).to_contain_text("Keep it as it is")
+    expect(tab.record).to_contain_text("We rehearse on Mondays")
+    expect(tab.record.get_by_role("deletion")).to_have_count(0)
+    expect(tab.page.locator("main")).not_to_contain_text("zqx")
+    tab.check_layout("room-challenge")
 
 
 def test_a_poll_changes_two_lines(server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab) -> None:

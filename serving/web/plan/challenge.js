@@ -1,0 +1,57 @@
+// Challenging a decision, on the plan and in its closed room.
+
+import { textBox } from "../conversation/conversation.js";
+import { path, post } from "../lib/api.js";
+import { h, navigate } from "../lib/dom.js";
+import { button, checkbox, field, openFormDialog, submitButton, tag } from "../lib/widgets.js";
+import { linkRoom } from "./lines.js";
+
+/**
+ * That a decision is being challenged, or else that the reader can challenge it.
+ * @param {{ project: string, room_id: string, may_challenge?: boolean, challenged_in?: string }} decision
+ * @param {string} person The reader.
+ */
+export function renderChallenge({ project: id, room_id: room, may_challenge, challenged_in }, person) {
+  if (challenged_in)
+    return h(
+      ".actions.challenge",
+      tag("Challenged", "fair"),
+      h("small", "It holds meanwhile. ", linkRoom(challenged_in, "See the challenge")),
+    );
+
+  /** @param {Fields} data */
+  const send = async (data) => {
+    const body = { text: data.get("text"), private: data.has("private"), veto: data.has("veto"), person };
+    const { room_id } = await post("/projects/{id}/decisions/{room}/challenge", { id, room, body });
+    navigate(path`#/rooms/${room_id}`);
+  };
+  const open = () => openFormDialog("Challenge this decision", send, renderFields(), submitButton("Send my challenge"));
+  return (
+    may_challenge &&
+    h(".actions.challenge", h("small", "This was decided without your answer."), button("Challenge it", open))
+  );
+}
+
+function renderFields() {
+  /** @param {string} name @param {string} label @param {string} hint */
+  const tick = (name, label, hint, checked = false) =>
+    checkbox(h("span", label, " ", h("small", hint)), { name, checked });
+  return [
+    h(
+      "p",
+      "The same people decide again, in a room that does not say who opened it. The decision holds meanwhile, and ends if they decide nothing.",
+    ),
+    field("What should change?", textBox("", { rows: 4 })),
+    tick(
+      "private",
+      "Only to the mediator",
+      "The mediator, an AI, reads these words. Without this tick, everybody sees them with your name.",
+      true,
+    ),
+    tick(
+      "veto",
+      "Not possible for me",
+      "Then the decision ends, unless you agree to a proposal in that room or leave it to your twin.",
+    ),
+  ];
+}
