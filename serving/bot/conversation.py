@@ -94,7 +94,7 @@ async def _list_answers(member: BotMember, asked: Collection[Question]) -> dict[
         label = "Send it as my answer" if len(asked) == 1 else f"{verb} on “{question.title}”"
         answers[label] = ("answer", question.room or "", question.id) if question.takes_words else ()
     for action in await member.screen.list_replies("objection"):
-        answers["Send it as my objection" if action[0] == "object" else "Send it as my answer"] = action
+        answers["Send it as my answer" if action[0] == "answer" else "Send it as my objection"] = action
     return answers
 
 

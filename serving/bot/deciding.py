@@ -19,6 +19,7 @@ from serving.api.rooms import RoomIn, derive_room_id, get_room_details, list_roo
 from serving.api.submissions import votes
 from serving.api.submissions.ballots import VoteIn
 from serving.api.submissions.changes import CloseIn, cancel_room, close_room, reopen_room
+from serving.api.unnamed_rooms import ChallengeIn, challenge_decision
 from serving.bot import conversation
 from serving.bot.context import OUTDATED, BotMember
 from serving.bot.groups import count_awaited
@@ -35,6 +36,12 @@ _HOW_TO_OBJECT = (
     "What should change? What you write in the next five minutes is your objection. "
     "Only the mediator, an AI, reads it.\n"
     "Begin with /tell to let the group read a message, or with /veto if the proposal is not possible for you."
+)
+_HOW_TO_CHALLENGE = (
+    "What should change? What you write in the next five minutes is your challenge. "
+    "Only the mediator, an AI, reads it. The same people then decide again, and are not told who asked for that. "
+    "The decision holds meanwhile, and ends if they decide nothing.\n"
+    "Begin with /tell to let the group read it with your name, or with /veto if the decision is not possible for you."
 )
 _HOW_TO_STATE = (
     "What do you think, and why? What you write in the next five minutes is your own answer. "
@@ -122,14 +129,35 @@ async def ask_position(member: BotMember, update: Incoming, room: str) -> str:
 
 async def object_to(member: BotMember, update: Incoming, room: str, proposal: str = "") -> str:
     """Object to a proposal, by default the latest, in confidence unless the words begin with /tell."""
-    body = votes.ObjectionIn(
+    sending = member.call(votes.object_to_proposal, room, member.uid, _read_objection(update, proposal))
+    return await _send_words(member, update, sending, "You have objected.", room, proposal)
+
+
+def _read_objection(update: Incoming, proposal: str = "") -> votes.ObjectionIn:
+    return votes.ObjectionIn(
         text=update.words or ("This is not possible for me." if update.command == "veto" else ""),
         proposal=proposal or None,
         private=update.command != "tell",
         veto=update.command == "veto",
     )
-    sending = member.call(votes.object_to_proposal, room, member.uid, body)
-    return await _send_words(member, update, sending, "You have objected.", room, proposal)
+
+
+async def ask_challenge(member: BotMember, update: Incoming, room: str, project: str) -> str:
+    """Ask for the words of a challenge to a room's decision. They are awaited as an objection's are."""
+    decision = (await member.bot.services.adapters.plans.load(project)).find_decision(room)
+    prompt = Card(
+        [decision.title if decision else "", member.bot.spell(_HOW_TO_CHALLENGE)], on_reply=("challenge", room, project)
+    )
+    return await conversation.listen(member, update, prompt, "objection", "Never mind")
+
+
+async def challenge(member: BotMember, update: Incoming, room: str, project: str) -> str:
+    """Challenge a room's decision, in confidence unless the words begin with /tell."""
+    await drop_objection(member)
+    body = ChallengeIn(**_read_objection(update).model_dump(include={"text", "private", "veto"}))
+    opened = await member.call(challenge_decision, project, room, body)
+    receipt = f"You have challenged it. {'Only the mediator' if body.private else 'The group'} reads why."
+    return await confirm_words(member, update, receipt, opened.room_id)
 
 
 async def answer(member: BotMember, update: Incoming, room: str, question: str) -> str:
@@ -177,7 +205,7 @@ async def confirm_words(member: BotMember, update: Incoming, receipt: str, room:
 async def forward(member: BotMember, tap: Incoming, action: str, room: str, subject: str, *lines: str) -> str:
     """Send the messages to the twin with the IDs `lines` as the objection to, or the answer on, a `subject`."""
     words = await conversation.join_lines(member, lines)
-    send = object_to if action == "object" else answer
+    send = {"object": object_to, "challenge": challenge, "answer": answer}[action]
     return await send(member, replace(tap, text=words), room, subject) if words.strip() else OUTDATED
 
 

@@ -364,6 +364,7 @@ async def _build_decision(bot: ChatBot, state: RoomState, on_reply: BotAction) -
     buttons: dict[str, BotAction] = {}
     if not state.is_final and state.debate and state.debate.proposal and not state.debate.is_under_review:
         buttons["Agree, and reopen it"] = ("agree", state.room_id, state.debate.proposal.id)
+    buttons |= _offer_challenge(state)
 
     file = None
     with suppress(RequestError):  # It has no time.
@@ -375,6 +376,11 @@ async def _build_decision(bot: ChatBot, state: RoomState, on_reply: BotAction) -
         file=file,
         is_past=not _has_just_closed(bot, state),
     )
+
+
+def _offer_challenge(state: RoomState) -> dict[str, BotAction]:
+    """Return the button for a reader who can challenge a closed room. A group has none, since it could see the tap."""
+    return {"Challenge it": ("ask_challenge", state.room_id, state.project)} if state.follow_up.may_challenge else {}
 
 
 async def build_own_card(member: BotMember, state: RoomState) -> Card:
@@ -391,7 +397,10 @@ async def build_own_card(member: BotMember, state: RoomState) -> Card:
 
 
 async def _build_private_card(member: BotMember, state: RoomState) -> Card:
-    """Build what an open room holds for one participant alone. Mostly that is nothing, and the card has no text."""
+    """Build what a room holds for one participant alone. Mostly that is nothing, and the card has no text."""
+    if buttons := _offer_challenge(state):
+        missed = Titled(state.title, "This was decided without your answer: see the group chat.")
+        return Card([missed, _describe_own_facts(state)], buttons, is_past=not _has_just_closed(member.bot, state))
     if state.status == "open" and state.debate and state.debate.you and (proposal := state.debate.proposal):
         warnings = list(_describe_own_answer(state.debate.you, proposal))
         own_facts = _describe_own_facts(state, known=proposal.fact_lines)

@@ -44,6 +44,12 @@ _ACTIONS: dict[str, _Handler] = {
     "take_up": conversation.take_up,
     "dismiss": conversation.dismiss,
     "mark_task": plan.mark,
+    "show_task": plan.show_task,
+    "move_task": plan.move,
+    "show_meetings": plan.show_meetings,
+    "call_off": plan.call_off,
+    "ask_challenge": deciding.ask_challenge,
+    "challenge": deciding.challenge,
     "pick_answer": inbox.pick_answer,
     "write_answer": inbox.write_answer,
     "accept_invitation": inbox.accept_invitation,
@@ -58,6 +64,7 @@ _GROUP_COMMANDS: dict[str, _Handler] = {
     **dict.fromkeys(deciding.QUESTION_COMMANDS, deciding.decide),
     "learn": groups.set_learning,
     "plan": plan.show_group_plan,
+    "task": plan.add_own_task,
 }
 _DIRECT_COMMANDS: dict[str, _Handler] = {
     "plan": plan.show_own_plans,
@@ -86,6 +93,7 @@ _HELP = """In the group:
 /decide QUESTION lets the twins negotiate a proposal. Without an AI model, it is a poll.
 /poll QUESTION and /secret QUESTION put options to a vote.
 /plan shows what is open, the tasks and what holds.
+/task WORDS adds a task for yourself to the plan.
 /learn on or off: whether twins learn from the group's talk.
 
 As a reply to a question, or to any message under it:
@@ -100,7 +108,8 @@ Talk to your twin, ask it for advice, or send it files and voice notes.
 /start joins a group, and /account CODE links a Parley account.
 /invite gives the owner a link for somebody who would use the page instead of this chat.
 /status shows how your open questions stand and what your twin has guessed, and lets you answer unseen.
-/plan shows your projects' plans, and /tasks lets you mark your tasks as done.
+/plan shows your projects' plans. There you challenge a decision that you missed, or the owner calls off a meeting.
+/tasks lets you accept, take, finish, move and hand back tasks.
 /limits shows what never works for you, and lets you add to it.
 /files shows what your twin may speak from.
 /timezone, /export and /erase concern your account."""

@@ -358,6 +358,51 @@ def test_the_plan_is_read_its_tasks_are_finished_and_twins_watch_it(club: Club) 
         assert "“Keep it as it is” would replace\n• We meet on Mondays." in see(ben, chat, "Friday or Sunday?\n\n").text
 
 
+def test_whoever_missed_a_decision_changes_tasks_and_challenges_it(club: Club) -> None:
+    facts = {
+        "meetings": [
+            {"label": "Darts", "start": "2026-06-08T19:00", "end": "2026-06-08T21:00", "repeats": "FREQ=WEEKLY"}
+        ],
+        "tasks": [{"label": "Flyers", "owner": "Ben", "last_day": "2026-06-20"}],
+    }
+    club.llm.play(Scenario(question="Who does what?", moves=[Move("Darts", "- We play darts.", facts=facts)]))
+    group, (ana, ben, _) = club.link_group()
+    of_ana, of_ben = join(ana, group), join(ben, group)
+    ana.say(group, "/decide Who does what?")
+    tap(ana, group, "Agree")
+    ana.say(group, "/close", see(ana, group, "", "Agree").id)
+    missed = see(ben, of_ben, "decided without your answer", "Challenge it")
+
+    ben.say(of_ben, "/tasks")
+    ben.tap(see(ben, of_ben, "1. Flyers: offered to Ben", "Accept 1: Flyers"), "Accept 1: Flyers")
+    tap(ben, of_ben, "Move or hand back 1")
+    tap(ben, of_ben, "Move to Saturday 27 June 2026")
+    ben.tap(see(ben, of_ben, "Ben, due Saturday 27 June", "Move or hand back 1"), "Move or hand back 1")
+    ben.say(of_ben, "2026-07-01", see(ben, of_ben, "For another day").id)
+    ben.tap(see(ben, of_ben, "Ben, due Wednesday 1 July", "Move or hand back 1"), "Move or hand back 1")
+    tap(ben, of_ben, "Hand it back")
+    see(ben, of_ben, "1. Flyers: no owner")
+    ana.say(group, "/task Buy darts")
+    tap(ana, of_ana, "Take 2: Flyers")
+    see(ana, of_ana, "1. Flyers: Ana")
+
+    ana.say(of_ana, "/plan")
+    tap(ana, of_ana, "Call off a meeting")
+    tap(ana, of_ana, "Call off Monday 15 June 2026")
+    project = club.find_project()
+    wait_for(lambda: "15 June 2026 is called off" in club.api.get_plan_markdown(project), "the date is called off")
+
+    ben.tap(missed, "Challenge it")
+    see(ben, of_ben, "is your challenge")
+    ben.say(of_ben, "I have zqx on Mondays.")
+    be_told(ben, of_ben, "You have challenged it. Only the mediator")
+    see(ana, group, "Keep it as it is")
+    ana.say(group, "/plan")
+    plan = see(ana, group, ": the plan").text
+    assert ("Buy darts: Ana" in plan, "is being challenged" in plan, "Added by" in plan) == (True, True, False)
+    assert "zqx" not in ana.dump(group)
+
+
 def test_a_restored_bot_reads_what_was_written_meanwhile(club: Club) -> None:
     group, (ana, _, _) = club.link_group()
     direct = join(ana, group)

@@ -7,11 +7,12 @@ from parley.chat import OptionCard, Receipt
 from parley.rooms.outcomes import Question
 from parley.rooms.public_debate import EndedLine
 from serving.api.chat import TurnOut
-from serving.api.project_plan import PlanOut
+from serving.api.project_plan import PlanDecision, PlanOut
 from serving.bot import groups, inbox, plan, room_cards
 from serving.bot.conversation import _describe_answer
 from serving.bot.deciding import agree
 from serving.bot.text import Markdown, Titled, format_messages
+from tests.unit.serving.shown_plans import show_decision
 
 
 @pytest.mark.parametrize(
@@ -117,20 +118,21 @@ def test_ended_lines_are_struck_out() -> None:
 
 @pytest.mark.parametrize(("words", "read"), [("", 0), ("R48", 48)])
 async def test_a_groups_plan_cuts_no_line_and_names_all_but_its_hidden_rooms(words: str, read: int) -> None:
-    def make_decision(room: str) -> dict[str, object]:
-        lines = [{"id": f"{room}-{n}", "room_id": room, "text": f"In {room} " + "word " * 30} for n in range(8)]
-        fields = {"headline": "", "is_firm": True, "decided_on": "2026-06-01"}
-        return fields | {"room_id": room, "title": f"What about {room}?", "lines": lines}
+    def make_decision(room: str) -> PlanDecision:
+        return show_decision(room, f"What about {room}?", [f"In {room} " + "word " * 30] * 8)
 
-    def make_task(room: str) -> dict[str, object]:
+    def make_task(room: str, added_by: str | None = None) -> dict[str, object]:
         fields = {"id": room, "room_id": room, "label": f"Work for {room}", "text": "", "due": "2026-06-02"}
-        flags = {"is_done": False, "is_overdue": False, "may_mark": True}
-        return fields | flags | {"owner": "ana", "owner_name": "Ana", "hours": None}
+        flags = dict.fromkeys(("is_done", "is_turn_done", "is_offered", "is_overdue", "may_mark"), False)
+        unset = {"hours": None, "repeats": "", "done_through": None}
+        return fields | flags | unset | {"owner": "ana", "owner_name": "Ana", "added_by": added_by}
 
     rooms = ["hidden", *(f"r{n}" for n in range(49))]
-    whole = {"open": [], "tasks": list(map(make_task, rooms)), "decisions": list(map(make_decision, rooms))}
+    tasks = [*map(make_task, rooms), make_task("hidden-too", added_by="not-in-the-chat")]
+    whole = {"open": [], "tasks": tasks, "decisions": list(map(make_decision, rooms)), "may_call_off": False}
     screen = AsyncMock()
     bot = AsyncMock(open_screen=Mock(return_value=screen), spell=str)
+    bot.get_group.return_value.joined = ["ana"]
     bot.store.list_messages = AsyncMock(
         side_effect=lambda _, topic: [Mock(key="elsewhere" if "hidden" in topic else "debate")]
     )
