@@ -48,7 +48,8 @@ AnswerKind = Literal["generated", "profile", "search", "unknown", "recorded", "c
 - `unanswered`: the LLM failed or was stopped. The receipts say so, and have any search results.
 """
 
-Action = Literal["forget", "keep_private", "share", "do_not_use", "undo", "choose", "finish_task", "reopen_task"]
+TaskAction = Literal["finish_task", "reopen_task", "take_task", "hand_back_task", "move_task", "add_task"]
+Action = Literal["forget", "keep_private", "share", "do_not_use", "undo", "choose", TaskAction]
 
 
 ReceiptKind = Literal["recorded", "command", "result", "guess", "warning", "failure"]
@@ -110,7 +111,7 @@ class PickList(Value):
     """What a command may have meant, or what was recommended. The next message can pick from it by number.
 
     Attributes:
-        keys: The ID of each entry, the fingerprint of each sentence, `<recommendation>:<label>`, or the key of a task.
+        keys: The ID of each entry, the fingerprint of each sentence, `<recommendation>:<label>`, or a change to a task.
         lines: The numbered line of the answer that describes each.
         cards: One for each line, if they are advice.
     """

@@ -1,5 +1,7 @@
 """A command to a twin."""
 
+from datetime import date
+
 from pydantic import Field
 
 from parley.chat import Action
@@ -15,6 +17,8 @@ class Command(Value):
         default="", description='Search words for what is meant, with synonyms, also in English. Empty for "that".'
     )
     question: str = Field(default="", description="A separate question in the same message, verbatim. Usually empty.")
+    label: str = Field(default="", description="For a new task: what is to be done, in a few words, with no reason.")
+    due: date | None = Field(default=None, description="The day named for a new or moved task, as YYYY-MM-DD.")
 
     @property
     def is_bare_forget(self) -> bool:

@@ -1,8 +1,8 @@
 """Projects, rooms and the inbox for a twin's chat tools, which call operations as the twin's person."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
-from datetime import date, datetime
+from datetime import date
 from textwrap import shorten
 from zoneinfo import ZoneInfo
 
@@ -31,7 +31,7 @@ from serving.api.notifications import NotificationOut, load_inbox
 from serving.api.people import get_person
 from serving.api.planning import InquiryIn, ReportItem, ask_twins
 from serving.api.privacy import OwnVerdict, list_own_verdicts
-from serving.api.project_plan import TaskMarkIn, mark_task
+from serving.api.project_plan import TaskIn, TaskMarkIn, add_task, mark_task
 from serving.api.projects import ProjectSummary, list_projects
 from serving.api.questions import list_questions
 from serving.api.recommendations import ChoiceIn, Recommendation, RecommendationIn, choose, recommend
@@ -143,22 +143,37 @@ class ChatWorkspace:
         return results
 
     async def list_tasks(self, person: str) -> Sequence[OwnTask]:
-        """List the person's open tasks in all their projects by date, then those that are done, the latest first."""
-        now = self._clock.now()
+        """List the open tasks that the person has or could take, by date, then their done ones, the latest first."""
+        today = self._clock.now().astimezone(ZoneInfo(await self._load_timezone(person))).date()
         tasks: list[tuple[PlanLine, OwnTask]] = []
-        for project in await list_projects(self._services, self._act_as(person), person):
-            for decision in (await self._plans.load(project.id)).decisions:
+        for project, title in (await self.name_projects(person)).items():
+            for decision in (await self._plans.load(project)).decisions:
                 for line in decision.lines:
-                    if line.task and line.task.owner == person and line.state != "ended":
-                        cited = _cite_task(line.task.label, line, decision, project.title, now)
-                        tasks.append((line, OwnTask(project.id, line.id, line.task.label, line.state == "done", cited)))
+                    is_own = line.owner == person and line.state != "ended"
+                    is_free = line.state == "holds" and (line.is_offered or not line.owner)
+                    if line.task and (is_own or is_free):
+                        cited = _cite_task(line.task.label, line, decision, title, today)
+                        task = OwnTask(project, line.id, line.task.label, line.state == "done", cited, not is_own)
+                        tasks.append((line, task))
 
         tasks.sort(key=lambda pair: _rank_task(pair[0]))
         return [task for _, task in tasks]
 
-    async def mark_task(self, person: str, task: OwnTask, *, is_done: bool) -> None:
-        """Mark a task as done, or as open again. Raises RequestError (403, 404, 409)."""
-        await mark_task(self._services, self._act_as(person), task.project, task.line, TaskMarkIn(is_done=is_done))
+    async def mark_task(self, person: str, task: OwnTask, **change: bool | date) -> None:
+        """Change one of `is_done`, `is_mine` and `due`. Raises RequestError (403, 404, 409, 422)."""
+        await mark_task(
+            self._services, self._act_as(person), task.project, task.line, TaskMarkIn.model_validate(change)
+        )
+
+    async def name_projects(self, person: str) -> Mapping[str, str]:
+        """Return the titles of the person's projects by ID."""
+        return {
+            project.id: project.title for project in await list_projects(self._services, self._act_as(person), person)
+        }
+
+    async def add_task(self, person: str, project: str, label: str, due: date | None) -> None:
+        """Add a task for the person to a project's plan. Raises RequestError (403, 404, 422)."""
+        await add_task(self._services, self._act_as(person), project, TaskIn(label=label, due=due))
 
     async def report_conflicts(self, person: str, entries: Collection[str]) -> Sequence[ToolResult]:
         """Describe the decisions that conflict with the entries with these IDs, newest room first.
@@ -290,7 +305,7 @@ class ChatWorkspace:
 
     async def _cite_open(self, person: str) -> list[ToolResult]:
         """Describe the person's open tasks, by their date."""
-        return [task.cited for task in await self.list_tasks(person) if not task.is_done]
+        return [task.cited for task in await self.list_tasks(person) if not (task.is_done or task.is_free)]
 
     async def _load_room(self, person: str, room: str | None) -> RoomView:
         """Load the person's view of a room: by default their newest with a result, or else their newest.
@@ -390,19 +405,22 @@ def _describe_open_room(room: ListedRoom, person: str, timezone: str) -> str:
     return f"Open: “{room.title}”"
 
 
-def _cite_task(label: str, line: PlanLine, decision: Decision, project: str, now: datetime) -> ToolResult:
+def _cite_task(label: str, line: PlanLine, decision: Decision, project: str, today: date) -> ToolResult:
     """Describe a task, as in "“Hosting” in “Club”, due Friday 15 January 2027, overdue", and cite its room."""
     details = [f"“{label}” in “{project}”", f"due {format_day(line.due)}" if line.due else "without a date"]
-    if line.is_overdue(now.astimezone(decision.zone).date()):
+    if line.is_overdue(today):
         details.append("overdue")
+    if line.is_offered:
+        details.append("only offered")
     if not decision.is_firm:
         details.append("not firmly decided")
 
-    room = f"Room: {decision.title}"
+    room = f"Room: {decision.title}" if decision.has_room else decision.title
     cited = Evidence(
         id=decision.evidence_id, source="result", quote=room, whose="record", valid_from=decision.decided_at
     )
-    return ToolResult(", ".join(details), (cited,), PageLink(label=decision.title, fragment=f"#/rooms/{line.room_id}"))
+    link = PageLink(label=decision.title, fragment=f"#/rooms/{line.room_id}") if decision.has_room else None
+    return ToolResult(", ".join(details), (cited,), link)
 
 
 def _rank_task(line: PlanLine) -> tuple[bool, float]:

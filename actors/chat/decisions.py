@@ -81,7 +81,7 @@ class FoundDecision:
             valid_from=decision.decided_at,
         )
         link = PageLink(label=shorten(decision.title, 60, placeholder="…"), fragment=f"#/rooms/{decision.room_id}")
-        return ToolResult("\n".join(rows), (evidence,), link)
+        return ToolResult("\n".join(rows), (evidence,), link if decision.has_room else None)
 
     def _describe_making(self, zone: ZoneInfo) -> str:
         """Say when, where, by whom and how firmly the decision was made."""
@@ -92,6 +92,8 @@ class FoundDecision:
             parts.append(f"participants: {', '.join(self.participants)}")
         if not self.decision.is_firm:
             parts.append("not firm")
+        if self.decision.challenged_in:
+            parts.append("being challenged, and holds meanwhile")
         return "; ".join(parts)
 
     def _describe_line(self, line: PlanLine, zone: ZoneInfo) -> str:
@@ -99,7 +101,13 @@ class FoundDecision:
         later = next((ended for ended in self.ended_later if ended.id == line.id), None)
         left_at = (later or line).left_at
         if left_at is None:
-            return f"- {quote_text(line.text)}"
+            return f"- {quote_text(line.text)}{self._describe_notes(line, zone)}"
 
         status = "held then, but was ended on" if later else _HISTORY[line.state]
         return f"- {quote_text(line.text)} ({status} {format_day(left_at.astimezone(zone))})"
+
+    def _describe_notes(self, line: PlanLine, zone: ZoneInfo) -> str:
+        """Say what the words of a line that holds do not: that its task is only offered, or its hours in a `zone`."""
+        notes = line.list_local_times(self.decision.zone, zone)
+        notes = [f"your time: {time}" for time in notes] + (["only offered so far"] if line.is_offered else [])
+        return f" ({'; '.join(notes)})" if notes else ""

@@ -28,6 +28,7 @@ from actors.chat.workspace import AskTeam, Recommend, ToolResult, join_results
 from actors.profile.citations import introduce_author
 from parley.chat import AnswerKind, PageLink, Receipt
 from parley.commands import Command
+from parley.description import format_day
 from parley.errors import LlmTooLarge, LlmUnusable
 from parley.llm.answers import (
     UNUSABLE,
@@ -153,11 +154,9 @@ class LlmAnswerGenerator:
             question = command.question and copy_quote(command.question, request.command_text)
             return command.replace(quote=copy_quote(command.quote, request.command_text), question=question)
 
-        if request.can_undo:
-            turn = ChatMessage(role="user", content=request.command_text)
-            messages = compose_conversation(COMMAND_PROMPT, UNDO_NOTE, [turn])
-        else:
-            messages = mask_messages(compose_prompt(COMMAND_PROMPT, request.command_text))
+        today = f"Today is {format_day(request.now.astimezone(request.zone))}."
+        turn = ChatMessage(role="user", content=request.command_text)
+        messages = compose_conversation(COMMAND_PROMPT, f"{today} {UNDO_NOTE}" if request.can_undo else today, [turn])
         return await ask_and_read(self._model, messages, DetectedCommand, read)
 
     async def _stream(

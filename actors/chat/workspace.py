@@ -184,13 +184,14 @@ class ToolTarget:
 
 @dataclass(frozen=True)
 class OwnTask:
-    """A task of the person's in a project's plan. `cited` describes it with its project and date."""
+    """A task of the person's in a project's plan, or one that `is_free` for them to take. `cited` describes it."""
 
     project: str
     line: str
     label: str
     is_done: bool
     cited: ToolResult
+    is_free: bool = False
 
     @property
     def key(self) -> str:
@@ -232,10 +233,16 @@ class Workspace(Protocol):
         """List the person's open tasks, questions, open rooms and news, without marking anything as read."""
 
     async def list_tasks(self, person: str) -> Sequence[OwnTask]:
-        """List the person's open tasks by their date, and then those that are done, the latest first."""
+        """List the open tasks that the person has or could take, by date, then their done ones, the latest first."""
 
-    async def mark_task(self, person: str, task: OwnTask, *, is_done: bool) -> None:
-        """Mark a task as done, or as open again. That is safe to repeat."""
+    async def mark_task(self, person: str, task: OwnTask, **change: bool | date) -> None:
+        """Change one of `is_done`, `is_mine` and `due`. That is safe to repeat."""
+
+    async def name_projects(self, person: str) -> Mapping[str, str]:
+        """Return the titles of the person's projects by ID."""
+
+    async def add_task(self, person: str, project: str, label: str, due: date | None) -> None:
+        """Add a task for the person to a plan, where all members read it. That is safe to repeat."""
 
     async def report_conflicts(self, person: str, entries: Collection[str]) -> Sequence[ToolResult]:
         """List the conflicts that the entries with these IDs cause, newest room first. They then count as told."""

@@ -185,6 +185,17 @@ async def end_line(ana: Ana, line: str) -> None:
     await room.room(ScriptedTwin("ana", {"up": 5, "heat": 0}), ScriptedTwin("ben", {"up": 5, "heat": 0})).run()
 
 
+async def test_the_chat_offers_free_tasks_and_links_no_room_for_an_added_one(ana: Ana) -> None:
+    await assign_tasks(ana)
+    await ana.chat.add_task("ana", "p", "Posters", None)
+    tasks = {task.label: task for task in await ana.chat.list_tasks("ana")}
+    assert [label for label, task in tasks.items() if task.is_free] == ["Driving"]
+    assert [label for label, task in tasks.items() if task.cited.link is None] == ["Posters"]
+
+    await ana.chat.mark_task("ana", tasks["Driving"], is_mine=True)
+    assert "Your task: “Driving”" in str(await ana.chat.list_waiting("ana"))
+
+
 async def test_the_plate_has_exactly_the_open_tasks_of_its_person(ana: Ana) -> None:
     async def list_plate() -> list[str]:
         texts = [result.text for result in await ana.chat.list_waiting("ana")]

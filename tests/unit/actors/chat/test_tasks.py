@@ -1,7 +1,8 @@
-"""Telling a twin that a task is done. Every model output here is scripted."""
+"""Telling a twin to change or add a task. Every model output here is scripted."""
 
 import json
 from dataclasses import replace
+from datetime import date
 from unittest.mock import AsyncMock
 
 import pytest
@@ -36,6 +37,17 @@ class Chat:
         return [
             (made.args[0], made.args[1].key, made.kwargs["is_done"]) for made in self.workspace.mark_task.mock_calls
         ]
+
+
+FREE = OwnTask("club", "d", "Keys", False, ToolResult("“Keys” in “Club”", (ROOM,)), is_free=True)
+
+
+def script_task(action: str, quote: str, **fields: str) -> list[Script]:
+    return ["[command]", json.dumps({"command": {"action": action, "quote": quote, **fields}})]
+
+
+def select(*ids: int, certain: bool = True) -> str:
+    return json.dumps({"ids": ids, "certain": certain})
 
 
 def select_recent(prompt: str) -> str:
@@ -96,3 +108,46 @@ async def test_a_question_beside_a_mark_can_list_what_is_left() -> None:
     chat = Chat(*marking, *call("list_waiting"), "The choir [1].")
     chat.workspace.list_waiting.return_value = [TASKS[1].cited]
     assert (await send(chat.world, "Hosting is done. What is left?")).text == "The choir."
+
+
+@pytest.mark.parametrize(
+    ("action", "change"),
+    [
+        ("take_task", {"is_mine": True}),
+        ("hand_back_task", {"is_mine": False}),
+        ("move_task", {"due": date(2026, 7, 3)}),
+    ],
+)
+async def test_an_own_task_is_accepted_handed_back_or_moved(action: str, change: dict[str, object]) -> None:
+    chat = Chat(*script_task(action, "Do that", due="2026-07-03"), select(1))
+    await send(chat.world, "Do that with hosting.")
+    chat.workspace.mark_task.assert_awaited_once_with("ana", TASKS[0], **change)
+    assert "Today is " in chat.model.prompts[1]
+
+
+async def test_a_pick_keeps_the_day_to_which_a_task_moves() -> None:
+    chat = Chat(*script_task("move_task", "Move it", due="2026-07-03"), select(1, 2, certain=False))
+    assert "to move to Friday 3 July 2026" in (await send(chat.world, "Move it to 3 July.")).full_text
+    await send(chat.world, "2")
+    chat.workspace.mark_task.assert_awaited_once_with("ana", TASKS[1], due=date(2026, 7, 3))
+
+
+async def test_a_task_that_others_have_worded_is_taken_only_by_a_pick() -> None:
+    chat = Chat(*script_task("take_task", "I take the keys"), select(4))
+    chat.workspace.list_tasks.return_value = [*TASKS, FREE]
+    await send(chat.world, "I take the keys.")
+    chat.workspace.mark_task.assert_not_awaited()
+
+    assert "Yours now: “Keys”" in (await send(chat.world, "1")).full_text
+    chat.workspace.mark_task.assert_awaited_once_with("ana", FREE, is_mine=True)
+
+
+async def test_a_new_task_is_published_only_once_its_words_are_picked() -> None:
+    chat = Chat(*script_task("add_task", "Add a task", label="Print: posters", due="2026-07-03"))
+    chat.workspace.name_projects.return_value = {"club": "Club", "choir": "Choir"}
+    offer = await send(chat.world, "Add a task to print posters by 3 July, before my operation.")
+    assert "All members would see this as your task: “Print: posters”, due Friday 3 July 2026." in offer.full_text
+    chat.workspace.add_task.assert_not_awaited()
+
+    await send(chat.world, "2")
+    chat.workspace.add_task.assert_awaited_once_with("ana", "choir", "Print: posters", date(2026, 7, 3))
