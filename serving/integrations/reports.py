@@ -12,7 +12,7 @@ from parley.rooms.public import PublicMessage
 from serving.api.chat import ChatOut
 from serving.api.notifications import Inbox
 from serving.api.planning import Brief, InquiryOut, ReportItem
-from serving.api.project_plan import PlanDecision, PlanOut, PlanTask
+from serving.api.project_plan import PlanDecision, PlanOut, PlanTask, describe_line
 from serving.api.reports import RoomReport
 from serving.api.rooms import RoomOut, SubmissionOut
 from serving.integrations.agent_tool import Json
@@ -28,7 +28,7 @@ def report_plan(plan: PlanOut, *, with_history: bool) -> Json:
     """Report a plan's open rooms, open tasks and lines. `decisions` is there even if none holds."""
     others = {
         "open": [{"room_id": room.room_id, "title": room.title} for room in plan.open],
-        "tasks": [report_task(task) for task in plan.tasks if not task.is_done],
+        "tasks": [report_task(task) for task in plan.tasks if with_history or not task.is_done],
         "history": list(map(_report_decision, plan.history)) if with_history else [],
     }
     return {"decisions": list(map(_report_decision, plan.decisions))} | _drop_empty(others)
@@ -36,15 +36,19 @@ def report_plan(plan: PlanOut, *, with_history: bool) -> Json:
 
 def report_task(task: PlanTask) -> Json:
     """Report a task with its owner and date. Its wording is in the line with its ID."""
-    fields = {"id", "label", "owner_name", "due", "is_overdue", "is_done"}
+    fields = {"id", "label", "owner_name", "is_offered", "due", "repeats", "is_overdue", "is_done", "is_turn_done"}
     return _drop_empty(task.model_dump(mode="json", include=fields))
 
 
 def _report_decision(decision: PlanDecision) -> Json:
     """Report a decision's lines by ID and text. Only those that are history have a `state`."""
-    lines = [line.model_dump(include={"id", "text", "state"}, exclude_defaults=True) for line in decision.lines]
-    about = decision.model_dump(mode="json", include={"room_id", "title", "decided_on"})
-    return _drop_empty(about | {"is_tentative": not decision.is_firm, "lines": lines})
+    lines = [
+        {"id": line.id, "text": describe_line(line), "state": line.state != "holds" and line.state}
+        for line in decision.lines
+    ]
+    about = decision.model_dump(mode="json", include={"title", "decided_on", "challenged_in"})
+    room = decision.has_room and decision.room_id
+    return _drop_empty({"room_id": room, **about, "is_tentative": not decision.is_firm, "lines": lines})
 
 
 def report_brief(brief: Brief) -> Json:

@@ -1,10 +1,12 @@
 """What an agent can do. MCP serves these as tools, and A2A as skills. Everything else is in the HTTP API."""
 
 import re
+from datetime import date
 from typing import Self
 
 from pydantic import Field, model_validator
 
+from parley.attributes import Phrase
 from parley.errors import RequestError, ServerError
 from parley.identity import PersonId
 from parley.rooms.public_poll import Answer
@@ -75,6 +77,27 @@ async def _read_plan(
     """Report a project's plan. Its history only grows, so it is left out unless it is asked for."""
     plan = await project_plan.get_plan(services, access, id, as_of)
     return reports.report_plan(plan, with_history=history)
+
+
+async def _mark_task(
+    services: Services,
+    access: Access,
+    id: Uid,
+    line: Uid | None = None,
+    is_done: bool | None = None,
+    is_mine: bool | None = None,
+    due: date | None = None,
+    add: Phrase | None = None,
+    person: PersonId | None = None,
+) -> project_plan.PlanTask:
+    """Change the task on a `line`, or `add` one for the person. Raises RequestError (422) unless it is one of these."""
+    changes = sum(change is not None for change in (is_done, is_mine, due))
+    if line and not add and changes == 1:
+        mark = project_plan.TaskMarkIn(is_done=is_done, is_mine=is_mine, due=due, person=person)
+        return await project_plan.mark_task(services, access, id, line, mark)
+    if add and (line, is_done) == (None, None):
+        return await project_plan.add_task(services, access, id, project_plan.TaskIn(label=add, due=due, person=person))
+    raise RequestError("That is not one change.", 422, "Give `add`, or `line` with one of is_done, is_mine and due.")
 
 
 async def _read_room(services: Services, access: Access, id: Uid, person: PersonId | None = None) -> Json:
@@ -287,12 +310,18 @@ ASSISTANT_TOOLS = {
         hints={"message": "Their own words, in the first person, such as: I am allergic to peanuts."},
     ),
     "mark_task": AgentTool(
-        project_plan.mark_task,
+        _mark_task,
         "replaces",
-        "Mark a task as done, or as open again, only if your person says so. They must own it or the project.",
-        ["project", "line", "is_done"],
+        "Make one change to a task, or add one, only if your person says so. The project sees it.",
+        ["project", "line", "is_done", "is_mine", "due", "add", "person"],
         reports.report_task,
-        hints={"line": "The task's `id` in get_plan."},
+        hints={
+            "line": "Its `id` in get_plan.",
+            "is_done": "",
+            "is_mine": "Accept or take it, or hand it back.",
+            "due": "YYYY-MM-DD",
+            "add": "A new task's label.",
+        },
         id="project",
     ),
     "get_inbox": AgentTool(

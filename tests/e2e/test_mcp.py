@@ -201,6 +201,17 @@ async def test_only_its_owners_agent_marks_a_task(
         assert "tasks" not in await call_tool(ben, "get_plan", project=team.id)
         assert await call_tool(ben, "mark_task", **mark, is_done=False) == task
 
+        assert "owner_name" not in await call_tool(ben, "mark_task", **mark, is_mine=False)
+        for change in ({"line": task["id"], "is_mine": True}, {"add": "Spy", "person": team.ben}):
+            assert (await call_expecting_error(planner, "mark_task", project=team.id, **change)).startswith("403")
+        assert await call_tool(ben, "mark_task", **mark, is_mine=True) == task
+        assert (await call_tool(ben, "mark_task", **mark, due="2030-01-04"))["due"] == "2030-01-04"
+        assert (await call_expecting_error(ben, "mark_task", **mark)).startswith("422")
+
+        added = await call_tool(ben, "mark_task", project=team.id, add="Bring ice")
+        plan = await call_tool(planner, "get_plan", project=team.id)
+        assert (plan["tasks"][-1], [decision["title"] for decision in plan["decisions"]]) == (added, ["Picnic"])
+
 
 async def test_pydantic_ai_tells_a_twin_and_votes_from_the_inbox(
     server: RunningServer, client: ApiClient, team: Team
@@ -397,6 +408,7 @@ async def test_a_source_is_taken_back_and_released(server: RunningServer, client
 async def test_nobody_else_acts_as_a_person(server: RunningServer, client: ApiClient, team: Team, caller: str) -> None:
     room = open_poll(client, team, "Bowling or karaoke?")
     calls: dict[str, dict[str, Any]] = {
+        "mark_task": {"project": team.id, "add": "Spy"},
         "tell_twin": {"message": ALLERGY},
         "get_inbox": {},
         "answer_question": {"question": f"{room}:any", "answer": "skip"},
