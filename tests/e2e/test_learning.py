@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from tests.e2e.server import ApiClient, assert_accepted, assert_problem, make_options, summarise_entry, wait_for
+from tests.e2e.server import ApiClient, assert_accepted, assert_problem, make_options, summarise_entry
 from tests.fakes.scripted import Scenario, ScriptedLlm, entry
 
 DINNERS = ("Sushi", "Pizza", "Peanut curry")

@@ -9,7 +9,7 @@ import { WHERE, renderReleaseQuestion } from "../privacy/releases.js";
 import { describeOption } from "../room/marks.js";
 import { renderChangesQuestion } from "../twin/links.js";
 
-/** @typedef {(answer: Omit<Api.AnswerIn, "question">) => Promise<unknown>} Send */
+/** @typedef {(answer: Omit<Api.AnswerIn, "question">) => Promise<void>} Send */
 
 const NO_ASKS_AGAIN = "If you say no, the group is asked again in a new room, without your name or your reason.";
 const ANSWER_REOPENS = "Your answer reopens the room, and may change the result.";

@@ -9,7 +9,6 @@ import { changeRoom, closeRoom, renderMediation, renderNextStep } from "./manage
 import { describeMeetings, getMeetings } from "./marks.js";
 import { renderForYou, renderImpossible, renderList, renderProposal } from "./proposal.js";
 import { describeStanding, mayAnswer, renderCautions } from "./response.js";
-import { isActive } from "./status.js";
 
 const CHALLENGED =
   "A member who missed this decision has challenged it. If nothing is adopted here, its lines end, and what they replaced holds again.";
