@@ -207,7 +207,7 @@ class NotificationWorker:
             return []
 
         unsent = []
-        for decision in (await self._plans.load(notification.project)).decisions:
+        for decision in reversed((await self._plans.load(notification.project)).decisions):  # cancellations first
             is_own = subject in (decision.room_id, *(line.id for line in decision.lines))
             if is_own or any(line.ended_by == subject for line in decision.lines):
                 about = notification.replace(stream=room_address(decision.room_id))
