@@ -1192,17 +1192,7 @@ FROM upload_file f JOIN upload u ON u.id = f.upload WHERE f.own_names IS NOT NUL
 
 -- FUNCTIONS
 
--- What an event refers to, so that an erasure finds it without reading the others:
---   ID                    any journal ID anywhere in it, so that future kinds of events are covered
---   file/HASH, import/ID  the file that it comes from, and the transaction that imported it
---   author/UID            who contributed it to a project
---   person/UID            whom the input of a room may name, and who heard a disclosure
---   note/MD5              a project's note that a room was opened with
---   room/ID               the room that a twin's event is about
---   advice/UID            whom a recommendation is for
---   twin/UID/ID           the room in which a twin explains its ballot
---   twin/UID/KEY          the event of the earlier one of two linked files
---   twin/UID/MD5          the key of a value that a statement supersedes
+-- An erasure finds the entries of a ledger by the people in them. No stored event gets other references.
 CREATE FUNCTION list_refs(stream text, kind text, transaction_id text, payload jsonb) RETURNS text[]
 LANGUAGE plpgsql IMMUTABLE AS $$
 DECLARE
@@ -1223,10 +1213,18 @@ BEGIN
             SELECT 'person/' || (uid #>> '{}') FROM jsonb_path_query(payload, 'strict $.** ? (@ like_regex "^[a-z0-9_-]+$")') AS uid
             WHERE length(uid #>> '{}') <= 64
             UNION SELECT 'note/' || md5(jsonb_array_elements_text(payload #> '{config,question,context}')));
+    ELSIF kind IN ('plan_amended', 'line_marked', 'member_left') THEN
+        refs := refs || ARRAY(
+            SELECT 'person/' || uid FROM (
+                SELECT jsonb_object_keys(payload -> 'names')
+                UNION SELECT payload ->> 'member'
+                UNION SELECT jsonb_path_query(payload, path) #>> '{}' FROM unnest(ARRAY[
+                    '$.decision.makers[*]', '$.**.absent[*]', '$.**.owner', '$.**.people[*]']::jsonpath[]) AS path
+            ) AS named (uid));
     ELSIF kind = 'disclosed' THEN
         refs := refs || ('room/' || (payload #>> '{record,room}'))
                      || ARRAY(SELECT 'person/' || jsonb_array_elements_text(payload #> '{record,audience}'));
-    ELSIF kind IN ('result_remembered', 'time_booked', 'task_marked', 'prediction_checked') THEN
+    ELSIF kind IN ('result_remembered', 'time_booked', 'prediction_checked') THEN
         refs := refs || ('room/' || coalesce(payload ->> 'room', payload #>> '{booking,room}'));
     ELSIF kind = 'files_linked' THEN
         refs := refs || (stream || '/document:' || (payload ->> 'earlier'));

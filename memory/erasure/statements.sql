@@ -136,6 +136,27 @@ WHERE stream = 'project/' || %(project)s AND kind IN ('message_posted', 'message
 -- name: links_to_room
 SELECT id FROM event WHERE stream = %(project)s AND key = 'question:' || %(room)s;
 
+-- Its words stay as they are, so nothing that cites them has to go.
+-- name: detach_decision
+UPDATE event SET payload = jsonb_set(payload, '{decision,has_room}', 'false')
+WHERE stream = %(project)s AND key = 'adopted:' || %(room)s RETURNING payload #> '{decision,challengers}';
+
+-- name: adoption_of_room
+SELECT e.id FROM room r JOIN event e ON (e.stream, e.key) = ('project/' || r.project, 'adopted:' || split_part(r.stream, '/', 2))
+WHERE r.stream = %(stream)s;
+
+-- name: ledgers_naming
+SELECT DISTINCT stream FROM referring_to('person/' || %(person)s) WHERE stream ^@ 'project/' ORDER BY stream;
+
+-- name: entries_naming
+SELECT id FROM referring_to('person/' || %(person)s) WHERE stream = %(stream)s;
+
+-- name: events_of_kinds
+SELECT id FROM event WHERE stream = %(stream)s AND kind = ANY(%(kinds)s::text[]);
+
+-- name: bookings_of_rooms
+SELECT id FROM referring_to(VARIADIC %(rooms)s::text[]) WHERE kind = 'time_booked';
+
 -- name: notes_by
 SELECT id FROM referring_to('author/' || %(person)s) WHERE kind = 'note_added';
 

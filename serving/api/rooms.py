@@ -543,7 +543,8 @@ async def stream_room_events(services: Services, access: Access, id: Uid, after:
 async def delete_room(services: Services, access: Access, id: Uid) -> ErasureReceipt:
     """Erase a room with its verdicts, votes, debate and results. What it has added to the plan stays."""
     room = await services.rooms.find(id)
-    if room and room.is_final and room.status == "open":  # Its lines would stay challenged for ever.
+    is_challenge = room and room.config.question.project_context.challenges
+    if room and is_challenge and room.status == "open":  # Its lines would stay challenged for ever.
         raise RequestError("This room has yet to settle a challenge.", 409, "Close it first.")
     return await services.hosts.erase(ErasureTarget(what="room", name=id))
 

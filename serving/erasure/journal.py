@@ -38,17 +38,20 @@ from parley.events.twin import (
     TimeBooked,
     WordsPosted,
 )
-from parley.identity import derive_event_id, parse_owner, project_address, room_address, twin_address
+from parley.identity import parse_owner, project_address, room_address, twin_address
 from parley.journal import NewEvent, StoredEvent, select, select_events
 from parley.posts import derive_post_id
 from parley.profile.claims import fingerprint_claim
 from parley.profile.entries import Statement
 from parley.profile.restrictions import Restrictions
 from parley.profile.withheld import fingerprint_statements, fingerprint_texts
+from serving.erasure.ledgers import erase_ledger, erase_member
 from serving.erasure.receipts import ErasureTarget, PendingErasure
 from serving.erasure.rooms import erase_citations, erase_notes, erase_participant, erase_quoted_questions, erase_sources
 
-_CITED_KINDS = tuple(kind.get_kind() for kind in (NoteAdded, MessagePosted, PassageShared, ProposalMade, ResultReached))
+_CITED_KINDS = tuple(
+    kind.get_kind() for kind in (NoteAdded, MessagePosted, PassageShared, ProposalMade, ResultReached, PlanAmended)
+)
 _ADOPTED = (
     "What each closed room adopted: a poll's winner, or a debate's headline, decision and facts, even if they repeat "
     "what was erased. It stays in the plan."
@@ -252,29 +255,21 @@ class JournalErasure:
         await erase_quoted_questions(rewrite, stream)
         await erase_answers(rewrite, ids)
         await rewrite.blank(await rewrite.fetch_ids("links_to_room", project=self._projects[0], room=room))
-
-        await self._detach_decision(room)
+        for (challengers,) in await rewrite.fetch_all("detach_decision", project=self._projects[0], room=room):
+            await rewrite.run("detach_decided_notices", room=room, people=challengers)
+            self.remains.append(_KEPT_IN_PLAN)
 
         dropped = await rewrite.fetch_all("drop_events", stream=stream)
         rewrite.since = min(ordinal for (ordinal,) in dropped)
         rewrite.removed["journal"] += len(dropped)
         await rewrite.run("drop_stream", stream=stream)
 
-        if len(written) < len(twin_events):
+        if any(not isinstance(stored.event, TimeBooked) for stored in twin_events if stored not in written):
             self.remains.append(_KEPT_BY_TWINS)
         self.remains.append(_DELIVERED)
 
         await erase_citations(rewrite, set(ids))
         self._pending.projects[self._projects[0]] = {stream: ids}
-
-    async def _detach_decision(self, room: str) -> None:
-        """Note in the plan that a room's decision, if it has made one, has no room any more."""
-        rewrite = self._rewrite
-        found = await rewrite.load_events([str(derive_event_id(self._projects[0], f"adopted:{room}"))])
-        for stored in select(found, PlanAmended):
-            await rewrite.replace(stored, stored.event.replace(decision=stored.event.decision.replace(has_room=False)))
-            await rewrite.run("detach_decided_notices", room=room, people=list(stored.event.decision.challengers))
-            self.remains.append(_KEPT_IN_PLAN)
 
     async def _erase_person(self) -> None:
         """Erase the person's files, contributions and rows, and the content of projects that had no other member."""
@@ -286,6 +281,7 @@ class JournalErasure:
         for project in await rewrite.fetch_ids("abandon_projects", person=person):
             await self._erase_notes(project)
             await rewrite.blank(await rewrite.fetch_ids("conversation_of_project", project=project))
+            await erase_ledger(rewrite, project_address(project))
 
         shared = await rewrite.fetch_ids("project_contributions", person=person)
         notes = await rewrite.fetch_events("notes_by", person=person)
@@ -299,12 +295,15 @@ class JournalErasure:
         rewrite.removed["model_answer"] += await rewrite.run("drop_cached_responses", people=asked)
         await rewrite.run("drop_from_audiences", person=person)
         await rewrite.delete_personal_rows(person)
+        for stream in await rewrite.fetch_ids("ledgers_naming", person=person):
+            await erase_member(rewrite, stream, person, self._now)
 
     async def _erase_project(self, project: str) -> None:
         """Delete a project whose rooms are gone. Files that were shared with it stay with those who uploaded them."""
         rewrite = self._rewrite
         stream = project_address(project)
         await rewrite.fence(await rewrite.fetch_ids("twins_in", projects=[project]))
+        await erase_ledger(rewrite, stream)
         await rewrite.blank(await rewrite.fetch_ids("stream_events", stream=stream))
         await rewrite.run("drop_events", stream=stream)
         await rewrite.run("drop_stream", stream=stream)

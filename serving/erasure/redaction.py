@@ -5,8 +5,9 @@ An adopted decision keeps its wording.
 """
 
 import re
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from itertools import chain
+from typing import Self
 from zoneinfo import ZoneInfo
 
 from memory.erasure.payloads import dump_event, map_texts, walk_objects
@@ -137,25 +138,31 @@ def remove_evidence(event: JournalEvent, person: str, erased: Collection[str]) -
 
 
 class Pseudonym:
-    """Replaces a `person`'s UID and name in one room. Dates, and the names of others, are spared."""
+    """Replaces a `person`'s UID and name in one room or plan. Its `dates`, and the `names` of others, are spared."""
 
-    def __init__(self, history: RoomHistory, person: str, pseudonym: str) -> None:
+    def __init__(
+        self, person: str, pseudonym: str, names: Mapping[str, str], dates: Iterable[str], lists: Collection[str] = ()
+    ) -> None:
         self._person = person
         self._pseudonym = pseudonym
+        self._list_names = lists
 
-        names = history.get_config().names
         name = names.get(person, person)
         own = [name, *(word for word in name.split() if word.istitle() and word[2:])]
-
-        lists = _list_asked(history)
-        self._list_names = {listed.name for listed in lists}
-        dated = [option for listed in lists for option in listed.options] + _list_days(history)
-        spared = [option.label for option in dated if _is_date(option, history.get_config().question.zone)]
-        spared += [other for other in names.values() if other != name]
+        spared = [*dates, *(other for other in names.values() if other != name)]
         self._rename = _build_replacer(dict.fromkeys(own, _FORMER_MEMBER) | {text: text for text in spared})
 
+    @classmethod
+    def for_room(cls, history: RoomHistory, person: str, pseudonym: str) -> Self:
+        """Build it from the names, lists and dates of a room."""
+        config = history.get_config()
+        lists = _list_asked(history)
+        options = [option for listed in lists for option in listed.options] + _list_days(history)
+        dates = [option.label for option in options if is_date(option, config.question.zone)]
+        return cls(person, pseudonym, config.names, dates, {listed.name for listed in lists})
+
     def apply(self, event: JournalEvent) -> JournalEvent:
-        """Return an event of the room, or a twin's event about it, without the person's name, limits and questions."""
+        """Return an event, or a twin's copy of it, without the person's name, limits and questions."""
         if isinstance(event, PersonAsked) and event.question and event.question.person == self._person:
             event = PersonAsked(question=None)
         if isinstance(event, ResultReached):
@@ -236,7 +243,7 @@ def _build_replacer(replacements: Mapping[str, str]) -> Callable[[str], str]:
     return lambda text: pattern.sub(lambda found: replacements[found[0]], text)
 
 
-def _is_date(option: Option, zone: ZoneInfo) -> bool:
+def is_date(option: Option, zone: ZoneInfo) -> bool:
     """Whether the label is only a date, which is kept even if a person is called June. `zone` is the room's."""
     moments = [moment.astimezone(zone) for meeting in option.facts.meetings for moment in (meeting.start, meeting.end)]
     names = split_words(" ".join(f"{moment:%A %a %B %b}" for moment in moments))

@@ -8,6 +8,7 @@ from memory.erasure.rewrite import JournalRewrite
 from negotiation.admission import build_withdrawal
 from negotiation.shared.state import RoomHistory
 from parley.events import JournalEvent
+from parley.events.project import PlanAmended
 from parley.events.room import RoomOpened, VerdictsGiven
 from parley.events.twin import WordsPosted
 from parley.identity import new_pseudonym, parse_owner
@@ -39,7 +40,7 @@ async def erase_sources(
 async def erase_participant(rewrite: JournalRewrite, stream: str, person: str) -> None:
     """Erase all words of a person and their twin in the room `stream`, and replace their identity."""
     history = RoomHistory(await _load_room(rewrite, stream))
-    pseudonym = Pseudonym(history, person, new_pseudonym())
+    pseudonym = Pseudonym.for_room(history, person, new_pseudonym())
     sources = tuple(sorted(_collect_ids(history, person)))
     await _withdraw(rewrite, stream, Withdrawal(person=person, sources=sources), erased=person)
 
@@ -61,11 +62,12 @@ async def erase_notes(rewrite: JournalRewrite, projects: list[str], notes: Colle
 
 
 async def erase_citations(rewrite: JournalRewrite, sources: Collection[str]) -> None:
-    """Erase rooms' quotes of the entries, passages and results with these IDs. Options that were voted on remain."""
+    """Erase the quotes of these entries, passages and decisions from rooms, and from what those added to the plan."""
     for room in await rewrite.fetch_ids("rooms_citing", ids=list(sources)):
-        events = await _load_room(rewrite, room)
-        for stored, redacted in zip(events, _redact(events, sources), strict=True):
-            await _replace(rewrite, stored, redacted)
+        events = [*await _load_room(rewrite, room), *await rewrite.fetch_events("adoption_of_room", stream=room)]
+        redacted = _redact(events, sources)
+        for stored, event in zip(events, redacted, strict=True):
+            await _replace(rewrite, stored, _retitle(event, events[0].event, redacted[0]))
 
         # A twin's report on a room has its quotes.
         await erase_answers(rewrite, [str(stored.id) for stored in events])
@@ -129,6 +131,17 @@ async def _replace(rewrite: JournalRewrite, stored: StoredEvent, event: JournalE
         original = stored.narrow(RoomOpened).event.config
         event = RoomOpened(config=event.config.replace(redacted_from=original.hash))
     await rewrite.replace(stored, event)
+
+
+def _retitle(event: JournalEvent, before: JournalEvent, after: JournalEvent) -> JournalEvent:
+    """Give a decision the title of its room's opening `after` an erasure. That `before` may end within a quote."""
+    match event, before, after:
+        case PlanAmended(decision=decision), RoomOpened(config=old), RoomOpened(config=new) if (
+            old.short_title != new.short_title
+        ):
+            return event.replace(decision=decision.replace(title=new.short_title))
+        case _:
+            return event
 
 
 def _redact(events: Sequence[StoredEvent], sources: Collection[str]) -> list[JournalEvent]:

@@ -76,6 +76,7 @@ def test_a_challenge_names_nobody_and_a_veto_brings_back_what_was_replaced(team:
     assert team["ana"].http.delete(f"/rooms/{room}").status_code == 409
     assert team.list_decisions("ana")[0].challenged_in == room
     assert "We sing in the park." in team.list_holding()
+    assert team["ana"].http.delete(f"/rooms/{room}").status_code == 409
 
     assert team.settle(room, "ana", "ben").winner is None
     assert team.list_holding() == ["We sing in the hall."]
@@ -88,6 +89,9 @@ def test_a_challenge_names_nobody_and_a_veto_brings_back_what_was_replaced(team:
 
     told = wait_for(read_result, "Ben is told the result")
     assert {"Ended: We sing in the park.", "Holds again: We sing in the hall."} <= set(told)
+
+    team["ana"].api.delete_room(room)
+    assert team.list_holding() == ["We sing in the hall."]
 
 
 def test_lines_that_most_want_to_keep_stay_as_they_are_and_are_not_challenged_again(team: Team) -> None:

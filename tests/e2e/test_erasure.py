@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 from pyrage import x25519
 
+from parley.events.twin import TimeBooked
 from serving.auth.tokens import issue_local_token
 from tests.e2e.choir import DAY_AFTER, RETREAT, Choir
 from tests.e2e.conftest import NO_ENTITIES
@@ -17,19 +18,22 @@ from tests.e2e.server import (
     RunningServer,
     assert_accepted,
     assert_problem,
+    make_meeting,
     make_options,
     run_command,
     running_server,
     summarise_entry,
     wait_for,
 )
-from tests.e2e.stores import damage_events, disable_compression, flush_tables
+from tests.e2e.stores import damage_events, disable_compression, events, facts, flush_tables, read_events
 from tests.fakes.http_server import Answer, HttpServer
 from tests.raw_files import search_files
 
 PAGE = (
     b"<html><title>Me</title><body><article><p>I love zymurgy. It is what I do on every weekend.</p></article></html>"
 )
+KEPT_OF_A_DELETED_ROOM = {"choice_made", "disclosed"}
+"""People's own votes and disclosure logs, which quote its question."""
 
 
 @pytest.fixture(scope="module")
@@ -235,6 +239,79 @@ def test_project_note_is_erased_from_rooms_and_answers(owner: ApiClient, isolate
     assert owner.http.get(path).json() == []
 
 
+def list_kinds_holding(server: RunningServer, word: str) -> set[str]:
+    return {kind for _, _, _, kind, _, payload in events(server, "") if word in str(payload)}
+
+
+def decide_chores(owner: ApiClient, project: str, people: list[str], question: str) -> str:
+    """Adopt a meeting and two tasks of the second person, and return the room."""
+    chores = make_meeting("Saturday", "2026-06-13T10:00:00Z", "2026-06-13T12:00:00Z")
+    chores["facts"]["tasks"] = [{"label": label, "owner": people[1]} for label in ("sweeping", "mowing")]
+    lists = [{"name": "When", "options": [chores, *make_options("Never")]}]
+    room = owner.open_room(project, question, people, lists=lists, expected=len(people))["room_id"]
+    owner.wait_for_result(room)
+    for person in people:
+        owner.api.cast_vote(room, person, option="Saturday")
+    wait_for(lambda: owner.room(room)["status"] == "closed", "the room closes")
+    return room
+
+
+@pytest.mark.parametrize("has_left", [False, True])
+def test_erased_person_is_in_no_plan_or_booking_even_of_a_deleted_room(
+    owner: ApiClient, isolated: RunningServer, *, has_left: bool
+) -> None:
+    project = f"yard{has_left:d}"
+    people = uma, quill = owner.create_group(project, {"uma": {}, "quillon": {}})
+    room = decide_chores(owner, project, people, "When does Quillon help?")
+    sweeping, mowing = (task.id for task in owner.api.get_plan(project).tasks)
+    owner.api.mark_task(project, sweeping, is_done=True, person=quill)
+    own = owner.api.add_task(project, label="Feed the axolotl", person=quill).id
+    owner.api.mark_task(project, own, is_mine=False, person=quill)
+    owner.api.mark_task(project, own, is_mine=True, person=uma)
+    assert any("in the project's plan" in remainder for remainder in owner.api.delete_room(room).remains)
+    if has_left:
+        owner.api.leave_project(project, quill)
+
+    assert_erases(owner, isolated, f"/people/{quill}", quill, "axolotl")
+    assert list_kinds_holding(isolated, "Quillon") <= KEPT_OF_A_DELETED_ROOM
+    assert "Quillon" not in str(facts(isolated, f"project-{project}"))
+
+    plan = owner.api.get_plan(project)
+    tasks = {task.id: (task.label, task.owner_name, task.is_done) for task in plan.tasks}
+    assert tasks == {
+        sweeping: ("sweeping", "A former member", True),
+        mowing: ("mowing", None, False),
+        own: ("(erased)", "Uma", False),
+    }
+    titles = ["Added by A former member", "When does A former member help?"]
+    assert [decision.title for decision in plan.decisions] == titles
+    booked = {event.booking.title: len(event.booking.slots) for event in read_events(isolated, uma, TimeBooked)}
+    assert booked == dict(zip(titles, (0, 1), strict=True))
+
+
+def test_the_plan_of_a_project_goes_with_its_last_member(owner: ApiClient, isolated: RunningServer) -> None:
+    people = leaver, last = owner.create_group("shed", {"vic": {}, "wim": {}})
+    owner.api.delete_room(decide_chores(owner, "shed", people, "When do we paint the gazebo?"))
+    owner.api.leave_project("shed", leaver)
+
+    owner.api.erase_person(last)
+    assert list_kinds_holding(isolated, "gazebo") <= KEPT_OF_A_DELETED_ROOM
+    assert "gazebo" not in str(facts(isolated, "project-shed"))
+    assert read_events(isolated, leaver, TimeBooked) == []
+
+
+def test_an_erased_budget_is_no_longer_quoted_in_the_plan(owner: ApiClient) -> None:
+    people = owner.create_group("fund", {"xia": {}, "yan": {}})
+    text = "At most 90 EUR per person, says Ozymandias, " + "and not a cent more, " * 6 + "ever"
+    budget = {"type": "budget", "limit": {"amount": 90, "currency": "EUR", "per": "person"}}
+    note = owner.http.post("/projects/fund/context", json={"text": text, "value": budget}).raise_for_status().json()
+    decide_chores(owner, "fund", people, f"When, given “{text}”?")  # Its title ends within the quote.
+
+    owner.api.erase_context("fund", note["id"])
+    [decision] = owner.api.get_plan("fund").decisions
+    assert decision.title.startswith("When, given (erased)")
+
+
 def test_source_data_is_erased_only_on_request(owner: ApiClient, isolated: RunningServer, site: HttpServer) -> None:
     path = f"/people/{owner.create_person('jon')}/sources/website/{site.base_url}/"
     owner.http.put(path, json={}).raise_for_status()
@@ -315,7 +392,8 @@ def test_live_backup_restores_into_an_empty_folder(owner: ApiClient, isolated: R
         f"/twin/{lea}/memories",
     ]
     owner.api.change_project("trip", planners={"bot": True})
-    paths.append("/projects/trip")
+    owner.api.add_task("trip", label="Pack", person=max)
+    paths += ["/projects/trip", "/projects/trip/plan"]
     file = str(tmp_path / "parley.tar.gz.age")
     state = tmp_path / "restored"
     key = x25519.Identity.generate()

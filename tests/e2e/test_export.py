@@ -51,6 +51,14 @@ def test_import_under_another_uid_restores_the_twin_and_shares_nothing(
     assert [evidence for evidence in answer["evidence"] if evidence["whose"] == "own"] == []
 
 
+def test_the_marks_in_an_export_of_0_6_0_are_left_out(client: ApiClient, export: dict[str, str]) -> None:
+    mark = {"kind": "task_marked", "project": "moving", "room": "r1", "line": "0123456789ab", "is_done": True}
+    journal = export["journal.jsonl"]
+    marked = json.dumps(json.loads(journal.splitlines()[-1]) | {"key": "task:1", "event": mark})
+    post_import(client, "mia-marked", export | {"journal.jsonl": f"{journal}{marked}\n"}).raise_for_status()
+    assert client.list_preferences("mia-marked") == client.list_preferences("mia-moving")
+
+
 def test_forged_hash_gives_no_access_to_another_file(client: ApiClient, export: dict[str, str]) -> None:
     own, theirs = (sha256(text.encode()).hexdigest() for text in (NOTES, DIARY))
     post_import(client, "forger", {name: text.replace(own, theirs) for name, text in export.items()}).raise_for_status()

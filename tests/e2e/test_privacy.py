@@ -468,14 +468,16 @@ def test_a_deleted_room_is_gone_from_twins_too_but_not_from_the_disclosure_log(o
         kept = club.decide("Sushi", "Pizza", by=club.ana)
         room = club.decide("Sushi", "Pizza", question="What do we eat at the gribbler party?")
         club.ben.wait_for_projections()
-        assert "gribbler" in club.ben.ask(club.uid("ben"), "What did we decide?")["answer"]
+        memories = f"/twin/{club.uid('ben')}/memories"
+        assert "gribbler" in club.ben.http.get(memories).text
         assert_problem(club.ben.http.delete(f"/rooms/{kept}"), 403)
         receipt = club.ben.http.delete(f"/rooms/{room}").raise_for_status().json()
         assert receipt["what"] == "room"
         assert any("disclosure log" in remainder for remainder in receipt["remains"])
         assert_problem(club.ben.http.get(f"/rooms/{room}"), 403)
-        assert "gribbler" not in club.read_everything([kept])
-        assert "gribbler" not in club.ben.ask(club.uid("ben"), "What did we decide?")["answer"]
+        assert "gribbler" not in club.ben.http.get(memories).text
+        assert "gribbler" not in club.ben.http.get(f"/rooms?project={club.project}").text
+        assert "gribbler" in club.ben.api.get_plan(club.project).decisions[0].title, "its decision stays"
         assert {disclosure["room_id"]: disclosure["question"] for disclosure in club.read_own("disclosures")}[
             room
         ] is None

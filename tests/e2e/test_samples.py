@@ -27,6 +27,7 @@ def test_a_used_sample_goes_and_leaves_its_owners_data(server: RunningServer, cl
         own.agree(room, uid, proposal=proposal["id"])
         assert wait_for(lambda: get_winner(client.room(room)), "the room closes") == proposal["headline"]
         own.open_room(project=sample.project, question="Hiking or karaoke?", expected=4)
+        own.add_task(sample.project, label="Buy lemons")
 
         client.wait_for_jobs()
         receipt = own.erase_sample(uid)
@@ -34,6 +35,7 @@ def test_a_used_sample_goes_and_leaves_its_owners_data(server: RunningServer, cl
         client.wait_for_projections()
         assert own.list_projects(uid) == []
         assert find_tables_holding(server, felix.uid) == []
+        assert find_tables_holding(server, "Buy lemons") == [], "not even in the booking of its owner's twin"
         assert facts(server, project_group(sample.project)) == []
         assert {"like plums", "like kites"} <= set(client.list_preferences(uid))
         own.list_disclosures(uid)

@@ -66,4 +66,4 @@ async def test_a_change_after_closing_is_summarised_once(
         assert RoomView(after).list_observable() == RoomView(before).list_observable()
         assert "zora" in str(stored)
         assert "MARKER" not in str(stored)
-        assert "zora" not in str(Pseudonym(RoomHistory(after), "zora", "former").apply(stored)).lower()
+        assert "zora" not in str(Pseudonym.for_room(RoomHistory(after), "zora", "former").apply(stored)).lower()

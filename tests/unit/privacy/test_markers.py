@@ -300,7 +300,7 @@ async def test_redaction_leaves_the_result_and_a_room_that_can_be_read() -> None
 
     events = await table.list_events()
     hidden = HiddenWords(RoomHistory(events), "ana")
-    pseudonym = Pseudonym(RoomHistory(events), "ana", new_pseudonym())
+    pseudonym = Pseudonym.for_room(RoomHistory(events), "ana", new_pseudonym())
     redacted = [event.with_event(pseudonym.apply(hidden.redact(event))) for event in events]
     left = to_json(redacted).decode()
     assert find_markers(left) == set()

@@ -108,7 +108,7 @@ async def test_a_closed_debate_keeps_only_its_resolution_and_takes_a_pseudonym()
     events = await erase_ana(room)
     assert list_markers(events, "zqxreason", "zqxasked", "It costs little") == ["It costs little"]
 
-    pseudonym = Pseudonym(RoomHistory(events), "ben", "former")
+    pseudonym = Pseudonym.for_room(RoomHistory(events), "ben", "former")
     events = [stored.with_event(pseudonym.apply(stored.event)) for stored in events]
     assert list_markers(events, '"ben"') == []
     assert ListedRoom.from_events(events).closing.winner.facts.tasks[0].owner == "former"
@@ -117,7 +117,7 @@ async def test_a_closed_debate_keeps_only_its_resolution_and_takes_a_pseudonym()
 async def test_a_question_goes_with_its_person_even_if_nothing_else_does() -> None:
     room = make_room(Move(PIZZA, to_people=(QUESTION,)))
     await room.run()
-    pseudonym = Pseudonym(await room.history(), "ben", "former")
+    pseudonym = Pseudonym.for_room(await room.history(), "ben", "former")
     events = [stored.with_event(pseudonym.apply(stored.event)) for stored in await room.events()]
     assert list_markers(events, "zqxasked", "zqxreason") == ["zqxreason"]
 

@@ -34,7 +34,7 @@ def erase(person: str, room: Sequence[StoredEvent]) -> RoomHistory:
     withdrawal = Submitted(submission=Withdrawal(person=person, by_twin=True))
     history = RoomHistory([*room, room[-1].replace(version=room[-1].version + 1, key="last", event=withdrawal)])
     hidden = HiddenWords(history, person)
-    pseudonym = Pseudonym(history, person, "former")
+    pseudonym = Pseudonym.for_room(history, person, "former")
     return RoomHistory(stored.replace(event=pseudonym.apply(hidden.redact(stored))) for stored in room)
 
 
