@@ -12,6 +12,7 @@ from zipfile import ZipFile
 
 import pytest
 
+from parley.events.twin import ResultRemembered
 from parley.profile.base import Audience
 from scenarios.demo.consent import release_all
 from serving.auth.tokens import issue_local_token
@@ -26,6 +27,7 @@ from tests.e2e.server import (
     running_server,
     wait_for,
 )
+from tests.e2e.stores import read_events
 from tests.e2e.twin_exports import fetch_export, post_import
 from tests.fakes.echo import PROSE, echo_answer
 from tests.fakes.extraction import answer_extraction, claim
@@ -468,14 +470,13 @@ def test_a_deleted_room_is_gone_from_twins_too_but_not_from_the_disclosure_log(o
         kept = club.decide("Sushi", "Pizza", by=club.ana)
         room = club.decide("Sushi", "Pizza", question="What do we eat at the gribbler party?")
         club.ben.wait_for_projections()
-        memories = f"/twin/{club.uid('ben')}/memories"
-        assert "gribbler" in club.ben.http.get(memories).text
+        assert "gribbler" in str(read_events(offline, club.uid("ben"), ResultRemembered))
         assert_problem(club.ben.http.delete(f"/rooms/{kept}"), 403)
         receipt = club.ben.http.delete(f"/rooms/{room}").raise_for_status().json()
         assert receipt["what"] == "room"
         assert any("disclosure log" in remainder for remainder in receipt["remains"])
         assert_problem(club.ben.http.get(f"/rooms/{room}"), 403)
-        assert "gribbler" not in club.ben.http.get(memories).text
+        assert "gribbler" not in str(read_events(offline, club.uid("ben"), ResultRemembered))
         assert "gribbler" not in club.ben.http.get(f"/rooms?project={club.project}").text
         assert "gribbler" in club.ben.api.get_plan(club.project).decisions[0].title, "its decision stays"
         assert {disclosure["room_id"]: disclosure["question"] for disclosure in club.read_own("disclosures")}[
