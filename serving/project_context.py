@@ -51,10 +51,11 @@ class ProjectContextService:
         """Return the budgets that code enforces. Only an LLM can tell what one with a topic applies to."""
         entries = await self.store.list_entries(project)
         plan = await self._adapters.plans.load(project)
+        holding = {id: line.facts for id, line in plan.lines.items() if line.state == "holds"}
         budgets = []
         for entry in entries:
             if entry.value and entry.value.topic is None:
-                spent = measure_spending(plan, entry.value.limit)
+                spent = measure_spending(holding, entry.value.limit)
                 budgets.append(CitedBudget(source=entry.id, quote=entry.text, limit=entry.value.limit, spent=spent))
         return tuple(budgets)
 

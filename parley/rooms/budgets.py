@@ -1,12 +1,11 @@
 """Compare an option's costs with the budgets of its question and its project. A project's other rules are prose."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from decimal import Decimal
 
 from parley.attributes import Price
 from parley.context import ProjectBudget
-from parley.options import Expense, Option
-from parley.plan import ProjectPlan
+from parley.options import Expense, Facts, Option
 from parley.profile.money import find_least_amount, sum_recurring
 from parley.rooms.question import RoomQuestion
 
@@ -31,12 +30,12 @@ def find_broken_budget(question: RoomQuestion, option: Option) -> str:
     return ""
 
 
-def measure_spending(plan: ProjectPlan, limit: Price) -> dict[str, Decimal]:
-    """Return by the ID of their line what a plan's shared recurring costs take of a limit per week, month or year."""
+def measure_spending(lines: Mapping[str, Facts], limit: Price) -> dict[str, Decimal]:
+    """Return by ID what the shared recurring costs of a plan's lines take of a limit per week, month or year."""
     spent = {}
-    for id, line in plan.lines.items():
-        prices = _list_shared_prices(line.facts.list_recurring_costs(), limit)
-        if line.state == "holds" and (amount := sum_recurring(prices, limit.per)):
+    for id, facts in lines.items():
+        prices = _list_shared_prices(facts.list_recurring_costs(), limit)
+        if amount := sum_recurring(prices, limit.per):
             spent[id] = amount
     return spent
 

@@ -10,13 +10,12 @@ from negotiation.view import RoomView
 from parley.attributes import Price
 from parley.context import BriefedDecision, CitedBudget, ProjectBriefing, ProjectContext
 from parley.options import Expense, Facts, Option, make_option
-from parley.plan import Decision, PlanLine, ProjectPlan
 from parley.rooms.budgets import find_broken_budget, measure_spending
 from parley.rooms.config import RoomConfig
 from parley.rooms.requests import OptionRequest
 from parley.rooms.results import Result
 from parley.rooms.submissions import ContextChanged
-from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config, make_list, read_record
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config, make_list, read_record
 
 PEOPLE = ("ana", "ben")
 PRICES = {"Disneyland": 2600, "Cornwall": 1500}
@@ -107,12 +106,9 @@ def test_a_budget_for_a_period_counts_the_shared_costs_that_stand() -> None:
         "server": cost(5, "EUR", "month"),
         "lessons": cost(5, per="month").replace(people=["ben"]),
     }
-    lines = [PlanLine(id=id, room_id="r", text=id, facts=Facts(costs=[each])) for id, each in costs.items()]
-    lines.append(lines[0].replace(id="old dues", state="ended"))
-    decision = Decision(room_id="r", title="Money", decided_at=OPENED_AT, timezone="UTC", makers=PEOPLE, lines=lines)
-    plan = ProjectPlan(decisions=[decision])
-    assert measure_spending(plan, Price(amount=20, currency="GBP", per="month")) == {"dues": 10, "insurance": 2}
-    assert measure_spending(plan, Price(amount=20, currency="GBP", per="group")) == {}
+    lines = {id: Facts(costs=[each]) for id, each in costs.items()}
+    assert measure_spending(lines, Price(amount=20, currency="GBP", per="month")) == {"dues": 10, "insurance": 2}
+    assert measure_spending(lines, Price(amount=20, currency="GBP", per="group")) == {}
 
 
 @pytest.mark.parametrize(
