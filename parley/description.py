@@ -70,6 +70,8 @@ def _describe_rule(rrule: str) -> str:
     else:
         text = f"every {days or period}"
 
+    if fields.get("BYMONTHDAY", "").isdecimal():
+        text += f" on day {fields.pop('BYMONTHDAY')}"
     if months:
         text += f" in {months}"
     if "COUNT" in fields:

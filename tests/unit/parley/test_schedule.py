@@ -11,6 +11,7 @@ from pydantic import ValidationError
 from offline.text.durations import parse_minutes
 from offline.text.prices import parse_prices
 from offline.text.times import parse_times
+from parley.description import describe_recurrence
 from parley.schedule import Interval, Recurrence, expand, span_days
 
 BERLIN = ZoneInfo("Europe/Berlin")
@@ -31,6 +32,10 @@ def test_a_rule_without_its_first_day_is_unknown_only_where_it_could_apply() -> 
     assert expand(Recurrence(rrule=FORTNIGHTLY), june(6, 6), BERLIN) is None
     assert expand(Recurrence(rrule=FORTNIGHTLY), june(7, 12), BERLIN) == []
     assert expand(Recurrence(rrule="FREQ=MONTHLY"), june(7, 7), BERLIN) is None
+
+
+def test_a_day_of_the_month_is_put_into_words() -> None:
+    assert describe_recurrence(Recurrence(rrule="FREQ=MONTHLY;BYMONTHDAY=1")) == "every month on day 1"
 
 
 def test_a_night_shift_reaches_into_the_next_day() -> None:
