@@ -30,7 +30,7 @@ class WrittenMeeting(_WrittenFact):
     repeats: str = Field(
         default="",
         description="For a series, its RRULE, and on a further line an EXDATE if it skips days. The times are those "
-        "of its first meeting",
+        "of its next meeting",
     )
     members: tuple[str, ...] = ()
 
