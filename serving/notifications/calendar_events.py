@@ -59,10 +59,7 @@ def list_events(decision: Decision, person: str | None = None) -> list[FeedEvent
 
 
 def list_updates(decision: Decision, person: str, mailed: Sequence[MailedEvent]) -> list[FeedEvent]:
-    """Return the events that a person lacks after those `mailed`, with a cancellation of any that is not theirs now.
-
-    Nobody is invited to a tentative event.
-    """
+    """Return the events that a person lacks after those `mailed`, with a cancellation of any that is not theirs now."""
     events = {event.uid: event for event in list_events(decision, person)}
     held = {sent.uid: sent.cancellation for sent in mailed if sent.cancellation}
     latest = max(decision.lines, key=lambda line: line.version)
@@ -70,7 +67,7 @@ def list_updates(decision: Decision, person: str, mailed: Sequence[MailedEvent])
         events[uid] = FeedEvent(uid, decision.title, "", held[uid].start, None, "CANCELLED", **_stamp(latest, decision))
 
     delivered = {sent.uid: sent.sequence for sent in mailed}
-    wanted = [event for event in events.values() if event.status == "CONFIRMED" or event.uid in held]
+    wanted = [event for event in events.values() if event.status != "CANCELLED" or event.uid in held]
     return [event for event in wanted if delivered.get(event.uid) != event.sequence]
 
 

@@ -318,7 +318,7 @@ async def test_question_reaches_only_its_person_once_and_is_not_quoted(group: Gr
     await group.count("fri", **doubts)
     messages = await group.deliver()
     [question] = (await group.room.history()).list_open_questions(group.ana)
-    assert summarise(messages) == [("Provisional",), ("Question for you",)]
+    assert summarise(messages) == [("Provisional", "REQUEST", 12, "TENTATIVE"), ("Question for you",)]
     assert not any(question.text in read_text(message) for message in messages)
     assert await group.list_kinds(group.ben) == ["decided"]
     await group.count("fri", **doubts)
@@ -399,7 +399,7 @@ async def test_only_the_result_is_mailed_to_somebody_who_has_seen_the_room(group
     await group.count("fri", unchecked=frozenset({"fri"}))
     await group.deliver(host=None)
     await InboxStore(group.postgres).mark_read(group.ana, OPENED_AT, room=group.id)
-    assert summarise(await group.deliver()) == [("Provisional",)]
+    assert summarise(await group.deliver()) == [("Provisional", "REQUEST", 12, "TENTATIVE")]
 
 
 async def test_latecomer_is_told_the_decision_but_not_booked(group: Group) -> None:
