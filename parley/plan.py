@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from datetime import date
+from functools import cached_property
 from typing import Literal
 from zoneinfo import ZoneInfo
 
@@ -169,8 +170,8 @@ class ProjectPlan(Value):
     decisions: tuple[Decision, ...] = ()
     names: Mapping[PersonId, str] = Field(default_factory=dict)
 
-    @property
-    def lines(self) -> dict[str, PlanLine]:
+    @cached_property
+    def lines(self) -> Mapping[str, PlanLine]:
         """All lines by ID, also those that are history."""
         return {line.id: line for decision in self.decisions for line in decision.lines}
 
