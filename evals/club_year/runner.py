@@ -15,7 +15,7 @@ from evals.club_year.club import PLAN, ZONE, Club, OldClub
 from evals.club_year.llm import ClubEndpoint
 from evals.club_year.steps import Debate, Poll, Step, list_holding
 from evals.club_year.story import list_steps
-from evals.negotiation.scoring import Result
+from evals.faithfulness.report import Result
 from evals.temporary_server import temporary_server
 from scenarios.reporting import Figures, Progress
 from serving.auth.tokens import issue_local_token
@@ -49,10 +49,12 @@ def run(bench: Bench, _: Progress) -> Result:
             lines = list(threads.map(partial(_play, steps), clubs, clubs.values()))
         readings = _time_reading(list(clubs.values()))
 
-    for reading in readings:
-        reading["ratio"] = reading["ms"] / readings[-1]["ms"] if checkout else None
-        reading["first_ratio"] = reading["first_ms"] / readings[-1]["first_ms"] if checkout else None
-    figures = {name: {"lines": one, "reading": other} for name, one, other in zip(clubs, lines, readings, strict=True)}
+    figures: dict[str, dict[str, Figures]] = {}
+    old_ms, old_first_ms = readings[-1]
+    for name, counts, (ms, first_ms) in zip(clubs, lines, readings, strict=True):
+        figures[name] = {"lines": counts, "reading": {"ms": ms, "first_ms": first_ms}}
+        if checkout:
+            figures[name]["reading"] |= {"ratio": ms / old_ms, "first_ratio": first_ms / old_first_ms}
     return figures.pop("parley"), figures
 
 
@@ -100,8 +102,8 @@ def _play(steps: _Steps, name: str, club: Club) -> Figures:
     return {**counts, "hold_at_the_end": len(list_holding(club.send("GET", PLAN))), "from_rooms": club.rooms}
 
 
-def _time_reading(clubs: Sequence[Club]) -> list[dict[str, float | None]]:
-    """Return the median time of a read on each server, and that of the first after a task is opened or finished.
+def _time_reading(clubs: Sequence[Club]) -> list[tuple[float, float]]:
+    """Return the median milliseconds of a read on each server, and of the first after a task is opened or finished.
 
     The servers take turns, so that the machine's load weighs on all alike.
     """
@@ -123,7 +125,7 @@ def _time_reading(clubs: Sequence[Club]) -> list[dict[str, float | None]]:
         for _ in range(_READS):
             for club, times in zip(clubs, later, strict=True):
                 times.append(_time_read(club))
-    return [{"ms": median(warm), "first_ms": median(cold)} for warm, cold in zip(later, first, strict=True)]
+    return [(median(warm), median(cold)) for warm, cold in zip(later, first, strict=True)]
 
 
 def _time_read(club: Club) -> float:

@@ -14,4 +14,4 @@ def _read_time(_: FixedClock) -> datetime:
     return datetime.fromisoformat(Path(os.environ["CLOCK_FILE"]).read_text()).astimezone(UTC)  # noqa: TID251
 
 
-FixedClock.now = _read_time  # pyrefly: ignore[bad-assignment]
+FixedClock.now = _read_time  # pyrefly: ignore[method-assign]
