@@ -4,7 +4,7 @@ The twins have their real profiles and compare facts with limits as always, but 
 the triggers, for which the journal stands in, and the search for what to delete or erase.
 """
 
-from collections.abc import Awaitable, Callable, Iterable, Sequence
+from collections.abc import Awaitable, Callable, Collection, Iterable, Sequence
 from datetime import datetime, timedelta
 from types import SimpleNamespace
 from typing import Any, cast, override
@@ -28,7 +28,7 @@ from parley.context import ProjectBudget
 from parley.events import JournalEvent
 from parley.events.project import LineMarked, MemberLeft
 from parley.events.room import ResultReached
-from parley.identity import room_address, twin_address
+from parley.identity import project_address, room_address, twin_address
 from parley.journal import NewEvent, StoredEvent
 from parley.options import Expense, Facts, Meeting, Task, join_facts
 from parley.plan import Decision, ProjectPlan
@@ -42,6 +42,7 @@ from parley.rooms.submissions import Left
 from parley.rooms.verdicts import Check, Draft, Response
 from parley.schedule import Period
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
+from serving.erasure.ledgers import erase_member
 from serving.erasure.rooms import erase_participant
 from serving.notifications.rules import derive_notifications
 from serving.plan_store import PlanStore
@@ -74,14 +75,21 @@ class Journal(VolatileJournal):
 
 
 class _Rewrite:
-    """A `JournalRewrite` that finds nothing but whole streams."""
+    """A `JournalRewrite` that searches only the stream that it is asked about, so twins keep their copies."""
 
     def __init__(self, journal: Journal) -> None:
         self._journal = journal
         self.lock = self.blank = AsyncMock()
 
     async def fetch_events(self, name: str, stream: str = "", **_: object) -> list[StoredEvent]:
-        return await self._journal.read_all(stream) if name == "stream_events" else []
+        return await self._journal.read_all(stream) if name in ("stream_events", "events_of_kinds") else []
+
+    async def fetch_ids(self, name: str, stream: str = "", person: str = "", **_: object) -> list[str]:
+        events = await self._journal.read_all(stream) if name == "entries_naming" else []
+        return [str(stored.id) for stored in events if f'"{person}"' in stored.event.model_dump_json()]
+
+    async def load_events(self, ids: Collection[str]) -> list[StoredEvent]:
+        return [stored for stored in await self._journal.read_all(project_address(PROJECT)) if str(stored.id) in ids]
 
     async def append(self, new: NewEvent) -> StoredEvent:
         return (await self._journal.append([new], "erasure"))[0]
@@ -282,6 +290,8 @@ class System:
         self.members.remove(person)
 
     async def erase(self, person: str, rooms: Sequence[str]) -> None:
+        rewrite: Any = _Rewrite(self._journal)
+        await erase_member(rewrite, project_address(PROJECT), person, self.clock.now())
         for room in rooms:
             if person in (await self.read(room)).opening.question.participants:
-                await erase_participant(cast(Any, _Rewrite(self._journal)), room_address(room), person)
+                await erase_participant(rewrite, room_address(room), person)
