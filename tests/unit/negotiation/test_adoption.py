@@ -47,7 +47,7 @@ def list_holding(plan: ProjectPlan) -> list[str]:
     return [line.text for decision in plan.decisions for line in decision.holding]
 
 
-LAUNCH_ID, ADVERTS_ID, HOSTING_ID, LOGO_ID = (line.id for line in adopt(FIRST).decision.lines)
+LAUNCH_ID, _, HOSTING_ID, LOGO_ID = (line.id for line in adopt(FIRST).decision.lines)
 LATER = make_amendment(
     "second", "Later?", "Launch on 20 February.", at=START, ends=[LAUNCH_ID, LOGO_ID], headline="A later launch"
 )
