@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 import pytest
 
 from parley.client import models
+from parley.identity import is_pseudonym
 from tests.e2e import stores
 from tests.e2e.choir import Choir, offer
 from tests.e2e.server import ApiClient, RunningServer, assert_problem, wait_for
@@ -125,7 +126,8 @@ def test_erasure_reaches_the_plan_and_its_facts(concert: Concert) -> None:
     concert["zebulon"].api.erase_person(concert.uid("zebulon"))
     plan = concert.get_plan()
     assert "zebulon" not in f"{plan} {concert.list_facts()}".lower()
-    assert (plan.tasks[-1].id, plan.tasks[-1].owner, plan.tasks[-1].is_done) == (concert.posters, None, True)
+    done = plan.tasks[-1]
+    assert (done.id, is_pseudonym(done.owner), done.is_done) == (concert.posters, True, True)
     assert len(concert.list_facts()) == 3
 
     facts = concert.list_facts()
