@@ -78,11 +78,6 @@ class PlanLine(Value):
         """Return whether its task repeats, and the turn that `today` is in has been finished."""
         return bool(self.done_through) and today <= self.done_through[-1]
 
-    def list_local_times(self, zone: ZoneInfo, viewer: ZoneInfo) -> list[str]:
-        """Describe its meetings on the clock of a `viewer`, unless its words, which are in a `zone`, do so."""
-        meetings = self.facts.meetings if viewer != zone and self.state == "holds" else ()
-        return [meeting.describe_time(zone, viewer) for meeting in meetings if not meeting.is_whole_days(zone)]
-
     def change_task(self, **changes: object) -> "PlanLine":
         """Return a copy in which these fields of its task are changed."""
         return self.replace(facts=self.facts.replace(tasks=[task.replace(**changes) for task in self.facts.tasks]))

@@ -108,6 +108,8 @@ class FoundDecision:
 
     def _describe_notes(self, line: PlanLine, zone: ZoneInfo) -> str:
         """Say what the words of a line that holds do not: that its task is only offered, or its hours in a `zone`."""
-        notes = line.list_local_times(self.decision.zone, zone)
-        notes = [f"your time: {time}" for time in notes] + (["only offered so far"] if line.is_offered else [])
+        written_in = self.decision.zone
+        meetings = line.facts.meetings if zone != written_in else ()
+        notes = [f"for you: {meeting.describe_time(written_in, zone)}" for meeting in meetings]
+        notes += ["only offered so far"] if line.is_offered else []
         return f" ({'; '.join(notes)})" if notes else ""

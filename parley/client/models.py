@@ -2527,7 +2527,7 @@ class ShownLine(Model):
     facts: parley.options.Facts
     """What code knows of it. It has at most one task."""
     times: list[str]
-    """Its meetings on your clock, if that is not the decision's."""
+    """The next time of each meeting on your clock, if that is not the decision's."""
     coming_days: list[date]
     """The next days of its meetings, which the project's owner can call off."""
     lifetime: Literal["stands", "occasion", "task"]

@@ -11,7 +11,7 @@ from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 from negotiation.marks import admit_mark, admit_task, find_own_task
 from negotiation.records import escape_markdown
 from parley.attributes import Phrase
-from parley.description import format_day
+from parley.description import format_day, format_period
 from parley.errors import RequestError
 from parley.events.project import LineMarked
 from parley.identity import PersonId, ProjectId, RoomId
@@ -42,7 +42,7 @@ class ShownLine(Schema):
     room_id: RoomId = Field(description="That of its decision.")
     text: str = Field(description="Plain text: the adopted words, and then what members have changed since.")
     facts: Facts = Field(description="What code knows of it. It has at most one task.")
-    times: list[str] = Field(description="Its meetings on your clock, if that is not the decision's.")
+    times: list[str] = Field(description="The next time of each meeting on your clock, if that is not the decision's.")
     coming_days: list[date] = Field(
         description="The next days of its meetings, which the project's owner can call off."
     )
@@ -313,19 +313,22 @@ class _PlanView:
 
     def _present_line(self, line: PlanLine, zone: ZoneInfo, viewer: ZoneInfo) -> ShownLine:
         """Convert a line whose words are in a `zone`, for a reader in the zone `viewer`."""
-        coming = []
+        times = []
+        days = set()
         for meeting in line.facts.meetings if line.state == "holds" else ():
-            coming += [
-                time.start.astimezone(zone).date() for time in meeting.list_times(zone, self.now) if time.end > self.now
-            ]
+            coming = [time for time in meeting.list_times(zone, self.now) if time.end > self.now]
+            days |= {time.start.astimezone(zone).date() for time in coming}
+            if coming and viewer != zone and not meeting.is_whole_days(zone):
+                period = format_period(coming[0].start, coming[0].end, viewer)
+                times.append(f"next on {period}" if meeting.repeats else period)
 
         return ShownLine(
             id=line.id,
             room_id=line.room_id,
             text=line.text,
             facts=line.facts,
-            times=line.list_local_times(zone, viewer),
-            coming_days=sorted(set(coming))[:_COMING_DAYS],
+            times=times,
+            coming_days=sorted(days)[:_COMING_DAYS],
             lifetime=line.lifetime,
             state=line.state,
             left_at=line.left_at,

@@ -12,7 +12,7 @@ from parley.rooms.public import PublicMessage
 from serving.api.chat import ChatOut
 from serving.api.notifications import Inbox
 from serving.api.planning import Brief, InquiryOut, ReportItem
-from serving.api.project_plan import PlanDecision, PlanOut, PlanTask, describe_line
+from serving.api.project_plan import PlanDecision, PlanOut, PlanTask
 from serving.api.reports import RoomReport
 from serving.api.rooms import RoomOut, SubmissionOut
 from serving.integrations.agent_tool import Json
@@ -43,7 +43,7 @@ def report_task(task: PlanTask) -> Json:
 def _report_decision(decision: PlanDecision) -> Json:
     """Report a decision's lines by ID and text. Only those that are history have a `state`."""
     lines = [
-        {"id": line.id, "text": describe_line(line), "state": line.state != "holds" and line.state}
+        {"id": line.id, "text": line.text, "your_time": line.times, "state": line.state != "holds" and line.state}
         for line in decision.lines
     ]
     about = decision.model_dump(mode="json", include={"title", "decided_on", "challenged_in"})

@@ -215,6 +215,7 @@ async def test_the_plate_has_exactly_the_open_tasks_of_its_person(ana: Ana) -> N
     await end_line(ana, lines["Flyers"])
     assert await list_plate() == ["Your task: “Tidying” in “p”, without a date."]
     assert [(task.label, task.is_done) for task in await ana.chat.list_tasks("ana")] == [
+        ("Driving", False),  # It is only offered to Ben, so she could take it.
         ("Tidying", False),
         ("Hosting", True),
     ]

@@ -148,7 +148,7 @@ def test_members_change_tasks_and_the_owner_calls_off_a_date(
     tab.page.clock.set_fixed_time(SERVERS_DAY)
     tab.open_as(cleo, f"{server.url}/#/projects/page-year")
     expect(hall).to_contain_text("Offered to you")
-    tab.expect_text("Your time: ")
+    tab.expect_text("Your time: next on Monday 8 June 2026 13:00-15:00")
     tab.check_layout("plan-offered")
     tab.press("Accept")
     expect(hall.locator("summary")).to_contain_text("You · due")
