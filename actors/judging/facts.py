@@ -6,7 +6,7 @@ from itertools import chain, product
 
 from actors.judging.request import add_leanings, cite_limit, find_list, is_in_force
 from actors.judging.times import check_times, is_at_night
-from actors.judging.workload import Workload, list_booked
+from actors.judging.workload import WorkChecker, list_booked
 from actors.profile.typed_links import get_category
 from parley.options import Dish, Expense, Option
 from parley.profile.agenda import Diary, check_interval
@@ -170,7 +170,7 @@ class FactChecker:
         if unplanned and entry.doubt and self._option.id not in entry.undoubted:  # No solver keeps a doubtful limit.
             yield cite_limit(entry, [self._lines[task] for task in unplanned])
 
-        if excessive := Workload(self._profile, self._question, entry, limit).list_excessive(self._own.tasks):
+        if excessive := WorkChecker(self._profile, self._question, entry, limit).list_excessive(self._own.tasks):
             yield cite_limit(entry, [self._lines[task] for task in excessive])
 
 

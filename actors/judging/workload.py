@@ -28,7 +28,7 @@ class _Load(NamedTuple):
 
 
 @dataclass(frozen=True)
-class Workload:
+class WorkChecker:
     """Compares tasks with a person's `limit` on work, which is the value of their `entry`."""
 
     profile: Profile
@@ -117,9 +117,9 @@ def measure_workload(profile: Profile, question: RoomQuestion, tasks: Sequence[T
     """
     dates = [task.days for task in tasks if task.days]
     period = Period(start=min(days.start for days in dates), end=max(days.end for days in dates)) if dates else None
-    workloads = [each for each in _list_workloads(profile, period, question) if period or each.limit.per != "day"]
-    hours = min((each.find_rest(period) for each in workloads if each.limit.unit == "hours"), default=None)
-    most_tasks = min((int(each.find_rest(period)) for each in workloads if each.limit.unit == "tasks"), default=None)
+    checkers = [each for each in _list_checkers(profile, period, question) if period or each.limit.per != "day"]
+    hours = min((each.find_rest(period) for each in checkers if each.limit.unit == "hours"), default=None)
+    most_tasks = min((int(each.find_rest(period)) for each in checkers if each.limit.unit == "tasks"), default=None)
     if period is None:
         return WorkLimits(hours=hours, max_tasks=0 if hours == 0 else most_tasks)
 
@@ -136,14 +136,14 @@ def _span_undated_work(entry: ProfileEntry, question: RoomQuestion) -> Interval:
     return Interval(start=question.asked_at, end=max(question.asked_at, entry.stated_at) + timedelta(weeks=1))
 
 
-def _list_workloads(profile: Profile, period: Period | None, question: RoomQuestion) -> list[Workload]:
+def _list_checkers(profile: Profile, period: Period | None, question: RoomQuestion) -> list[WorkChecker]:
     """Return the person's limits on work that surely hold in a period, or for work without one."""
-    workloads = []
+    checkers = []
     for entry in profile.limits:
         if period:
             span = span_days(period.start, period.end, load_zone(profile.timezone))
         else:
             span = _span_undated_work(entry, question)
         if isinstance(entry.value, Capacity) and not entry.doubt and entry.holds_during(span.start, span.end):
-            workloads.append(Workload(profile, question, entry, entry.value))
-    return workloads
+            checkers.append(WorkChecker(profile, question, entry, entry.value))
+    return checkers

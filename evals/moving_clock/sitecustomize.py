@@ -10,7 +10,7 @@ from pathlib import Path
 from parley.clock import FixedClock
 
 
-def _read_time(_: FixedClock) -> datetime:
+def _read_time(self: FixedClock) -> datetime:
     return datetime.fromisoformat(Path(os.environ["CLOCK_FILE"]).read_text()).astimezone(UTC)  # noqa: TID251
 
 

@@ -14,7 +14,7 @@ from parley.cost import Cost
 from parley.errors import LlmUnavailable
 from parley.llm.cause import Priority, current_cause
 from parley.llm.limiter import ABANDONED, RECHECK
-from parley.llm.metered import Ledger, MeteredModel, UsageMeter
+from parley.llm.metered import MeteredModel, UsageLedger, UsageMeter
 from parley.llm.type_notation import get_json_schema
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
@@ -26,7 +26,7 @@ _locks = WeakValueDictionary[tuple[str, str, Priority], asyncio.Lock]()
 _calls: set[asyncio.Task[Any]] = set()
 
 
-def meter_and_cache(client: ChatModel, settings: Settings, ledger: Ledger) -> ChatModel:
+def meter_and_cache(client: ChatModel, settings: Settings, ledger: UsageLedger) -> ChatModel:
     """Wrap an LLM client for `Job.run`, to record usage, keep budgets and cache answers."""
     metered = MeteredModel(client, UsageMeter(ledger))
     return CachedModel(metered, ledger, f"{settings.llm_name} {settings.model.thinking}")
@@ -42,7 +42,7 @@ class _PromptErased(Exception):
 class CachedModel:
     """A `ChatModel` with a separate cache for each person, which `parley.llm.answers` uses."""
 
-    def __init__(self, model: ChatModel, ledger: Ledger, name: str) -> None:
+    def __init__(self, model: ChatModel, ledger: UsageLedger, name: str) -> None:
         self.uncached = model
         self._ledger = ledger
         self._name = name

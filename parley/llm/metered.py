@@ -19,7 +19,7 @@ from parley.records import Value
 _OVERHEAD_TOKENS = 1_000  # reserved for a schema and the output
 
 
-class Ledger(Protocol):
+class UsageLedger(Protocol):
     """Storage for LLM usage and cached responses. Its methods raise `SyncError`."""
 
     async def reserve(self, call: UUID, tokens: int) -> None:
@@ -45,7 +45,7 @@ class Ledger(Protocol):
 class UsageMeter:
     """Charges LLM usage to the current cause."""
 
-    ledger: Ledger
+    ledger: UsageLedger
 
     @asynccontextmanager
     async def charge(self, prompt: Iterable[str]) -> AsyncGenerator[list[Cost]]:

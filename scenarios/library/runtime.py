@@ -13,7 +13,7 @@ from memory.encoders.embedding import make_embedder
 from parley.cost import Cost
 from parley.identity import new_transaction
 from parley.llm.cached import CachedModel
-from parley.llm.metered import Ledger
+from parley.llm.metered import UsageLedger
 from parley.llm.model import ProviderModel
 from parley.ports import ChatModel, Embedder
 from parley.settings import Settings
@@ -56,10 +56,10 @@ def _load_provider(settings: Settings) -> ChatModel:
 def build_model(settings: Settings, own: ChatModel | None = None) -> ChatModel | None:
     """Return the LLM for one twin or room: the caller's `own`, or else the configured one, if any."""
     if own:  # Its name is unique, because another twin's model may answer the same prompt differently.
-        return CachedModel(own, cast(Ledger, _RoomLedger()), new_transaction())
+        return CachedModel(own, cast(UsageLedger, _RoomLedger()), new_transaction())
     if settings.llm is None:
         return None
-    return CachedModel(_load_provider(settings), cast(Ledger, _RoomLedger()), settings.llm.name)
+    return CachedModel(_load_provider(settings), cast(UsageLedger, _RoomLedger()), settings.llm.name)
 
 
 @contextmanager
@@ -70,7 +70,7 @@ def cache_responses(room_id: str, responses: dict[str, str]) -> Generator[None]:
 
 
 class _RoomLedger:
-    """What a `CachedModel` needs of a `Ledger`, on the responses of the current `cache_responses` block.
+    """What a `CachedModel` needs of a `UsageLedger`, on the responses of the current `cache_responses` block.
 
     Outside one, as in an import, nothing is kept.
     """

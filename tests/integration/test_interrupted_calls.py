@@ -26,7 +26,7 @@ RESPONSE = "aaaaaaaa bbbbbbb ccccccc"
 
 @dataclass
 class FakeLedger:
-    """A `Ledger`."""
+    """A `UsageLedger`."""
 
     costs: list[Cost] = field(default_factory=list[Cost])
 
