@@ -16,6 +16,7 @@ from evals.club_year.steps import (
     Json,
     Leave,
     Line,
+    LineStep,
     Move,
     Poll,
     Skip,
@@ -97,9 +98,9 @@ class Club:
     def _add_task(self, line: Line) -> None:
         self.send("POST", f"{_PROJECT}/tasks", line.owner or _OWNER, label=line.text, due=str(line.due))
 
-    def _change(self, step: Step, shown: Json) -> None:
+    def _change(self, step: LineStep, shown: Json) -> None:
         """Take a step on a line, which is `shown` so in the plan."""
-        owner = next((task["owner"] for task in shown["facts"]["tasks"]), None) or _OWNER
+        owner = self.agreed.lines[step.line.text].owner or _OWNER
         call_off = f"{_PROJECT}/meetings/{shown['id']}/call-off"
         match step:
             case Finish():
@@ -174,7 +175,7 @@ class OldClub(Club):
         self._debate(Debate("A further task", [line]))
 
     @override
-    def _change(self, step: Step, shown: Json) -> None:
+    def _change(self, step: LineStep, shown: Json) -> None:
         match step:
             case Finish() if step.line.repeats:  # A mark would finish the chore for good.
                 pass

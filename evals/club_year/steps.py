@@ -114,7 +114,8 @@ class DeleteRoom:
     line: Line
 
 
-type Step = Debate | Poll | AddTask | Finish | Move | HandOver | Skip | CallOff | Leave | DeleteRoom
+type LineStep = Finish | Move | HandOver | Skip | CallOff | DeleteRoom
+type Step = Debate | Poll | AddTask | Leave | LineStep
 
 
 class Agreed:
@@ -170,8 +171,9 @@ class Agreed:
 
 
 def list_holding(plan: Json) -> list[Json]:
-    """Return the lines that hold in a response of GET /projects/{id}/plan."""
-    return [line for decision in plan["decisions"] for line in decision["lines"]]
+    """Return the lines that hold in a response of GET /projects/{id}/plan, with members' own open tasks."""
+    added = [task for task in plan["tasks"] if task.get("added_by") and not task["is_done"]]
+    return added + [line for decision in plan["decisions"] for line in decision["lines"]]
 
 
 def name_day(day: date) -> str:
