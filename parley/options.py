@@ -292,6 +292,7 @@ class OptionList(Value):
         picks: How many of the best options it takes.
         takes_ideas: Twins and people may add options to the listed ones.
         is_lasting: What it picks, such as a rule or a name, outlives the meetings that its room decides.
+        no_change: The label of the option that leaves things as they are, if an LLM has found one.
     """
 
     name: str = Field(min_length=1, max_length=200)
@@ -300,6 +301,7 @@ class OptionList(Value):
     picks: int = Field(default=1, ge=1, le=MAX_OPTIONS)
     takes_ideas: bool = False
     is_lasting: bool = Field(default=False, exclude_if=lambda lasts: not lasts)
+    no_change: str = Field(default="", exclude_if=lambda label: not label)
 
     @property
     def is_open(self) -> bool:

@@ -5,7 +5,7 @@ It is added whenever the poll is read, and never stored with the organiser's lis
 
 from collections.abc import Sequence
 
-from parley.options import KEEP_AS_IT_IS, MAX_OPTIONS, OptionList, make_option
+from parley.options import KEEP_AS_IT_IS, MAX_OPTIONS, Option, OptionList, make_option
 
 _KEEP = make_option(KEEP_AS_IT_IS).replace(keeps_plan=True)
 KEEPING_LIST = OptionList(name="instead of a change", options=(_KEEP,))
@@ -16,9 +16,8 @@ def offer_to_keep(lists: Sequence[OptionList]) -> list[OptionList]:
     """Return the lists with that option on the first that can take it, or else on a list of its own."""
     for index, listed in enumerate(lists):
         options = [option for option in listed.options if option.label.casefold() != KEEP_AS_IT_IS.casefold()]
-        if listed.is_motion:
-            yes, no = options
-            options = [yes, _KEEP.replace(id=no.id, text=f"{no.label}\n{KEEP_AS_IT_IS}")]
+        if own := _find_own(listed, options):  # Beside a second one, a vote for it would end the lines.
+            options[options.index(own)] = _KEEP.replace(id=own.id, text=f"{own.label}\n{KEEP_AS_IT_IS}")
         elif listed.kind != "tasks" and len(options) < MAX_OPTIONS:
             options.append(_KEEP)
         else:
@@ -27,8 +26,19 @@ def offer_to_keep(lists: Sequence[OptionList]) -> list[OptionList]:
     return [*lists, KEEPING_LIST]
 
 
+def _find_own(listed: OptionList, options: Sequence[Option]) -> Option | None:
+    """Return the organiser's own option for no change: a motion's "No", one read as such, or ours cut short."""
+    if listed.is_motion:
+        return options[1]
+    for option in options if listed.kind != "tasks" else ():
+        if option.label == listed.no_change or KEEP_AS_IT_IS.casefold().startswith(f"{option.bare_label} "):
+            return option
+    return None
+
+
 def describe_change(lists: Sequence[OptionList]) -> str:
     """Return the heading for the lines that a poll with these lists is about."""
-    if any(listed.is_motion and listed.options[1].keeps_plan for listed in offer_to_keep(lists)):
+    listed, keep = next((each, one) for each in offer_to_keep(lists) for one in each.options if one.keeps_plan)
+    if listed.is_motion:
         return "“No” keeps it as it is, and “Yes” would replace"
-    return f"Every option but “{KEEP_AS_IT_IS}” would replace"
+    return f"Every option but “{keep.label}” would replace"

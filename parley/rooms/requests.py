@@ -50,4 +50,4 @@ class ListRequest(Value):
 def restate_list(listed: OptionList) -> ListRequest:
     """Return the request that gives exactly this list, so that a correction can start from it."""
     options = [OptionRequest(text=option.text, facts=Facts(**dict(option.facts))) for option in listed.options]
-    return ListRequest(options=tuple(options), **listed.model_dump(exclude={"options", "is_lasting"}))
+    return ListRequest(options=tuple(options), **listed.model_dump(exclude={"options", "is_lasting", "no_change"}))

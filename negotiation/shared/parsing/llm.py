@@ -61,6 +61,7 @@ class ListOutput(Value):
     picks: int = Field(default=1, ge=1, le=MAX_OPTIONS, description="how many of the options are taken")
     takes_ideas: bool = Field(default=False, description="the question welcomes options beyond the listed ones")
     is_lasting: bool = Field(default=False, description="it settles a rule, name or role, and no detail of an event")
+    no_change: str = Field(default="", description="the label of the option, if any, that leaves all as it is now")
     occasion: WrittenMeeting | None = Field(default=None, description="what people attend, whichever option wins")
     open_time: OpenTimeOutput | None = Field(default=None, description="for `times` without options")
 
@@ -221,7 +222,7 @@ def _read_list(
 
     if output.kind == "times" and output.open_time and not options:
         options = _list_open_times(output.open_time, answer.title or output.name, answer.period, request)
-    terms = output.model_dump(include={"name", "kind", "picks", "takes_ideas", "is_lasting"})
+    terms = output.model_dump(include={"name", "kind", "picks", "takes_ideas", "is_lasting", "no_change"})
     return OptionList(options=tuple(options), **terms)
 
 

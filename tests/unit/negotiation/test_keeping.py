@@ -1,10 +1,13 @@
 """A poll about lines of the plan always offers to keep them, and that changes nothing."""
 
+import json
 from typing import Any
 from unittest.mock import AsyncMock
 
 import pytest
 
+from negotiation.shared.parsing.interface import ParseRequest
+from negotiation.shared.parsing.llm import read_question
 from negotiation.shared.understanding import describe_understanding
 from parley.context import BriefedDecision, ProjectBriefing
 from parley.options import KEEP_AS_IT_IS, OptionList, make_option
@@ -89,6 +92,20 @@ async def test_the_no_of_a_motion_is_that_option_and_says_so(group: Group) -> No
     await group.vote(room, "ana", option="No")
     result = await group.submit(room, CloseRequested())
     assert (result.winner.text, result.winner.keeps_plan, result.ends) == ("No\nKeep it as it is", True, ())
+
+
+@pytest.mark.parametrize(("label", "no_change"), [("Keep it", ""), ("Same as before", "Same as before")])
+async def test_the_organisers_own_option_for_no_change_is_that_option(group: Group, label: str, no_change: str) -> None:
+    written = {"name": "song", "options": [{"label": label}, {"label": "Keep it short"}], "no_change": no_change}
+    model = AsyncMock(complete=AsyncMock(return_value=json.dumps({"lists": [written]})))
+    request = ParseRequest(question=f"{label}, or keep it short?", asked_at=group.world.clock.now())
+    room = await open_room(group, PLACE, ends=[LINE])
+    await group.submit(room, ListsReviewed(lists=(await read_question(model, request)).lists))
+
+    assert await list_offered(group, room) == [label, "Keep it short"]
+    assert (await group.read(room, "ana")).poll.ends_heading == f"Every option but “{label}” would replace"
+    result = await choose(group, room, label)
+    assert (result.winner.keeps_plan, result.ends) == (True, ())
 
 
 async def test_twins_judge_it_by_the_lines_that_it_keeps_and_never_veto_it() -> None:
