@@ -131,6 +131,7 @@ def _present_briefing(briefing: Briefing) -> dict[str, object]:
         "told_openly": _drop_empty(told_openly),
         "in_confidence": _drop_empty(in_confidence),
         "standing_proposal": briefing.standing and briefing.standing.list_lines(question),
+        "is_challenge": bool(question.project_context.challenges),
         "standing_proposal_ends": [number for id, number in numbers.items() if id in standing_ends],
         "plan_has_changed_since": not set(project.ended).isdisjoint(standing_ends),
         "setback": briefing.setback and _drop_empty(asdict(briefing.setback)),

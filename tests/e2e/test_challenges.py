@@ -70,7 +70,7 @@ def test_a_challenge_names_nobody_and_a_veto_brings_back_what_was_replaced(team:
     assert team.challenge(veto=True) == room
     seen = team["ana"].api.wait_for_result(room)
     assert seen.debate.proposal.headline == "Keep it as it is"
-    assert team.llm.list_prompts("MediatorText", REASON)
+    assert '"is_challenge":true' in team.llm.list_prompts("MediatorText", REASON)[0]
     assert "exams" not in seen.model_dump_json()
     assert seen.config.opened_by is None
     assert team["ana"].http.delete(f"/rooms/{room}").status_code == 409
@@ -115,3 +115,12 @@ def test_the_mediator_can_meet_a_challenge_also_after_the_room_was_deleted(team:
     assert team.settle(room, "ana", "ben").winner == "We hire a stage"
     assert team.list_holding() == ["We hire a stage.", "We sing in the park."]
     assert not any(decision.may_challenge for decision in team.list_decisions())
+
+
+def test_a_poll_that_follows_a_challenge_offers_to_keep_the_lines_only_once(team: Team) -> None:
+    team.llm.play(Scenario(answers=KEEPS))
+    room = team.challenge()
+    team["ana"].api.wait_for_result(room)
+
+    poll = team["ana"].api.wait_for_result(team["ana"].api.follow_with_poll(room).room_id).poll
+    assert [row.option.label for listed in poll.lists for row in listed.rows] == ["Keep it as it is"]

@@ -2,7 +2,7 @@
 
 from parley.errors import RequestError
 from parley.identity import fit_title
-from parley.options import Facts
+from parley.options import KEEP_AS_IT_IS, Facts
 from parley.rooms.public_debate import ShownProposal
 from parley.rooms.requests import ListRequest, OptionRequest, restate_list
 from serving.api.operation import operation, route
@@ -30,7 +30,7 @@ async def follow_with_poll(services: Services, access: Access, id: Uid, idempote
 
     config = view.config
     lists = list(map(restate_list, config.question.lists))
-    if state.debate.proposal:
+    if state.debate.proposal and state.debate.proposal.headline != KEEP_AS_IT_IS:  # The poll offers that anyway.
         lists = _add_proposal(lists, state.debate.proposal)
     lines = (await services.adapters.plans.load(state.project)).lines
     poll = RoomIn(

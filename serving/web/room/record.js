@@ -12,6 +12,7 @@ import { describeStanding, mayAnswer, renderCautions } from "./response.js";
 
 const CHALLENGED =
   "A member who missed this decision has challenged it. If nothing is adopted here, its lines end, and what they replaced holds again.";
+const UNDONE = "The challenged decision no longer holds. The plan shows what does.";
 const OUTCOME = ["decision", "open_points", "next_steps"];
 const REASONS = ["reasons", "alternatives", "dissent", "notes"]; // The conversation has the positions.
 
@@ -26,6 +27,7 @@ export function renderHeadline(state) {
   const time = state.result?.winner && describeMeetings(state.result.winner, state.config.question.timezone);
   return [
     h("h2.headline", { dir: "auto" }, record.headline),
+    renderStakes(state),
     state.status !== "open" && h("p.count", { dir: "auto" }, record.count),
     renderForYou(for_you),
     state.status === "closed" && renderList("Opened to change", toChange), // The record says whether it did.
@@ -33,15 +35,20 @@ export function renderHeadline(state) {
   ];
 }
 
+/** What a challenge means for the plan. No other room is final without having adopted something. @param {Room} state */
+function renderStakes({ status, is_final, result }) {
+  if (status === "open") return is_final && h("p.standing", CHALLENGED);
+  return is_final && !result?.winner && result?.outcome !== "failed" && h("p.standing", UNDONE);
+}
+
 /** @param {Room} state */
 function renderDebated(state) {
   const { proposal, impossible } = state.debate;
   const notice = mayAnswer(state) ? describeStanding(state.debate) : state.debate.notice;
   const isRejected = state.status === "closed" && !state.result?.winner;
-  const isChallenge = state.status === "open" && state.is_final; // No other room is final while it is open.
   return [
     h("p.kicker", nameProposal(state)),
-    isChallenge && h("p.standing", CHALLENGED),
+    renderStakes(state),
     notice && h("p.standing", { class: proposal.is_vetoed || isRejected ? "bad" : "fair" }, notice),
     mayAnswer(state) && renderCautions(state.debate),
     renderImpossible(impossible),

@@ -223,6 +223,10 @@ def test_whoever_missed_a_decision_challenges_it(
     expect(tab.page.locator("main")).not_to_contain_text("zqx")
     tab.check_layout("room-challenge")
 
+    client.api.object_to_proposal(opened, cleo, text="Never on Mondays.", private=True, veto=True)
+    client.api.close_room(opened)
+    expect(tab.record).to_contain_text("The challenged decision no longer holds.")
+
 
 def test_a_poll_changes_two_lines(server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab) -> None:
     people = decide_launch(client, llm, "page-amend", *(f"Rule {letter} stays." for letter in "ABCDEFGHIJ"))
