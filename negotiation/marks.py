@@ -36,7 +36,7 @@ def admit_mark(plan: ProjectPlan, mark: LineMarked, now: datetime, *, owns_proje
     if line.state == "done":
         raise RequestError("This task is done.", 409, "Open it again first.")
     if mark.mark == "moved":
-        _check_due(mark.day, today)
+        check_due(mark.day, today)
     return mark
 
 
@@ -70,22 +70,16 @@ def _admit_calling_off(
     return mark
 
 
-def _check_due(due: date | None, today: date) -> None:
+def check_due(due: date | None, today: date) -> None:
     """Raise RequestError (422) unless a task's last day is within the next ten years."""
     if due is None or not (today <= due and due.year <= today.year + 10):
         raise RequestError("That day is past, or too far away.", 422, "Choose today or a later day.")
 
 
 def admit_task(plan: ProjectPlan, project: str, task: Task, owner: Person, now: datetime) -> PlanAmended | None:
-    """Return the entry that adds a member's task for themselves, or None if they have that open task already.
-
-    Raises:
-        RequestError: Its day is past (422).
-    """
+    """Return the entry that adds a member's task for themselves, or None if they have that open task already."""
     if find_own_task(plan, task):
         return None
-    if task.days:
-        _check_due(task.days.end, now.astimezone(ZoneInfo(owner.timezone)).date())
 
     id = derive_id("task", project, len(plan.decisions), task.model_dump_json()).hex
     facts = Facts(tasks=(task,))

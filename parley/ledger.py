@@ -137,8 +137,10 @@ class Ledger:
         today = at.astimezone(decision.zone).date()
         match entry.mark:
             case "done":
+                line = line.replace(is_offered=line.is_offered and entry.member != line.owner)
                 return [_finish(line, self._adopted[line.id], today, at)]
-            case "open":
+            case "open":  # Its owner may have left while it was done.
+                line = _hand_over(line, None) if line.owner in line.absent else line
                 return [_start_turn(line.replace(state="holds", left_at=None), self._adopted[line.id], -1)]
             case "moved":
                 return [_move(line, entry.day or today, today)]
@@ -151,10 +153,10 @@ class Ledger:
                 return [_call_off(other, line, entry.day, decision, at) for other in lines if other.state == "holds"]
 
     def _list_bound(self, entry: MemberLeft) -> list[PlanLine]:
-        """Return the lines that ask something of a leaver. Ended ones too, since a challenge may add them anew."""
+        """Return the lines that ask something of a leaver. Also those of history, which may hold again."""
         lines = []
         for line in self._lines.values():
-            if entry.room in (None, line.room_id) and line.state != "done":
+            if entry.room in (None, line.room_id):
                 own = self._decisions[line.room_id].select_facts(line, entry.member)
                 if own.meetings or own.costs or own.tasks:
                     lines.append(line)
@@ -206,7 +208,6 @@ def _update_decision(decision: Decision, current: Mapping[str, PlanLine]) -> Dec
 
 def _finish(line: PlanLine, adopted: PlanLine, today: date, at: datetime) -> PlanLine:
     """Return a task as done or, if it repeats, in its next turn. Turns that were missed are not made up for."""
-    line = line.replace(is_offered=False)
     if adopted.task and adopted.task.repeats:
         through = max(_start_turn(line, adopted).due or today, today)
         line = line.replace(done_through=(*line.done_through, through))
@@ -248,8 +249,8 @@ def _hand_over(line: PlanLine, owner: str | None) -> PlanLine:
 
 
 def _release(line: PlanLine, person: str) -> PlanLine:
-    """Return a line that asks nothing of a person any more."""
-    line = _hand_over(line, None) if line.owner == person else line
+    """Return a line that asks nothing of a person any more. A task that they have done stays theirs."""
+    line = _hand_over(line, None) if line.owner == person and line.state != "done" else line
     return line.replace(absent=sorted({*line.absent, person}))
 
 

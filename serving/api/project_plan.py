@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 
-from negotiation.marks import admit_mark, admit_task, find_own_task
+from negotiation.marks import admit_mark, admit_task, check_due, find_own_task
 from negotiation.records import escape_markdown
 from parley.attributes import Phrase
 from parley.description import format_day, format_period
@@ -18,7 +18,7 @@ from parley.identity import PersonId, ProjectId, RoomId
 from parley.options import Facts, Task
 from parley.people import Person
 from parley.plan import Decision, Lifetime, LineMark, LineState, PlanLine, ProjectPlan
-from parley.schedule import SERIES_HORIZON, Period, Timestamp
+from parley.schedule import SERIES_HORIZON, SUPPORTED_YEARS, Period, Timestamp
 from serving.api.operation import operation, route
 from serving.api.projects import require_member
 from serving.api.proposals import OpenQuestion, list_open_proposals
@@ -151,6 +151,8 @@ class CallOffIn(Schema):
 @operation(in_project("id"))
 async def get_plan(services: Services, access: Access, id: Uid, as_of: AsOf = None, person: Reader = None) -> PlanOut:
     """Get a project's plan: what is open, its tasks, and the lines of its decisions with their IDs."""
+    if as_of and as_of.year > SUPPORTED_YEARS[-1]:
+        raise RequestError("That time is too far away.", 422, "Give an earlier `as_of`.")
     project = await services.adapters.registry.get_project(id)
     plan = await services.adapters.plans.load(id, as_of)
     reader = person and (await identify_member(person, id, services, access)).uid
@@ -211,6 +213,7 @@ async def add_task(services: Services, access: Access, id: Uid, body: TaskIn) ->
     days = None
     if body.due:
         today = now.astimezone(ZoneInfo(member.timezone)).date()
+        check_due(body.due, today)
         days = Period(start=min(max(today, body.due - SERIES_HORIZON), body.due), end=body.due)
 
     task = Task(label=body.label, owner=member.uid, hours=body.hours, days=days)
@@ -284,7 +287,7 @@ class _PlanView:
             owner=task.owner,
             owner_name=task.owner and self.plan.names.get(task.owner, task.owner),
             added_by=decision.makers[0] if decision.is_added else None,
-            is_offered=line.is_offered,
+            is_offered=line.is_offered and line.state == "holds",
             due=line.due,
             repeats=task.describe_rule(),
             done_through=line.done_through[-1] if line.done_through else None,

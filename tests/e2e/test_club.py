@@ -262,3 +262,11 @@ def test_the_hour_in_a_question_is_its_askers(club: Club) -> None:
 
     [first] = club.see(room)["poll"]["lists"][0]["rows"][0]["option"]["facts"]["meetings"]
     assert datetime.fromisoformat(first["start"]) == datetime(2026, 6, 12, 15, tzinfo=ZoneInfo("Europe/Berlin"))
+
+
+def test_absurd_days_are_refused(club: Club) -> None:
+    club.adopt("When do we rehearse?", TUESDAYS)
+    http = club["ben"].http
+    for day in ("0001-01-01", "2026-05-31", "9999-12-31"):
+        assert http.post(f"{club.path}/tasks", json={"label": "Sweep", "due": day}).status_code == 422
+    assert http.get(f"{club.path}/plan", params={"as_of": "9999-12-31T23:59:59Z"}).status_code == 422

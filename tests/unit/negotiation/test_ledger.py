@@ -230,6 +230,23 @@ def test_a_task_is_only_offered_to_somebody_who_has_not_agreed_and_anybody_can_t
         club.mark("ben", "taken", "posters")
 
 
+def test_the_projects_owner_cannot_accept_a_task_for_another_by_marking_it(club: Club) -> None:
+    plan_concert(club, agreed=("ana", "cem"))
+    club.mark("ana", "done", "posters")
+    club.mark("ana", "open", "posters")
+    assert club.find("posters").is_offered
+
+
+def test_a_leavers_done_task_has_no_owner_once_it_is_opened_again(club: Club) -> None:
+    plan_concert(club)
+    club.mark("ben", "done", "posters")
+    club.enter(MemberLeft(member="ben"))
+    assert club.find("posters").owner == "ben"
+
+    club.mark("ana", "open", "posters")
+    assert club.find("posters").owner is None
+
+
 def test_a_member_who_joined_later_can_take_a_task_that_was_left_behind(club: Club) -> None:
     plan_concert(club)
     club.enter(MemberLeft(member="ben"))
