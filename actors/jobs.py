@@ -101,7 +101,7 @@ class LlmTwinJobs:
         self, matcher: OptionMatcher, fold: ProfileFold, load_namespace: LoadNamespace, selector: EntrySelector
     ) -> Judge:
         """Build a judge that shows the matcher the nearest entries and passages."""
-        return Judge(matcher, fold, load_namespace, selector)
+        return Judge(matcher, fold, load_namespace, selector, sure_to_settle=self.thresholds.settle)
 
     def may_have_topic(self, question: RoomQuestion) -> bool:
         """Go by what the reader of the question has found."""

@@ -178,7 +178,7 @@ class Speaker(ABC):
     @property
     def _may_speak(self) -> bool:
         """Whether the person lets their twin speak here."""
-        return self.policy.mode == "speak_for_me" and not self.question.is_secret
+        return self.policy.mode != "only_vote" and not self.question.is_secret
 
     def _build_message(self, kind: MessageKind, text: str, sources: Collection[str]) -> Message | None:
         """Build a message of the twin, or return None for an empty text. The room gives it its ID."""

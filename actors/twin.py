@@ -377,7 +377,7 @@ class Twin:
             await self._log_disclosure(self._build_disclosure(question).replace(checked=checked))
 
         check = _drop_reasons(response.check).replace(limits_version=version, limits_digest=digest)
-        return response.replace(check=check.replace(may_speak=policy.mode == "speak_for_me"))
+        return response.replace(check=check.replace(may_speak=policy.mode != "only_vote"))
 
     async def preview_verdicts(self, question: RoomQuestion) -> Check:
         """Return the verdicts that the twin would give now on a poll's options. Nothing is journaled."""
@@ -440,7 +440,8 @@ class Twin:
     async def digest_limits(self) -> str:
         """Return a hash that changes with all that can rule an option out: limits, appointments, work and unread text.
 
-        Waiting messages are read first, because one may state a limit.
+        Waiting messages are read first, because one may state a limit. The hash also covers where the twin may settle,
+        so that no room closes on a permission that has been taken back.
         """
         await self.memory.read_ahead_of_queue()
         reading = await self.memory.check_reading()
@@ -448,7 +449,8 @@ class Twin:
         stated = digest_stated_limits(profile, self._fold.state.forgotten_answers)
         unread = profile.has_unread, bool(reading.unread), reading.is_running
         duties = [id for id, booking in self._fold.state.bookings.items() if booking.tasks or booking.costs]
-        return derive_id("all_limits", stated, digest_limits(profile), unread, *duties).hex
+        settling = sorted(project for project, mode in self._fold.state.modes.items() if mode == "settle_for_me")
+        return derive_id("all_limits", stated, digest_limits(profile), unread, *duties, *settling).hex
 
     async def digest_stated_limits(self) -> str:
         """Return a hash that changes with the person's limits and strong dislikes, or "" if they have none."""

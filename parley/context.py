@@ -78,12 +78,14 @@ class BriefedDecision(Value):
         lines: By their IDs in the plan, each with its facts in words.
         may_end: The room that reads it waits for people, and includes the remaining members who made it.
         is_new: It was made after that room opened, so the two may contradict each other.
+        is_agreed_in_person: Somebody has agreed to it or accepted one of its tasks, so no twin settles its end.
     """
 
     heading: str
     lines: dict[str, str]
     may_end: bool = True
     is_new: bool = False
+    is_agreed_in_person: bool = True
 
     def describe(self) -> str:
         """Return it as plain text."""

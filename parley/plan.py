@@ -97,6 +97,8 @@ class Decision(Value):
         is_debated: It is the resolution of a debate, and not the result of a poll.
         timezone: The IANA zone of the hours and days in its words.
         makers: Who took part.
+        agreed: How many of them agreed to a debate's wording in person. None for anything else, and before 0.7.0.
+        settled: Those whose twins agreed for them. Never published.
         challengers: Who may challenge it, since they did not answer in person. Never published.
         challenged_in: The room in which it is being challenged.
         lines: Also those that are history.
@@ -114,6 +116,8 @@ class Decision(Value):
     decided_at: AwareDatetime
     timezone: str
     makers: tuple[PersonId, ...]
+    agreed: int | None = None
+    settled: tuple[PersonId, ...] = ()
     challengers: tuple[PersonId, ...] = ()
     challenged_in: RoomId | None = None
     lines: tuple[PlanLine, ...]
@@ -122,6 +126,16 @@ class Decision(Value):
     def zone(self) -> ZoneInfo:
         """Its time zone."""
         return ZoneInfo(self.timezone)
+
+    @property
+    def is_settled_by_twins(self) -> bool:
+        """Whether nobody was asked, since all twins agreed for their people."""
+        return bool(self.settled) and set(self.settled) == set(self.makers)
+
+    @property
+    def is_agreed_in_person(self) -> bool:
+        """Whether somebody may have agreed to it in person, or has accepted one of its tasks."""
+        return self.agreed != 0 or any(line.owner and not line.is_offered for line in self.lines)
 
     @property
     def holding(self) -> list[PlanLine]:

@@ -56,6 +56,7 @@ _RESPONSES = {
     "voted": "You have voted yourself.",
     "accepted": "You have accepted your twin's marks.",
     "delegated": "You have left it to your twin.",
+    "settled": "I have agreed for you, since you let me settle small things. You can still answer yourself.",
 }
 _VERDICTS = {
     "for": "As your twin, I am for the proposal.",

@@ -73,7 +73,8 @@ def build_twin_jobs(model: ChatModel | None, settings: RoomSettings | None = Non
     """Return what speaks, advises and keeps the profile tidy for a twin. The `settings` say how sure it must be."""
     if model:
         rooms = settings or RoomSettings()
-        return LlmTwinJobs(model, Thresholds(post=rooms.sure_to_post, guess=rooms.sure_to_guess))
+        thresholds = Thresholds(post=rooms.sure_to_post, guess=rooms.sure_to_guess, settle=rooms.sure_to_settle)
+        return LlmTwinJobs(model, thresholds)
     from offline.twin.jobs import OfflineTwinJobs
 
     return OfflineTwinJobs()

@@ -97,9 +97,12 @@ class ProjectContextService:
         briefed = {}
         for decision in plan.decisions:
             if lines := {line.id: _describe_line(line, plan) for line in decision.holding}:
-                may_end = config.wait_for_people and absent.isdisjoint(decision.makers)
                 briefed[decision.evidence_id] = BriefedDecision(
-                    heading=_head(decision), lines=lines, may_end=may_end, is_new=decision.decided_at > asked.asked_at
+                    heading=_head(decision),
+                    lines=lines,
+                    may_end=config.wait_for_people and absent.isdisjoint(decision.makers),
+                    is_new=decision.decided_at > asked.asked_at,
+                    is_agreed_in_person=decision.is_agreed_in_person,
                 )
 
         sizes = {id: len(decision.describe()) for id, decision in briefed.items()}

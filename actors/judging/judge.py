@@ -11,6 +11,7 @@ from actors.judging.facts import FactChecker
 from actors.judging.fingerprints import list_known_limits
 from actors.judging.passages import LoadNamespace, retrieve_passages
 from actors.judging.request import MatchRequest, MatchResult, OptionMatcher, Passage, cite_limit
+from actors.judging.settling import would_settle
 from actors.judging.verdict import settle_verdicts
 from actors.judging.workload import measure_workload
 from actors.profile.budget import BUDGET_TOKENS, FOLLOW_UP_TOKENS, select_entries, sort_by_ranking
@@ -25,7 +26,7 @@ from parley.options import MAX_OPTIONS, Option, OptionList, split_lines
 from parley.profile.claims import list_standing, restore_reasons
 from parley.profile.entries import Profile, ProfileEntry
 from parley.records import Evidence
-from parley.rooms.debate import Source
+from parley.rooms.debate import Source, Thresholds
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Check, Draft, Response, Verdict
 from parley.system.concurrency import run_scoring
@@ -48,6 +49,7 @@ class Judge:
         load_namespace: Gives the person's memories. None means that the profile alone is used.
         selector: Chooses the entries that an LLM is shown. None means all.
         for_owner: The verdicts are for the person. An LlmError is then raised; otherwise only the facts are checked.
+        sure_to_settle: How sure a verdict must be, in percent, for the twin to agree in its person's place.
     """
 
     matcher: OptionMatcher
@@ -55,6 +57,7 @@ class Judge:
     load_namespace: LoadNamespace | None = None
     selector: EntrySelector | None = None
     for_owner: bool = False
+    sure_to_settle: int = Thresholds().settle
 
     async def judge(self, policy: DisclosurePolicy, question: RoomQuestion, draft: Draft) -> Response:
         """Answer a room's draft, with a `policy` that was loaded for `frame_question`. The reasons are still in it.
@@ -64,6 +67,9 @@ class Judge:
         profile = _exclude_votes(policy.profile, question.room)
         response = await self._respond(await self.build_request(profile, question, draft, policy))
         check = response.check.replace(booking_version=policy.booking_version)
+        if draft.is_proposal and draft.options:
+            settles = would_settle(policy, question, draft.options[0], check.verdicts[0], self.sure_to_settle)
+            check = check.replace(settles=settles)
         entries = _select_for_mediator(policy, check.verdicts) if draft.is_proposal else ()
         return Response(check=check, struck=response.struck, entries=entries)
 

@@ -20,7 +20,7 @@ from actors.judging.evidence import (
     present_evidence,
     present_request,
 )
-from actors.judging.prompts import JUDGE_PROMPT, MEANWHILE_RULE
+from actors.judging.prompts import JUDGE_PROMPT, MEANWHILE_RULE, SURE_RULE
 from actors.judging.request import MatchRequest, MatchResult, Passage, cite_limit, find_list
 from parley.errors import LlmTooLarge, LlmUnavailable
 from parley.llm.answers import ask_and_read, require_numbers, retry_without_passages
@@ -64,6 +64,7 @@ class Judgement(Value):
     supporting: tuple[int, ...] = ()
     against: tuple[int, ...] = ()
     rating: float | None = None
+    sure: int | None = None
 
 
 class Judgements(Value):
@@ -113,7 +114,8 @@ async def _judge_batch(
 
     form = _Form(request, options, sources)
     data = present_request(request, form.evidence, share) | form.present()
-    prompt = f"{JUDGE_PROMPT}\n\n{MEANWHILE_RULE}" if data["decided_meanwhile"] else JUDGE_PROMPT
+    rules = {SURE_RULE: request.draft.is_proposal and options, MEANWHILE_RULE: data["decided_meanwhile"]}
+    prompt = "\n\n".join([JUDGE_PROMPT, *(rule for rule, is_needed in rules.items() if is_needed)])
     messages = build_messages(prompt, request, {name: value for name, value in data.items() if value})
     try:
         return await ask_and_read(model, messages, Judgements, form.read)
@@ -208,6 +210,8 @@ class _Form:
             require_numbers([line for limit in limits for line in limit.lines], self._line_numbers, "line")
             if not 0 <= (judgement.rating or 0) <= MAX_RATING:
                 raise ValueError("give every rating on the scale from 0 to 5")
+            if not 0 <= (judgement.sure or 0) <= 100:
+                raise ValueError("give `sure` in percent, from 0 to 100")
 
         verdicts: list[Verdict] = []
         for number, option in self._options.items():
@@ -241,6 +245,7 @@ class _Form:
             doubts=tuple(doubts),
             supporting=_list_ids(first.supporting, self.evidence),
             against=_list_ids(first.against, self.evidence),
+            sure=first.sure if self._request.draft.is_proposal else None,
             reason=shorten(first.reason, MAX_REASON_CHARS, placeholder="…"),
         )
 

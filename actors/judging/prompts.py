@@ -90,3 +90,12 @@ help, but no claim shows that something is safe for them."""
 MEANWHILE_RULE = """\
 The group has `decided_meanwhile` some lines, in another room. Rate an option below 2 if it cannot hold beside one."""
 """What the same job is told besides, if the plan has gained lines since its room opened."""
+
+SURE_RULE = """\
+Also give `sure`: the chance, in percent, that they would be content to learn afterwards that this was adopted without \
+their being asked. That is so if they are for it, or would not care. It is not if they would be against it, or would \
+have wanted a say, because it touches their own work, or a principle or experience of theirs. Stay below 50 if it \
+spends money, reaches people outside the project or cannot be undone, however small it calls itself. Be calibrated: of \
+the cases where you say 90, nine in ten are content. Real people are less consistent than their words suggest, and the \
+less you know of them, the less sure you can be."""
+"""What the same job is told besides, for a debate's proposal."""

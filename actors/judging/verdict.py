@@ -47,6 +47,7 @@ def _settle(request: MatchRequest, option: Option, checker: FactChecker, read: V
         doubts=(*found.doubts, *read.doubts),
         supporting=tuple(dict.fromkeys([*read.supporting, *found.supporting])),
         against=tuple(dict.fromkeys([*read.against, *found.against])),
+        sure=read.sure,
     )
     verdict = _keep_certain_vetoes(verdict, found, request, option)
     verdict = apply_answers(verdict, option, profile, request.question)

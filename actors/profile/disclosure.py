@@ -39,7 +39,7 @@ from parley.rooms.debate import Message, Reach, Source, SpeakingMode, Withdrawal
 from parley.rooms.question import RoomQuestion
 
 _BY_AUDIENCE = {"self": Reach.NOBODY, "mediator": Reach.NOTE, "group": Reach.POSTED}
-_BY_MODE = {"only_vote": Reach.NOBODY, "speak_for_me": Reach.POSTED}
+_BY_MODE = {"only_vote": Reach.NOBODY, "speak_for_me": Reach.POSTED, "settle_for_me": Reach.POSTED}
 
 
 class DisclosureOut(Value):
@@ -99,10 +99,9 @@ class DisclosurePolicy:
 
         self.position = fold.position
         self.booking_version = fold.state.booking_version
-        chosen = fold.state.modes.get(project, "only_vote" if is_guest else default_mode)
+        chosen: SpeakingMode | None = fold.state.modes.get(project, "only_vote" if is_guest else default_mode)
         has_released = releases_all or self._sources.has_release(project)
-        may_speak = chosen == "speak_for_me" if chosen else has_released
-        self.mode: SpeakingMode = "speak_for_me" if may_speak else "only_vote"
+        self.mode: SpeakingMode = chosen or ("speak_for_me" if has_released else "only_vote")
         self._releases_told = chosen is not None
         self.may_repeat_posts = self.mode != "only_vote" and not self._admits_guests
         self.whole = drop_credential_entries(fold.profile)
@@ -251,7 +250,7 @@ class DisclosurePolicy:
 
     def list_sayable(self) -> list[ProfileEntry]:
         """Return the entries whose wordings the twin may tell the project's people without asking its person."""
-        return self.list_entries("group") if self.mode == "speak_for_me" else []
+        return self.list_entries("group") if self.mode != "only_vote" else []
 
     def drop_said(self, entries: Sequence[ProfileEntry], messages: Sequence[Message]) -> list[ProfileEntry]:
         """Return the entries, except those that the twin has learned from these very messages of its person."""

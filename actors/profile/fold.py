@@ -613,8 +613,8 @@ class ProfileFold:
             modes[change.project] = change.mode
             return
 
-        if modes.get(change.project) == "speak_for_me":
-            del modes[change.project]
+        if modes.get(change.project) != "only_vote":
+            modes.pop(change.project, None)
         self.state.sources.end_releases(change.project)
 
     def _hide_post(self, post: str) -> None:

@@ -34,8 +34,21 @@ def find_response(debate: Debate, person: str) -> DebateResponse:
             return "objected"
         case LeftToTwin():
             return "delegated"
+        case None if _is_settled(debate, person):
+            return "settled"
         case _:
             return "none"
+
+
+def _is_settled(debate: Debate, person: str) -> bool:
+    """Return whether a person's twin agrees for them. It does not once they have a part in the room themselves."""
+    check = debate.get_check(person)
+    if not (debate.proposal and check and check.settles) or any(list_pending(check, check.verdicts)):
+        return False
+
+    has_written = any(words.is_own and words.person == person for words in debate.history.conversation.contributions)
+    is_asked = any(asked.person == person for asked in debate.list_open_questions())
+    return not (person == debate.config.opened_by or has_written or is_asked)
 
 
 def has_objected(debate: Debate, person: str) -> bool:
@@ -66,7 +79,7 @@ def count_agreed(debate: Debate) -> int:
 
 def find_stance(debate: Debate, person: str) -> Stance:
     """Return how a participant counts: by their own answer, or else by their twin's rating."""
-    if find_response(debate, person) == "agreed":
+    if find_response(debate, person) in ("agreed", "settled"):
         return "for"
     if has_objected(debate, person):
         return "against"
@@ -116,7 +129,7 @@ def _is_outdated(debate: Debate, resolution: Option) -> bool:
 def is_agreed(debate: Debate, members: Collection[str]) -> bool:
     """Return whether all have agreed or left it to a twin that is not against the proposal, and somebody is for it.
 
-    Only `members`, who have access to the room, are awaited.
+    A twin that settles it agrees for its person. Only `members`, who have access to the room, are awaited.
     """
     if debate.proposal is None or is_vetoed(debate):
         return False

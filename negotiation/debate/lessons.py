@@ -6,6 +6,8 @@ from parley.rooms.lessons import Lesson, PredictionLesson
 from parley.rooms.submissions import Agreed, GuessAnswered, Objected
 from parley.rooms.verdicts import predict_side
 
+_EVEN_CHANCE = 50
+
 
 def check_prediction(history: RoomHistory, answer: Agreed | Objected | GuessAnswered) -> Lesson | None:
     """Return whether a twin had expected an answer to the proposal or its guess, or None if it had taken no side."""
@@ -16,10 +18,12 @@ def check_prediction(history: RoomHistory, answer: Agreed | Objected | GuessAnsw
         sure = guess.sure if guess else None
         return PredictionLesson(answer.person, question, answer.question, reply, answer.is_right, sure)
 
-    side = predict_side(Debate(history).get_verdict(answer.person).expected_score)
+    verdict = Debate(history).get_verdict(answer.person)
+    expects_indifference = not verdict.vetoes and (verdict.sure or 0) > _EVEN_CHANCE
+    side = predict_side(verdict.expected_score) or int(expects_indifference)
     if not side:
         return None
 
     has_agreed = isinstance(answer, Agreed)
     given = "agreed" if has_agreed else "objected"
-    return PredictionLesson(answer.person, question, answer.proposal, given, is_right=has_agreed == (side > 0))
+    return PredictionLesson(answer.person, question, answer.proposal, given, has_agreed == (side > 0), verdict.sure)

@@ -132,7 +132,8 @@ class DebateRound:
         present = self.twins.list_present(asked.participants)
         agreed = [person for person in present if find_response(debate, person) == "agreed"]
         lessons = [AgreementLesson(person, asked.room, asked.project, asked.text, wording) for person in agreed]
-        return RoundEnd(result, closed_by, lessons, list_answered(debate), agreed)
+        settled = [person for person in present if find_response(debate, person) == "settled"]
+        return RoundEnd(result, closed_by, lessons, list_answered(debate), agreed, settled)
 
     def _find_close_reason(self, debate: Debate, result: Result) -> CloseReason | None:
         """Return why the room closes now, if it does. It never does by itself before a pass, or under review."""

@@ -215,7 +215,7 @@ class DebateView:
         """Return why a room with a link and no expected number stays open although none objects, or else ""."""
         has_no_end = self._question.admits_guests and self._debate.config.expected is None
         responses = {find_response(self._debate, uid) for uid in self._question.participants}
-        if has_no_end and responses <= {"agreed", "delegated"}:
+        if has_no_end and responses <= {"agreed", "delegated", "settled"}:
             return "All have answered. The link may bring more, so this waits for the organiser or the deadline."
         return ""
 

@@ -173,7 +173,7 @@ class Conversation:
         positions = self._list_positions(person)
         standing = [position for position in positions if not position.hidden_at]
         last = self.openings.get(person)
-        was_silent = last and last.mode == "speak_for_me" and not (last.llm_failure or positions)
+        was_silent = last and last.mode != "only_vote" and not (last.llm_failure or positions)
         if any(said.person == person for said in self.confidences) and (standing or was_silent):
             return True
 
@@ -263,7 +263,7 @@ class Conversation:
             self.openings[person] = earlier.replace(importing=False, llm_failure=None)
             return
 
-        is_posted = opening.mode == "speak_for_me" and not self.has_taken_over(person)
+        is_posted = opening.mode != "only_vote" and not self.has_taken_over(person)
         self.openings[person] = opening
         if earlier and opening.llm_failure:
             self.openings[person] = opening.replace(position=earlier.position)

@@ -19,6 +19,7 @@ class RoundEnd:
     Attributes:
         answered: Who has answered in person.
         agreed: Those of them who are for what it adopts.
+        settled: Whose twins have agreed for them.
     """
 
     result: Result
@@ -26,6 +27,7 @@ class RoundEnd:
     lessons: Sequence[Lesson] = ()
     answered: Collection[str] = ()
     agreed: Collection[str] = ()
+    settled: Collection[str] = ()
 
 
 def find_close_reason(history: RoomHistory, result: Result, *, has_all_answers: bool) -> CloseReason | None:

@@ -546,7 +546,7 @@ class DisclosureOut(Model):
     """How a twin represents its person in a project, and who may hear which of their entries there."""
 
     project: str
-    mode: Literal["speak_for_me", "only_vote"]
+    mode: Literal["speak_for_me", "only_vote", "settle_for_me"]
     has_chosen: bool
     """False while `mode` is only the default."""
     group: list[parley.rooms.debate.Source]
@@ -1143,7 +1143,7 @@ class MemberBrief(Model):
 
     person: str
     name: str
-    mode: Literal["speak_for_me", "only_vote"] | None = None
+    mode: Literal["speak_for_me", "only_vote", "settle_for_me"] | None = None
     """Null if their twin could not be reached."""
     needs: list[BriefEntry] = Field(default_factory=list)
     """The hard limits that they let the group hear."""
@@ -1300,7 +1300,7 @@ class OptionRequest(Model):
 class OwnAnswer(Model):
     """The reader's part in the decision. Nobody else sees it."""
 
-    response: Literal["none", "agreed", "objected", "delegated"]
+    response: Literal["none", "agreed", "objected", "delegated", "settled"]
     """Your answer. An objection holds for every revision."""
     has_vetoed: bool
     """Your objection says that it is not possible for you."""
@@ -1352,7 +1352,7 @@ class OwnPart(Model):
     that, and may give as a reason.
     """
 
-    mode: Literal["speak_for_me", "only_vote"] | None
+    mode: Literal["speak_for_me", "only_vote", "settle_for_me"] | None
     position: PublicMessage | None
     guess: OwnGuess | None
     is_unheard: bool
@@ -1371,7 +1371,7 @@ class OwnReason(Model):
 class OwnReport(Model):
     """Your part in a room. Nobody else sees it."""
 
-    response: Literal["none", "agreed", "objected", "voted", "accepted", "delegated"]
+    response: Literal["none", "agreed", "objected", "voted", "accepted", "delegated", "settled"]
     """Your own answer. An objection holds until you answer again."""
     is_asked_again: bool
     """You have answered an earlier version, but not this one."""
@@ -2954,7 +2954,7 @@ class WritingStyle(Model):
 class YourPart(Model):
     """What only the caller is shown of a room, and what they may do there."""
 
-    response: Literal["none", "agreed", "objected", "voted", "accepted", "delegated"]
+    response: Literal["none", "agreed", "objected", "voted", "accepted", "delegated", "settled"]
     """Your answer, if it still holds. Your twin gives none."""
     is_asked_again: bool
     """You have answered before, but the proposal or the options have changed."""

@@ -289,16 +289,16 @@ class Operations:
 
     @operation("PATCH", "/people/{uid}/projects/{id}/disclosure")
     def change_disclosure(
-        self, uid: str, id: str, *, mode: Literal["speak_for_me", "only_vote"]
+        self, uid: str, id: str, *, mode: Literal["speak_for_me", "only_vote", "settle_for_me"]
     ) -> models.DisclosureOut:
         """Choose how your twin represents you in a project.
 
         With `speak_for_me` it posts your position, and answers members and planners. With `only_vote` it only
-        gives sealed verdicts.
+        gives sealed verdicts. With `settle_for_me` it speaks, and also agrees for you to small things of which
+        it is sure. It never settles what costs money, takes your time, reaches outsiders or cannot be undone.
 
         It speaks from the files and connections that you release to the project: see GET
-        /people/{uid}/releases. Choosing `speak_for_me` also releases what you told it, unless you took that
-        back.
+        /people/{uid}/releases. Letting it speak also releases what you told it, unless you took that back.
         """
 
     @operation("GET", "/people/{uid}/projects/{id}/watch")

@@ -118,7 +118,7 @@ class PredictionChecked(Event):
     follow their withdrawal. A vote or a choice needs none: its `ChoiceMade` has what the twin expected.
 
     Attributes:
-        sure: How sure the twin was of a guess, in percent.
+        sure: How sure the twin was of a guess, or that a proposal would be fine unasked, in percent.
     """
 
     kind: Literal["prediction_checked"] = "prediction_checked"

@@ -28,8 +28,8 @@ follows, so that no step betrays a failed check or a private objection. Only a p
 MEDIATOR = ""
 """In place of a person's ID: the mediator, or the planner of a plan."""
 
-SpeakingMode = Literal["speak_for_me", "only_vote"]
-"""A twin speaks from what is released to the project, or says nothing."""
+SpeakingMode = Literal["speak_for_me", "only_vote", "settle_for_me"]
+"""A twin speaks from what is released to the project, says nothing, or speaks and also settles small things."""
 
 
 BRIEF_PREFIX = "brief-"
@@ -37,15 +37,17 @@ BRIEF_PREFIX = "brief-"
 
 
 class Thresholds(Value):
-    """How sure a twin has to be, in percent, that its person would be content with what it says to others.
+    """How sure a twin has to be, in percent, that its person would be content with what it says or does.
 
     Attributes:
         post: For a sentence of a position, and for a whole reply, objection or answer.
         guess: For what they have not said themselves.
+        settle: For agreeing to a proposal in their place, where they allow that.
     """
 
     post: int = Field(default=70, ge=0, le=100)
     guess: int = Field(default=80, ge=0, le=100)
+    settle: int = Field(default=85, ge=0, le=100)
 
 
 class Source(Value):

@@ -53,7 +53,7 @@ class PredictionLesson:
 
     Attributes:
         subject: The ID of the proposal or the guess, or "" for the twin's marks in a poll.
-        sure: How sure the twin was of a guess, in percent.
+        sure: How sure the twin was of a guess, or that a proposal would be fine unasked, in percent.
     """
 
     person: str

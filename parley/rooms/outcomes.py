@@ -24,7 +24,7 @@ Awaited = Literal["llm", "budget", "text"]
 """`llm`: the LLM is unavailable. `budget`: an LLM budget is spent. `text`: a participant's files or messages have yet
 to be read."""
 
-PersonResponse = Literal["none", "agreed", "objected", "voted", "accepted", "delegated"]
+PersonResponse = Literal["none", "agreed", "objected", "voted", "accepted", "delegated", "settled"]
 """A person's answer, as far as it holds for what leads. `accepted`: their ballot looks right. `delegated`: they leave
 it to their twin."""
 

@@ -10,7 +10,7 @@ from parley.rooms.outcomes import Question
 from parley.rooms.public import Public
 from parley.rooms.verdicts import LimitKind
 
-DebateResponse = Literal["none", "agreed", "objected", "delegated"]
+DebateResponse = Literal["none", "agreed", "objected", "delegated", "settled"]
 TwinView = Literal["for", "neutral", "against", "impossible", "unknown"]
 
 ENDS = "Ends: "

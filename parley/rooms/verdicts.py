@@ -41,6 +41,7 @@ class Verdict(Value):
         against: The same for those that speak against it.
         misses: The meetings, numbered from 1, that an optional participant cannot attend. They bring no veto.
         is_skipped: On a list with several picks, others may have it if the person can have another pick.
+        sure: For a debate's proposal, the chance in percent that the person would be content not to have been asked.
         reason: One sentence to the person. It stays with their twin, and no room gets it.
     """
 
@@ -52,6 +53,7 @@ class Verdict(Value):
     against: tuple[str, ...] = ()
     misses: tuple[int, ...] = ()
     is_skipped: bool = Field(default=False, exclude_if=lambda is_skipped: not is_skipped)
+    sure: int | None = Field(default=None, ge=0, le=100, exclude_if=lambda sure: sure is None)
     reason: str = Field(default="", exclude_if=lambda reason: not reason)
 
     @property
@@ -106,6 +108,7 @@ class Check(Value):
         limits_version: The twin's `digest_limits` just before it judged. No room closes on an outdated one.
         limits_digest: A hash of the stated limits alone, as its `Opening` has. Appointments are in no note.
         may_speak: The twin does not only vote.
+        settles: It would agree to a debate's proposal for its person, unless they take part themselves.
         known_limits: A fingerprint of each entry that could cause a conflict later, if it had not known it.
         booking_version: The stream version of the last booking that it knew, or 0.
         plan_version: That of the briefing which it read.
@@ -121,6 +124,7 @@ class Check(Value):
     limits_version: str = ""
     limits_digest: str = ""
     may_speak: bool = False
+    settles: bool = Field(default=False, exclude_if=lambda settles: not settles)
     known_limits: tuple[str, ...] = ()
     booking_version: int | None = None
     plan_version: int = 0

@@ -86,13 +86,14 @@ async def change_disclosure(services: Services, access: Access, uid: Uid, id: Ui
     """Choose how your twin represents you in a project.
 
     With `speak_for_me` it posts your position, and answers members and planners. With `only_vote` it only gives
-    sealed verdicts.
+    sealed verdicts. With `settle_for_me` it speaks, and also agrees for you to small things of which it is sure. It
+    never settles what costs money, takes your time, reaches outsiders or cannot be undone.
 
-    It speaks from the files and connections that you release to the project: see GET /people/{uid}/releases. Choosing
-    `speak_for_me` also releases what you told it, unless you took that back.
+    It speaks from the files and connections that you release to the project: see GET /people/{uid}/releases. Letting
+    it speak also releases what you told it, unless you took that back.
     """
     await services.adapters.registry.get_person(uid)
-    if body.mode == "speak_for_me":
+    if body.mode != "only_vote":
         await require_member_or_guest(services, uid, id)  # Somebody who has left may only restrict.
     twin = services.twin(uid)
     await twin.call(ProfileEditor.change_disclosure, DisclosureChange(project=id, mode=body.mode), new_transaction())

@@ -71,6 +71,8 @@ class Scenario:
         repliers: The names of the members whose twins answer the first message on which their entries bear, with those.
         guesses: By a member's name, what their twin guesses in place of a position, from all its entries.
         sure: How sure a twin is of a sentence that has these words, in percent. Of any other, it is 90.
+        content: How sure a twin is that a proposal with these words needs no asking. "Ana: words" is for Ana's twin
+            alone. The lowest number counts, and without any it is 40.
         strikes: Twins strike each line that has any of these words.
         plan_facts: What is read from a planner's text, like a move's `facts`.
         replies: The answer to a chat message that has these words, with its citations and tags.
@@ -84,10 +86,15 @@ class Scenario:
     guesses: Mapping[str, str] = field(default_factory=dict)
     moves: Sequence[Move] = ()
     sure: Mapping[str, int] = field(default_factory=dict)
+    content: Mapping[str, int] = field(default_factory=dict)
     strikes: Sequence[str] = ()
     plan_facts: Json = field(default_factory=dict)
     replies: Mapping[str, str] = field(default_factory=dict)
     answers: Mapping[str | None, Any] = field(default_factory=dict)
+
+    def rate_sureness(self, person: str, proposal: str) -> int:
+        found = (sure for words, sure in self.content.items() if words.removeprefix(f"{person}: ") in proposal)
+        return min(found, default=40)
 
     def is_for(self, call: Call) -> bool:
         asked = call.data.get("question") or call.data.get("proposal")

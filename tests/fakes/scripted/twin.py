@@ -109,6 +109,8 @@ def judge(call: Call, scenario: Scenario) -> Json:
     options = data.get("options", {})
     judgements = [{"options": [int(number)], **_judge_option(data, option)} for number, option in options.items()]
     lines = options.get("1", {}).get("lines", {}) | data.get("words", {})
+    for judgement in judgements:
+        judgement["sure"] = scenario.rate_sureness(data["person"], " ".join(lines.values()))
     struck = [int(number) for number, line in lines.items() if any(words in line for words in scenario.strikes)]
     return {"judgements": judgements, "struck": struck}
 
