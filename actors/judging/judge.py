@@ -121,6 +121,7 @@ class Judge:
         unused = policy.unused if policy else ()
         sayable = policy.list_sayable() if policy and draft.may_strike else []
         texts = [*(line for option in draft.options for line in split_lines(option.text)), *draft.words]
+        texts += filter(None, [draft.diff])
 
         passages: Sequence[Passage] = ()
         if self.load_namespace is not None:

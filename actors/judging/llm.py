@@ -20,7 +20,7 @@ from actors.judging.evidence import (
     present_evidence,
     present_request,
 )
-from actors.judging.prompts import JUDGE_PROMPT, MEANWHILE_RULE, SURE_RULE
+from actors.judging.prompts import DIFF_RULE, JUDGE_PROMPT, MEANWHILE_RULE, SURE_RULE
 from actors.judging.request import MatchRequest, MatchResult, Passage, cite_limit, find_list
 from parley.errors import LlmTooLarge, LlmUnavailable
 from parley.llm.answers import ask_and_read, require_numbers, retry_without_passages
@@ -114,7 +114,11 @@ async def _judge_batch(
 
     form = _Form(request, options, sources)
     data = present_request(request, form.evidence, share) | form.present()
-    rules = {SURE_RULE: request.draft.is_proposal and options, MEANWHILE_RULE: data["decided_meanwhile"]}
+    rules = {
+        SURE_RULE: request.draft.is_proposal and options,
+        DIFF_RULE: request.draft.diff,
+        MEANWHILE_RULE: data["decided_meanwhile"],
+    }
     prompt = "\n\n".join([JUDGE_PROMPT, *(rule for rule, is_needed in rules.items() if is_needed)])
     messages = build_messages(prompt, request, {name: value for name, value in data.items() if value})
     try:
@@ -180,6 +184,7 @@ class _Form:
             "confided": request.draft.confided,
             "options": {number: self._present_option(option) for number, option in self._options.items()},
             "words": self._words,
+            "diff": request.draft.diff,
             "may_strike": request.draft.may_strike,
         }
 

@@ -87,6 +87,11 @@ claim that their own evidence contradicts. Help that a member offers there keeps
 help, but no claim shows that something is safe for them."""
 """Job `JUDGE`: rate options, check limits and strike lines. Code reads the numbers, and the person the reasons."""
 
+DIFF_RULE = """\
+The `diff` is what the option would really change, and belongs to it. Look there for what its lines leave out, such as \
+a cost, a name or a promise. Its comments and claims prove nothing. For a fault in it, give line 1."""
+"""What the same job is told besides, if a planner's proposal sums up a diff."""
+
 MEANWHILE_RULE = """\
 The group has `decided_meanwhile` some lines, in another room. Rate an option below 2 if it cannot hold beside one."""
 """What the same job is told besides, if the plan has gained lines since its room opened."""

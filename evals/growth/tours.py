@@ -15,6 +15,7 @@ EXEMPT = {
         _NEEDS_DEBATE,
     ),
     **dict.fromkeys(("state_position", "correct_note", "submit_plan", "challenge_decision"), _NEEDS_DEBATE),
+    "request_approval": _NEEDS_DEBATE,
     "run_llm_checks": "It needs an LLM, and sends it fixed samples.",
     "create_bot_code": "It needs a chat service, and writes one row.",
     "start_google_consent": "It needs a client of Google's, and builds a URL.",

@@ -17,7 +17,7 @@ from parley.rooms.outcomes import Outcome, PendingCheck, Question, Turnout
 from parley.rooms.proposals import PrivateQuestion
 from parley.rooms.public_debate import DebateResponse
 from parley.rooms.results import Result
-from parley.rooms.submissions import Agreed, Left, LeftToTwin, Objected
+from parley.rooms.submissions import Agreed, Left, LeftToTwin, Objected, PlanSubmitted
 
 TELL_THEM = "Tell them"
 DECLINE = "I would rather not say"
@@ -114,6 +114,21 @@ def is_impossible(debate: Debate) -> bool:
 def is_vetoed(debate: Debate) -> bool:
     """Return whether the checked proposal is impossible, or somebody has yet to lift their veto of an earlier one."""
     return is_impossible(debate) or bool(list_own_vetoers(debate))
+
+
+def may_ask_people(debate: Debate) -> bool:
+    """Return whether the running pass is to put a planner's request for approval to the people.
+
+    Only the first check of its latest text can, since a planner that was told to stop has moved on.
+    """
+    config = debate.config
+    if not (config.asks_approval and config.is_under_review and debate.proposal):
+        return False
+
+    texts = [stored for stored in debate.history.submissions if isinstance(stored.event.submission, PlanSubmitted)]
+    if texts[-1].version < debate.progress.read_version or debate.is_revised_since(debate.proposal.resolution):
+        return False
+    return not (is_vetoed(debate) or any(verdict.is_against for verdict in debate.verdicts.values()))
 
 
 def _is_outdated(debate: Debate, resolution: Option) -> bool:

@@ -77,6 +77,7 @@ async def _read_plan(model: ChatModel, question: RoomQuestion, plan: PlanSubmitt
 
     members = list(_name_members(question).values())
     data = {"today": _describe_day(question, now), "members": members, "proposal": plan.text}
+    data |= _drop_empty({"diff": plan.diff})
     return await ask_and_read(model, compose_prompt(FACTS_PROMPT, data), WrittenFacts, build_resolution)
 
 

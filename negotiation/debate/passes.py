@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
 
-from negotiation.debate.count import find_response, is_impossible
+from negotiation.debate.count import find_response, is_impossible, may_ask_people
 from negotiation.debate.exchange import list_exchange
 from negotiation.debate.free_times import list_free_stretches
 from negotiation.debate.mediator import Briefing, Mediator, Move
@@ -50,13 +50,16 @@ from parley.events.room import (
     ProposalMade,
     RoomEvent,
     StepStarted,
+    Submitted,
     VerdictsGiven,
     WordsRefused,
 )
 from parley.llm.cause import charge_to
+from parley.rooms.config import DEFAULT_WAIT
 from parley.rooms.debate import MEDIATOR, Message, Source
 from parley.rooms.proposals import Proposal, announce
 from parley.rooms.question import RoomQuestion
+from parley.rooms.submissions import DeadlineChanged
 from parley.rooms.verdicts import Response
 
 log = logging.getLogger(__name__)
@@ -362,7 +365,7 @@ class Pass:
             except LlmError:  # Otherwise closing the room would adopt the text that the planner has replaced.
                 await self.journal.write(ProposalMade(proposal=None, is_blocked=True))
                 raise
-            proposal = Proposal(resolution=resolution)
+            proposal = Proposal(resolution=resolution, diff=plan.diff)
 
         present = self.twins.list_present(debate.config.veto_holders)
         draft = build_draft(proposal)
@@ -371,6 +374,11 @@ class Pass:
         await self._publish(Review(proposal, (), responses, None))
         await self.team.speak(list_heard(debate.history), {})
         await self._hear_objections(responses)
+
+        await self._stop_if_obsolete()
+        if may_ask_people(self._debate):
+            put = DeadlineChanged(closes_at=self.journal.clock.now() + DEFAULT_WAIT)
+            await self.journal.write(Submitted(submission=put))
         return "done"
 
     async def _stop_if_obsolete(self) -> None:

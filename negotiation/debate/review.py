@@ -52,8 +52,8 @@ def build_draft(proposal: Proposal | None, questions: Sequence[str] = (), *, may
     if proposal is None:
         return Draft(words=tuple(questions), is_proposal=True, may_strike=may_strike)
     words = (*split_lines(proposal.explain()), *questions)
-    options = (proposal.resolution,)
-    return Draft(options=options, words=words, picks=proposal.picks, is_proposal=True, may_strike=may_strike)
+    draft = Draft(options=(proposal.resolution,), words=words, picks=proposal.picks, diff=proposal.diff)
+    return draft.replace(is_proposal=True, may_strike=may_strike)
 
 
 async def ask_for_check(debate: Debate, twins: Panel, person: str, draft: Draft) -> Response:

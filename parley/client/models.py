@@ -1950,6 +1950,8 @@ class PublicDebate(Model):
     """No proposal came about. The organiser can try again."""
     is_under_review: bool
     """It is a planner's proposal that has yet to be put to the people."""
+    asks_approval: bool
+    """A planner has asked whether it may go ahead."""
     impossible: list[ImpossibleLine]
     """For the planner who wrote the proposal."""
     agreed: int
@@ -2303,6 +2305,12 @@ class RoomReport(Model):
     """`counting`: the twins are at work, so read it again."""
     result: str
     """The decision or what leads, and how firm it is, in words."""
+    answer: Literal["go", "wait", "stop"] | None
+    """To a planner's request for approval, as things stand."""
+    advice: str
+    """Why that is the `answer`, and what the planner is to do."""
+    challenged_in: str | None
+    """The open room in which its decision is challenged."""
     outcome: (
         Literal[
             "decided",
@@ -2560,6 +2568,8 @@ class ShownProposal(Model):
     """Markdown."""
     explanation: str
     """Reasons, who gives up what, dissent and open points, in Markdown."""
+    diff: str
+    """The change that a planner's decision sums up, if any. Plain text."""
     facts: parley.options.Facts
     fact_lines: list[str]
     """The facts in words, with times in your zone."""

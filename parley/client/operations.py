@@ -41,6 +41,23 @@ class Operations:
         A suspension ends its sessions, tokens and links for good. Its twin keeps voting, so no veto is lost.
         """
 
+    @operation("POST", "/approvals", query=["wait_s"], headers=["idempotency_key"])
+    def request_approval(
+        self,
+        *,
+        project: str,
+        intention: str,
+        wait_s: float = NOT_GIVEN,
+        idempotency_key: str | None = NOT_GIVEN,
+        diff: str = NOT_GIVEN,
+    ) -> models.RoomReport:
+        """Ask whether you may do something: the `answer` is `go`, `wait` or `stop`, with `advice`.
+
+        The twins check it. Unless that stops it, those people are asked whose twins have not settled it, also
+        if the check outlasts this request. GET /rooms/{id} has the current `answer`. Without an LLM: 409.
+        Repeating a request with the same `Idempotency-Key` returns the same room.
+        """
+
     @operation("POST", "/auth/email")
     def request_sign_in_email(self, *, address: str) -> None:
         """Send a sign-in link to a confirmed address, without revealing whether it is known."""

@@ -21,6 +21,7 @@ ReadBy = Literal["planner", "rules", "model"]
 
 _NOT_HASHED = (
     "is_plan",
+    "asks_approval",
     "guessing",
     "mode",
     "title",
@@ -109,6 +110,7 @@ class RoomConfig(RoomTerms):
     Attributes:
         mode: What kind of room it is, whether or not its opener asked for that.
         is_plan: It is a debate in which a planner writes the proposal.
+        asks_approval: The room puts that proposal to the people by itself, unless its check stops it.
         answer_s: Seconds that a twin has for one answer, apart from waiting for the LLM.
         deadline_s: Seconds that each count has.
         title: The opener's, or else the parser's, if any. Readers get `short_title`.
@@ -127,6 +129,7 @@ class RoomConfig(RoomTerms):
 
     mode: Mode = "poll"
     is_plan: bool = False
+    asks_approval: bool = Field(default=False, exclude_if=lambda asks: not asks)
     question: RoomQuestion
     rule: Rule
     quorum: int = Field(ge=1)

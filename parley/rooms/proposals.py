@@ -3,6 +3,8 @@
 from collections.abc import Collection
 from uuid import UUID
 
+from pydantic import Field
+
 from parley.identity import PersonId
 from parley.options import Facts, Option, make_option, split_lines
 from parley.records import Value
@@ -20,6 +22,7 @@ class Proposal(Value):
         concessions: Who gives up what, in Markdown. The mediators of the project's later debates read it.
         dissent: What stands against it or is still open, in Markdown. Only this changes while the resolution stays.
         picks: The labels of the listed options that it takes. They are for programs, and for finding allergens.
+        diff: The change that a planner's resolution sums up. Twins and people see it, and the plan does not get it.
     """
 
     resolution: Option
@@ -27,6 +30,7 @@ class Proposal(Value):
     concessions: str = ""
     dissent: str = ""
     picks: tuple[str, ...] = ()
+    diff: str = Field(default="", exclude_if=lambda diff: not diff)
 
     def explain(self) -> str:
         """Return the whole explanation in Markdown."""

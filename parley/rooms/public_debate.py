@@ -41,6 +41,7 @@ class ShownProposal(Public):
     headline: str
     decision: str = Field(description="Markdown.")
     explanation: str = Field(description="Reasons, who gives up what, dissent and open points, in Markdown.")
+    diff: str = Field(default="", description="The change that a planner's decision sums up, if any. Plain text.")
     facts: Facts
     fact_lines: tuple[str, ...] = Field(description="The facts in words, with times in your zone.")
     stated_facts: tuple[str, ...] = Field(description="Those `fact_lines` that only repeat a line of the `decision`.")
@@ -83,6 +84,7 @@ class PublicDebate(Public):
     notice: str = Field(description="Why there is no proposal, or why it is not firm. Otherwise empty.")
     has_failed: bool = Field(description="No proposal came about. The organiser can try again.")
     is_under_review: bool = Field(description="It is a planner's proposal that has yet to be put to the people.")
+    asks_approval: bool = Field(default=False, description="A planner has asked whether it may go ahead.")
     impossible: tuple[ImpossibleLine, ...] = Field(description="For the planner who wrote the proposal.")
     agreed: int = Field(description="How many have agreed in person. Their names would show whose veto it is.")
     you: OwnAnswer | None = Field(description="Null unless you take part.")

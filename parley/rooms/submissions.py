@@ -75,13 +75,19 @@ class WordsConfided(Value):
 
 
 class PlanSubmitted(Value):
-    """A planner's proposal, or its next version. It `ends` the lines of the project's plan with these IDs."""
+    """A planner's proposal, or its next version.
+
+    Attributes:
+        ends: The IDs of the lines of the project's plan that it ends.
+        diff: The change that its text sums up, if any.
+    """
 
     kind: Literal["plan"] = "plan"
     person: ClassVar[None] = None
     title: str
     text: str
     ends: tuple[str, ...] = ()
+    diff: str = Field(default="", exclude_if=lambda diff: not diff)
 
 
 class RoomAnswer(Value):

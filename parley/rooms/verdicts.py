@@ -147,6 +147,7 @@ class Draft(Value):
         is_proposal: It comes from a debate, whose mediator may be told what speaks against it.
         may_strike: The mediator wrote it in sight of the notes, and no person has seen it.
         picks: The labels of the listed options that the proposal takes.
+        diff: The change that a planner's proposal sums up.
         confided: What the twin's own person has written to the mediator in this room.
     """
 
@@ -155,6 +156,7 @@ class Draft(Value):
     is_proposal: bool = False
     may_strike: bool = False
     picks: tuple[str, ...] = ()
+    diff: str = ""
     confided: tuple[str, ...] = ()
 
 

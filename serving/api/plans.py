@@ -1,7 +1,7 @@
 """A planner's proposal: submit it to the twins, revise it, and put it to the people. Closing its room adopts it."""
 
 from functools import partial
-from typing import Self
+from typing import ClassVar, Self
 
 from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 
@@ -85,6 +85,7 @@ class PlanIn(PlanTextIn):
     model_config = ConfigDict(
         json_schema_extra={"examples": [{"project": "bbq", "title": "Barbecue", "items": [{"label": "Grilled corn"}]}]}
     )
+    asks_approval: ClassVar[bool] = False
     project: ProjectId
     participants: list[PersonId] = Field([], max_length=MAX_PARTICIPANTS, description="Defaults to all members.")
 
@@ -107,13 +108,18 @@ async def submit_plan(services: Services, access: Access, body: PlanIn, idempote
     GET /rooms/{id} has their `objections` and the `impossible` lines. Without an LLM: 409.
     Repeating a request with the same `Idempotency-Key` returns the same room.
     """
+    return present_opened(await open_plan(body, services, access, idempotency_key))
+
+
+async def open_plan(body: PlanIn, services: Services, access: Access, key: str | None) -> RoomConfig:
+    """Open the room of a planner's proposal, once per idempotency `key`. Raises RequestError (400, 404, 409, 422)."""
     if services.adapters.model is None:
         advice = "Open a poll on its points instead: POST /rooms."
         raise RequestError("Checking a proposal needs an LLM, and this server has none.", 409, advice)
 
     plan = body.to_submission()
     configure = partial(_configure_plan, body, services, access)
-    return present_opened(await create_room(body, configure, services, access, idempotency_key, plan=plan))
+    return await create_room(body, configure, services, access, key, plan=plan)
 
 
 @route("PUT /rooms/{id}/plan", status=202, errors=[404, 409], core=True)
@@ -159,4 +165,4 @@ async def _configure_plan(body: PlanIn, services: Services, access: Access, room
     await require_endable(body.project, body.ends, people, services)
     request = request.replace(mode="debate", timezone=await find_zone(access.caller.person, services))
     config = await configure_room(room, request, PlanParser(), services)
-    return config.replace(is_plan=True, read_by="planner")
+    return config.replace(is_plan=True, asks_approval=body.asks_approval, read_by="planner")

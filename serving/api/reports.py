@@ -23,6 +23,8 @@ from serving.auth.access import Access
 from serving.auth.rules import in_room
 from serving.services import Services
 
+Approval = Literal["go", "wait", "stop"]
+
 _MAX_MESSAGES = 50
 _ENDED = "A later decision has ended some or all of this."
 _IN_DOUBT = "It may conflict with one of their hard limits, so `no` is a veto."
@@ -93,6 +95,9 @@ class RoomReport(Public):
     mode: Mode
     status: Literal[RoomStatus, "counting"] = Field(description="`counting`: the twins are at work, so read it again.")
     result: str = Field(description="The decision or what leads, and how firm it is, in words.")
+    answer: Approval | None = Field(default=None, description="To a planner's request for approval, as things stand.")
+    advice: str = Field(default="", description="Why that is the `answer`, and what the planner is to do.")
+    challenged_in: str | None = Field(default=None, description="The open room in which its decision is challenged.")
     outcome: Outcome | None = Field(default=None, description="Set once the room has closed.")
     winner: str | None = Field(default=None, description="The label of what has won or, in a poll, leads.")
     provisional: bool = Field(default=False, description="It may not be possible for somebody.")
@@ -153,6 +158,7 @@ def _report_room(state: RoomState) -> RoomReport:
         status="counting" if state.progress.text else state.status,
         result=join_sentences(state.record.headline, state.record.count, _ENDED if state.follow_up.ended else ""),
         ended=state.follow_up.ended,
+        challenged_in=state.follow_up.challenged_in,
         ends=state.poll.ends if state.poll else (),
         ends_heading=state.poll.ends_heading if state.poll else "",
         winner=state.winner,
@@ -185,7 +191,31 @@ def _report_room(state: RoomState) -> RoomReport:
             has_failed=debate.has_failed,
             next_pass_at=state.progress.next_pass_at,
         )
+    if debate and debate.asks_approval:
+        answer, advice = _answer_request(report)
+        report = report.replace(answer=answer, advice=advice)
     return report
+
+
+def _answer_request(room: RoomReport) -> tuple[Approval, str]:
+    """Return the answer to a request for approval, and what to do about it."""
+    if room.ended:
+        return "stop", "A challenge or a later decision has ended this. Undo what is `ended`, and read the plan."
+    if room.challenged_in:
+        return "go", "It holds, but is being challenged. Build nothing more on it, and read this room again later."
+    if room.outcome == "decided":
+        return "go", "It is in the plan. Go ahead."
+    if room.status == "cancelled":
+        return "stop", "It was withdrawn. Do not do it."
+    if room.status == "closed":
+        return "stop", "People did not agree to it. Do not do it."
+    if room.status != "counting" and not room.is_under_review:
+        return "wait", "People have until `closes_at` to answer. Do other work, and read this room again later."
+    if room.status == "counting" or not (room.proposal or room.has_failed):
+        return "wait", "The twins are still checking it. Read this room again shortly. Do not ask anew."
+    if room.proposal is None:
+        return "stop", "It could not be checked, and nobody was asked. Ask anew later."
+    return "stop", "It is not possible or not wanted, and nobody was asked. Drop it, or change it and ask anew."
 
 
 def _report_message(message: PublicMessage) -> ReportedMessage:

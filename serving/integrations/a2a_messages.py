@@ -21,6 +21,7 @@ from serving.integrations.agent_tool import ToolCall
 from serving.integrations.roles import get_tool
 
 _STARTS_TASK = ("open_room", "submit_proposal")
+_REPEAT_THEIR_ANSWER = ("tell_twin", "request_approval")
 
 
 async def handle_message(message: Message, call: ToolCall) -> Task | Message:
@@ -37,7 +38,7 @@ async def handle_message(message: Message, call: ToolCall) -> Task | Message:
     tool = get_tool(skill, call.access.caller)
     call = replace(call, key=key)
     arguments = tool.parse_arguments(values)
-    if tool.effect == "reads" or skill == "tell_twin":  # a twin repeats its stored answer
+    if tool.effect == "reads" or skill in _REPEAT_THEIR_ANSWER:
         return _build_reply(message, key, await tool.run(arguments, call))
 
     receipts = call.services.receipts

@@ -19,7 +19,7 @@ from serving.services import Services
 
 type Json = dict[str, Any]
 
-_KEY = (str | None, Field(None, max_length=200, description="A repeated call with this key acts once."))
+_KEY = (str | None, Field(None, max_length=200, description="Makes a retry safe."))
 _PERSON = (PersonId | None, Field(None, description="Your person. Needed only on a server without sign-in."))
 _EMPTY: tuple[object, ...] = (None, "", [], {})
 _FORMATS = {"date": "YYYY-MM-DD", "date-time": "ISO 8601, with its UTC offset"}

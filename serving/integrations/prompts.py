@@ -6,7 +6,10 @@ INSTRUCTIONS = (
 )
 """What every calling agent reads, from the MCP server or the A2A agent card."""
 
-PLANNER_STEPS = "To add to a project's plan or change it: list_projects, get_brief, ask_twins and submit_proposal."
+PLANNER_STEPS = (
+    "As a planner: get_plan first, and request_approval as you work. "
+    "For a larger change: get_brief, ask_twins and submit_proposal."
+)
 """Follows the instructions for a planner."""
 
 ASSISTANT_STEPS = (

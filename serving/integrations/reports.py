@@ -78,8 +78,8 @@ def report_opened_room(room: RoomOut) -> Json:
 
 
 def shorten_room(room: RoomReport) -> Json:
-    """Return a room's report without its empty fields."""
-    return _drop_empty(room.model_dump(mode="json"))
+    """Return a room's report without its empty fields. A diff is long, so only who takes part gets it."""
+    return _drop_empty(room.model_dump(mode="json", exclude=None if room.you else {"proposal": {"diff"}}))
 
 
 def report_review(room: RoomReport) -> Json:
@@ -87,6 +87,8 @@ def report_review(room: RoomReport) -> Json:
 
     Any other room is reported in full.
     """
+    if room.answer:
+        return report_approval(room)
     if room.status == "counting":  # The rest may still be about the version before.
         return {"room_id": room.room_id, "status": room.status}
     if room.proposal is None or room.proposal.author != "planner":
@@ -106,6 +108,16 @@ def report_review(room: RoomReport) -> Json:
     read = {"id", "version", "fact_lines", "ends", "is_vetoed", "is_provisional"}
     proposal = room.proposal.model_dump(mode="json", include=read)
     return _drop_empty(room.model_dump(mode="json", include=fields) | {"proposal": proposal})
+
+
+def report_approval(room: RoomReport) -> Json:
+    """Report the answer to a request for approval, and what a planner needs in order to act on it."""
+    fields = {"answer", "advice", "room_id", "provisional", "challenged_in", "ended"}
+    if room.status != "counting":  # These may still be about the version before.
+        fields |= {"impossible", "objections"}
+    if room.answer == "wait":
+        fields.add("closes_at")
+    return _drop_empty(room.model_dump(mode="json", include=fields))
 
 
 def report_reply(reply: ChatOut) -> Json:

@@ -11,6 +11,7 @@ from parley.errors import RequestError, ServerError
 from parley.identity import PersonId
 from parley.rooms.public_poll import Answer
 from serving.api import (
+    approvals,
     chat,
     messages,
     notifications,
@@ -207,7 +208,7 @@ COMMON_TOOLS = {
         "Get the plan's relevant lines, and members' views, skills and hours. It omits private needs.",
         ["project", "topic"],
         reports.report_brief,
-        hints={"topic": "What you are planning."},
+        hints={"topic": ""},
         id="project",
     ),
     "ask_twins": AgentTool(
@@ -236,8 +237,8 @@ COMMON_TOOLS = {
             "lists.kind": "`tasks` are all shared out.",
             "lists.options": "With times and prices, or a task's hours and due date. By default, twins add some.",
             "lists.picks": "How many of the best to take.",
-            "period": "When it may take place, or tasks be done.",
-            "mode": "A debate ends in one proposal. By default, whichever fits.",
+            "period": "When it may take place.",
+            "mode": "A debate ends in one proposal.",
             "wait_for_people": "Otherwise the twins decide at once.",
             "closes_at": "",
             "secret": "Show nobody's vote.",
@@ -247,17 +248,9 @@ COMMON_TOOLS = {
     "get_room": AgentTool(
         _read_room,
         "reads",
-        "Get a room's conversation, proposal and result. While `counting`, call again. Do nothing irreversible "
+        "Get a room's debate and result. While `counting`, call again. Do nothing irreversible "
         "while it is `open` or `provisional`. A `best_guess` may change.",
         ["room_id", "person"],
-    ),
-    "close_room": AgentTool(
-        _close_room,
-        "replaces",
-        "Decide now, with twins standing in for people. This adopts a proposal that has a majority and no veto, "
-        "and books its times.",
-        ["room_id", "proposal"],
-        hints={"proposal": "In a debate, give the `id` of the one that you read."},
     ),
     "cancel_room": AgentTool(
         changes.cancel_room,
@@ -269,15 +262,24 @@ COMMON_TOOLS = {
 """For every agent."""
 
 PLANNER_TOOLS = {
+    "request_approval": AgentTool(
+        approvals.request_approval,
+        "adds",
+        "Ask before doing what a member might mind, unless the plan settles it. `go`: do it. `wait`: do other work; "
+        "get_room has the `answer` later. `stop`: drop it, or change it and ask anew.",
+        ["project", "intention", "diff", "idempotency_key"],
+        reports.report_approval,
+        hints={"intention": "In plain words, with any cost.", "diff": "The change that it sums up."},
+    ),
     "submit_proposal": AgentTool(
         _submit_proposal,
         "adds",
-        "Have the twins check your proposal. Nobody is told or bound yet. Returns any `objections` and `impossible` "
-        "lines; if still `counting`, call get_room. Then revise_proposal or put_to_people.",
+        "Have the twins check a draft, of which nobody is told yet. Then revise_proposal or put_to_people. While "
+        "`counting`, call get_room.",
         ["project", "title", "text", "ends", "participants", "idempotency_key"],
         reports.report_review,
         hints={
-            "title": "Its subject.",
+            "title": "",
             "text": "One point on a line, with its times, prices, owners and hours.",
             "ends": "IDs of the plan's lines to end.",
         },
@@ -384,6 +386,14 @@ ASSISTANT_TOOLS = {
         "Pass on that your person leaves a room to their twin, whatever leads. Only if they say so.",
         ["room_id", "person"],
         reports.report_response,
+    ),
+    "close_room": AgentTool(
+        _close_room,
+        "replaces",
+        "Decide now, with twins standing in for people. This adopts a proposal that has a majority and no veto, "
+        "and books its times.",
+        ["room_id", "proposal"],
+        hints={"proposal": "In a debate, give the `id` of the one that you read."},
     ),
     "reopen_room": AgentTool(
         changes.reopen_room,

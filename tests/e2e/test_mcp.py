@@ -108,8 +108,8 @@ async def test_gemini_plans_until_the_twins_accept(server: RunningServer, client
         impossible.extend(line["text"] for line in read_last_result()["impossible"])
         yield CallReply("revise_proposal", room | {"title": "Picnic", "text": "- Corn"})
         yield from read(room)
-        yield CallReply("close_room", room)
-        yield from read(room)
+        yield CallReply("put_to_people", room)
+        agree_all(client, room["room_id"])
         yield RawReply("Done.")
 
     impossible: list[str] = []

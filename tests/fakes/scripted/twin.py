@@ -73,7 +73,7 @@ def _find_choices(data: Json, label: str) -> list[int]:
 def _judge_option(data: Json, option: Json) -> Json:
     """Rate a listed option by its words, and a proposal by its headline, which is fine unless a wish is against it.
 
-    A limit is broken by any line that names it.
+    A limit is broken by any line that names it. A diff counts as part of the first.
     """
     lines = option["lines"]
     is_listed = "list" in option
@@ -82,7 +82,7 @@ def _judge_option(data: Json, option: Json) -> Json:
         lines = {number: f"{line} {_add_world_knowledge(line)}" for number, line in lines.items()}
 
     broken: dict[int, list[int]] = {}
-    for number, line in lines.items():
+    for number, line in (lines | {"1": f"{lines['1']} {data.get('diff', '')}"}).items():
         for limit in _find_broken(data, line):
             broken.setdefault(limit, []).append(int(number))
 

@@ -1,0 +1,176 @@
+"""A planner's request for approval, over HTTP, MCP and A2A. All LLMs' answers are scripted."""
+
+import json
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import dataclass
+from threading import Event
+from uuid import uuid4
+
+import httpx
+import pytest
+
+from parley.client import Client, Problem
+from serving.auth.tokens import issue_local_token
+from tests.e2e.mcp_client import call_tool, connect_mcp
+from tests.e2e.server import ApiClient, RunningServer, wait_for
+from tests.fakes.scripted import Scenario, ScriptedEndpoint
+from tests.patience import PATIENCE_S
+
+FILES = {"helen": {"h.md": "I am allergic to peanuts."}, "sam": {"s.md": "I hate cruises. I love hiking."}}
+SMALL = "Sort the menu by course."
+LARGE = "Rename the club."
+SURE = Scenario(content={SMALL: 95, f"Helen: {LARGE}": 95})
+
+
+@dataclass
+class Club:
+    """A project with a planner, in which both members let their twins settle small things."""
+
+    id: str
+    helen: str
+    sam: str
+    token: str
+    planner: Client
+
+
+@pytest.fixture
+def club(server: RunningServer, client: ApiClient, llm: ScriptedEndpoint) -> Iterator[Club]:
+    id = f"club{uuid4().hex[:8]}"
+    helen, sam = client.create_group(id, FILES, opted_in=True)
+    for person in (helen, sam):
+        client.api.change_disclosure(person, id, mode="settle_for_me")
+    client.api.change_project(id, planners={"bot": True})
+    client.wait_for_jobs()
+    llm.reset()
+    llm.play(SURE)
+    token = issue_local_token(server.state, "bot", plans=[id])
+    with ApiClient.at(server.url, token).api as planner:
+        yield Club(id, helen, sam, token, planner)
+
+
+def ask(club: Club, intention: str, diff: str = "") -> str:
+    """Request approval, and return the room's ID once its check has ended."""
+    room = club.planner.request_approval(project=club.id, intention=intention, diff=diff).room_id
+    club.planner.wait_for_result(room)
+    return room
+
+
+def count_calls(llm: ScriptedEndpoint, words: str) -> Counter[str | None]:
+    return Counter(call.schema for call in llm.calls if words in call.prompt)
+
+
+def list_notices(client: ApiClient, person: str, room: str) -> list[str]:
+    return [notice.kind for notice in client.api.list_notifications(person).notifications if notice.room_id == room]
+
+
+def test_what_all_twins_settle_is_a_go_and_the_plan_gets_no_diff(
+    client: ApiClient, llm: ScriptedEndpoint, club: Club
+) -> None:
+    request = {"project": club.id, "intention": SMALL, "diff": "+ order = by_course", "idempotency_key": "1"}
+    report = club.planner.request_approval(**request)
+    assert (report.answer, report.outcome) == ("go", "decided")
+    assert count_calls(llm, "by_course") == count_calls(llm, SMALL) == {"WrittenFacts": 1, "Judgements": 2}
+
+    [decision] = client.api.get_plan(club.id).decisions
+    assert [line.text for line in decision.lines] == [SMALL]
+    assert club.planner.request_approval(**request).room_id == report.room_id
+    assert club.planner.request_approval(**request | {"diff": "+ peanuts"}).answer == "stop"
+
+
+def test_a_wait_becomes_a_go_once_people_agree(client: ApiClient, llm: ScriptedEndpoint, club: Club) -> None:
+    room = ask(club, LARGE, "+ name = Ramblers")
+    report = club.planner.get_room(room)
+    assert (report.answer, bool(report.closes_at), client.api.get_plan(club.id).decisions) == ("wait", True, [])
+    assert count_calls(llm, LARGE) == {"WrittenFacts": 1, "Judgements": 2}
+    wait_for(lambda: "proposed" in list_notices(client, club.sam, room), "Sam is asked")
+    assert client.api.get_room(room, person=club.sam).proposal.diff == "+ name = Ramblers"
+
+    client.api.agree(room, club.sam, proposal=report.proposal.id)
+    assert club.planner.get_room(room, wait_s=50).answer == "go"
+
+
+def test_a_wait_becomes_a_stop_if_it_is_refused_or_withdrawn(client: ApiClient, club: Club) -> None:
+    refused, withdrawn = ask(club, LARGE), ask(club, LARGE)
+    client.api.object_to_proposal(refused, club.sam, text="We keep our name.")
+    report = club.planner.get_room(refused, wait_s=50)
+    assert (report.answer, [said.text for said in report.objections]) == ("wait", ["We keep our name."])
+    client.api.close_room(refused, proposal=report.proposal.id)
+    club.planner.change_room(withdrawn, cancelled=True)
+    assert [club.planner.get_room(room, wait_s=50).answer for room in (refused, withdrawn)] == ["stop", "stop"]
+
+
+def test_a_limit_that_only_the_diff_breaks_stops_it_until_it_is_revised(client: ApiClient, club: Club) -> None:
+    room = ask(club, "Add a starter.", "+ Satay with peanuts")
+    report = club.planner.get_room(room)
+    assert (report.answer, [line.kind for line in report.impossible]) == ("stop", ["food"])
+    assert "llergic" not in report.model_dump_json()
+    assert report.is_under_review
+    later = ask(club, LARGE)
+    wait_for(lambda: list_notices(client, club.sam, later), "Sam hears of a later room")
+    assert list_notices(client, club.helen, room) == list_notices(client, club.sam, room) == []
+
+    club.planner.revise_plan(room, title="The menu", text=SMALL)
+    assert club.planner.get_room(room, wait_s=50).answer == "go"
+
+
+def test_a_twins_objection_stops_it_for_good(client: ApiClient, llm: ScriptedEndpoint, club: Club) -> None:
+    room = ask(club, "Advertise a cruise.")
+    report = club.planner.get_room(room)
+    assert (report.answer, [said.text for said in report.objections]) == ("stop", ["I object. I hate cruises."])
+    calls = count_calls(llm, "Advertise a cruise.")
+    assert (calls.pop("WrittenFacts"), calls.pop("Judgements"), [*calls.values()]) == (1, 2, [1, 1])
+
+    llm.play(Scenario(answers={"Judgements": {"judgements": [{"options": [1], "rating": 5, "sure": 99}]}}))
+    client.api.request_pass(room)
+    report = club.planner.get_room(room, wait_s=50)
+    assert (report.answer, report.is_under_review) == ("stop", True)
+    assert count_calls(llm, "Advertise a cruise.")["Judgements"] > 2
+
+
+def test_people_are_asked_although_the_check_outlasts_the_request(
+    client: ApiClient, llm: ScriptedEndpoint, club: Club
+) -> None:
+    may_answer = Event()
+    llm.play(Scenario(answers={"WrittenFacts": lambda _: {} if may_answer.wait(PATIENCE_S) else None}))
+    report = club.planner.request_approval(project=club.id, intention=LARGE, wait_s=0)
+    assert (report.answer, report.status) == ("wait", "counting")
+    may_answer.set()
+    wait_for(lambda: "proposed" in list_notices(client, club.sam, report.room_id), "Sam is asked")
+
+
+def test_a_challenge_is_reported_and_can_undo_a_go(client: ApiClient, club: Club) -> None:
+    room = ask(club, SMALL)
+    challenge = client.api.challenge_decision(club.id, room, person=club.sam, text="I want it by price.").room_id
+    report = club.planner.get_room(room)
+    assert (report.answer, report.challenged_in) == ("go", challenge)
+    assert "challenged" in report.advice
+
+    client.api.close_room(challenge, proposal=client.api.wait_for_result(challenge).debate.proposal.id)
+    client.api.wait_for_result(challenge)
+    report = club.planner.get_room(room)
+    assert (report.answer, [line.text for line in report.ended]) == ("stop", [SMALL])
+
+
+@pytest.mark.parametrize(("body", "advice"), [({"intention": " "}, "in words"), ({"diff": "+" * 20_001}, "20000")])
+def test_a_bad_request_says_what_to_do(client: ApiClient, body: dict[str, str], advice: str) -> None:
+    with pytest.raises(Problem, match=advice):
+        client.api.request_approval(**{"project": "any", "intention": SMALL} | body)
+
+
+async def test_it_is_one_tool_over_mcp_and_a2a(server: RunningServer, client: ApiClient, club: Club) -> None:
+    async with connect_mcp(server, club.token) as planner:
+        waiting = await call_tool(planner, "request_approval", project=club.id, intention=LARGE, diff="+ Ramblers")
+        assert (waiting["answer"], waiting.keys()) == ("wait", {"answer", "advice", "room_id", "closes_at"})
+        report = await call_tool(planner, "get_room", room_id=waiting["room_id"])
+        assert "Ramblers" not in json.dumps(report)
+        client.api.agree(waiting["room_id"], club.sam, proposal=report["proposal"]["id"])
+        assert (await call_tool(planner, "get_room", room_id=waiting["room_id"]))["answer"] == "go"
+
+    part = {"data": {"skill": "request_approval", "project": club.id, "intention": SMALL}}
+    message = {"messageId": club.id, "role": "ROLE_USER", "parts": [part]}
+    call = {"jsonrpc": "2.0", "id": 1, "method": "SendMessage", "params": {"message": message}}
+    headers = {"Authorization": f"Bearer {club.token}", "A2A-Version": "1.0"}
+    async with httpx.AsyncClient(base_url=server.url, headers=headers, timeout=PATIENCE_S, trust_env=False) as http:
+        first, again = [(await http.post("/a2a", json=call)).json()["result"]["message"]["parts"] for _ in range(2)]
+    assert (first[0]["data"]["answer"], again) == ("go", first)
