@@ -294,6 +294,32 @@ def corrections(
 
 
 @register
+def delegation(
+    data: Annotated[
+        Path | None,
+        Option(exists=True, help="Teams as JSON, or a folder of real opinions as JSON lines. Default: invented teams."),
+    ] = None,
+    statements: Annotated[int, Option(min=1, help="The most statements for each real person.")] = 5,
+    records: Annotated[Path, Option(help="Keeps each twin's answers and LLM responses.")] = Path("out/delegation"),
+    role: Roles = None,
+) -> Benchmark:
+    """Count at each threshold how much twins settle, and how much of that their people mind. It needs an LLM.
+
+    Nobody is asked after a go, which all twins have settled, or after a stop. `unsettled` also counts the people
+    whose twins did not settle a stopped decision. `minded` is of the `settled` answers, with its 95 % interval.
+    A real person has minded a statement if they rated it below a half.
+
+    The roles are files, mediator, sealed, twins and people. --limit sets the decisions of each team, or the people of
+    each file (45).
+    """
+    from evals.delegation import TEAMS, runner
+    from evals.negotiation.scoring import print_by_metric
+
+    options = {"statements": statements, "records": records, "roles": role or []}
+    return Benchmark(runner.run, data or TEAMS, print_by_metric, options)
+
+
+@register
 def amendments(
     data: Annotated[Path | None, Option(help="The team and its questions, as YAML. Default: the bundled one.")] = None,
     records: Annotated[Path, Option(help="Keeps the decisions, the plan and its faults.")] = Path("out/amendments"),

@@ -10,6 +10,17 @@ disputes:
     - {label: "Records of disputes, graded out of 10", family: mean, shows: "{grade:.1f}"}
     - {label: "  decided correctly", family: mean, shows: "{decision_right:.0%}"}
 
+delegation:
+  command: delegation --limit {size}
+  size: 20
+  sample: 2
+  usage: [36, 69000, 800]
+  note: The teams are invented, and your model also plays their people. For real people, see `delegation --help`.
+  rows:
+    - {label: "Decisions that twins settle alone, at 85 %", family: at 85, shows: "{go} of {decisions}"}
+    - {label: "  people asked per decision, of four", family: at 85, shows: "{asked_per_decision:.1f}"}
+    - {label: "  settled answers that were minded", family: at 85, shows: "{minded} of {settled}"}
+
 limits:
   command: limits --with-model --split test --limit {size}
   size: 25

@@ -111,12 +111,17 @@ class Cast:
         return _TwinPlayer(partial(self.play, calls=calls))
 
     async def create_twin(
-        self, person: Author, files: dict[str, bytes], now: datetime, calls: list[str]
+        self, person: Author, files: dict[str, bytes], now: datetime, calls: list[str], **changes: int
     ) -> VolatileTwin:
-        """Return a twin for which the role `files` has read these files. It lists its own `calls`. Raises LlmError."""
+        """Return a twin for which the role `files` has read these files. It lists its own `calls`. Raises LlmError.
+
+        Args:
+            changes: To the settings of rooms, such as a threshold.
+        """
         embedder = load_embedder(self._default)
-        clock = self.stop_clock(now).clock
-        twin = await VolatileTwin(person, embedder, clock, self.play_twin(calls), rooms=self._default.room).activate()
+        settings = self.stop_clock(now, **changes)
+        clock = settings.clock
+        twin = await VolatileTwin(person, embedder, clock, self.play_twin(calls), rooms=settings.room).activate()
         if not files:
             return twin
 
