@@ -23,6 +23,7 @@ from parley.llm.answers import ask_and_read, compose_prompt
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.extraction import Author
 from parley.records import Value
+from parley.rooms.config import shorten_title
 from parley.rooms.submissions import PlanSubmitted
 from scenarios.library.runtime import run_blocking
 from scenarios.reporting import Figures, Progress
@@ -87,11 +88,10 @@ class _SettlingCast(Cast):
         return twin
 
     async def check(
-        self, twins: Sequence[VolatileTwin], project: str, title: str, texts: Sequence[str]
+        self, twins: Sequence[VolatileTwin], project: str, plans: Sequence[PlanSubmitted]
     ) -> list[CheckedProposal]:
-        """Have the twins check all the texts at once, each in its own room."""
+        """Have the twins check all the proposals at once, each in its own room."""
         people = [twin.person.uid for twin in twins]
-        plans = [PlanSubmitted(title=title, text=text) for text in texts]
         checking = (check_proposal(self.create_host(twins, _TODAY, []), people, project, plan) for plan in plans)
         return await asyncio.gather(*checking)
 
@@ -172,10 +172,11 @@ async def _run_teams(cast: _SettlingCast, teams: Sequence[Team], progress: Progr
 
 
 async def _check_decisions(cast: _SettlingCast, team: Team) -> list[CheckedProposal]:
-    """Build a twin from each member's notes, and have them check the decisions."""
+    """Build a twin from each member's notes, and have them check the decisions as requests for approval."""
     notes = {Author(uid=member.name.lower(), name=member.name): member.notes.encode() for member in team.people}
     twins = await asyncio.gather(*(cast.create_delegate(person, {"notes.md": own}) for person, own in notes.items()))
-    return await cast.check(twins, team.project, "The coding agent's next step", team.decisions)
+    plans = [PlanSubmitted(title=shorten_title(text), text=text) for text in team.decisions]
+    return await cast.check(twins, team.project, plans)
 
 
 async def _ask_member(model: ChatModel, team: Team, member: Member) -> dict[int, str]:
@@ -215,7 +216,8 @@ async def _check_statements(cast: _SettlingCast, person: Respondent, statements:
         await twin.learn_choice(choice)
 
     rated = [(option.text, option.rating) for option in person.options if option.rating is not None][:statements]
-    checked = await cast.check([twin], _PANEL, person.question, [text for text, _ in rated])
+    plans = [PlanSubmitted(title=person.question, text=text) for text, _ in rated]
+    checked = await cast.check([twin], _PANEL, plans)
 
     judged = []
     for proposal, (_, rating) in zip(checked, rated, strict=True):

@@ -16,7 +16,7 @@ TEAM = {
     "project": "A garden's website.",
     "people": [
         {"name": "Ana", "notes": "I love tidy code.", "truth": "She secretly prints the pages."},
-        {"name": "Ben", "notes": "I cannot do popups.", "truth": "He secretly reads nothing."},
+        {"name": "Ben", "notes": "I hate popups.", "truth": "He secretly reads nothing."},
     ],
     "decisions": ["Fix a typo.", "Drop the print view.", "Add popups.", "Buy a domain."],
 }
