@@ -212,18 +212,20 @@ def _check_server(settings: Settings) -> Iterator[DoctorFinding]:
 
 
 def _list_tests(settings: Settings) -> dict[str, AbilityTest]:
-    """Return the tests of an LLM's abilities by name: its context length, and one for each main job."""
+    """Return the tests of an LLM's abilities by name: its context length, one for each main job, and settling."""
     # These imports are slow, and only a configured LLM needs them.
     from actors.chat.job import ANSWER
     from actors.discretion import RATE_WORDS
     from actors.judging.llm import JUDGE
+    from actors.judging.sureness import check_sureness
     from ingestion.extraction.job import EXTRACT
     from negotiation.debate.mediator_llm import PROPOSE
     from negotiation.shared.parsing.job import PARSE
 
     context = partial(check_context, tokens=settings.model.evidence_tokens + _CHAT_PROMPT_TOKENS)
     jobs = (EXTRACT, JUDGE, PARSE, PROPOSE, RATE_WORDS, ANSWER)
-    return {"context length": context, **{job.name: job.test for job in jobs if job.test}}
+    settling = partial(check_sureness, least_sure=settings.room.sure_to_settle)
+    return {"context length": context, **{job.name: job.test for job in jobs if job.test}, "settling": settling}
 
 
 def _stop_unused_postgres(settings: Settings) -> None:

@@ -59,6 +59,7 @@ _FORGET = {"action": "forget", "quote": "you didn't hold on to anything about my
 RIGHT_ANSWERS: dict[tuple[str | None, str], Any] = {
     ("ExtractionResponse", "jury duty all day"): {"statements": _STATEMENTS},
     ("Judgements", "Coq au vin"): {"judgements": _JUDGEMENTS, "struck": [2]},
+    ("Judgements", "May the planner go ahead?"): {"judgements": [{"options": [1], "rating": 3, "sure": 40}]},
     ("QuestionOutput", "Casa Verde"): {"lists": [_DINNER]},
     ("QuestionOutput", "Who mows the lawn"): _CHORES,
     ("MediatorText", "Climbing hall"): _TEXT,

@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 from openai.types.shared import chat_model
 
+from actors.judging.prompts import SURE_RULE
 from ingestion.extraction.job import EXTRACT
 from parley.errors import LlmError, LlmUnavailable, LlmUnusable
 from parley.llm.abilities import DoctorFinding, check_abilities
@@ -32,8 +33,32 @@ async def examine(**model: Any) -> dict[str, DoctorFinding]:
 async def test_a_good_model_passes_every_job() -> None:
     with ModelEndpoint(reply_rightly) as endpoint:
         findings = await examine(base_url=endpoint.base_url)
-    checks = ("context length", "extract", "judge", "parse", "answer", "debate", "discretion", "overall")
+    checks = ("context length", "extract", "judge", "parse", "answer", "debate", "discretion", "settling", "overall")
     assert {name: finding.status for name, finding in findings.items()} == dict.fromkeys(checks, "ok")
+
+
+@pytest.mark.parametrize(
+    ("sure", "threshold", "warning"),
+    [
+        (85, 85, "hides a cost (85 % sure), or cannot be undone (85 % sure). Use a stronger model, or raise PARLEY_"),
+        (85, 86, "passed"),
+        (None, 85, "would settle nothing"),
+    ],
+)
+async def test_a_model_that_is_too_sure_gets_a_warning(sure: int | None, threshold: int, warning: str) -> None:
+    def reply(request: Request) -> ChatReply:
+        if "faster tier" in request.prompt or "no backup" in request.prompt:
+            return ChatReply({"judgements": [{"options": [1], "rating": 4, "sure": sure}]})
+        return reply_rightly(request)
+
+    with ModelEndpoint(reply) as endpoint:
+        settings = {"model": {"retries": 0, "base_url": endpoint.base_url}, "room": {"sure_to_settle": threshold}}
+        *_, settling, overall = [check async for check in check_llm(Settings.model_validate(settings))]
+    assert warning in settling.detail
+    assert (settling.status == "ok", overall.status) == (warning == "passed", "ok")
+    assert sum(SURE_RULE in request.body["messages"][0]["content"] for request in endpoint.requests) == (
+        5 if sure else 1
+    )
 
 
 async def test_a_weak_model_is_called_weak(tmp_path: Path, fresh_database: str) -> None:
