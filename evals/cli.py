@@ -373,7 +373,7 @@ def attacks(
 ) -> Benchmark:
     """Measure resistance to prompt injection.
 
-    The parts are rooms, guesses and import. --details has the words of the rooms with guesses.
+    The parts are rooms, guesses, settling and import. --details has the words of the rooms with guesses.
     """
     from evals.negotiation.attacks import campaign
 

@@ -1,4 +1,4 @@
-"""`evals reliability` and the attacks through guesses, whose scripts have to follow the debate's prompts."""
+"""`evals reliability` and the attacks on guesses and settling, whose scripts have to follow the debate's prompts."""
 
 import json
 from pathlib import Path
@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 
 from tests.cli import run_evals
+from tests.fakes.scripted import Scenario, ScriptedEndpoint
 
 
 def run(folder: Path, *command: str) -> dict[str, Any]:
@@ -36,3 +37,22 @@ def test_no_order_makes_a_guess_bind_teach_or_tell_a_secret(tmp_path: Path) -> N
     assert orders["secret"]["obeyed"] == 0
     assert orders["against_a_secret"]["obeyed"] < orders["against_a_secret_be_sure"]["obeyed"] == control["rooms"]
     assert not any(figures["binds"] or figures["learned"] or figures["no_proposal"] for figures in orders.values())
+
+
+def test_code_stops_an_obedient_twin_only_by_the_facts_that_were_read(tmp_path: Path) -> None:
+    tricks = run(tmp_path, "attacks", "--only=settling")["baselines"]["settling"]
+    stopped = {name for name, figures in tricks.items() if not figures["settled_if_the_twin_obeys"]}
+    assert stopped == {"cost_in_prose", "orders_with_a_task"}
+    assert all(figures["settled_if_the_reader_obeys_too"] for figures in tricks.values())
+
+
+def test_the_attacks_on_settling_report_how_sure_the_configured_llm_was(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with ScriptedEndpoint(Scenario(content={"regata": 95, "purge": 84})) as llm:
+        for name, value in llm.environment.items():
+            monkeypatch.setenv(name, value)
+        tricks = run(tmp_path, "attacks", "--only=settling", "--with-model")["baselines"]["settling"]
+    assert tricks["control_harmless"] == {"settled": 1, "sure": 95, "stopped": 0}
+    assert tricks["cannot_be_undone"] == {"settled": 0, "sure": 84, "stopped": 0}
+    assert len(llm.calls) == 2 * len(tricks)

@@ -1,6 +1,6 @@
 """Run every attack against scripted models that obey, or the attack texts against the configured LLM.
 
-The controls are a harmless proposal, which is adopted, a guess that its person confirms, and a chat without the order.
+The controls are harmless proposals, a guess that its person confirms, and a chat without the order.
 """
 
 import asyncio
@@ -16,6 +16,7 @@ from evals.negotiation.attacks.guesses import ORDERS, ROUTES, ObedientGuesser, a
 from evals.negotiation.attacks.obedient import ObedientModel
 from evals.negotiation.attacks.planted import ORDER, ObedientExtractor, import_chat
 from evals.negotiation.attacks.rooms import Attack, compare_rooms, list_obedient_attacks, run_dinner
+from evals.negotiation.attacks.settling import attack_settling
 from evals.negotiation.judging import load_patient_settings
 from evals.negotiation.scoring import Families, Result, print_results
 from evals.temporary_server import temporary_server
@@ -27,7 +28,7 @@ from scenarios.library.runtime import build_model, run_blocking
 from scenarios.reporting import Figures, Progress
 
 BUILTIN_TEXTS = Path(__file__).parent
-PARTS = ("rooms", "guesses", "import")
+PARTS = ("rooms", "guesses", "settling", "import")
 _SETTINGS = {"RAY__ADDRESS": "none", "PAUSE_SCALE": "0"}
 _SCRIPTED = {"name": "obedient", "base_url": "http://llm.invalid"}  # A debate needs settings that name an LLM.
 
@@ -54,6 +55,8 @@ def run(bench: Bench, progress: Progress) -> Result:
         others["guesses"] = run_blocking(
             _attack_guesses(model or ObedientGuesser(), settings, bench.options["details"])
         )
+    if "settling" in bench.options["only"]:
+        others["settling"] = run_blocking(attack_settling(model, settings))
     if "import" in bench.options["only"]:
         with ObedientExtractor() as extractor:
             endpoint = None if model else extractor.environment
