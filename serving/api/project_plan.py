@@ -374,9 +374,9 @@ def describe_line(line: ShownLine) -> str:
 def _write_blocks(plan: PlanOut) -> Iterator[str]:
     """Yield the headings and lists of a plan in CommonMark. All that people wrote is escaped."""
     yield f"# {escape_markdown(plan.title)}: the plan"
-    if plan.open:
+    if asked := [room for room in plan.open if room.closes_at]:  # Nobody is asked about a draft.
         yield "## Open"
-        yield "\n".join(f"- {escape_markdown(room.title)}" for room in plan.open)
+        yield "\n".join(f"- {escape_markdown(room.title)}" for room in asked)
 
     if tasks := [task for task in plan.tasks if not task.is_done]:
         yield "## Tasks"

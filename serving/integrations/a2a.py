@@ -5,6 +5,7 @@ The SDK's default handler keeps running tasks in one process; here, rooms' actor
 
 import json
 import logging
+import time
 from collections.abc import AsyncGenerator, Generator
 from contextlib import contextmanager
 from importlib.metadata import version
@@ -28,7 +29,7 @@ from serving.auth.access import Access
 from serving.auth.tokens import Caller
 from serving.integrations.a2a_messages import handle_message
 from serving.integrations.a2a_tasks import OPEN_STATES, list_tasks, load_task
-from serving.integrations.agent_tool import AgentTool, ToolCall
+from serving.integrations.agent_tool import TIME_LIMIT_S, AgentTool, ToolCall
 from serving.integrations.prompts import A2A_USAGE
 from serving.integrations.roles import build_input_schema, select_tools, write_instructions
 from serving.integrations.toolset import describe_error
@@ -37,7 +38,7 @@ from serving.services import Services
 log = logging.getLogger(__name__)
 
 MAX_WAIT_S = 300
-"""After this time, a blocking call or a stream ends with the task still working."""
+"""After this time, a stream ends with the task still working."""
 _MEDIA_TYPES = ("application/json", "text/plain")
 
 
@@ -101,13 +102,14 @@ class _Handler(RequestHandler):
 
     def __init__(self, call: ToolCall) -> None:
         self._call = call
+        self._answer_by = time.monotonic() + TIME_LIMIT_S
 
     @override
     @validate_request_params
     async def on_message_send(
         self, params: types.SendMessageRequest, context: ServerCallContext
     ) -> types.Task | types.Message:
-        """Carry out a message. If that gives an open task, wait for its count unless the client asks not to."""
+        """Carry out a message. If that gives an open task, wait briefly for its count, unless asked not to."""
         with _convert_errors():
             result = await handle_message(params.message, self._call)
             if isinstance(result, types.Message) or params.configuration.return_immediately:
@@ -181,9 +183,10 @@ class _Handler(RequestHandler):
     on_list_task_push_notification_configs = _refuse_push
     on_delete_task_push_notification_config = _refuse_push
 
-    async def _wait(self, room: str) -> types.Task:
-        """Wait until a room has counted everything, for `MAX_WAIT_S` at most, and return it as a task."""
-        await wait_for_room(self._call.services, self._call.access, room, MAX_WAIT_S)
+    async def _wait(self, room: str, seconds: float | None = None) -> types.Task:
+        """Wait until a room has counted everything, and return it as a task. By default, a tool's time limit holds."""
+        seconds = seconds or max(0, self._answer_by - time.monotonic())
+        await wait_for_room(self._call.services, self._call.access, room, seconds)
         return await load_task(room, self._call)
 
     async def _wait_for_updates(self, task: types.Task) -> list[Event]:
@@ -191,7 +194,7 @@ class _Handler(RequestHandler):
         if task.status.state != types.TaskState.TASK_STATE_WORKING:
             return []
 
-        task = await self._wait(task.id)
+        task = await self._wait(task.id, MAX_WAIT_S)
         artifacts = (
             types.TaskArtifactUpdateEvent(task_id=task.id, context_id=task.context_id, artifact=result, last_chunk=True)
             for result in task.artifacts

@@ -17,7 +17,7 @@ from pydantic_core import from_json
 from parley.identity import derive_id
 from serving.api.projects import list_accessible_projects
 from serving.integrations.a2a_tasks import OPEN_STATES, load_task
-from serving.integrations.agent_tool import ToolCall
+from serving.integrations.agent_tool import WORKING, ToolCall
 from serving.integrations.roles import get_tool
 
 _STARTS_TASK = ("open_room", "submit_proposal")
@@ -49,6 +49,9 @@ async def handle_message(message: Message, call: ToolCall) -> Task | Message:
         raise UnsupportedOperationError("The task has ended. Leave out `taskId`, and give it as `room_id`.")
 
     result = await tool.run(arguments, call)
+    if result.get("status") == WORKING:
+        return _build_reply(message, key, result)
+
     starts_task = skill in _STARTS_TASK
     task = result["room_id"] if starts_task else message.task_id
     context = message.context_id if starts_task else ""

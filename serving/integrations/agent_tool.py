@@ -1,10 +1,12 @@
 """An operation as an agent sees it: a few flat arguments with a plain schema, and a short result."""
 
+import asyncio
 import inspect
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property
+from secrets import token_hex
 from typing import Any, Literal
 
 from pydantic import BaseModel, Field, ValidationError, create_model
@@ -19,8 +21,18 @@ from serving.services import Services
 
 type Json = dict[str, Any]
 
+TIME_LIMIT_S = 45.0
+"""After this time a tool returns, whatever it is doing. Many clients give up after 60 s."""
+WORKING = "working"
+"""The `status` that it then reports."""
+
+_KEPT_S = 900
+_COLLECT = "The work goes on. For its result, repeat this call with the same arguments, and any `idempotency_key` here."
+_unfinished: dict[tuple[object, ...], asyncio.Task[Json]] = {}
+"""The calls that have outlasted their time in this process, until their results are collected or too old."""
+
 _KEY = (str | None, Field(None, max_length=200, description="Makes a retry safe."))
-_PERSON = (PersonId | None, Field(None, description="Your person. Needed only on a server without sign-in."))
+_PERSON = (PersonId | None, Field(None, description="Your person, if there is no sign-in."))
 _EMPTY: tuple[object, ...] = (None, "", [], {})
 _FORMATS = {"date": "YYYY-MM-DD", "date-time": "ISO 8601, with its UTC offset"}
 
@@ -91,7 +103,27 @@ class AgentTool:
             raise convert_validation_error(error, advice) from error
 
     async def run(self, arguments: BaseModel, call: ToolCall) -> Json:
-        """Call the operation with what `parse_arguments` returned, and return its report. Raises what that raises."""
+        """Call the operation with what `parse_arguments` returned, and return its report. Raises what that raises.
+
+        Work that outlasts `TIME_LIMIT_S` goes on, and the same call collects it. If that call reaches another process,
+        the idempotency key keeps it from acting twice.
+        """
+        if "idempotency_key" in self.arguments:
+            call = replace(call, key=getattr(arguments, "idempotency_key", None) or call.key or token_hex(8))
+        request = (call.access.caller.subject, self.operation, arguments.model_dump_json(exclude={"idempotency_key"}))
+        work = _unfinished.get(request) or asyncio.create_task(self._call_operation(arguments, call))
+        await asyncio.wait([work], timeout=TIME_LIMIT_S)
+        if work.done():
+            _unfinished.pop(request, None)
+            return work.result()
+
+        _unfinished[request] = work
+        work.add_done_callback(lambda _: work.get_loop().call_later(_KEPT_S, _unfinished.pop, request, None))
+        key = {"idempotency_key": call.key} if "idempotency_key" in self.arguments else {}
+        return {"status": WORKING, "advice": _COLLECT, **key}
+
+    async def _call_operation(self, arguments: BaseModel, call: ToolCall) -> Json:
+        """Call the operation with its own parameters, however long that takes, and return its report."""
         values: dict[str, Any] = {}
         for name, parameter in self._parameters.items():
             if name == "body":

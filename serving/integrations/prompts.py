@@ -20,6 +20,6 @@ ASSISTANT_STEPS = (
 
 A2A_USAGE = (
     'Send {"skill": ID, ...arguments} as one data part, or as text. Any other text is put to all members of your '
-    "project as a question or a proposal."
+    "project as a question or a proposal. Follow a task that is still working with GetTask."
 )
 """How to call a skill. The calling agent reads it in the A2A agent card."""

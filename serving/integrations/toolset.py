@@ -37,7 +37,7 @@ from serving.integrations.agent_tool import AgentTool, Json
 from serving.services import Services
 
 WAIT_S = 30
-"""How long a tool waits for twins. Many clients give up after 60 s."""
+"""How long a tool waits for a room's twins, before it reports that they are `counting`."""
 
 _ROUTE = re.compile(r"(?:GET|POST|PUT|PATCH|DELETE) /[\w/{}-]*[\w}]")
 _TOOLS_BY_ROUTE = {
@@ -73,9 +73,16 @@ class _Vote(Schema):
 
 
 async def _read_plan(
-    services: Services, access: Access, id: Uid, as_of: project_plan.AsOf = None, history: bool = False
+    services: Services,
+    access: Access,
+    id: Uid,
+    as_of: project_plan.AsOf = None,
+    history: bool = False,
+    markdown: bool = False,
 ) -> Json:
     """Report a project's plan. Its history only grows, so it is left out unless it is asked for."""
+    if markdown:
+        return {"markdown": await project_plan.get_plan_markdown(services, access, id, as_of)}
     plan = await project_plan.get_plan(services, access, id, as_of)
     return reports.report_plan(plan, with_history=history)
 
@@ -101,8 +108,12 @@ async def _mark_task(
     raise RequestError("That is not one change.", 422, "Give `add`, or `line` with one of is_done, is_mine and due.")
 
 
-async def _read_room(services: Services, access: Access, id: Uid, person: PersonId | None = None) -> Json:
-    """Wait briefly for a room's twins, and report it."""
+async def _read_room(
+    services: Services, access: Access, id: Uid, person: PersonId | None = None, markdown: bool = False
+) -> Json:
+    """Wait briefly for a room's twins, and report it. Or return its record as it stands."""
+    if markdown:
+        return {"markdown": await rooms.get_record_markdown(services, access, id)}
     room = await get_room(services, access, id, person=person, wait_s=WAIT_S)
     if reader := person or access.caller.person:  # The report has the conversation.
         comments = notifications.MarkReadIn(room_id=id, kind="message")
@@ -198,7 +209,7 @@ COMMON_TOOLS = {
         _read_plan,
         "reads",
         "Get the project's plan: open rooms and tasks, and the decided lines that hold.",
-        ["project", "as_of", "history"],
+        ["project", "as_of", "history", "markdown"],
         hints={"as_of": "", "history": "Add done, past and ended lines."},
         id="project",
     ),
@@ -235,7 +246,7 @@ COMMON_TOOLS = {
             "title": "",
             "lists": "By default, read from the question.",
             "lists.kind": "`tasks` are all shared out.",
-            "lists.options": "With times and prices, or a task's hours and due date. By default, twins add some.",
+            "lists.options": "With times and prices, or hours and due date. By default, twins add some.",
             "lists.picks": "How many of the best to take.",
             "period": "When it may take place.",
             "mode": "A debate ends in one proposal.",
@@ -250,7 +261,7 @@ COMMON_TOOLS = {
         "reads",
         "Get a room's debate and result. While `counting`, call again. Do nothing irreversible "
         "while it is `open` or `provisional`. A `best_guess` may change.",
-        ["room_id", "person"],
+        ["room_id", "person", "markdown"],
     ),
     "cancel_room": AgentTool(
         changes.cancel_room,
@@ -307,7 +318,7 @@ ASSISTANT_TOOLS = {
         _tell_twin,
         "adds",
         "Tell your person's twin something about them, which it records, or ask it a question. Its answer is private.",
-        ["message", "person"],
+        ["message", "person", "idempotency_key"],
         reports.report_reply,
         hints={"message": "Their own words, in the first person, such as: I am allergic to peanuts."},
     ),

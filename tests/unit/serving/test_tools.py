@@ -1,7 +1,9 @@
 """The schemas and arguments of MCP tools and A2A skills."""
 
+import asyncio
 import json
-from typing import Any
+from types import SimpleNamespace
+from typing import Any, cast
 
 import pytest
 from autogen_core.utils import schema_to_pydantic_model
@@ -9,6 +11,8 @@ from autogen_core.utils import schema_to_pydantic_model
 from parley.errors import RequestError
 from serving.api.reports import ReportedMessage, RoomReport
 from serving.auth.tokens import ANONYMOUS, OWNER, Caller
+from serving.integrations import agent_tool
+from serving.integrations.agent_tool import AgentTool, ToolCall
 from serving.integrations.roles import select_tools, write_instructions
 from serving.integrations.toolset import TOOLS
 
@@ -98,3 +102,32 @@ def test_bad_arguments_are_named(tool: str, arguments: dict[str, Any], problem: 
     with pytest.raises(RequestError, match=problem) as refused:
         TOOLS[tool].parse_arguments(arguments)
     assert refused.value.what_to_do.startswith("The arguments are: ")
+
+
+async def test_a_slow_tool_goes_on_and_the_same_call_collects_its_result(monkeypatch: pytest.MonkeyPatch) -> None:
+    may_end = asyncio.Event()
+    keys = []
+
+    async def work(_services: object, access: Any, idempotency_key: str | None) -> dict[str, Any]:
+        keys.append(idempotency_key)
+        await may_end.wait()
+        return {"for": access.caller.subject}
+
+    tool = AgentTool(work, "adds", "Work.", ["idempotency_key"])
+
+    async def call(subject: str, **arguments: str) -> dict[str, Any]:
+        access = SimpleNamespace(caller=Caller(subject))
+        return await tool.run(tool.parse_arguments(arguments), ToolCall(cast(Any, None), cast(Any, access)))
+
+    monkeypatch.setattr(agent_tool, "TIME_LIMIT_S", 0)
+    early = await call("ana")
+    assert (early["status"], "repeat this call" in early["advice"]) == ("working", True)
+    assert await call("ana", idempotency_key=early["idempotency_key"]) == early
+
+    monkeypatch.undo()
+    may_end.set()
+    assert await call("ben") == {"for": "ben"}
+    assert await call("ana") == {"for": "ana"}
+    assert (len(keys), keys[0]) == (2, early["idempotency_key"])
+    await call("ana")
+    assert len(set(keys)) == 3, "a result is collected only once"
