@@ -206,7 +206,8 @@ class LlmSpeaker(Speaker):
             return None
 
         ends = [ENDS + line for line in self.question.briefing.quote_lines(proposal.resolution.ends)]
-        setting = self._build_prompt_data(proposal=[*proposal.list_lines(self.question), *ends])
+        diff = [f"Its diff:\n{proposal.diff}"] if proposal.diff else []
+        setting = self._build_prompt_data(proposal=[*proposal.list_lines(self.question), *ends, *diff])
         write = partial(WRITE_OBJECTION.run, self.model, OBJECTION_PROMPT, self._add_style(setting))
         try:
             written, read = await self._write(write, [entry for entry in self._entries if entry.id in entry_ids])

@@ -31,7 +31,7 @@ function renderPoints(text) {
  * A planner's words are shown as typed.
  * @param {Api.ShownProposal} proposal @param {string[]} forYou The facts that ask something of the reader.
  */
-export function renderProposal({ author, headline, decision, fact_lines, stated_facts, ends }, forYou = []) {
+export function renderProposal({ author, headline, decision, fact_lines, stated_facts, ends, diff }, forYou = []) {
   const addsToHeadline = ![headline, `${headline}.`].includes(dropMarkup(decision));
   const facts = fact_lines.filter((line) => !stated_facts.includes(line) && !forYou.includes(line));
   return [
@@ -40,6 +40,7 @@ export function renderProposal({ author, headline, decision, fact_lines, stated_
     addsToHeadline && (author === "mediator" ? renderMarkdown(decision) : renderPoints(decision)),
     facts.length > 0 && h(".small-print", h("ul.facts", { "aria-label": "Facts" }, facts.map(renderItem))),
     renderEnded("This ends", ends),
+    diff && h("details.markdown", h("summary", "The change in detail"), h("pre", diff)),
   ];
 }
 
