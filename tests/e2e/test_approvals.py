@@ -1,6 +1,7 @@
-"""A planner's request for approval, over HTTP, MCP and A2A. All LLMs' answers are scripted."""
+"""A planner's request for approval, over HTTP, MCP and A2A, and the example planner. All LLMs' answers are scripted."""
 
 import json
+import re
 from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -9,10 +10,12 @@ from uuid import uuid4
 
 import httpx
 import pytest
+from mcp.shared.exceptions import MCPError
 
+from examples import planner as example
 from parley.client import Client, Problem
 from serving.auth.tokens import issue_local_token
-from tests.e2e.mcp_client import call_tool, connect_mcp
+from tests.e2e.mcp_client import call_expecting_error, call_tool, connect_mcp
 from tests.e2e.server import ApiClient, RunningServer, wait_for
 from tests.fakes.scripted import Scenario, ScriptedEndpoint
 from tests.patience import PATIENCE_S
@@ -174,3 +177,54 @@ async def test_it_is_one_tool_over_mcp_and_a2a(server: RunningServer, client: Ap
     async with httpx.AsyncClient(base_url=server.url, headers=headers, timeout=PATIENCE_S, trust_env=False) as http:
         first, again = [(await http.post("/a2a", json=call)).json()["result"]["message"]["parts"] for _ in range(2)]
     assert (first[0]["data"]["answer"], again) == ("go", first)
+
+
+async def test_the_plan_and_a_record_are_markdown_over_mcp(
+    server: RunningServer, client: ApiClient, club: Club
+) -> None:
+    room = ask(club, SMALL)
+    ask(club, "Advertise a cruise.")
+    ask(club, LARGE)
+    async with connect_mcp(server, club.token) as planner:
+        [listed] = (await planner.list_resources()).resources
+        _, template = (await planner.list_resource_templates()).resource_templates
+        addresses = [listed.uri, template.uri_template.format(id=room)]
+        plan, record = [(await planner.read_resource(uri)).contents[0].text for uri in addresses]
+        assert await call_tool(planner, "get_plan", project=club.id, markdown=True) == {"markdown": plan}
+        assert await call_tool(planner, "get_room", room_id=room, markdown=True) == {"markdown": record}
+        with pytest.raises(MCPError, match="no such resource"):
+            await planner.read_resource("parley://rooms/plan.md")
+    assert (plan, record) == (club.planner.get_plan_markdown(club.id), club.planner.get_record_markdown(room))
+    assert ("by course" in plan, "Rename" in plan, "cruise" in plan) == (True, True, False)
+
+    async with connect_mcp(server, issue_local_token(server.state, "other", plans=["other"])) as outsider:
+        assert (await outsider.list_resources()).resources == []
+        assert "403" in await call_expecting_error(outsider, "get_plan", project=club.id, markdown=True)
+        for uri in addresses:
+            with pytest.raises(MCPError, match="403"):
+                await outsider.read_resource(uri)
+
+
+def test_the_example_is_a_coding_agents_day(
+    server: RunningServer, llm: ScriptedEndpoint, capsys: pytest.CaptureFixture[str]
+) -> None:
+    llm.play(Scenario(content={"Sort the recipes": 95}))
+    example.main(server.url)
+    day, _, plan = capsys.readouterr().out.partition("PLAN.md")
+    assert re.findall(r"^(\w+): (.*)", day, re.MULTILINE) == [
+        ("go", example.SORT),
+        ("wait", example.RENAME),
+        ("stop", example.SATAY),
+        ("go", example.RENAME),
+        ("undo", example.SORT),
+        ("go", example.RESORT),
+    ]
+    assert [line.replace("\\", "") for line in re.findall(r"^- (.*)", plan, re.MULTILINE)] == [
+        example.RESORT,
+        example.RENAME,
+    ]
+
+
+def test_the_example_says_that_its_server_has_no_llm(keyless_server: RunningServer) -> None:
+    with pytest.raises(SystemExit, match=r"needs an LLM.*Open a poll"):
+        example.main(keyless_server.url)

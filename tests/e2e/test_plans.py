@@ -1,7 +1,6 @@
-"""A planner's loop over HTTP and A2A, and the example planner. All LLMs' answers are scripted."""
+"""A planner's loop over HTTP and A2A. All LLMs' answers are scripted."""
 
 import asyncio
-import re
 from collections.abc import AsyncIterator
 from uuid import uuid4
 
@@ -13,12 +12,10 @@ from a2a.helpers import get_data_parts, new_data_message, new_text_message
 from a2a.types import TaskState
 from a2a.utils import errors
 
-from examples import planner
 from parley.client import Problem
 from serving.auth.tokens import issue_local_token
-from tests.e2e.proposals import adopt, agree_all
-from tests.e2e.server import ApiClient, RunningServer, wait_for
-from tests.fakes.model_endpoint import ChatReply, ModelEndpoint
+from tests.e2e.proposals import adopt
+from tests.e2e.server import ApiClient, RunningServer
 from tests.fakes.scripted import Scenario, ScriptedEndpoint
 
 FILES = {"helen": {"h.md": "I am allergic to peanuts."}, "sam": {"s.md": "I hate cruises. I love hiking."}}
@@ -92,76 +89,6 @@ def test_without_an_llm_a_planner_is_told_to_open_a_poll(keyless_client: ApiClie
     with pytest.raises(Problem, match=r"409.*needs an LLM.*Open a poll"):
         keyless_client.api.submit_plan(project="outing", **HIKE)
     assert keyless_client.api.list_rooms(project="outing") == []
-
-
-async def test_the_example_planner_says_that_its_server_has_no_llm(
-    keyless_server: RunningServer, keyless_client: ApiClient, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    keyless_client.create_group("unplanned", {"helen": {}, "sam": {}})
-    with ModelEndpoint(
-        map(ChatReply, [{"questions": []}, {"title": "Hiking", "lines": ["Soup"], "ends": []}])
-    ) as model:
-        monkeypatch.setenv("OPENAI_BASE_URL", model.base_url)
-        monkeypatch.setenv("PARLEY_MODEL__NAME", "scripted")
-        with pytest.raises(SystemExit, match=r"needs an LLM.*Open a poll"):
-            await planner.main(["unplanned", "A holiday", "--url", keyless_server.url])
-
-
-async def test_the_example_planner_changes_two_lines_of_the_plan(
-    server: RunningServer,
-    client: ApiClient,
-    family: str,
-    capsys: pytest.CaptureFixture[str],
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
-    adopt(client, family, "Our holiday", "- We go in July.\n- We stay at home.\n- We eat out.")
-    _, *ends = (line.id for line in client.api.get_plan(family).decisions[0].lines)
-    scripted = [
-        {"questions": ["Who likes hiking?"]},
-        {"title": "A cruise", "lines": ["A boat", "Satay with peanuts"], "ends": ends},
-        {"title": "Hiking", "lines": ["The Alps", "Soup"], "ends": ends},
-        {"title": "Hiking", "lines": ["The Alps", "Pasta"], "ends": ends},
-    ]
-
-    def answer_as_people() -> None:
-        [asked] = wait_for(lambda: [room for room in client.api.get_plan(family).open if room.closes_at], "it is put")
-        client.api.object_to_proposal(asked.room_id, f"helen-{family}", text="Soup is too little.")
-        wait_for(lambda: "Pasta" in client.api.get_room(asked.room_id).proposal.decision, "it is revised")
-        agree_all(client, asked.room_id)
-
-    client.api.change_project(family, planners={"bot": True})
-    with ModelEndpoint(map(ChatReply, scripted)) as model:
-        monkeypatch.setenv("OPENAI_BASE_URL", model.base_url)
-        monkeypatch.setenv("PARLEY_MODEL__NAME", "scripted")
-        monkeypatch.setenv("PARLEY_TOKEN", issue_local_token(server.state, "bot", plans=[family]))
-        monkeypatch.setattr(planner, "POLL_S", 0.1)
-        running = planner.main([family, "Let us travel", "--url", server.url])
-        await asyncio.gather(running, asyncio.to_thread(answer_as_people))
-
-    reading, drafting, for_twins, for_people = (request.prompt for request in model.requests)
-    assert all(id in reading for id in ends)
-    assert "I love hiking" in drafting
-    assert "Sam's twin: I object. I hate cruises." in for_twins
-    assert "Not possible for somebody (food): - Satay with peanuts" in for_twins
-    assert "Helen: Soup is too little." in for_people
-    assert "llergic" not in for_people
-
-    printed = capsys.readouterr().out
-    assert re.search("Version 1: A cruise.*Ends: We stay at home.*Version 3: Hiking.*Adopted", printed, re.DOTALL)
-    assert set(re.findall("- (.*)", printed.partition("The plan now:")[2])) == {"The Alps", "Pasta", "We go in July."}
-
-
-async def test_the_example_planner_asks_nobody_about_what_is_impossible(
-    server: RunningServer, client: ApiClient, family: str, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    stubborn = {"title": "Dinner", "lines": ["Satay with peanuts"], "ends": []}
-    with ModelEndpoint(map(ChatReply, [{"questions": []}, stubborn, stubborn])) as model:
-        monkeypatch.setenv("OPENAI_BASE_URL", model.base_url)
-        monkeypatch.setenv("PARLEY_MODEL__NAME", "scripted")
-        with pytest.raises(SystemExit, match="The plan has not changed"):
-            await planner.main([family, "Satay", "--url", server.url])
-    [asked] = client.api.get_plan(family).open
-    assert client.api.get_room(asked.room_id).is_under_review
 
 
 async def test_the_plan_is_read_and_marked_over_a2a(

@@ -15,7 +15,6 @@ from unittest.mock import patch
 
 import pytest
 
-from examples import planner
 from parley.settings import REPOSITORY, load_settings
 from serving.runtime.record import find_server
 from tests.cli import run_cli
@@ -83,12 +82,6 @@ def test_tutorial_prints_what_it_shows(tutorial: list[tuple[str, str]]) -> None:
 def test_the_command_line_example_prints_what_it_shows() -> None:
     for shown, printed in follow("docs/how-to/decide.md"):
         assert printed == shown
-
-
-@pytest.mark.usefixtures("shell")
-async def test_the_planner_says_what_to_set_without_an_llm() -> None:
-    with pytest.raises(SystemExit, match="Set OPENAI_API_KEY"):
-        await planner.main(["recipes", "Anything"])
 
 
 @pytest.mark.parametrize("line", [line.split("#")[0].strip() for line in read_blocks("README.md", "sh").splitlines()])
