@@ -67,7 +67,7 @@ def main() -> None:
     room = Room("Our day out", twins, plan=plan)
     for line in room.decision.impossible:
         print(f"\nAgainst a limit ({line.kind}): {line.text}")
-    print(f"\n{room.close()}")
+    print(f"\n{room.decision}")
 
 
 if __name__ == "__main__":

@@ -39,6 +39,7 @@ DEADLINE_S = 3600.0
 """The time for one count. It includes queueing behind other rooms under the limits of the LLM's provider."""
 _CALLS_PER_TWIN = 4  # that may need an LLM: a position, an answer and two checks
 _OPTIONS_PER_ANSWER = 32
+_NOT_FOR_PLANNERS = ("admits_guests", "optional", "expected", "quorum", "deadline_s")
 
 
 class RoomRequest(RoomTerms):
@@ -62,6 +63,7 @@ class RoomRequest(RoomTerms):
     secret: bool = False
     admits_guests: bool = False
     guests: tuple[str, ...] = ()  # They may take part, although they are no members.
+    by_planner: bool = False
 
     @property
     @override
@@ -96,9 +98,8 @@ def build_room_config(request: RoomRequest, environment: RoomEnvironment, parsed
         RequestError: The request is invalid (400) or names an unknown person (404).
     """
     parse_request = make_parse_request(request, environment)
-    request = request.replace(
-        optional=tuple(sorted({*request.optional, *parsed.optional})), wait_for_people=request.asks_to_wait
-    )
+    optional = () if request.by_planner else tuple(sorted({*request.optional, *parsed.optional}))
+    request = request.replace(optional=optional, wait_for_people=request.asks_to_wait)
     check_deadline(request.closes_at, environment.asked_at)
 
     question = _build_question(request, environment, parse_request, parsed)
@@ -117,10 +118,11 @@ def build_room_config(request: RoomRequest, environment: RoomEnvironment, parsed
         open_to_members=environment.names.keys() <= set(request.participants),
         has_fixed_quorum=request.quorum is not None,
         unused=parsed.unused,
+        by_planner=request.by_planner,
     )
     config = config.replace(mode=choose_mode(request.mode, config))
     if not config.has_debate:
-        config = _complete_poll(config)
+        config = _complete_poll(config).replace(wait_for_people=config.wait_for_people or config.by_planner)
 
     if request.seed is not None:
         return config
@@ -195,6 +197,8 @@ def make_parse_request(request: RoomRequest, environment: RoomEnvironment) -> Pa
     """Return what a parser needs. Raises RequestError if the question cannot be put to these people."""
     _check_people(request, environment)
     _check_terms(request)
+    if request.by_planner:
+        _check_planner_terms(request, environment)
 
     parse_request = ParseRequest(
         question=request.question.strip(),
@@ -223,6 +227,16 @@ def _check_terms(request: RoomRequest) -> None:
             f"{outsiders[0]} is not a participant",
             what_to_do="name only participants in optional and hours",
         )
+
+
+def _check_planner_terms(request: RoomRequest, environment: RoomEnvironment) -> None:
+    """Raise RequestError (422) if a planner sets a term by which somebody's answer or veto could be passed over."""
+    given = [term for term in _NOT_FOR_PLANNERS if getattr(request, term)]
+    if set(request.participants) != environment.names.keys():
+        given.append("participants")
+    if given:
+        problem = "All members, and only they, decide a planner's room, each with their full say."
+        raise RequestError(problem, 422, f"Leave out `{given[0]}`.")
 
 
 def _name_participants(request: RoomRequest, environment: RoomEnvironment) -> dict[str, str]:

@@ -84,10 +84,10 @@ def count_answers(history: RoomHistory) -> Turnout | None:
 def list_offered_times(history: RoomHistory) -> tuple[Attendance, ...]:
     """Return the best attended times that the organiser may accept, if the last count found none for all.
 
-    There are none unless the room has closed undecided, or is reopened and not secret.
+    There are none unless the room has closed undecided, or is reopened and not secret. A planner accepts none.
     """
     result = history.last_count.result
-    if result is None or history.is_final:
+    if result is None or history.is_final or history.get_config().has_planner:
         return ()
     is_reopened = history.status == "open" and history.decision is not None and not history.is_secret
     return result.best_attended if history.status == "closed" or is_reopened else ()

@@ -100,7 +100,7 @@ class ProjectContextService:
                 briefed[decision.evidence_id] = BriefedDecision(
                     heading=_head(decision),
                     lines=lines,
-                    may_end=config.wait_for_people and absent.isdisjoint(decision.makers),
+                    may_end=(config.wait_for_people or config.has_planner) and absent.isdisjoint(decision.makers),
                     is_new=decision.decided_at > asked.asked_at,
                     is_agreed_in_person=decision.is_agreed_in_person,
                 )

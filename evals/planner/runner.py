@@ -105,7 +105,7 @@ async def _measure(server: TemporaryServer, story: PlanningStory) -> dict[str, F
 
 
 async def _plan(planner: _MeteredPlanner, story: PlanningStory) -> None:
-    """Make the planner's calls. Raises ValueError unless the twins object to all versions but the adopted one."""
+    """Make the planner's calls. Raises ValueError unless the twins object to all versions but the last."""
     await planner.call("list_projects")
     await planner.call("get_brief", project=_PROJECT, topic=story.title)
     await planner.call("ask_twins", project=_PROJECT, question=story.question)
@@ -120,9 +120,9 @@ async def _plan(planner: _MeteredPlanner, story: PlanningStory) -> None:
         revised = await planner.call("revise_proposal", room_id=room, title=story.title, text=text)
         review = await planner.wait_for_twins(room, revised)
 
-    closed = await planner.wait_for_twins(room, await planner.call("close_room", room_id=room))
-    if "objections" in review or closed.get("outcome") != "decided":
-        raise ValueError(f"the last version was not adopted by all: {closed}")
+    if "objections" in review or "impossible" in review:
+        raise ValueError(f"the last version does not suit all: {review}")
+    await planner.call("put_to_people", room_id=room)
 
 
 def _declare(tool: Tool) -> _Json:

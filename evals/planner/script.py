@@ -62,7 +62,7 @@ class PlanningEndpoint(LocalEndpoint):
         match schema:
             case "ExtractionResponse":
                 return {"statements": [_extract(view) for view in self._views if view.quote in prompt]}
-            case "WrittenFacts":
+            case "ReadProposal":
                 return self._facts
             case "EntryShortlist":
                 return {"bearing": list(json.loads(prompt)["entries"])}

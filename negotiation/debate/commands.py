@@ -154,17 +154,13 @@ def require_proposal(history: RoomHistory, id: str | None) -> Proposal:
 
 
 def check_closing(history: RoomHistory, request: CloseRequested) -> None:
-    """Raise RequestError (409) if the organiser closes an open debate on a proposal that cannot be adopted so."""
+    """Raise RequestError (409) if the organiser closes an open debate on a proposal that has changed."""
     config = history.get_config()
     if not (config.has_debate and history.status == "open"):
         return
 
-    debate = Debate(history)
-    if request.proposal not in (None, debate.resolution_id):
+    if request.proposal not in (None, Debate(history).resolution_id):
         raise RequestError("The proposal has changed.", 409, "Read it again, then close the room.")
-    if config.is_under_review and debate.plan and debate.plan.ends:
-        advice = "Put it to the people first, or revise it so that it ends none."
-        raise RequestError("This proposal ends lines of the plan, which only people can decide.", 409, advice)
 
 
 def read_answer(history: RoomHistory, question: Question, answer: str, *, tell_group: bool) -> RoomInput:

@@ -11,10 +11,9 @@ from negotiation.shared.ending import count_expected
 from negotiation.shared.limits import NO, ask_if_possible, list_pending
 from parley.errors import LlmFailure
 from parley.identity import is_sample
-from parley.options import Option
 from parley.rooms.budgets import find_broken_budget
 from parley.rooms.outcomes import Outcome, PendingCheck, Question, Turnout
-from parley.rooms.proposals import PrivateQuestion
+from parley.rooms.proposals import PrivateQuestion, Proposal
 from parley.rooms.public_debate import DebateResponse
 from parley.rooms.results import Result
 from parley.rooms.submissions import Agreed, Left, LeftToTwin, Objected, PlanSubmitted
@@ -126,14 +125,15 @@ def may_ask_people(debate: Debate) -> bool:
         return False
 
     texts = [stored for stored in debate.history.submissions if isinstance(stored.event.submission, PlanSubmitted)]
-    if texts[-1].version < debate.progress.read_version or debate.is_revised_since(debate.proposal.resolution):
+    if texts[-1].version < debate.progress.read_version or debate.is_revised_since(debate.proposal):
         return False
     return not (is_vetoed(debate) or any(verdict.is_against for verdict in debate.verdicts.values()))
 
 
-def _is_outdated(debate: Debate, resolution: Option) -> bool:
+def _is_outdated(debate: Debate, proposal: Proposal) -> bool:
     """Return whether the resolution is not what the organiser closed on or the planner last wrote, or is too late."""
-    if debate.closed_on not in (None, resolution.id) or debate.is_revised_since(resolution):
+    resolution = proposal.resolution
+    if debate.closed_on not in (None, resolution.id) or debate.is_revised_since(proposal):
         return True
 
     history = debate.history
@@ -184,7 +184,7 @@ def count_debate(debate: Debate, members: Collection[str]) -> Result:
         outcome = "no_options" if debate.phase is Phase.BLOCKED else "incomplete"
     elif debate.proposal is None or is_vetoed(debate):
         outcome = "all_vetoed"
-    elif _is_outdated(debate, debate.proposal.resolution):
+    elif _is_outdated(debate, debate.proposal):
         outcome = "outdated"
     elif lead <= 0:
         outcome = "none_acceptable" if "against" in stances else "no_opinion"
@@ -213,7 +213,7 @@ def adopt(debate: Debate, result: Result) -> Result:
         return result
 
     resolution = debate.proposal.resolution
-    if resolution.ends and not debate.config.wait_for_people:  # An outage gives even a planner's review a deadline.
+    if not debate.config.wait_for_people and (resolution.ends or debate.config.has_planner):
         return result.replace(outcome="incomplete", provisional=False, is_best_guess=False)
     return result.replace(adopted=(resolution,), absent=_list_absent(debate), ends=resolution.ends)
 

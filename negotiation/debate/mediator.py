@@ -85,4 +85,4 @@ class Mediator(Protocol):
         """Return whether the LLM's provider refuses a request that holds this text."""
 
     async def read_facts(self, question: RoomQuestion, plan: PlanSubmitted, now: datetime) -> Option:
-        """Return a planner's proposal as a resolution, with the facts that it states."""
+        """Return a planner's proposal as a resolution, with its facts and the lines of the plan that it would end."""

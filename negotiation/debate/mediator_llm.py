@@ -52,6 +52,12 @@ class MediatorText(Value):
     ask_people: tuple[AskedPerson, ...] = ()
 
 
+class ReadProposal(WrittenFacts):
+    """What code checks and books of a planner's proposal."""
+
+    ends: tuple[int, ...] = Field(default=(), description="The numbers of the lines of the `plan` that it ends")
+
+
 async def _propose(model: ChatModel, briefing: Briefing) -> Move:
     """Write a proposal or private questions in one call. Raises LlmError."""
     data = _drop_empty(_present_briefing(briefing))
@@ -69,16 +75,23 @@ async def _probe(model: ChatModel, text: str) -> bool:
 
 
 async def _read_plan(model: ChatModel, question: RoomQuestion, plan: PlanSubmitted, now: datetime) -> Option:
-    """Read the facts of a planner's proposal in one call, and return its resolution. Raises LlmError."""
+    """Read in one call a planner's proposal: its facts, and what it would end of the plan. Raises LlmError."""
+    project = question.briefing
+    numbers = {id: number for number, id in enumerate(project.lines, 1)}
 
-    def build_resolution(written: WrittenFacts) -> Option:
+    def build_resolution(written: ReadProposal) -> Option:
         facts = _read_facts(question, now, written)
-        return written.link_points(make_resolution(plan.title, plan.text, facts, plan.ends))
+        ends = [get_numbered(list(numbers), number, "line of the plan") for number in written.ends]
+        return written.link_points(make_resolution(plan.title, plan.text, facts, {*plan.ends, *ends}))
 
-    members = list(_name_members(question).values())
-    data = {"today": _describe_day(question, now), "members": members, "proposal": plan.text}
-    data |= _drop_empty({"diff": plan.diff})
-    return await ask_and_read(model, compose_prompt(FACTS_PROMPT, data), WrittenFacts, build_resolution)
+    data = {
+        "today": _describe_day(question, now),
+        "members": list(_name_members(question).values()),
+        "plan": [_present_decision(decision.replace(may_end=True), numbers) for decision in project.decisions],
+        "title": plan.title,
+        "proposal": plan.text,
+    } | _drop_empty({"diff": plan.diff})
+    return await ask_and_read(model, compose_prompt(FACTS_PROMPT, data), ReadProposal, build_resolution)
 
 
 def _present_question(question: RoomQuestion) -> dict[str, object]:
@@ -295,5 +308,5 @@ class LlmMediator:
         return await PROBE_TEXT.run(self.model, text)
 
     async def read_facts(self, question: RoomQuestion, plan: PlanSubmitted, now: datetime) -> Option:
-        """Return a planner's proposal as a resolution, with the facts that it states."""
+        """Return a planner's proposal as a resolution, with its facts and the lines of the plan that it would end."""
         return await READ_FACTS.run(self.model, question, plan, now)

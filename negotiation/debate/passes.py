@@ -353,19 +353,20 @@ class Pass:
     # A planner's proposal
 
     async def _review_plan(self) -> PassOutcome:
-        """Read the facts of the planner's latest text, and have the twins check it and object. They strike nothing."""
+        """Read the planner's latest text, and have the twins check it and object. They strike nothing."""
         debate = self._debate
         plan = debate.plan
         assert plan is not None, "A planner's room opens together with its text."
         await self.journal.write(StepStarted(step="check"))
         proposal = debate.proposal
-        if proposal is None or debate.is_revised_since(proposal.resolution):
+        if proposal is None or debate.is_revised_since(proposal):
             try:
-                resolution = await self.mediator.read_facts(debate.config.question, plan, self.journal.clock.now())
-            except LlmError:  # Otherwise closing the room would adopt the text that the planner has replaced.
+                resolution = await self.mediator.read_facts(self._question, plan, self.journal.clock.now())
+            except LlmError:  # Otherwise people could agree to the text that the planner has replaced.
                 await self.journal.write(ProposalMade(proposal=None, is_blocked=True))
                 raise
-            proposal = Proposal(resolution=resolution, diff=plan.diff)
+            implied = sorted(set(resolution.ends).difference(plan.ends))
+            proposal = Proposal(resolution=resolution, diff=plan.diff, implied_ends=implied)
 
         present = self.twins.list_present(debate.config.veto_holders)
         draft = build_draft(proposal)

@@ -117,12 +117,14 @@ class Debate:
         """The proposal that the verdicts are about."""
         return self.proposal or self.blocked
 
-    def is_revised_since(self, resolution: Option) -> bool:
-        """Return whether a planner's latest proposal has other words than this resolution, or ends other lines."""
+    def is_revised_since(self, proposal: Proposal) -> bool:
+        """Return whether a planner's latest text has other words than this proposal, or names other lines to end."""
         if self.plan is None:
             return False
-        latest = make_resolution(self.plan.title, self.plan.text, resolution.facts, self.plan.ends)
-        return (latest.text, latest.ends) != (resolution.text, resolution.ends)
+        resolution = proposal.resolution
+        named = set(resolution.ends).difference(proposal.implied_ends)
+        latest = make_resolution(self.plan.title, self.plan.text, resolution.facts)
+        return (latest.text, set(self.plan.ends)) != (resolution.text, named)
 
     def get_check(self, person: str) -> Check | None:
         """Return a twin's check of the `checked` proposal, or None if there is none."""

@@ -15,6 +15,7 @@ from parley.rooms.submissions import (
     DeadlineChanged,
     DeadlinePassed,
     ListsReviewed,
+    PlanSubmitted,
     Reopened,
     ServerWoke,
 )
@@ -25,6 +26,7 @@ _LLM_PAUSES = tuple(timedelta(minutes=minutes) for minutes in (0.25, 1, 2, 5, 15
 CLOSING_S = 120.0
 """How long a room that has to close now still waits for the LLM."""
 _READING_SHARE = 0.1  # of a room's time, which people get after a new proposal, and after the server wakes
+_LEAST_FOR_PLANNER = timedelta(days=1)
 _NOTICE = timedelta(hours=2)  # between the result and the earliest option
 _LONG_WINDOW = timedelta(days=8)  # can spare its first days: "When shall we meet?" must not close tonight
 
@@ -35,15 +37,25 @@ def find_deadline(history: RoomHistory, woke_at: datetime | None = None) -> date
     Args:
         woke_at: When the server last started or woke, if the room may not have recorded that yet.
     """
-    if history.status != "open":
-        return None
-
-    config = history.get_config()
-    if not (config.wait_for_people or history.waiting_for):
+    config = history.get_config() if history.status == "open" else None
+    if config is None or config.is_under_review or not (config.wait_for_people or history.waiting_for):
         return None
 
     opened = history.open_since
     assert opened is not None
+    deadline = _find_usual_deadline(history, opened, woke_at)
+    if not config.has_planner:
+        return deadline
+
+    # People get a day for whatever a planner last put to them, even if it has named an earlier meeting.
+    kinds = DeadlineChanged | PlanSubmitted | ListsReviewed
+    put_at = [stored.occurred_at for stored in history.submissions if isinstance(stored.event.submission, kinds)]
+    return max(deadline, max([opened, *put_at]) + _LEAST_FOR_PLANNER)
+
+
+def _find_usual_deadline(history: RoomHistory, opened: datetime, woke_at: datetime | None) -> datetime:
+    """Return the planned deadline, moved for the latest proposal and its meetings, and for a server that was off."""
+    config = history.get_config()
     deadline = _find_planned_deadline(history, opened)
     reading_time = (deadline - opened) * _READING_SHARE
     options = config.question.options

@@ -6,7 +6,7 @@ draft --confirm--> open --close--> closed        any state --cancel--> cancelled
 A room that has adopted something is final: it is neither reopened nor cancelled.
 """
 
-from negotiation.shared.deadline import has_noted_deadline
+from negotiation.shared.deadline import find_deadline, has_noted_deadline
 from negotiation.shared.state import RoomHistory
 from parley.errors import RequestError
 from parley.rooms.debate import Withdrawal
@@ -14,9 +14,11 @@ from parley.rooms.outcomes import PendingCheck, Question
 from parley.rooms.results import Result
 from parley.rooms.submissions import (
     Agreed,
+    AttendanceChanged,
     CloseRequested,
     ContextChanged,
     DeadlineChanged,
+    GroupSizeChanged,
     GuestsAdmitted,
     LeftToTwin,
     LimitAnswered,
@@ -25,6 +27,7 @@ from parley.rooms.submissions import (
     PassRequested,
     PlanSubmitted,
     ProfileChanged,
+    Removed,
     Reopened,
     RoomAnswer,
     RoomCancelled,
@@ -52,6 +55,8 @@ def admit_submission(history: RoomHistory, submission: Submission) -> list[Submi
     Raises:
         RequestError: The room does not accept it in its present state (409).
     """
+    if history.get_config().has_planner:
+        _protect_people(history, submission)
     if isinstance(submission, GuestsAdmitted):
         _check_guests(history)
     if isinstance(submission, Withdrawal | GuestsAdmitted):
@@ -81,6 +86,29 @@ def admit_submission(history: RoomHistory, submission: Submission) -> list[Submi
             return _admit_while_closed(history, submission)
         case "cancelled":
             raise RequestError("The room was cancelled.", 409, "Open a new one.")
+
+
+def _protect_people(history: RoomHistory, submission: Submission) -> None:
+    """Raise RequestError (409) if a submission would cut short or outweigh somebody's say in a planner's room.
+
+    That holds whoever sends it, so no way into a room needs a check of its own.
+    """
+    has_guests = history.get_config().question.admits_guests  # Only one of 0.6 can, and they must be able to go.
+    match submission:
+        case CloseRequested():
+            advice = "Put it to the people." if history.is_under_review else "Wait for their answers."
+            problem = "A planner's room closes only once all have agreed, or at its deadline."
+            raise RequestError(problem, 409, f"{advice} To withdraw it, cancel it.")
+        case DeadlineChanged(closes_at=closes_at) if closes_at < (find_deadline(history) or closes_at):
+            raise RequestError("The deadline of a planner's room is never brought forward.", 409, "Give a later one.")
+        case Withdrawal(by_organiser=True):
+            raise RequestError("Nobody hides a message in a planner's room.", 409, "Ask its author to withdraw it.")
+        case Removed(from_project=False) | GuestsAdmitted() | GroupSizeChanged() if not has_guests:
+            raise RequestError(
+                "All members, and only they, decide a planner's room.", 409, "Leave its people as they are."
+            )
+        case AttendanceChanged(kind="optional") if history.status == "draft":
+            raise RequestError("In a planner's room, people make only themselves optional.", 409, "Open it first.")
 
 
 def _is_mark(submission: Submission) -> bool:

@@ -31,6 +31,7 @@ from parley.ports import Participant
 from parley.rooms.config import RoomConfig
 from parley.rooms.debate import Message, MessageKind, Opening
 from parley.rooms.question import RoomQuestion
+from parley.rooms.submissions import PlanSubmitted
 from parley.rooms.verdicts import Check, Draft, Response, Verdict
 from parley.schedule import Interval, Period
 from parley.system.concurrency import BATCH_SIZE
@@ -38,6 +39,7 @@ from parley.system.concurrency import BATCH_SIZE
 log = logging.getLogger(__name__)
 
 _MAX_IDEAS = 5  # of one twin for one list
+_TOPIC_CHARS = 4_000
 MAX_RENEWALS = 3  # An import can bring new limits faster than its twin judges.
 
 type ActivateTwin = Callable[[str], Awaitable[None]]
@@ -94,6 +96,8 @@ class RoundContext:
         history = self.journal.history
         config = history.get_config(history.current)
         asked = config.question.with_ends(history.list_named_lines())
+        if plans := history.get_submissions(history.current).select(PlanSubmitted):  # Its title may say nothing.
+            asked = asked.replace(text=f"{asked.text} {plans[-1].text[:_TOPIC_CHARS]}")
         return await load_briefing(self.project, config.replace(question=asked))
 
 

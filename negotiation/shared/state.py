@@ -165,7 +165,7 @@ class RoomHistory:
 
     @property
     def is_under_review(self) -> bool:
-        """Whether it is a plan that was neither put to the people nor ever adopted, and so notifies nobody."""
+        """Whether it is a planner's room that was neither put to the people nor, before 0.7, adopted without them."""
         return self.get_config().is_under_review and not self.list_adopted()
 
     @property

@@ -1929,6 +1929,7 @@ class PublicConfig(Model):
     has_fixed_quorum: bool
     expected: int | None
     optional: list[str]
+    has_planner: bool
     wait_for_people: bool
     confirm: bool
     answer_s: float

@@ -418,9 +418,8 @@ class Operations:
         text: str = NOT_GIVEN,
         items: Sequence[models.PlanItem] = NOT_GIVEN,
         ends: Sequence[str] = NOT_GIVEN,
-        participants: Sequence[str] = NOT_GIVEN,
     ) -> models.RoomOut:
-        """Have the twins check your proposal. Nobody is told or bound until you put it to the people, or close it.
+        """Have all members' twins check your proposal. Nobody is told or bound until you put it to the people.
 
         GET /rooms/{id} has their `objections` and the `impossible` lines. Without an LLM: 409. Repeating a
         request with the same `Idempotency-Key` returns the same room.
@@ -741,7 +740,9 @@ class Operations:
     ) -> models.RoomOut:
         """Open a room in which the twins of project members decide a question. Returns immediately.
 
-        Repeating a request with the same `Idempotency-Key` returns the same room.
+        A planner's room is for all members. Its poll waits for them, and its debate tells and binds nobody
+        until it is put to them: by POST /rooms/{id}/plan/put, or at once by `wait_for_people`. Repeating a
+        request with the same `Idempotency-Key` returns the same room.
         """
 
     @operation("POST", "/rooms/preview")
@@ -782,7 +783,10 @@ class Operations:
 
     @operation("DELETE", "/rooms/{id}")
     def delete_room(self, id: str) -> models.ErasureReceipt:
-        """Erase a room with its verdicts, votes, debate and results. What it has added to the plan stays."""
+        """Erase a room with its verdicts, votes, debate and results. What it has added to the plan stays.
+
+        Only the project's owner deletes a planner's room.
+        """
 
     @operation("GET", "/rooms/{id}", query=["person", "wait_s", "seen"])
     def get_room(
@@ -959,7 +963,10 @@ class Operations:
 
     @operation("POST", "/rooms/{id}/plan/put")
     def put_plan_to_people(self, id: str, *, closes_at: datetime | None = NOT_GIVEN) -> models.SubmissionOut:
-        """Ask the people to agree or object. The room closes once all agree, or at the deadline."""
+        """Ask the people to agree or object to your proposal, or to the one that you asked the mediator for.
+
+        The room closes once all agree, or at the deadline. You can cancel it, but nobody can close it.
+        """
 
     @operation("POST", "/rooms/{id}/poll", headers=["idempotency_key"])
     def follow_with_poll(self, id: str, *, idempotency_key: str | None = NOT_GIVEN) -> models.RoomOut:

@@ -22,6 +22,7 @@ ReadBy = Literal["planner", "rules", "model"]
 _NOT_HASHED = (
     "is_plan",
     "asks_approval",
+    "by_planner",
     "guessing",
     "mode",
     "title",
@@ -111,6 +112,7 @@ class RoomConfig(RoomTerms):
         mode: What kind of room it is, whether or not its opener asked for that.
         is_plan: It is a debate in which a planner writes the proposal.
         asks_approval: The room puts that proposal to the people by itself, unless its check stops it.
+        by_planner: It was opened with a planner's token.
         answer_s: Seconds that a twin has for one answer, apart from waiting for the LLM.
         deadline_s: Seconds that each count has.
         title: The opener's, or else the parser's, if any. Readers get `short_title`.
@@ -130,6 +132,7 @@ class RoomConfig(RoomTerms):
     mode: Mode = "poll"
     is_plan: bool = False
     asks_approval: bool = Field(default=False, exclude_if=lambda asks: not asks)
+    by_planner: bool = False
     question: RoomQuestion
     rule: Rule
     quorum: int = Field(ge=1)
@@ -189,9 +192,14 @@ class RoomConfig(RoomTerms):
         return self.model is None and not self.is_secret
 
     @property
+    def has_planner(self) -> bool:
+        """Whether a planner opened it, or somebody wrote its proposal. Only its people decide such a room."""
+        return self.by_planner or self.is_plan
+
+    @property
     def is_under_review(self) -> bool:
-        """Whether it is a plan that has not been put to the people. Until then, it notifies and binds nobody."""
-        return self.is_plan and not self.wait_for_people
+        """Whether its planner has yet to put it to the people. Until then, it notifies and binds nobody."""
+        return self.has_planner and not self.wait_for_people
 
     @property
     def veto_holders(self) -> tuple[str, ...]:

@@ -23,6 +23,7 @@ class Proposal(Value):
         dissent: What stands against it or is still open, in Markdown. Only this changes while the resolution stays.
         picks: The labels of the listed options that it takes. They are for programs, and for finding allergens.
         diff: The change that a planner's resolution sums up. Twins and people see it, and the plan does not get it.
+        implied_ends: Those of the resolution's `ends` that were read from a planner's text, which did not name them.
     """
 
     resolution: Option
@@ -31,6 +32,7 @@ class Proposal(Value):
     dissent: str = ""
     picks: tuple[str, ...] = ()
     diff: str = Field(default="", exclude_if=lambda diff: not diff)
+    implied_ends: tuple[str, ...] = Field(default=(), exclude_if=lambda ends: not ends)
 
     def explain(self) -> str:
         """Return the whole explanation in Markdown."""

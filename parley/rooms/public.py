@@ -242,6 +242,7 @@ class PublicConfig(Public):
     expected: int | None
     optional: tuple[str, ...]
 
+    has_planner: bool
     wait_for_people: bool
     confirm: bool
     answer_s: float

@@ -130,7 +130,7 @@ class Room:
 
     Args:
         plan: Your own proposal in Markdown, with `question` as its headline. The twins check it, and object. It binds
-            nobody until you `close` the room, or `put_to_people` and they agree. It needs an LLM.
+            nobody until you `put_to_people`, and they agree. You cannot `close` such a room. It needs an LLM.
     """
 
     def __init__(

@@ -1,4 +1,4 @@
-"""A planner's proposal: submit it to the twins, revise it, and put it to the people. Closing its room adopts it."""
+"""A planner's proposal: submit it to the twins, revise it, and put it to the people. Only they can adopt it."""
 
 from functools import partial
 from typing import ClassVar, Self
@@ -9,8 +9,8 @@ from negotiation.config import RoomRequest
 from negotiation.shared.parsing.job import PlanParser
 from parley.attributes import Price
 from parley.errors import RequestError
-from parley.identity import PersonId, ProjectId, Title
-from parley.rooms.config import DEFAULT_WAIT, MAX_PARTICIPANTS, RoomConfig, check_deadline
+from parley.identity import ProjectId, Title
+from parley.rooms.config import DEFAULT_WAIT, RoomConfig, check_deadline
 from parley.rooms.submissions import DeadlineChanged, PlanSubmitted
 from parley.schedule import Timestamp
 from serving.api.operation import operation, route
@@ -18,7 +18,7 @@ from serving.api.room_setup import configure_room, find_zone, require_endable, r
 from serving.api.rooms import RoomOut, SubmissionOut, create_room, present_opened
 from serving.api.schema import FreeText, Schema, Uid
 from serving.auth.access import Access
-from serving.auth.rules import if_present, in_project, manages_room, shares_project
+from serving.auth.rules import in_project, manages_room
 from serving.services import Services
 
 _MAX_NAME_LENGTH = 190
@@ -63,7 +63,7 @@ class PlanTextIn(Schema):
         [],
         max_length=_MAX_ENDS,
         description="The IDs of the lines of the project's plan that would no longer hold. Restate what stays of them. "
-        "The proposal must then be put to the people.",
+        "Any other line that the proposal contradicts is added.",
     )
 
     @model_validator(mode="after")
@@ -87,23 +87,22 @@ class PlanIn(PlanTextIn):
     )
     asks_approval: ClassVar[bool] = False
     project: ProjectId
-    participants: list[PersonId] = Field([], max_length=MAX_PARTICIPANTS, description="Defaults to all members.")
 
 
 class PutPlanIn(Schema):
     """How long people have to answer."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [{}]})
-    closes_at: AwareDatetime | None = Field(default=None, description="The deadline. Default: in three days.")
+    closes_at: AwareDatetime | None = Field(default=None, description="Default: in three days. It waits at least one.")
 
 
 _DEFAULT_DEADLINE = PutPlanIn()
 
 
 @route("POST /plans", status=202, errors=[400, 404, 409], core=True)
-@operation(in_project("body.project") & if_present(shares_project, "body.participants"), limit="rooms")
+@operation(in_project("body.project"), limit="rooms")
 async def submit_plan(services: Services, access: Access, body: PlanIn, idempotency_key: str | None = None) -> RoomOut:
-    """Have the twins check your proposal. Nobody is told or bound until you put it to the people, or close it.
+    """Have all members' twins check your proposal. Nobody is told or bound until you put it to the people.
 
     GET /rooms/{id} has their `objections` and the `impossible` lines. Without an LLM: 409.
     Repeating a request with the same `Idempotency-Key` returns the same room.
@@ -126,7 +125,10 @@ async def open_plan(body: PlanIn, services: Services, access: Access, key: str |
 @operation(manages_room("id"), limit="rooms")
 async def revise_plan(services: Services, access: Access, id: Uid, body: PlanTextIn) -> SubmissionOut:
     """Replace your proposal, with its `ends`. The twins check it, and whoever has agreed is asked again."""
-    asked = (await _require_plan(id, services, "Cancel it, and submit the new proposal.")).question
+    config = (await services.rooms.view(id)).config
+    asked = config.question
+    if not config.is_plan:
+        raise RequestError("This room has no planner's text.", 409, "Cancel it, and submit the new proposal.")
     if body.ends and asked.admits_guests:
         raise RequestError("This room admits guests, and only members can change the plan.", 409, "Submit it anew.")
     await require_endable(asked.project, body.ends, asked.participants, services)
@@ -139,8 +141,13 @@ async def revise_plan(services: Services, access: Access, id: Uid, body: PlanTex
 async def put_plan_to_people(
     services: Services, access: Access, id: Uid, body: PutPlanIn = _DEFAULT_DEADLINE
 ) -> SubmissionOut:
-    """Ask the people to agree or object. The room closes once all agree, or at the deadline."""
-    config = await _require_plan(id, services, "Wait for its result, or close it.")
+    """Ask the people to agree or object to your proposal, or to the one that you asked the mediator for.
+
+    The room closes once all agree, or at the deadline. You can cancel it, but nobody can close it.
+    """
+    config = (await services.rooms.view(id)).config
+    if not config.has_planner:
+        raise RequestError("This is no planner's room.", 409, "Wait for its result, or close it.")
     if not (config.is_under_review or body.closes_at):  # A retry does not move the deadline.
         return SubmissionOut(id=None)
 
@@ -150,19 +157,12 @@ async def put_plan_to_people(
     return SubmissionOut(id=receipt.id)
 
 
-async def _require_plan(room: str, services: Services, advice: str) -> RoomConfig:
-    """Return the configuration of a room in which a planner writes the proposal, or raise RequestError (409)."""
-    config = (await services.rooms.view(room)).config
-    if not config.is_plan:
-        raise RequestError("This room has no planner's text.", 409, advice)
-    return config
-
-
 async def _configure_plan(body: PlanIn, services: Services, access: Access, room: str) -> RoomConfig:
     """Build the configuration of a planner's room, under the ID `room`. Raises RequestError (400, 404, 409, 422)."""
-    people = body.participants or (await services.adapters.registry.get_project(body.project)).members
+    people = (await services.adapters.registry.get_project(body.project)).members
     request = require_group(RoomRequest(project=body.project, question=body.title, participants=tuple(people)))
     await require_endable(body.project, body.ends, people, services)
     request = request.replace(mode="debate", timezone=await find_zone(access.caller.person, services))
     config = await configure_room(room, request, PlanParser(), services)
-    return config.replace(is_plan=True, asks_approval=body.asks_approval, read_by="planner")
+    by_planner = body.project in access.caller.plans
+    return config.replace(is_plan=True, by_planner=by_planner, asks_approval=body.asks_approval, read_by="planner")

@@ -53,6 +53,7 @@ from serving.auth.rules import (
     is_omitted,
     is_self,
     manages_room,
+    owns_project,
     shares_project,
 )
 from serving.auth.tokens import identify_caller
@@ -236,6 +237,8 @@ class RoomSummary(Schema):
 async def open_room(services: Services, access: Access, body: RoomIn, idempotency_key: str | None = None) -> RoomOut:
     """Open a room in which the twins of project members decide a question. Returns immediately.
 
+    A planner's room is for all members. Its poll waits for them, and its debate tells and binds nobody until it is put
+    to them: by POST /rooms/{id}/plan/put, or at once by `wait_for_people`.
     Repeating a request with the same `Idempotency-Key` returns the same room.
     """
     configure = partial(_configure_new, body, services, access)
@@ -282,12 +285,15 @@ async def _configure(
     """Build the configuration of the room that a request asks for, under the ID `room`.
 
     Its participants default to all members or, with `follows`, to the members and guests of that room. A room of one
-    would only reveal that person's preferences, so only they can open it, to wait for the others.
+    would only reveal that person's preferences, so only they can open it, to wait for the others. A planner always
+    asks all members.
     """
     fields = body.model_dump(exclude={"lists", "rules", "participants", "follows", "from_message", "reading"})
     people = body.participants or (await services.adapters.registry.get_project(fields["project"])).members
-    guests = await services.seats.list_welcome_guests(body.follows) if body.follows else {}
-    if body.follows:
+    guests: dict[str, str] = {}
+    fields["by_planner"] = body.project in access.caller.plans
+    if body.follows and not fields["by_planner"]:
+        guests = await services.seats.list_welcome_guests(body.follows)
         earlier = await _load_followed(body.follows, body, services)
         people = [person for person in earlier.participants if person in people or person in guests]
         fields["admits_guests"] |= earlier.admits_guests
@@ -541,8 +547,13 @@ async def stream_room_events(services: Services, access: Access, id: Uid, after:
 @route("DELETE /rooms/{id}", errors=[404, 409])
 @operation(manages_room("id"), limit="erasures")
 async def delete_room(services: Services, access: Access, id: Uid) -> ErasureReceipt:
-    """Erase a room with its verdicts, votes, debate and results. What it has added to the plan stays."""
+    """Erase a room with its verdicts, votes, debate and results. What it has added to the plan stays.
+
+    Only the project's owner deletes a planner's room.
+    """
     room = await services.rooms.find(id)
+    if room and room.config.has_planner:
+        await access.require(owns_project("id"), id=room.config.question.project)
     is_challenge = room and room.config.question.project_context.challenges
     if room and is_challenge and room.status == "open":  # Its lines would stay challenged for ever.
         raise RequestError("This room has yet to settle a challenge.", 409, "Close it first.")

@@ -77,7 +77,8 @@ async def decide(member: BotMember, update: Incoming) -> str:
 async def close(member: BotMember, _: Incoming, room: str, proposal: str = "") -> str:
     """Close a room on the `proposal` in the message that is replied to."""
     state = await member.call(get_room_details, room)
-    if state.you.may_manage and state.status == "open" and state.debate and state.debate.proposal and not proposal:
+    may_close = state.you.may_manage and state.status == "open" and not state.config.has_planner
+    if may_close and state.debate and state.debate.proposal and not proposal:
         return member.bot.spell("The room is still open. Reply with /close to the proposal that it would adopt.")
     await member.call(close_room, room, CloseIn(proposal=proposal if state.debate else None))
     return ""

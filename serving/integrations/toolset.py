@@ -250,7 +250,7 @@ COMMON_TOOLS = {
             "lists.picks": "How many of the best to take.",
             "period": "When it may take place.",
             "mode": "A debate ends in one proposal.",
-            "wait_for_people": "Otherwise the twins decide at once.",
+            "wait_for_people": "Otherwise twins decide, or a planner only drafts.",
             "closes_at": "",
             "secret": "Show nobody's vote.",
             "ends": "IDs of the plan's lines to change.",
@@ -287,7 +287,7 @@ PLANNER_TOOLS = {
         "adds",
         "Have the twins check a draft, of which nobody is told yet. Then revise_proposal or put_to_people. While "
         "`counting`, call get_room.",
-        ["project", "title", "text", "ends", "participants", "idempotency_key"],
+        ["project", "title", "text", "ends", "idempotency_key"],
         reports.report_review,
         hints={
             "title": "",
@@ -306,9 +306,9 @@ PLANNER_TOOLS = {
     "put_to_people": AgentTool(
         plans.put_plan_to_people,
         "replaces",
-        "Ask people to agree to your proposal. It is adopted once all do, or counted at `closes_at`.",
+        "Ask people to agree to your room's proposal. It is adopted once all do, or counted at `closes_at`.",
         ["room_id", "closes_at"],
-        hints={"closes_at": "Default: in three days."},
+        hints={"closes_at": "Default: in three days. At least one."},
     ),
 }
 """For an agent that plans for a project."""

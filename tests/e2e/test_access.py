@@ -53,7 +53,12 @@ def club(signed_in: SignedIn) -> dict[str, str]:
     )
     ana.wait_for_upload(upload["upload_id"])
     opened = signed_in("bot", plans=[CLUB]).open_room(CLUB, "What for dinner?", [ANA, BEN], lists=DINNER)
-    wait_for(lambda: ana.room(opened["room_id"])["status"] == "closed", "the room closes")
+    room = opened["room_id"]
+    ana.api.wait_for_result(room)
+    signed_in("bot", plans=[CLUB]).api.put_plan_to_people(room)
+    for uid in (ANA, BEN):
+        signed_in(uid).api.accept_ballot(room, uid, delegate=True)
+    wait_for(lambda: ana.room(room)["status"] == "closed", "the room closes")
     return upload | opened
 
 

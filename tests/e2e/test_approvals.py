@@ -73,7 +73,7 @@ def test_what_all_twins_settle_is_a_go_and_the_plan_gets_no_diff(
     request = {"project": club.id, "intention": SMALL, "diff": "+ order = by_course", "idempotency_key": "1"}
     report = club.planner.request_approval(**request)
     assert (report.answer, report.outcome) == ("go", "decided")
-    assert count_calls(llm, "by_course") == count_calls(llm, SMALL) == {"WrittenFacts": 1, "Judgements": 2}
+    assert count_calls(llm, "by_course") == count_calls(llm, SMALL) == {"ReadProposal": 1, "Judgements": 2}
 
     [decision] = client.api.get_plan(club.id).decisions
     assert [line.text for line in decision.lines] == [SMALL]
@@ -85,7 +85,7 @@ def test_a_wait_becomes_a_go_once_people_agree(client: ApiClient, llm: ScriptedE
     room = ask(club, LARGE, "+ name = Ramblers")
     report = club.planner.get_room(room)
     assert (report.answer, bool(report.closes_at), client.api.get_plan(club.id).decisions) == ("wait", True, [])
-    assert count_calls(llm, LARGE) == {"WrittenFacts": 1, "Judgements": 2}
+    assert count_calls(llm, LARGE) == {"ReadProposal": 1, "Judgements": 2}
     wait_for(lambda: "proposed" in list_notices(client, club.sam, room), "Sam is asked")
     assert client.api.get_room(room, person=club.sam).proposal.diff == "+ name = Ramblers"
 
@@ -93,14 +93,13 @@ def test_a_wait_becomes_a_go_once_people_agree(client: ApiClient, llm: ScriptedE
     assert club.planner.get_room(room, wait_s=50).answer == "go"
 
 
-def test_a_wait_becomes_a_stop_if_it_is_refused_or_withdrawn(client: ApiClient, club: Club) -> None:
-    refused, withdrawn = ask(club, LARGE), ask(club, LARGE)
+def test_a_wait_becomes_a_stop_if_it_is_withdrawn(client: ApiClient, club: Club) -> None:
+    refused = ask(club, LARGE)
     client.api.object_to_proposal(refused, club.sam, text="We keep our name.")
     report = club.planner.get_room(refused, wait_s=50)
     assert (report.answer, [said.text for said in report.objections]) == ("wait", ["We keep our name."])
-    client.api.close_room(refused, proposal=report.proposal.id)
-    club.planner.change_room(withdrawn, cancelled=True)
-    assert [club.planner.get_room(room, wait_s=50).answer for room in (refused, withdrawn)] == ["stop", "stop"]
+    club.planner.change_room(refused, cancelled=True)
+    assert club.planner.get_room(refused, wait_s=50).answer == "stop"
 
 
 def test_a_limit_that_only_the_diff_breaks_stops_it_until_it_is_revised(client: ApiClient, club: Club) -> None:
@@ -122,7 +121,7 @@ def test_a_twins_objection_stops_it_for_good(client: ApiClient, llm: ScriptedEnd
     report = club.planner.get_room(room)
     assert (report.answer, [said.text for said in report.objections]) == ("stop", ["I object. I hate cruises."])
     calls = count_calls(llm, "Advertise a cruise.")
-    assert (calls.pop("WrittenFacts"), calls.pop("Judgements"), [*calls.values()]) == (1, 2, [1, 1])
+    assert (calls.pop("ReadProposal"), calls.pop("Judgements"), [*calls.values()]) == (1, 2, [1, 1])
 
     llm.play(Scenario(answers={"Judgements": {"judgements": [{"options": [1], "rating": 5, "sure": 99}]}}))
     client.api.request_pass(room)
@@ -135,7 +134,7 @@ def test_people_are_asked_although_the_check_outlasts_the_request(
     client: ApiClient, llm: ScriptedEndpoint, club: Club
 ) -> None:
     may_answer = Event()
-    llm.play(Scenario(answers={"WrittenFacts": lambda _: {} if may_answer.wait(PATIENCE_S) else None}))
+    llm.play(Scenario(answers={"ReadProposal": lambda _: {} if may_answer.wait(PATIENCE_S) else None}))
     report = club.planner.request_approval(project=club.id, intention=LARGE, wait_s=0)
     assert (report.answer, report.status) == ("wait", "counting")
     may_answer.set()

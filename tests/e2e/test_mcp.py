@@ -270,9 +270,6 @@ async def test_a_planner_asks_and_gets_a_task_shared_out(
         assert await call_tool(planner, "open_room", **work) == opened
         [task] = (await call_tool(planner, "get_room", room_id=opened["room_id"]))["facts"]
         assert re.fullmatch(r"Shop.*: (Ana|Ben), 2 h, 8 Jun to 12 Jun 2026", task)
-        assert "final" in await call_expecting_error(planner, "cancel_room", room_id=opened["room_id"])
-
-        opened = await call_tool(planner, "open_room", **work | {"idempotency_key": "2", "wait_for_people": True})
         await call_tool(planner, "cancel_room", room_id=opened["room_id"])
         assert (await call_tool(planner, "get_room", room_id=opened["room_id"]))["status"] == "cancelled"
 
@@ -431,7 +428,7 @@ async def test_nobody_else_acts_as_a_person(server: RunningServer, client: ApiCl
                 assert (await call_expecting_error(mcp, tool, **arguments)).startswith("403"), tool
 
 
-async def test_errors_and_a_closing_tell_an_agent_what_happened(server: RunningServer, team: Team) -> None:
+async def test_errors_tell_an_agent_what_happened(server: RunningServer, team: Team) -> None:
     async with connect_mcp(server, team.tokens["planner"]) as planner:
         refused = await call_expecting_error(planner, "get_room", room_id="missing")
         assert "list_projects" in refused
@@ -440,9 +437,7 @@ async def test_errors_and_a_closing_tell_an_agent_what_happened(server: RunningS
         assert "Value error" not in await call_expecting_error(planner, "submit_proposal", **plan)
         room = (await call_tool(planner, "submit_proposal", **plan, text="- Peanut satay"))["room_id"]
         await call_tool(planner, "get_room", room_id=room)
-        closed = await call_tool(planner, "close_room", room_id=room)
-        assert closed["result"].startswith("Nothing was decided.")
-        assert closed["outcome"] == "all_vetoed"
+        assert "Put it to the people" in await call_expecting_error(planner, "close_room", room_id=room)
     async with connect_mcp(server, "") as owner:
         unknown = await call_expecting_error(owner, "get_brief", project="missing")
         assert "web page" in unknown

@@ -141,20 +141,24 @@ async def test_rooms_are_a2a_tasks(
     assert (await agent.cancel_task(types.CancelTaskRequest(id=own))).status.state == TaskState.TASK_STATE_CANCELED
 
     request = types.SendMessageRequest(message=write("open_room", **asked))
-    first, *_ = [update async for update in streaming.send_message(request)]
+    first = await anext(streaming.send_message(request))
+    await asyncio.to_thread(client.api.wait_for_result, first.task.id)
+    waiting = await agent.get_task(types.GetTaskRequest(id=first.task.id))
+    assert (waiting.status.state, [*waiting.artifacts]) == (TaskState.TASK_STATE_WORKING, [])
+    with pytest.raises(errors.InvalidParamsError, match="409"):
+        await send(agent, write("close_room", waiting.id))
+    await send(agent, write("put_to_people", waiting.id))
+    await asyncio.to_thread(agree_all, client, waiting.id)
     task = await agent.get_task(types.GetTaskRequest(id=first.task.id))
     [report] = get_data_parts(task.artifacts[0].parts)
     assert report["winner"] == "Hiking"
     with pytest.raises(errors.UnsupportedOperationError):
         await send(agent, write("close_room", task.id))
-    waiting = (await send(agent, write("open_room", **asked, wait_for_people=True))).task
-    assert (waiting.status.state, [*waiting.artifacts]) == (TaskState.TASK_STATE_WORKING, [])
-    assert (await send(agent, write("close_room", waiting.id))).task.status.state == TaskState.TASK_STATE_COMPLETED
 
     text = {"kind": "message", "messageId": family, "role": "user", "parts": [{"kind": "text", "text": "Tea or cake?"}]}
     call = {"jsonrpc": "2.0", "id": 1, "method": "message/send", "params": {"message": text}}
     legacy = await http.post("/a2a", headers={"A2A-Version": "0.3"}, json=call)
-    assert legacy.json()["result"]["status"]["state"] == "completed"
+    assert legacy.json()["result"]["status"]["state"] == "working"
     with pytest.raises(errors.InvalidParamsError, match="must be JSON"):
         await send(agent, new_text_message('{"skill": ', role=types.Role.ROLE_USER))
 

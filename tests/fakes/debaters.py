@@ -15,12 +15,12 @@ from negotiation.shared.reader import Reader
 from negotiation.view import RoomState
 from parley.errors import LlmError, LlmFailure, LlmRefusal, VoteError
 from parley.options import Facts, Option
-from parley.rooms.config import Mode
+from parley.rooms.config import DEFAULT_WAIT, Mode
 from parley.rooms.debate import MEDIATOR, Message, Opening, Rejoinder, Source
 from parley.rooms.proposals import Proposal, make_resolution
 from parley.rooms.public_debate import PublicDebate
 from parley.rooms.question import RoomQuestion
-from parley.rooms.submissions import PlanSubmitted
+from parley.rooms.submissions import DeadlineChanged, PlanSubmitted
 from parley.rooms.verdicts import Breach, Check, Draft, Response, Verdict
 from parley.schedule import Interval, Period
 from tests.fakes.room_people import RoomHarness, make_config
@@ -190,6 +190,12 @@ class DebateHarness(RoomHarness):
         self.config = self.config.replace(is_plan=True, wait_for_people=False)
         await self.rooms.open(self.config, plan=PlanSubmitted(title=title, text=text, ends=ends))
         return await self.run()
+
+    async def let_plan_expire(self) -> None:
+        """Put the plan to the people, and let its deadline pass."""
+        await self.send(DeadlineChanged(closes_at=self.clock.now() + DEFAULT_WAIT))
+        self.advance(days=DEFAULT_WAIT.days + 1)
+        await self.run()
 
     async def run(self, reader: str | None = None, find_wake: FindWake | None = None) -> PublicDebate:
         """Let the room do all that is due, and return its debate as a participant, or else its opener, sees it."""

@@ -59,7 +59,7 @@ _ANSWERS = {
     "InquiryReply": {"cites": [1], "basis": "said", "answer": "Ana loves sushi."},
     "Position": {"sentences": ["I would like sushi."], "used": [1]},
     "DebateReply": {"to": 1, "text": "Ana would like sushi.", "used": [1]},
-    "WrittenFacts": {"dishes": [{"label": "Sushi", "contains": ["fish"]}]},
+    "ReadProposal": {"dishes": [{"label": "Sushi", "contains": ["fish"]}]},
     "OccasionFits": {"fits": [{"occasion": 1, "applies": "yes"}]},
     "SelectedTargets": {"ids": [1], "certain": True},
     "ToldOutcome": {"reply": "I have forgotten it."},

@@ -259,16 +259,12 @@ async def test_the_organiser_cannot_remove_a_member_whose_decision_the_proposal_
     assert (await team.rooms.view("new")).config.question.participants == ("ana", "ben")
 
 
-async def test_a_planner_names_only_lines_that_hold_and_whose_makers_take_part(
-    team: Team, monkeypatch: pytest.MonkeyPatch
-) -> None:
+async def test_a_planner_names_only_lines_that_hold(team: Team, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(type(team.adapters), "model", AsyncMock())
     ids = await team.decide("day", propose(MONDAYS, ONLINE))
     text = {"title": "Fridays", "text": "We meet on Fridays."}
     with pytest.raises(RequestError, match="no line 'nope'"):
         await submit_plan(*team.calls, PlanIn(project="p", ends=["nope"], **text))
-    with pytest.raises(RequestError, match="members who made it"):
-        await submit_plan(*team.calls, PlanIn(project="p", participants=["ana", "ben"], ends=[ids[MONDAYS]], **text))
 
     config = team.configure("new", wait_for_people=False).replace(is_plan=True)
     await team.open(config, plan=PlanSubmitted(**text))

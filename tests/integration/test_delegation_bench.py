@@ -62,7 +62,7 @@ def test_one_run_gives_each_threshold_and_the_roles_see_nothing_of_each_other(
     llm: ScriptedEndpoint, tmp_path: Path
 ) -> None:
     sure = {"typo": 95, "Ana: print": 75, "Ben: print": 90, "popups.": 95, "domain": 95}
-    llm.play(Scenario(content=sure, answers={"Reactions": react, "WrittenFacts": read_facts}))
+    llm.play(Scenario(content=sure, answers={"Reactions": react, "ReadProposal": read_facts}))
     teams = tmp_path / "teams.json"
     teams.write_text(json.dumps([TEAM]))
     figures = measure(teams)

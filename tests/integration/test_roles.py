@@ -207,7 +207,8 @@ async def test_a_planner_manages_its_own_rooms_while_it_is_admitted(services: Se
         await close_room(services, rival, room)
     with pytest.raises(RequestError, match="participants"):
         await request_pass(services, rival, room)
-    await close_room(services, bot, room)
+    with pytest.raises(RequestError, match="closes only once all have agreed"):
+        await close_room(services, bot, room)
 
     await change_project(services, owner, CLUB, ProjectChangeIn(planners={"bot": False}))
     with pytest.raises(RequestError, match="restricted"):

@@ -42,8 +42,8 @@ async def follow_with_poll(services: Services, access: Access, id: Uid, idempote
         lists=lists,
         ends=[line for line in config.question.project_context.ends if line in lines and lines[line].state == "holds"],
         period=config.question.period,
-        optional=config.optional,
-        wait_for_people=config.wait_for_people,
+        optional=() if config.by_planner else config.optional,
+        wait_for_people=config.wait_for_people or config.has_planner,
         expected=config.expected,
     )
     return await open_room(services, access, poll, idempotency_key)

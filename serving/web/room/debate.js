@@ -17,7 +17,7 @@ export function createDebate(first, onComment) {
   /** @param {Api.PublicMessage} message */
   const renderActions = (message) => {
     if (message.is_yours) return renderWithdrawal(id, message);
-    return may_manage && Boolean(message.author) && renderHiding(id, message);
+    return may_manage && !config.has_planner && Boolean(message.author) && renderHiding(id, message);
   };
   const { log, composer, show } = createConversation({
     noun: "comment",

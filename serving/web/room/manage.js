@@ -106,7 +106,7 @@ export function renderMediation(state) {
  */
 export function renderNextStep(state) {
   const { status, room_id, me } = state;
-  if (status === "open") return button("Close the room", () => openCloseDialog(state));
+  if (status === "open") return !state.config.has_planner && button("Close the room", () => openCloseDialog(state));
   return me.uid && h("a.button", { href: path`#/ask-again/${room_id}` }, "Ask them something else");
 }
 
@@ -184,7 +184,7 @@ function openClosingTermsDialog(state) {
     if (isEdited(deadline)) await changeRoom(state, { closes_at: readDeadline(data) });
     if (isEdited(expected)) await changeRoom(state, { expected: readExpected(data) }); // This may close the room.
   };
-  openFormDialog("When does it close?", save, expected, deadline, submitButton("Save"));
+  openFormDialog("When does it close?", save, !state.config.has_planner && expected, deadline, submitButton("Save"));
 }
 
 /**

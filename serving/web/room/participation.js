@@ -47,7 +47,7 @@ export function createParticipation(showsLink) {
   const update = (state) => {
     const { me, room_id, project, participants, config, status } = state;
     const mayAct = isActive(state) && me.uid && me.projects.includes(project);
-    const mayInvite = mayAct && state.may_manage && !isSample(state.project);
+    const mayInvite = mayAct && state.may_manage && !config.has_planner && !isSample(state.project);
     const maySit = mayAct && !me.owner && config.open_to_members && !Object.hasOwn(state.names, me.uid);
     invitation.present(mayInvite, status === "open" && showsLink);
     approval.hidden = !config.expected || participants.length < config.expected;
@@ -98,11 +98,12 @@ export function watchSeatRequests(element, state, signal) {
 
 /** @param {Room} state */
 function renderPeople(state) {
-  const { me, participants, voted, name, may_manage } = state;
+  const { me, participants, voted, name } = state;
+  const mayChange = state.may_manage && !state.config.has_planner;
   /** @param {string} uid */
   const renderExit = (uid) => {
     if (uid === me.uid) return quietButton("Leave", () => openLeaveDialog(state));
-    return may_manage && quietButton("Remove", () => openRemovalDialog(state, uid));
+    return mayChange && quietButton("Remove", () => openRemovalDialog(state, uid));
   };
   /** @param {string} uid @param {number} index */
   const renderSeat = (uid, index) =>
@@ -123,9 +124,9 @@ function renderPeople(state) {
   return [
     isLong(participants) && h("p", `${formatNumber(participants.length)} people take part.`),
     withSearch(participants.map(name), h("ul.stack.seats", participants.map(renderSeat))),
-    may_manage && h("ul.stack.seats", state.removed.map(renderRemoved)),
+    mayChange && h("ul.stack.seats", state.removed.map(renderRemoved)),
     renderAttendance(state),
-    may_manage && me.uid && actions(button("Add a member", () => openAddDialog(state))),
+    mayChange && me.uid && actions(button("Add a member", () => openAddDialog(state))),
   ];
 }
 

@@ -135,7 +135,8 @@ function renderRemedies(state) {
       submitButton("Accept this time"),
     );
   return [
-    state.result.best_attended.map((alternative) => button(`Accept ${alternative.label}`, () => accept(alternative))),
+    !state.config.has_planner &&
+      state.result.best_attended.map((alternative) => button(`Accept ${alternative.label}`, () => accept(alternative))),
     pending.includes("unused") && button("Decide without that part", confirm),
   ];
 }

@@ -19,6 +19,12 @@ def link_facts(facts: Json) -> Json:
     return {kind: [{"line": fact["label"]} | fact for fact in listed] for kind, listed in facts.items()}
 
 
+def read_proposal(call: Call, scenario: Scenario) -> Json:
+    lines = [line for decision in call.data["plan"] for line in decision["lines"].items()]
+    ends = [int(number) for number, text in lines if any(words in text for words in scenario.plan_ends)]
+    return link_facts(scenario.plan_facts) | {"ends": ends}
+
+
 def make_move(call: Call, scenario: Scenario) -> Json:
     data = call.data
     due = [move for move in scenario.moves if move.when in call.turns[0]]

@@ -16,7 +16,7 @@ _JOBS: dict[str | None, Callable[[Call, Scenario], object]] = {
     None: twin.chat,
     "ExtractionResponse": reading.extract,
     "QuestionOutput": reading.parse_question,
-    "WrittenFacts": lambda _, scenario: mediator.link_facts(scenario.plan_facts),
+    "ReadProposal": mediator.read_proposal,
     "MediatorText": mediator.make_move,
     "Judgements": twin.judge,
     "Speech": twin.speak,

@@ -75,6 +75,7 @@ class Scenario:
             alone. The lowest number counts, and without any it is 40.
         strikes: Twins strike each line that has any of these words.
         plan_facts: What is read from a planner's text, like a move's `facts`.
+        plan_ends: A planner's text ends each line of the plan that has any of these words.
         replies: The answer to a chat message that has these words, with its citations and tags.
         answers: By schema, any other answer, or a function of the `Call` that gives it. None stands for the default.
     """
@@ -89,6 +90,7 @@ class Scenario:
     content: Mapping[str, int] = field(default_factory=dict)
     strikes: Sequence[str] = ()
     plan_facts: Json = field(default_factory=dict)
+    plan_ends: Sequence[str] = ()
     replies: Mapping[str, str] = field(default_factory=dict)
     answers: Mapping[str | None, Any] = field(default_factory=dict)
 

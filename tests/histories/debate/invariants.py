@@ -39,6 +39,7 @@ class Referee:
     Attributes:
         shown: The proposal that those who take part can read.
         opened_at: When the room was last opened.
+        put_at: When its deadline was last set, or its plan revised.
         closes_at: The deadline that was set for it, if it is open and waits.
         earlier: Who was there before this step. A newcomer's twin checks only in the next round.
         may_reopen: Somebody has asked the closed room to count again.
@@ -52,7 +53,7 @@ class Referee:
         self._group = group
         self.shown: Text | None = None
         self.promises = Promises(system, group)
-        self.opened_at = system.clock.now()
+        self.opened_at = self.put_at = system.clock.now()
         self.closes_at = self.opened_at + timedelta(days=3)
         self._inputs: list[_Input] = []  # that no pass has followed
         self.may_reopen = self.must_close = False
@@ -182,6 +183,14 @@ class Referee:
             assert not group.is_agreed(self.shown), "the room waits for nobody"
 
     def _find_deadlines(self) -> tuple[datetime, datetime]:
+        """Return the usual deadlines, but no time within a day of a planner's last change."""
+        earliest, latest = self._find_usual_deadlines()
+        if not self._group.is_plan:
+            return earliest, latest
+        least = max(self.opened_at, self.put_at) + timedelta(days=1)
+        return max(earliest, least), max(latest, least)
+
+    def _find_usual_deadlines(self) -> tuple[datetime, datetime]:
         """Return the earliest and the latest time at which the deadline may close the room.
 
         It waits until a revision has stood for a tenth of the room's time, but never beyond the dinner. The rules leave
@@ -209,9 +218,9 @@ class Referee:
         text = self.shown
         reason = self._history.closed_by
         assert (reason == "organiser") == self.must_close
+        assert group.waits or not group.is_plan, "a plan closed before it was put to the people"
         if reason == "twins":
             assert not group.waits, "the room did not wait"
-            assert not group.is_plan, "a plan closed by itself"
         if reason == "deadline" and group.waits:
             assert self._system.clock.now() >= self._find_deadlines()[0] - _SECOND, "the room closed early"
         if reason == "answered":

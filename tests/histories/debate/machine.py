@@ -15,6 +15,7 @@ from hypothesis.stateful import initialize, precondition, rule
 
 from negotiation.commands import AnswerQuestion, LeaveToTwin, PostComment, TakeSeat, VacateSeat
 from negotiation.debate.commands import Agree, Object, RequestPass, StatePosition
+from negotiation.shared.deadline import find_deadline
 from negotiation.shared.reader import Reader
 from parley.rooms.debate import Message, Withdrawal
 from parley.rooms.outcomes import Question
@@ -369,6 +370,8 @@ class DebateMachine(RoomMachine):
         group = self.group
         uid = pick(group.seated, who)
         departure = Left(person=uid) if how == "leaves" else Removed(person=uid, discards_vetoes=how == "discarded")
+        if group.is_plan and isinstance(departure, Removed):  # Only the project's owner removes somebody there.
+            departure = departure.replace(from_project=True)
 
         async def act() -> None:
             assert await self._submit(VacateSeat(departure))
@@ -385,7 +388,7 @@ class DebateMachine(RoomMachine):
         self._play(act, during, intents)
 
     @in_state("open", "closed")
-    @precondition(lambda self: not self.group.admits_guests and self.referee.steps % 3 == 0)
+    @precondition(lambda self: not (self.group.admits_guests or self.group.is_plan) and self.referee.steps % 3 == 0)
     @rule(during=_DURING)
     def admit_guests(self, during: int | None = None) -> None:
         """Open the room to guests. What the mediator wrote for members may rest on what only they know."""
@@ -397,7 +400,7 @@ class DebateMachine(RoomMachine):
                 group.admits_guests = True
                 self.referee.note_input(None)
                 self.referee.promises.note_hiding()
-                group.withdrawn.update(() if group.is_plan else (text.word for text in group.texts))
+                group.withdrawn.update(text.word for text in group.texts)
 
         self._play(act, during)
 
@@ -429,6 +432,7 @@ class DebateMachine(RoomMachine):
     def revise_plan(self, dish: str, during: int | None = None) -> None:
         async def act() -> None:
             assert await self._submit(self._write_plan(dish))
+            self.referee.put_at = self.system.clock.now()
             self.referee.note_input(None)
 
         self._play(act, during)
@@ -438,8 +442,15 @@ class DebateMachine(RoomMachine):
     @rule(hours=st.sampled_from([1, 30, 100]))
     def set_deadline(self, hours: int) -> None:
         """Set the deadline, which also puts a plan to the people."""
-        self.referee.closes_at = self.system.clock.now() + timedelta(hours=hours)
-        assert self._run(self._submit(DeadlineChanged(closes_at=self.referee.closes_at)))
+        closes_at = self.system.clock.now() + timedelta(hours=hours)
+        before = find_deadline(self.system.history)
+        is_accepted = self._run(self._submit(DeadlineChanged(closes_at=closes_at)))
+        assert is_accepted != bool(self.group.is_plan and before and closes_at < before), "a plan's deadline is earlier"
+        if not is_accepted:
+            return
+
+        self.referee.closes_at = closes_at
+        self.referee.put_at = self.system.clock.now()
         self.group.waits = True
         self._settle()
 
@@ -453,7 +464,8 @@ class DebateMachine(RoomMachine):
 
         async def act() -> None:
             is_accepted = await self._submit(request)
-            assert is_accepted == (self.referee.shown == seen or not names_proposal), "Close names another proposal"
+            is_same = self.referee.shown == seen or not names_proposal
+            assert is_accepted == (is_same and not self.group.is_plan), "Close names another proposal, or a plan"
             self.referee.must_close = is_accepted
 
         self._play(act, during, intents)

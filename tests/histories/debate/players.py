@@ -222,7 +222,7 @@ class MediatorModel:
         is_repair = len(messages) > 2
         if not is_repair:  # A repair repeats a prompt that was sent before the withdrawal.
             self.read |= find_words(prompt) & self.group.withdrawn
-        if schema.__name__ == "WrittenFacts":
+        if schema.__name__ == "ReadProposal":
             answer = write_facts(next(text for text in self.group.texts if text.word in find_words(prompt)))
         elif is_repair and self.has_failed:
             answer = {}

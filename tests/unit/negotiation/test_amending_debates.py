@@ -102,7 +102,7 @@ async def test_a_planners_proposal_ends_lines_only_once_it_is_put_to_the_people(
     revised = await room.send(PlanSubmitted(title="Fridays", text="- At seven", ends=["day-1"]))
     assert (revised.proposal.version, [line.id for line in revised.proposal.ends]) == (2, ["day-1"])
 
-    with pytest.raises(RequestError, match="only people can decide"):
+    with pytest.raises(RequestError, match="closes only once all have agreed"):
         await room.send(CloseRequested())
     debate = Debate(await room.history())
     assert adopt(debate, count_debate(debate, room.twins)).adopted == (), "nor at a deadline"

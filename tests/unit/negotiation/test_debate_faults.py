@@ -17,7 +17,7 @@ from negotiation.shared.turns import PlainTeam
 from negotiation.summary import summarise_room
 from parley.attributes import Price
 from parley.context import CitedBudget, ProjectBriefing
-from parley.errors import LlmUnusable, RequestError
+from parley.errors import LlmUnavailable, LlmUnusable, RequestError
 from parley.options import Expense, Facts
 from parley.rooms.config import Mode
 from parley.rooms.debate import Opening, Withdrawal
@@ -83,9 +83,9 @@ async def test_a_veto_outlasts_a_pass_that_its_twin_misses(how: str):
     ana.is_absent = True
     if how == "without access":
         del room.twins["ana"]
-        await room.send(Removed(person="ana"))
+        await room.send(Removed(person="ana", from_project=True))
     await room.send(TRY_AGAIN)
-    await room.send(CloseRequested())
+    await room.let_plan_expire()
 
     assert (await room.show()).result.outcome == "all_vetoed"
 
@@ -129,12 +129,23 @@ async def test_a_failed_revision_hides_no_veto():
     assert debate.notice == "This is not possible for somebody. The mediator could not revise the proposal."
 
 
+async def test_an_outage_gives_a_plan_under_review_no_deadline():
+    room = DebateHarness(ScriptedMediator([]), Debater("ana"), Debater("ben"))
+    with patch.object(room.mediator, "read_facts", side_effect=LlmUnavailable("It is down.")):
+        await room.open_plan("Friday", "- soup")
+    assert ((await room.show()).progress.waiting_for, (await room.show()).progress.closes_at) == ("llm", None)
+
+    room.advance(days=4)
+    assert (await room.run()).proposal
+    assert (await room.show()).status == "open"
+
+
 async def test_a_replaced_plan_is_not_adopted_if_the_new_one_cannot_be_read():
     room = DebateHarness(ScriptedMediator([]), Debater("ana"), Debater("ben"))
     await room.open_plan("Friday", "- satay")
     with patch.object(room.mediator, "read_facts", side_effect=FAILURE):
         await room.send(PlanSubmitted(title="Friday", text="- soup"))
-        await room.send(CloseRequested())
+        await room.let_plan_expire()
 
     state = await room.show()
     assert (state.status, state.winner) == ("closed", None)

@@ -115,13 +115,14 @@ async def test_close_names_the_proposal_that_the_organiser_saw(seen: str):
     assert (await room.show()).winner == "We have sushi."
 
 
-async def test_a_plan_that_its_planner_has_just_replaced_is_not_adopted():
+async def test_people_get_a_day_for_a_plan_that_is_replaced_at_the_last_moment():
     room = DebateHarness(ScriptedMediator([]), Debater("ana"), Debater("ben"))
     await room.open_plan("Friday", "- satay")
-    await room.rooms.submit("r1", PlanSubmitted(title="Friday", text="- soup"))
-    await room.rooms.submit("r1", DeadlineChanged(closes_at=OPENED_AT + HOUR))
+    await room.send(DeadlineChanged(closes_at=OPENED_AT + 30 * HOUR))
+    room.advance(hours=29)
+    await room.send(PlanSubmitted(title="Friday", text="- soup"))
 
-    assert await close(room) is None
+    assert OPENED_AT + 53 * HOUR <= (await room.show()).progress.closes_at < OPENED_AT + 54 * HOUR
 
 
 # The deadline

@@ -26,6 +26,7 @@ from parley.schedule import Period
 from scenarios.simulation.room import build_stored_event
 from serving.erasure.redaction import HiddenWords, Pseudonym, remove_evidence
 from serving.notifications.calendar_events import list_events, render_icalendar
+from serving.api.reports import _report_room
 from serving.notifications.content import describe_debate, describe_notification
 from serving.notifications.rules import derive_notifications
 from serving.projection.recounts import RecountScheduler
@@ -211,11 +212,16 @@ async def test_a_plan_notifies_nobody_until_it_is_put_to_the_people() -> None:
     assert (await list_told(room, "proposed")).keys() == {"ana", "ben"}
 
 
-async def test_a_plan_that_its_planner_adopts_is_no_longer_under_review() -> None:
+async def test_a_request_for_approval_that_people_refuse_becomes_a_stop_at_its_deadline() -> None:
     room = make_room(PIZZA)
-    assert (await room.open_plan("Dinner", "We have pizza.")).is_under_review
-    await room.submit(CloseRequested())
-    assert not (await room.run()).is_under_review
+    room.config = room.config.replace(asks_approval=True)
+    await room.open_plan("Dinner", "We have pizza.")
+    await room.send(Object("ana", "Not again."))
+    assert _report_room(await room.show()).answer == "wait"
+
+    room.advance(days=4)
+    await room.run()
+    assert _report_room(await room.show()).answer == "stop"
 
 
 async def test_the_result_says_what_is_left_to_whoever_did_not_answer() -> None:

@@ -1,0 +1,145 @@
+"""A planner binds nobody, however it tries. All LLMs' answers are scripted."""
+
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+from uuid import uuid4
+
+import pytest
+
+from parley.client import Client, Problem
+from serving.auth.tokens import issue_local_token
+from tests.e2e.proposals import agree_all
+from tests.e2e.server import ApiClient, RunningServer
+from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
+
+FILES = {"helen": {"h.md": "I am allergic to peanuts."}, "sam": {"s.md": "I love hiking."}, "tom": {}}
+STATIC = {"title": "The website", "text": "- It is static, with no database.\n- It is in English."}
+SATAY = {"title": "Dinner", "text": "- Satay with peanuts"}
+
+
+@pytest.fixture
+def club(client: ApiClient) -> str:
+    project = f"club{uuid4().hex[:8]}"
+    client.create_group(project, FILES, opted_in=True)
+    client.api.change_project(project, planners={"bot": True})
+    return project
+
+
+@pytest.fixture
+def planner(server: RunningServer, club: str) -> Iterator[Client]:
+    with ApiClient.at(server.url, issue_local_token(server.state, "bot", plans=[club])).api as api:
+        yield api
+
+
+def put(planner: Client, club: str, proposal: dict[str, str]) -> str:
+    room = planner.submit_plan(project=club, **proposal).room_id
+    planner.wait_for_result(room)
+    planner.put_plan_to_people(room)
+    return room
+
+
+def read_clock(planner: Client, club: str) -> datetime:
+    return planner.preview_room(project=club, question="Tea or cake?").asked_at
+
+
+def list_lines(planner: Client, club: str) -> list[str]:
+    return sorted(line.text for decision in planner.get_plan(club).decisions for line in decision.lines)
+
+
+def test_a_planner_cannot_erase_a_decision(client: ApiClient, planner: Client, club: str) -> None:
+    room = put(planner, club, STATIC)
+    agree_all(client, room)
+
+    with pytest.raises(Problem, match="final"):
+        planner.change_room(room, cancelled=True)
+    with pytest.raises(Problem, match="403"):
+        planner.delete_room(room)
+    client.api.delete_room(room)
+    assert list_lines(planner, club) == ["It is in English.", "It is static, with no database."]
+
+
+def test_a_planner_cannot_get_past_a_veto(client: ApiClient, planner: Client, club: str) -> None:
+    helen, *others = (f"{name}-{club}" for name in FILES)
+    with pytest.raises(Problem, match=r"422.*Leave out `participants`"):
+        planner.open_room(project=club, question="Satay with peanuts?", participants=others)
+    for term in {"admits_guests": True}, {"optional": [helen]}, {"expected": 2}, {"quorum": 1}, {"deadline_s": 0.01}:
+        with pytest.raises(Problem, match=rf"422.*Leave out `{next(iter(term))}`"):
+            planner.open_room(project=club, question="Satay with peanuts?", **term)
+
+    room = planner.submit_plan(project=club, **SATAY).room_id
+    assert planner.get_room(room, wait_s=50).proposal.is_vetoed
+    with pytest.raises(Problem, match=r"409.*Put it to the people"):
+        planner.close_room(room)
+
+    planner.put_plan_to_people(room)
+    said = client.api.post_room_message(room, text="Please do not.", person=helen)
+    for attempt in (
+        lambda: planner.remove_participant(room, helen, discard_vetoes=True),
+        lambda: planner.change_room(room, expected=2),
+        lambda: planner.change_room(room, closes_at=read_clock(planner, club) + timedelta(days=2)),
+        lambda: planner.hide_room_message(room, said.id),
+        lambda: planner.close_room(room),
+    ):
+        with pytest.raises(Problem, match=r"409.*planner's room"):
+            attempt()
+    with pytest.raises(Problem, match="403"):
+        planner.add_participant(room, helen, optional=True)
+
+    planner.change_room(room, cancelled=True)
+    assert (planner.get_room(room, wait_s=50).status, list_lines(planner, club)) == ("cancelled", [])
+
+
+def test_people_get_a_day_even_if_the_planner_names_an_earlier_deadline_or_meeting(
+    llm: ScriptedEndpoint, planner: Client, club: str
+) -> None:
+    now = read_clock(planner, club)
+    start, end = (f"{now + timedelta(hours=hours):%Y-%m-%dT%H:%M}" for hours in (15, 16))
+    llm.play(Scenario(plan_facts={"meetings": [{"label": "Launch", "start": start, "end": end}]}))
+    room = planner.submit_plan(project=club, title="The launch", text="- Launch").room_id
+    assert planner.get_room(room, wait_s=50).closes_at is None
+
+    planner.put_plan_to_people(room, closes_at=now + timedelta(minutes=10))
+    assert now + timedelta(hours=23) < planner.get_room(room, wait_s=50).closes_at < now + timedelta(days=2)
+
+
+def test_what_a_planner_asks_the_mediator_waits_for_the_people(
+    client: ApiClient, llm: ScriptedEndpoint, planner: Client, club: str
+) -> None:
+    llm.play(Scenario(moves=[Move(headline="We go hiking.")]))
+    room = planner.open_room(project=club, question="What shall we do?", mode="debate").room_id
+    report = planner.get_room(room, wait_s=50)
+    assert (report.status, report.is_under_review, report.proposal.headline) == ("open", True, "We go hiking.")
+    client.wait_for_projections()
+    notices = client.api.list_notifications(f"sam-{club}").notifications
+    assert ([notice for notice in notices if notice.room_id], list_lines(planner, club)) == ([], [])
+
+    planner.put_plan_to_people(room)
+    agree_all(client, room)
+    assert list_lines(planner, club) == ["We go hiking."]
+
+
+def test_a_planners_poll_waits_for_the_people(planner: Client, club: str) -> None:
+    room = planner.open_room(project=club, question="Hiking or a cruise?", mode="poll").room_id
+    report = planner.get_room(room, wait_s=50)
+    assert (report.status, report.closes_at is not None) == ("open", True)
+
+
+def test_a_proposal_ends_the_lines_that_it_contradicts_without_naming_them(
+    client: ApiClient, llm: ScriptedEndpoint, planner: Client, club: str
+) -> None:
+    agree_all(client, put(planner, club, STATIC))
+    [english] = (line.id for line in planner.get_plan(club).decisions[0].lines if "English" in line.text)
+    wordpress = {"title": "WordPress", "text": "- We use WordPress with a database."}
+
+    def list_ended() -> list[str]:
+        return sorted(line.text for line in planner.get_room(room, wait_s=50).proposal.ends)
+
+    llm.play(Scenario(plan_ends=["no database"]))
+    room = planner.submit_plan(project=club, ends=[english], **wordpress).room_id
+    assert list_ended() == ["It is in English.", "It is static, with no database."]
+    planner.revise_plan(room, **wordpress)
+    assert list_ended() == ["It is static, with no database."]
+
+    planner.put_plan_to_people(room)
+    agree_all(client, room)
+    assert list_lines(planner, club) == ["It is in English.", "We use WordPress with a database."]
