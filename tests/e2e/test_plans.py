@@ -14,7 +14,7 @@ from a2a.utils import errors
 
 from parley.client import Problem
 from serving.auth.tokens import issue_local_token
-from tests.e2e.proposals import adopt
+from tests.e2e.proposals import adopt, agree_all
 from tests.e2e.server import ApiClient, RunningServer
 from tests.fakes.scripted import Scenario, ScriptedEndpoint
 

@@ -24,9 +24,9 @@ from parley.rooms.proposals import PrivateQuestion
 from parley.rooms.submissions import CloseRequested, DeadlineChanged
 from parley.schedule import Period
 from scenarios.simulation.room import build_stored_event
+from serving.api.reports import _report_room
 from serving.erasure.redaction import HiddenWords, Pseudonym, remove_evidence
 from serving.notifications.calendar_events import list_events, render_icalendar
-from serving.api.reports import _report_room
 from serving.notifications.content import describe_debate, describe_notification
 from serving.notifications.rules import derive_notifications
 from serving.projection.recounts import RecountScheduler
