@@ -649,7 +649,8 @@ WHERE project = %(id)s AND person = %(person)s;
 SELECT person FROM project_guest WHERE project = %(id)s ORDER BY person;
 
 -- name: planners
-SELECT planner, admitted_by FROM project_planner WHERE project = %(id)s ORDER BY planner;
+SELECT planner, admitted_by, ARRAY(SELECT DISTINCT name FROM agent WHERE planner = p.planner AND project = p.project ORDER BY name)
+FROM project_planner p WHERE project = %(id)s ORDER BY planner;
 
 -- name: claim_message
 INSERT INTO message_receipt (key, digest) VALUES (%(key)s, %(digest)s)

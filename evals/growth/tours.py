@@ -6,7 +6,7 @@ from hashlib import sha256
 from evals.growth.team import ANA, BEN, BROWSER, DISHES, PAGE, PEOPLE, PROJECT, Team
 from parley.clock import SystemClock
 from parley.settings import Settings
-from serving.auth.sessions import issue_sign_in_link
+from serving.auth.sessions import issue_sign_in_link, sign
 
 _NEEDS_DEBATE = "It needs a debate, and so an LLM. Like a vote, it reads and extends one room's stream."
 EXEMPT = {
@@ -289,13 +289,21 @@ def sample(team: Team) -> None:
 
 
 def operator(team: Team) -> None:
-    """Sign in with a set-up link, and run the server."""
+    """Sign in with a set-up link, connect agents, and run the server."""
     assert team.state
     token = _get_secret(issue_sign_in_link(Settings(state=team.state), "", None))
     team.call("sign_in", by=BROWSER, token=token, person=ANA)
     token = _get_secret(team.visit("create_sign_in_link", by=BROWSER, uid=ANA)["url"])
     team.visit("preview_sign_in", by=BROWSER, token=token)
     team.visit("sign_in", by=BROWSER, token=token)
+
+    fields = {"name": "Agent", "redirect_uri": "http://localhost/", "state": None}
+    request = sign(Settings(state=team.state), "consent", fields)
+    team.visit("preview_consent", by=BROWSER, request=request)
+    team.visit("give_consent", by=BROWSER, uid=ANA, request=request)
+    team.visit("create_agent_token", by=BROWSER, uid=ANA, name="Planner", project=PROJECT)
+    for agent in team.visit("list_agents"):
+        team.visit("revoke_agent", agent=agent["id"])
 
     for name in ("get_metrics", "get_jobs", "list_accounts"):
         team.visit(name, by=BROWSER)

@@ -50,6 +50,7 @@ SELECT FROM person WHERE uid = %(person)s FOR NO KEY UPDATE;
 
 -- name: revoke_credentials
 WITH sessions AS (UPDATE browser_session SET ended = true WHERE person = %(person)s AND id <> %(session)s),
+     agents AS (DELETE FROM agent WHERE person = %(person)s),
      code AS (DELETE FROM bot_code WHERE person = %(person)s),
      feed AS (DELETE FROM calendar_feed WHERE person = %(person)s),
      webhooks AS (DELETE FROM webhook WHERE person = %(person)s OR planner = 'person:' || %(person)s),
@@ -70,6 +71,34 @@ DELETE FROM invitation_link WHERE person = %(person)s;
 UPDATE email_settings SET address = NULL, unsubscribe_token = DEFAULT
 WHERE person = %(person)s
   AND mark_of(lower(address)) NOT IN (SELECT unnest(addresses) FROM browser_session WHERE id = %(session)s);
+
+-- name: add_agent
+INSERT INTO agent (id, person, name, project, planner, transaction_id)
+SELECT %(id)s, person, %(name)s, %(project)s, %(planner)s, %(transaction_id)s
+FROM browser_session WHERE id = %(session)s AND person = %(person)s AND NOT ended
+ON CONFLICT (id) DO UPDATE SET name = excluded.name
+RETURNING id, person, name, project, planner, connected_at, renewed_at;
+
+-- name: agents
+SELECT id, person, name, project, planner, connected_at, renewed_at FROM agent
+WHERE person = %(person)s ORDER BY connected_at, id;
+
+-- name: is_agent_connected
+SELECT EXISTS (SELECT FROM agent WHERE id = %(id)s);
+
+-- name: renew_agent
+UPDATE agent SET renewals = %(renewals)s + 1, transaction_id = %(transaction_id)s,
+    renewed_at = CASE WHEN renewals = %(renewals)s THEN now() ELSE renewed_at END
+WHERE id = %(id)s
+  AND (renewals = %(renewals)s OR transaction_id = %(transaction_id)s
+       OR (%(renewals)s > 0 AND renewals = %(renewals)s + 1 AND renewed_at > now() - interval '1 minute'))
+RETURNING id, person, name, project, planner, connected_at, renewed_at;
+
+-- name: revoke_agent
+WITH revoked AS (DELETE FROM agent WHERE id = %(id)s AND person = coalesce(%(person)s, person) RETURNING planner, project),
+     webhooks AS (DELETE FROM webhook WHERE (planner, project) IN (SELECT planner, project FROM revoked))
+DELETE FROM project_planner p WHERE (planner, project) IN (SELECT planner, project FROM revoked)
+  AND NOT EXISTS (SELECT FROM agent WHERE planner = p.planner AND project = p.project AND id <> %(id)s);
 
 -- name: account_policy
 SELECT project_creators, person_storage_mb, server_storage_mb FROM account_policy;

@@ -49,7 +49,7 @@ def build_suspension_error() -> RequestError:
 
 
 async def revoke_credentials(connection: Connection, person: str, kept_session: str = "") -> None:
-    """End a person's tokens and sessions, except one, with every link, feed, webhook and admission that they issued."""
+    """End a person's agents, tokens and sessions, except one, with their links, feed, webhooks and admissions."""
     values = {"person": person, "session": kept_session, "at": time.time(), "transaction_id": new_transaction()}
     for statement in ("lock_account", "revoke_credentials", "revoke_setup_links", "drop_own_invitation_links"):
         await connection.execute(SQL[statement], values)

@@ -50,6 +50,7 @@ PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
     "link_seat": PersonalRows(),
     "seat_request": PersonalRows(),
     "browser_session": PersonalRows(secrets=("id", "addresses")),
+    "agent": PersonalRows(),
     "server_operator": PersonalRows(),
     "project_planner": PersonalRows("admitted_by = %(person)s OR planner = 'person:' || %(person)s"),
     "bot_account": PersonalRows(),

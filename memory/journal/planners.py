@@ -17,6 +17,19 @@ class Planner(Value):
 
     id: str = Field(description="`planner_id` in the planner's own GET /me")
     admitted_by: str | None = Field(description="The admission ends when this member leaves. Null for the owner.")
+    agents: list[str] = Field(description="The names of the agents that an owner has connected under this ID.")
+
+
+async def admit_planner(connection: Connection, project: str, planner: str, by: str | None) -> None:
+    """Do what `PlannerStore.admit` does, within the connection's transaction."""
+    values = {"id": project, "planner": planner, "by": by, "transaction_id": new_transaction()}
+    await connection.execute(SQL["lock_project"], values)
+    cursor = await connection.execute(SQL["planners"], values)
+    admitted = await cursor.fetchall()
+    if sum(id != planner for id, *_ in admitted) >= MAX_PLANNERS:
+        raise RequestError(f"A project has at most {MAX_PLANNERS} planners.", 409, "Remove one first.")
+    if not (await connection.execute(SQL["admit_planner"], values)).rowcount:
+        raise RequestError("Only a member can admit a planner.", 403, "Ask a member of the project.")
 
 
 class PlannerStore(PostgresStore):
@@ -24,7 +37,7 @@ class PlannerStore(PostgresStore):
 
     async def list_admitted(self, project: str) -> list[Planner]:
         """List a project's planners, ordered by ID."""
-        return [Planner(id=id, admitted_by=by) for id, by in await self._postgres.fetch_all("planners", id=project)]
+        return await self._postgres.fetch_records(Planner, "planners", id=project)
 
     async def filter_projects(self, planner: str, projects: Collection[str]) -> frozenset[str]:
         """Return those of `projects` that have admitted the planner."""
@@ -42,19 +55,8 @@ class PlannerStore(PostgresStore):
         Raises:
             RequestError: 403 if `by` is no longer a member, 409 if the project has too many planners.
         """
-        values = {"id": project, "planner": planner, "by": by, "transaction_id": new_transaction()}
-
-        async def work(connection: Connection) -> None:
-            await connection.execute(SQL["lock_project"], values)
-            cursor = await connection.execute(SQL["planners"], values)
-            admitted = await cursor.fetchall()
-            if sum(id != planner for id, _ in admitted) >= MAX_PLANNERS:
-                raise RequestError(f"A project has at most {MAX_PLANNERS} planners.", 409, "Remove one first.")
-            if not (await connection.execute(SQL["admit_planner"], values)).rowcount:
-                raise RequestError("Only a member can admit a planner.", 403, "Ask a member of the project.")
-
-        await self._postgres.run(work)
+        await self._postgres.run(lambda connection: admit_planner(connection, project, planner, by))
 
     async def remove(self, project: str, planner: str) -> None:
-        """End an admission, if there is one, and delete the planner's webhooks with their waiting deliveries."""
+        """End an admission, if there is one, and delete the planner's agents, webhooks and waiting deliveries."""
         await self._postgres.execute("remove_planner", id=project, planner=planner)

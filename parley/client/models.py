@@ -80,6 +80,29 @@ class ActionOut(Model):
     at: datetime
 
 
+class Agent(Model):
+    """A program to which a person has given access."""
+
+    id: str
+    person: str
+    """Who connected it."""
+    name: str
+    project: str | None
+    """The project whose planner it is. Null if it acts as the person."""
+    planner: str | None
+    """Its planner ID, which all planners of one person share."""
+    connected_at: datetime
+    renewed_at: datetime
+    """When it last got a token. It must get the next within 90 days."""
+
+
+class AgentToken(Model):
+    """A new agent's token."""
+
+    token: str
+    """It is shown only now, and works for 90 days."""
+
+
 class Allergy(Model):
     """An allergy or medical intolerance to one substance, such as "peanut", "gluten" or "cat"."""
 
@@ -448,6 +471,24 @@ class ConnectorOut(Model):
     kind: str
     setup: list[str]
     """What the operator must still do. Empty if the connector is ready."""
+
+
+class ConsentOut(Model):
+    """The way back to an agent."""
+
+    url: str
+    """Open it to hand the agent its code."""
+
+
+class ConsentRequest(Model):
+    """Who asks for access."""
+
+    name: str
+    """What the agent calls itself. Nobody has checked it."""
+    host: str
+    """The host that gets the access."""
+    refusal_url: str
+    """Open it to tell the agent that you refuse."""
 
 
 class ContentPart(Model):
@@ -1552,6 +1593,8 @@ class Planner(Model):
     """`planner_id` in the planner's own GET /me"""
     admitted_by: str | None
     """The admission ends when this member leaves. Null for the owner."""
+    agents: list[str]
+    """The names of the agents that an owner has connected under this ID."""
 
 
 class PollList(Model):

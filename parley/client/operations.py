@@ -58,6 +58,10 @@ class Operations:
         Repeating a request with the same `Idempotency-Key` returns the same room.
         """
 
+    @operation("POST", "/auth/consent/preview")
+    def preview_consent(self, *, request: str) -> models.ConsentRequest:
+        """Show which agent asks for access through OAuth."""
+
     @operation("POST", "/auth/email")
     def request_sign_in_email(self, *, address: str) -> None:
         """Send a sign-in link to a confirmed address, without revealing whether it is known."""
@@ -66,8 +70,8 @@ class Operations:
     def sign_out(self, *, others: bool = NOT_GIVEN) -> None:
         """End this browser's session or, with `others`, every other way into your account.
 
-        That is: your other sessions, tokens, sign-in and invitation links, calendar feed, webhooks and admitted
-        planners, and an e-mail address that this browser has neither entered nor signed in with.
+        That is: your other sessions, agents, tokens, sign-in and invitation links, calendar feed, webhooks and
+        admitted planners, and an e-mail address that this browser has neither entered nor signed in with.
         """
 
     @operation("POST", "/auth/session")
@@ -157,6 +161,18 @@ class Operations:
     ) -> models.PersonOut:
         """Create a person, or update their name, aliases and time zone."""
 
+    @operation("GET", "/people/{uid}/agents")
+    def list_agents(self, uid: str) -> list[models.Agent]:
+        """List the agents that you have connected, oldest first."""
+
+    @operation("POST", "/people/{uid}/agents")
+    def create_agent_token(self, uid: str, *, name: str, project: str | None = NOT_GIVEN) -> models.AgentToken:
+        """Create a token for an agent that cannot sign in by itself. Only a signed-in browser can."""
+
+    @operation("DELETE", "/people/{uid}/agents/{agent}")
+    def revoke_agent(self, uid: str, agent: str) -> None:
+        """End an agent's access at once. With a planner go your planners' webhooks in its project."""
+
     @operation("POST", "/people/{uid}/answers")
     def answer_question(
         self, uid: str, *, question: str, answer: str, tell_group: bool = NOT_GIVEN
@@ -174,6 +190,10 @@ class Operations:
     @operation("POST", "/people/{uid}/calendar-feed")
     def create_calendar_feed(self, uid: str) -> models.CalendarFeed:
         """Create a secret feed URL for a person's decisions. Any earlier one stops working."""
+
+    @operation("POST", "/people/{uid}/consents")
+    def give_consent(self, uid: str, *, request: str, project: str | None = NOT_GIVEN) -> models.ConsentOut:
+        """Connect the agent that asks for access through OAuth. Only a signed-in browser can."""
 
     @operation("GET", "/people/{uid}/disclosures", query=["limit", "offset"])
     def list_disclosures(

@@ -10,7 +10,7 @@ from parley.errors import RequestError
 from serving.api.operation import operation, route
 from serving.api.schema import ShownLink, Uid
 from serving.auth.access import Access
-from serving.auth.rules import PUBLIC, in_room, is_self
+from serving.auth.rules import NOT_AGENT, PUBLIC, in_room, is_self
 from serving.notifications.calendar_events import list_events, list_feed_decisions, render_feed, render_icalendar
 from serving.room_index import load_listed_room
 from serving.runtime.links import find_link_base, write_link_notice
@@ -37,7 +37,7 @@ async def get_room_calendar(services: Services, access: Access, id: Uid) -> byte
 
 
 @route("POST /people/{uid}/calendar-feed", status=201, errors=[404])
-@operation(is_self("uid"))
+@operation(is_self("uid") & NOT_AGENT)
 async def create_calendar_feed(services: Services, access: Access, uid: Uid, base_url: str) -> CalendarFeed:
     """Create a secret feed URL for a person's decisions. Any earlier one stops working."""
     await services.adapters.registry.get_person(uid)

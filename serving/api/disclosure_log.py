@@ -10,6 +10,7 @@ from datetime import datetime
 from pydantic import Field
 
 from actors.twin_memory import TwinMemory
+from memory.accounts.agents import PLANNER_PREFIX
 from memory.journal.events import PostgresJournal
 from memory.journal.planners import PlannerStore
 from negotiation.shared.conversation import Contribution, Conversation
@@ -175,7 +176,8 @@ async def _list_names(uids: list[str], services: Services) -> list[str]:
 
 
 def _name_program(planner_id: str) -> str:
-    return f"{planner_id} (a planner program)"
+    name = "an agent of the project's owner" if planner_id.startswith(PLANNER_PREFIX) else planner_id
+    return f"{name} (a planner program)"
 
 
 def _list_distinct(texts: Iterable[str]) -> list[str]:

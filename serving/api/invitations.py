@@ -25,7 +25,7 @@ from serving.api.schema import Schema, ShownLink, Uid
 from serving.api.submissions.ballots import VoteIn, predict_verdicts
 from serving.api.submissions.seats import JoinOut, end_guest_consent, seat_members, take_seat, vacate_seat
 from serving.auth.access import Access
-from serving.auth.rules import PUBLIC, is_invited, is_member, is_self, manages_room, owns_project
+from serving.auth.rules import NOT_AGENT, PUBLIC, is_invited, is_member, is_self, manages_room, owns_project
 from serving.auth.tokens import LOCAL_ISSUER
 from serving.runtime.links import find_link_base, write_link_notice
 from serving.services import Services
@@ -137,7 +137,7 @@ _WITHOUT_LINK = JoinIn(token=None, room=None, vote=None, agree=None)
 
 
 @route("POST /projects/{id}/links", status=201, errors=[404, 409])
-@operation(owns_project("id") | (is_member("id") & manages_room("body.room")), limit="rooms")
+@operation((owns_project("id") | (is_member("id") & manages_room("body.room"))) & NOT_AGENT, limit="rooms")
 async def create_link(services: Services, access: Access, id: Uid, body: LinkIn, base_url: str) -> LinkOut:
     """Create a link that makes a guest of a room or, without one, a member of the project.
 

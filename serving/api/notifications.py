@@ -22,7 +22,7 @@ from serving.api.operation import operation, route
 from serving.api.schema import FreeText, Offset, Schema, Uid
 from serving.api.submissions.seats import name_waiting
 from serving.auth.access import Access
-from serving.auth.rules import PUBLIC, is_self
+from serving.auth.rules import NOT_AGENT, PUBLIC, is_self
 from serving.notifications.content import NotificationContent, describe_notification
 from serving.notifications.mailer import Mailer
 from serving.room_index import ListedRoom, load_listed_rooms
@@ -229,7 +229,7 @@ async def load_email_settings(services: Services, uid: str) -> EmailSettingsOut:
 
 
 @route("PATCH /people/{uid}/email", errors=[404, 409])
-@operation(is_self("uid"))
+@operation(is_self("uid") & NOT_AGENT)
 async def change_email_settings(
     services: Services, access: Access, uid: Uid, body: EmailSettingsIn
 ) -> EmailSettingsOut:

@@ -17,7 +17,7 @@ from parley.records import Evidence
 from serving.api.operation import operation, route
 from serving.api.schema import Offset, Schema, Uid
 from serving.auth.access import Access
-from serving.auth.rules import OPERATOR_IN_PERSON, is_self, owns_upload
+from serving.auth.rules import NOT_AGENT, OPERATOR_IN_PERSON, is_self, owns_upload
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.portability.export import write_export
 from serving.portability.importer import ExportImporter
@@ -39,7 +39,7 @@ class ImportOut(Schema):
 
 
 @route("DELETE /people/{uid}", errors=[404])
-@operation(is_self("uid") | OPERATOR_IN_PERSON, limit="erasures")
+@operation((is_self("uid") & NOT_AGENT) | OPERATOR_IN_PERSON, limit="erasures")
 async def erase_person(services: Services, access: Access, uid: Uid) -> ErasureReceipt:
     """Erase a person permanently. Rooms keep their results, with the person under a pseudonym.
 

@@ -35,7 +35,7 @@ from parley.rooms.submissions import ContextChanged
 from serving.api.operation import operation, route
 from serving.api.schema import FreeText, Offset, PageSize, Schema, Uid
 from serving.auth.access import Access
-from serving.auth.rules import SIGNED_IN, in_project, is_self, owns_project
+from serving.auth.rules import NOT_AGENT, SIGNED_IN, in_project, is_self, owns_project
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.services import Services
 
@@ -168,7 +168,7 @@ async def _summarise_project(project: Project, services: Services, access: Acces
 
 
 @route("PATCH /projects/{id}", status=204, errors=[404, 409])
-@operation(owns_project("id"))
+@operation(owns_project("id") & NOT_AGENT)
 async def change_project(services: Services, access: Access, id: Uid, body: ProjectChangeIn) -> None:
     """Admit or remove planners, and hand the project over, in this order.
 

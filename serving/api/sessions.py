@@ -25,7 +25,7 @@ from serving.api.monitoring import probe_llm
 from serving.api.operation import operation, route
 from serving.api.schema import Schema, ShownLink, Uid, convert_validation_error
 from serving.auth.access import Access
-from serving.auth.rules import ANY_PERSON, PUBLIC, SIGNED_IN, is_self
+from serving.auth.rules import ANY_PERSON, NOT_AGENT, PUBLIC, SIGNED_IN, is_self
 from serving.auth.sessions import LINK_MINUTES, issue_sign_in_link, new_session_id, read_sign_in_token
 from serving.auth.tokens import LOCAL_ISSUER
 from serving.notifications.mailer import Mailer, MailError
@@ -211,12 +211,12 @@ async def _register(body: SignInIn, services: Services) -> StartedSession:
 
 
 @route("DELETE /auth/session", status=204, errors=[404, 409])
-@operation(ANY_PERSON)
+@operation(ANY_PERSON & NOT_AGENT)
 async def sign_out(services: Services, access: Access, others: bool = False) -> None:
     """End this browser's session or, with `others`, every other way into your account.
 
-    That is: your other sessions, tokens, sign-in and invitation links, calendar feed, webhooks and admitted planners,
-    and an e-mail address that this browser has neither entered nor signed in with.
+    That is: your other sessions, agents, tokens, sign-in and invitation links, calendar feed, webhooks and admitted
+    planners, and an e-mail address that this browser has neither entered nor signed in with.
     """
     services.require_built_in_sign_in()
     if others:

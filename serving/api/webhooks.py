@@ -12,10 +12,10 @@ from parley.errors import RequestError
 from serving.api.operation import operation, route
 from serving.api.schema import FreeText, Schema, Uid
 from serving.auth.access import Access
-from serving.auth.rules import owns_project, plans_project
+from serving.auth.rules import NOT_AGENT, owns_project, plans_project
 from serving.services import Services
 
-_MANAGES_WEBHOOKS = owns_project("id") | plans_project("id")
+_MANAGES_WEBHOOKS = (owns_project("id") & NOT_AGENT) | plans_project("id")
 _MAX_WEBHOOKS = 10
 _DNS_TIMEOUT_S = 3.0
 

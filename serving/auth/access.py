@@ -5,6 +5,7 @@ from contextlib import AbstractAsyncContextManager, nullcontext
 from dataclasses import dataclass, replace
 
 from memory.accounts.accounts import AccountRights, AccountStore
+from memory.accounts.agents import AgentStore
 from memory.accounts.sessions import SessionStore, build_suspension_error
 from memory.journal.membership import MembershipStore, ResourceType
 from memory.journal.planners import PlannerStore
@@ -114,11 +115,13 @@ class Access:
             await self._limiter.spend(self._rate_limit_key, limit)
 
     async def identify(self) -> Caller:
-        """Refresh `caller` and return it: `ANONYMOUS` if their session or token was revoked, or they are suspended.
+        """Refresh `caller` and return it: `ANONYMOUS` if their credentials were revoked, or they are suspended.
 
         A public operation must use this, because nothing else checks its caller.
         """
         caller = self.caller
+        if caller.agent and not await AgentStore(self._postgres).is_connected(caller.agent):
+            caller = self.caller = ANONYMOUS
         if caller.person is None:
             return caller
 

@@ -35,6 +35,9 @@ def _token_rule(description: str, predicate: Callable[[Caller], bool]) -> Access
 PUBLIC = _token_rule("anybody", lambda _: True)
 SIGNED_IN = _token_rule("any signed-in caller, for their own data", lambda caller: caller != ANONYMOUS)
 ANY_PERSON = _token_rule("a person", lambda caller: caller.person is not None)
+NOT_AGENT = _token_rule("not through a connected agent", lambda caller: not caller.agent)
+"""For what would outlast an agent's revocation as a way in, or would lock its person out."""
+
 OPERATOR = _token_rule("an operator", lambda caller: caller.operator)
 OPERATOR_IN_PERSON = _token_rule(
     "a person with the operator role", lambda caller: caller.operator and caller.person is not None

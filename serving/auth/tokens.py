@@ -50,6 +50,7 @@ class Caller:
         issued_at: Seconds since 1970, for a token. A later revocation ends it.
         session: The ID of their browser session, if they sent a cookie instead of a token.
         is_minted: Their token was made with the server's own key, which only an operator has.
+        agent: The ID of the connected agent whose token they sent, if any.
     """
 
     subject: str
@@ -62,11 +63,12 @@ class Caller:
     issued_at: float | None = None
     session: str = ""
     is_minted: bool = False
+    agent: str = ""
 
     @property
     def credential(self) -> str:
-        """What tells a person's browser sessions and minted tokens apart. It is empty for any other caller."""
-        return f"token {self.issued_at}" if self.is_minted else self.session
+        """What tells a person's browser sessions, agents and minted tokens apart. It is empty for any other caller."""
+        return f"token {self.issued_at}" if self.is_minted else self.session or self.agent
 
     @property
     def succeeds_owner(self) -> bool:
@@ -101,7 +103,7 @@ ANONYMOUS = Caller("")
 
 def build_auth_error(reason: str) -> RequestError:
     """Build a 401 error that explains how to get a token."""
-    advice = "Send `Authorization: Bearer <token>`; GET /server names the issuer (for `local`, run `parley token`)."
+    advice = "Send `Authorization: Bearer <token>`; GET /server names the issuer (for `local`, see the page's Account)."
     return RequestError(reason, 401, advice)
 
 
@@ -113,6 +115,7 @@ def issue_local_token(
     hours: float = 24.0,
     *,
     cluster_key: bytes | None = None,
+    agent: str = "",
 ) -> str:
     """Issue a token that only the server with this state folder accepts.
 
@@ -123,6 +126,7 @@ def issue_local_token(
         operator: Whether it has the operator role.
         hours: How long it is valid.
         cluster_key: Signs it instead of the folder's key.
+        agent: The ID of the connected agent that gets it, and with which it ends.
     """
     roles = [_PLAN + project for project in plans]
     if operator:
@@ -132,7 +136,7 @@ def issue_local_token(
     claims = {"iss": LOCAL_ISSUER, "aud": LOCAL_ISSUER, "sub": name, "iat": now, "exp": int(now + hours * 3600)}
     program = {"client_id": name, "scope": " ".join(roles)} if roles else {}
     key = OctKey.import_key(cluster_key or load_local_key(folder))
-    return jwt.encode({"alg": "HS256"}, claims | program, key)
+    return jwt.encode({"alg": "HS256"}, claims | program | ({"agent": agent} if agent else {}), key)
 
 
 def load_local_key(folder: Path) -> bytes:
@@ -214,7 +218,7 @@ class TokenVerifier:
             secret = OctKey.import_key(self._cluster_key or load_local_key(self._folder))
             claims = _verify_signature(token, secret, ["HS256"])
             _check_claims(claims, LOCAL_ISSUER, LOCAL_ISSUER)
-            return replace(_read_caller(claims, "sub"), is_minted=True)
+            return replace(_read_caller(claims, "sub"), is_minted="agent" not in claims, agent=claims.get("agent", ""))
 
         key = await self._keys.get_key(_read_key_id(token))
         claims = _verify_signature(token, key, _ASYMMETRIC_ALGORITHMS)

@@ -4,6 +4,7 @@ A signature is checked without a store, so Serve's proxy can do it. `Access` the
 """
 
 from ipaddress import ip_address
+from urllib.parse import urlsplit
 
 from starlette.middleware import Middleware
 from starlette.middleware.sessions import SessionMiddleware
@@ -20,7 +21,6 @@ from serving.http.problems import build_error_response
 CALLER_KEY = "parley.caller"
 """The ASGI scope key of the `Caller`."""
 
-RESOURCE_METADATA_PATH = "/.well-known/oauth-protected-resource"
 _BEARER = "bearer"
 _IDLE_DAYS = 180
 _CSRF_HEADER = "X-Requested-With"
@@ -37,6 +37,10 @@ _PUBLIC_ROUTES = (
     "POST /auth/authorize",
     "POST /auth/token",
     "GET /.well-known/oauth-protected-resource{resource:path}",
+    "GET /.well-known/oauth-authorization-server",
+    "POST /register",
+    "GET /authorize",
+    "POST /token",
     "GET /.well-known/agent-card.json",
     "GET /healthz",
     "POST /auth/email",
@@ -73,14 +77,14 @@ class AuthenticationMiddleware:
             return
 
         connection = HTTPConnection(scope)
+        if self._settings.uses_tls and scope["type"] == "http" and self._is_public_host(connection):
+            scope["scheme"] = "https"  # OAuth's addresses need it, and only a proxy on this machine is believed.
+
         try:
             scope[CALLER_KEY] = await self._authenticate(connection)
         except RequestError as error:
             if not is_public(scope):
-                base_url = str(connection.base_url).rstrip("/")
-                challenge = f'Bearer resource_metadata="{base_url}{RESOURCE_METADATA_PATH}"'
-                response = build_error_response(error, scope, {"WWW-Authenticate": challenge})
-                await response(scope, receive, send)
+                await build_error_response(error, scope)(scope, receive, send)
                 return
             scope[CALLER_KEY] = ANONYMOUS
 
@@ -91,6 +95,10 @@ class AuthenticationMiddleware:
             await send(message)
 
         await self._app(scope, receive, send_with_subprotocol)
+
+    def _is_public_host(self, connection: HTTPConnection) -> bool:
+        """Return whether a request names the host of the server's public address."""
+        return connection.headers.get("host") == urlsplit(self._settings.public_url).netloc
 
     async def _authenticate(self, connection: HTTPConnection) -> Caller:
         """Identify the caller by their token, else by their cookie, else as the local owner.

@@ -1,21 +1,24 @@
-"""The web page's sign-in: the OAuth authorization code flow with PKCE (RFC 7636).
+"""OAuth's routes: the page's sign-in at an OpenID provider, and the agents' at the built-in sign-in.
 
-The server relays both requests, so that the page contacts no other host and the issuer needs no CORS. It acts as a
-public client and stores nothing. The issuer checks `redirect_uri`, and the page checks `state`.
+Both use the authorization code flow with PKCE (RFC 7636). For the page, the server relays both requests, so that the
+page contacts no other host and the issuer needs no CORS. It acts as a public client and stores nothing. The issuer
+checks `redirect_uri`, and the page checks `state`.
 """
 
+import asyncio
+from importlib import import_module
 from typing import Annotated, Literal
 from urllib.parse import urlsplit
 
-from fastapi import APIRouter, Request
+from fastapi import APIRouter, Depends, Request, Response
 from pydantic import BaseModel, Field
 
 from parley.errors import RequestError
 from parley.settings import AuthSettings
 from serving.api.schema import Schema
 from serving.auth.tokens import LOCAL_ISSUER
-from serving.http.authentication import RESOURCE_METADATA_PATH
-from serving.http.dependencies import ServicesDep
+from serving.http.dependencies import AccessDep, ServicesDep
+from serving.http.problems import RESOURCE_METADATA_PATH
 
 router = APIRouter(include_in_schema=False)
 
@@ -94,9 +97,41 @@ async def redeem_code(body: TokenIn, services: ServicesDep) -> TokenOut:
 async def get_resource_metadata(resource: str, request: Request, services: ServicesDep) -> dict[str, object]:
     """Get the protected resource metadata (RFC 9728), from which MCP clients discover the issuer."""
     issuer = services.settings.auth.issuer
+    base_url = str(request.base_url).rstrip("/")
     return {
-        "resource": str(request.base_url).rstrip("/") + resource,
+        "resource": base_url + resource,
         "resource_name": "Parley",
         "bearer_methods_supported": ["header"],
-        **({} if issuer in (None, LOCAL_ISSUER) else {"authorization_servers": [issuer]}),
+        **({"authorization_servers": [base_url if issuer == LOCAL_ISSUER else issuer]} if issuer else {}),
     }
+
+
+async def _require_own_issuer(services: ServicesDep) -> None:
+    """Raise RequestError (404) without the built-in sign-in. To a client, that status means "no OAuth here"."""
+    if services.settings.auth.issuer != LOCAL_ISSUER:
+        raise RequestError("Built-in sign-in is off.", 404, "See GET /server.")
+
+
+@router.get("/.well-known/oauth-authorization-server", dependencies=[Depends(_require_own_issuer)])
+async def get_issuer_metadata(request: Request) -> dict[str, object]:
+    """Get the authorization server metadata (RFC 8414). The SDK's own would leave out public clients."""
+    base_url = str(request.base_url).rstrip("/")
+    return {
+        "issuer": base_url,
+        "registration_endpoint": f"{base_url}/register",
+        "authorization_endpoint": f"{base_url}/authorize",
+        "token_endpoint": f"{base_url}/token",
+        "response_types_supported": ["code"],
+        "grant_types_supported": ["authorization_code", "refresh_token"],
+        "token_endpoint_auth_methods_supported": ["none"],
+        "code_challenge_methods_supported": ["S256"],
+    }
+
+
+@router.post("/register", dependencies=[Depends(_require_own_issuer)])
+@router.get("/authorize", dependencies=[Depends(_require_own_issuer)])
+@router.post("/token", dependencies=[Depends(_require_own_issuer)])
+async def handle_oauth(request: Request, services: ServicesDep, access: AccessDep) -> Response:
+    """Pass an agent's request to the MCP SDK, which is imported on first use."""
+    server = await asyncio.to_thread(import_module, "serving.integrations.oauth_server")
+    return await server.handle_request(request, services, access)

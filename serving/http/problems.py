@@ -10,6 +10,7 @@ from fastapi import FastAPI, Request
 from fastapi.exceptions import RequestValidationError
 from fastapi.responses import HTMLResponse, JSONResponse
 from starlette.exceptions import HTTPException
+from starlette.requests import HTTPConnection
 from starlette.routing import Match
 from starlette.status import WS_1008_POLICY_VIOLATION
 from starlette.types import ASGIApp, Receive, Scope, Send
@@ -28,6 +29,7 @@ ERROR_CODE_KEY = "parley.error"
 """The ASGI scope key under which a response's error code is left for the metrics."""
 
 
+RESOURCE_METADATA_PATH = "/.well-known/oauth-protected-resource"
 _ERROR_PAGE = (
     '<!doctype html><html lang="en"><meta name="viewport" content="width=device-width"><title>Parley</title>'
     "<h1>Parley is not shared at this address</h1><p>{}</p><p>{}</p></html>"
@@ -75,6 +77,9 @@ def build_error_response(error: RequestError, scope: Scope, headers: Mapping[str
         return HTMLResponse(_ERROR_PAGE.format(escape(str(error)), escape(error.what_to_do)), error.status)
     response = _ProblemResponse(Problem.from_error(error))
     response.headers.update(headers or getattr(error, "headers", {}))
+    if error.status == HTTPStatus.UNAUTHORIZED:  # Without this, an MCP client does not offer to sign in.
+        base_url = str(HTTPConnection(scope).base_url).rstrip("/")
+        response.headers["WWW-Authenticate"] = f'Bearer resource_metadata="{base_url}{RESOURCE_METADATA_PATH}"'
     return response
 
 

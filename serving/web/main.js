@@ -3,6 +3,7 @@
 // A view is a function from a `ViewContext` to the children of <main>.
 
 import { accountView } from "./account/account.js";
+import { connectView } from "./account/agents.js";
 import { completeSignIn, isSignedIn, loadSession } from "./account/session.js";
 import { signInView } from "./account/sign-in.js";
 import { welcomeView } from "./account/welcome.js";
@@ -40,6 +41,7 @@ const VIEWS = new Map([
   ["ask-again", { draw: askAgainView, under: "projects" }],
   ["join", { draw: joinView, isPublic: true }],
   ["sign-in", { draw: signInView, isPublic: true }],
+  ["connect", { draw: connectView, isPublic: true }],
   ["rooms", { draw: roomView, under: "projects" }],
   ["inbox", { draw: inboxView, under: "inbox" }],
   ["confirm-email", { draw: confirmEmailView, isPublic: true }],

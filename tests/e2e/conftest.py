@@ -116,6 +116,16 @@ def keyless_client(keyless_server: RunningServer) -> Iterator[ApiClient]:
     client.http.close()
 
 
+@pytest.fixture(scope="module")
+def shared(
+    tmp_path_factory: pytest.TempPathFactory, mail: MailServer, llm_endpoint: ScriptedEndpoint
+) -> Iterator[RunningServer]:
+    """A new server with the built-in sign-in, for one module."""
+    settings = {"PARLEY_SHARE": "true", "PARLEY_SERVE__HOST": "127.0.0.1"} | SINGLE_PROCESS | NO_ENTITIES | mail.env
+    with running_server(tmp_path_factory.mktemp("shared"), **settings, **llm_endpoint.environment) as server:
+        yield server
+
+
 @dataclass(frozen=True)
 class Startup:
     """The results of two concurrent starts, and the responses that a client got meanwhile."""

@@ -257,6 +257,13 @@ async def anonymous() -> AsyncIterator[httpx.AsyncClient]:
         yield client
 
 
+@pytest.mark.parametrize("address", ["https://parley.example", "http://localhost"])
+async def test_behind_a_remote_tls_proxy_agents_are_sent_to_the_address_that_they_used(address: str) -> None:
+    async with make_client("172.18.0.3", auth={"issuer": "local"}, public_url="https://parley.example") as client:
+        answer = await client.post("/mcp", headers={"Host": httpx.URL(address).host})
+    assert f'resource_metadata="{address}/.well-known/' in answer.headers["www-authenticate"]
+
+
 async def test_every_non_public_route_requires_a_token(anonymous: httpx.AsyncClient) -> None:
     document = (await anonymous.get("/openapi.json")).json()
     for operation in list_operations(document):

@@ -1,4 +1,4 @@
-// The account view: name, calendar feed, export, import and erasure.
+// The account view: name, devices, agents, calendar feed, export, import and erasure.
 
 import { renderLinkNotice } from "../invitations/share.js";
 import { del, download, fieldProblem, post, put, upload } from "../lib/api.js";
@@ -17,11 +17,12 @@ import {
   toast,
 } from "../lib/widgets.js";
 import { capitalise, formatNumber, splitItems } from "../lib/format.js";
+import { renderAgents } from "./agents.js";
 import { signOut } from "./session.js";
 import { confirmSignOut, renderDevices } from "./sign-in.js";
 
 /** @param {ViewContext} context */
-export function accountView({ me }) {
+export async function accountView({ me }) {
   return [
     h(
       ".spread",
@@ -30,7 +31,7 @@ export function accountView({ me }) {
     ),
     h("p.lead", "Your ID is ", h("code", me.uid), "."),
     h(".card", renderDetailsForm(me)),
-    me.auth.has_session && renderDevices(me),
+    me.auth.has_session && [renderDevices(me), await renderAgents(me)],
     me.auth.has_bot &&
       section(
         "Your twin in the chat",

@@ -66,7 +66,7 @@ export function renderRegistration(create, offersSample, next = "#/profile") {
 }
 
 /** @param {Session} me */
-export function renderSignInOptions(me) {
+export function renderSignInOptions(me, { takesToken = true } = {}) {
   const { issuer, client_id, needs_setup, sends_email } = me.auth;
   if (client_id && !me.offered) return button("Continue to sign-in", signIn, { class: "primary" });
   if (issuer !== "local" || me.offered) return renderTokenForm(me);
@@ -75,7 +75,7 @@ export function renderSignInOptions(me) {
       h("p", "If this is your server, run ", h("code", "parley sign-in"), " and open the link that it prints."),
     sends_email && renderEmailSignIn(),
     h("small", "Where you are already signed in, open your account and choose “Add a device”."),
-    h("details", h("summary", "Use a token"), renderTokenForm(me)),
+    takesToken && h("details", h("summary", "Use a token"), renderTokenForm(me)),
   ];
 }
 
@@ -219,7 +219,7 @@ function confirmSignOutElsewhere() {
     () => del("/auth/session", { others: true }).then(() => toast("Your other devices are signed out.")),
     h(
       "p",
-      "This also ends what somebody could have set up there: your sign-in and invitation links, your calendar feed, your webhooks and the planners that you admitted.",
+      "This also ends what somebody could have set up there: your sign-in and invitation links, your calendar feed, your agents, your webhooks and the planners that you admitted.",
     ),
     h("p", "If your e-mail address was entered on another device, you have to enter it again."),
     actions(h("button.primary", "Sign out the others")),

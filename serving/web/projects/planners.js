@@ -1,20 +1,23 @@
 // The planners that a project has admitted: programs or people who may open and read its rooms.
 
+import { showHowToConnect } from "../account/agents.js";
 import { patch } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { field, input, openFormDialog, quietButton, submitButton } from "../lib/widgets.js";
 
-/** @param {Api.ProjectDetails} project @param {boolean} isOwner @param {Action} load */
-export function renderPlanners({ id: project, planners }, isOwner, load) {
+/** @param {Session} me @param {Api.ProjectDetails} project @param {boolean} isOwner @param {Action} load */
+export function renderPlanners(me, { id: project, planners }, isOwner, load) {
   if (!isOwner && !planners.length) return null;
   /** @param {string} id @param {boolean} isAdmitted */
   const change = (id, isAdmitted) =>
     patch("/projects/{id}", { id: project, body: { planners: { [id]: isAdmitted } } }).then(load);
-  /** @param {string} id */
-  const remove = (id) =>
+  /** @param {Api.Planner} planner */
+  const nameOf = ({ id, agents }) => agents.join(", ") || id;
+  /** @param {Api.Planner} planner */
+  const remove = (planner) =>
     openFormDialog(
-      `Remove ${id}?`,
-      () => change(id, false),
+      `Remove ${nameOf(planner)}?`,
+      () => change(planner.id, false),
       h("p", "It loses access at once, and its webhooks are deleted. The rooms that it opened stay."),
       submitButton("Remove planner"),
     );
@@ -34,18 +37,23 @@ export function renderPlanners({ id: project, planners }, isOwner, load) {
       submitButton("Admit"),
     );
   /** @param {Api.Planner} planner */
-  const row = ({ id, admitted_by }) =>
+  const row = (planner) =>
     h(
       "li.spread",
-      { "aria-label": id },
-      h("div", h("p", id), admitted_by && h("small", `Admitted by ${admitted_by}`)),
-      isOwner && quietButton("Remove", () => remove(id)),
+      { "aria-label": nameOf(planner) },
+      h("div", h("p", nameOf(planner)), planner.admitted_by && h("small", `Admitted by ${planner.admitted_by}`)),
+      isOwner && quietButton("Remove", () => remove(planner)),
     );
   return h(
     ".card.stack",
     h("h2.kicker", "Planners"),
     h("small", "Agents that may ask this group questions, and read its decisions."),
     h("ul.stack", planners.map(row)),
-    isOwner && h(".actions.corrections", quietButton("Admit a planner", admit)),
+    isOwner &&
+      h(
+        ".actions.corrections",
+        me.auth.has_session && quietButton("Connect an agent", () => showHowToConnect(me)),
+        quietButton("Admit a planner", admit),
+      ),
   );
 }

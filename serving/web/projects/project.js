@@ -57,7 +57,7 @@ export async function projectView(context) {
     const busy = plan.open.filter(({ phase }) => phase !== "done").map(({ room_id }) => room_id);
     redraw(waiting, [news.waiting, busy], () => news.waiting.length > 0 && renderWaiting(news.waiting, busy));
     redraw(members, project, () => renderMembers(me, project, reload));
-    redraw(planners, project, () => renderPlanners(project, ownsProject(me, project), reload));
+    redraw(planners, project, () => renderPlanners(me, project, ownsProject(me, project), reload));
     asking.fit(plan);
     pollSeconds =
       POLL_SECONDS * (1 + Math.floor(listLines([...plan.decisions, ...plan.history]).length / LINES_PER_POLL));

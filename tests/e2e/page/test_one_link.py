@@ -15,14 +15,11 @@ from parley.settings import Settings
 from serving.auth.sessions import issue_sign_in_link
 from serving.auth.tokens import issue_local_token
 from tests.axe import NEEDS_AXE, list_serious_findings
-from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.page.effort import Newcomer
 from tests.e2e.page.tab import PHONE, Tab
 from tests.e2e.server import (
-    SINGLE_PROCESS,
     RunningServer,
     assert_problem,
-    running_server,
     server_environment,
     wait_for,
 )
@@ -37,15 +34,6 @@ addEventListener("input", ({target}) => target.type === "radio" || effort.fields
 
 type Phones = Callable[[str], Tab]
 type Visitors = Callable[[], httpx.Client]
-
-
-@pytest.fixture(scope="module")
-def shared(
-    tmp_path_factory: pytest.TempPathFactory, mail: MailServer, llm_endpoint: ScriptedEndpoint
-) -> Iterator[RunningServer]:
-    settings = {"PARLEY_SHARE": "true", "PARLEY_SERVE__HOST": "127.0.0.1"} | SINGLE_PROCESS | NO_ENTITIES | mail.env
-    with running_server(tmp_path_factory.mktemp("shared"), **settings, **llm_endpoint.environment) as server:
-        yield server
 
 
 def make_sign_in_link(server: RunningServer, person: str | None = None) -> str:

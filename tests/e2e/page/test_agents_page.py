@@ -1,0 +1,73 @@
+"""A person connects an agent on the consent screen, makes a token for another, and revokes both."""
+
+from collections.abc import Iterator
+
+import httpx
+import pytest
+from playwright.sync_api import expect
+
+from parley.settings import Settings
+from serving.auth.sessions import issue_sign_in_link
+from serving.auth.tokens import issue_local_token
+from tests.e2e.page.tab import Tab
+from tests.e2e.server import ApiClient, RunningServer
+
+CALLBACK = "https://agent.example/back"
+
+
+@pytest.fixture
+def agent(shared: RunningServer) -> Iterator[httpx.Client]:
+    with ApiClient.at(shared.url, issue_local_token(shared.state, "ana")).api as ana:
+        ana.put_person("ana", name="Ana")
+        ana.put_project("site", title="Club website", members=["ana"])
+    with ApiClient.at(shared.url).http as http:
+        yield http
+
+
+def test_a_person_connects_and_revokes_agents(shared: RunningServer, agent: httpx.Client, tab: Tab) -> None:
+    client = agent.post("/register", json={"client_name": "Coder", "redirect_uris": [CALLBACK]}).json()
+    address = f"{shared.url}/authorize?client_id={client['client_id']}&response_type=code&code_challenge=x&state=s"
+    tab.page.route(f"{CALLBACK}?*", lambda route: route.fulfill(body="Back at the agent"))
+    tab.page.goto(address)
+    tab.expect_text("Sign in to connect your agent")
+    tab.check_layout("consent-signed-out")
+    tab.page.goto(issue_sign_in_link(Settings(state=shared.state), shared.url, "ana"))
+    tab.press("Continue as Ana")
+
+    tab.expect_text("It calls itself “Coder”. The access goes to the website at agent.example.")
+    tab.press("Refuse")
+    tab.page.wait_for_url(f"{CALLBACK}?error=access_denied&state=s")
+
+    tab.page.goto(address)
+    tab.press("Connect")
+    tab.expect_text("Choose as whom it acts.")
+    tab.page.get_by_role("radio", name="As a planner in Club website").check()
+    tab.check_layout("consent")
+    tab.press("Connect")
+    tab.page.wait_for_url(f"{CALLBACK}?code=*&state=s")
+
+    tab.page.goto(f"{shared.url}/#/projects/site/settings")
+    expect(tab.item("Coder")).to_contain_text("Admitted by ana")
+    tab.press("Connect an agent")
+    expect(tab.page.get_by_label("Address for MCP")).to_have_value(f"{shared.url}/mcp")
+    tab.check_layout("how-to-connect")
+
+    tab.page.goto(f"{shared.url}/#/account")
+    tab.press("Make a token")
+    tab.type("What is it for?", "My script")
+    tab.page.get_by_role("radio", name="As you, Ana").check()
+    tab.check_layout("make-token")
+    tab.press("Make the token")
+    token = tab.page.get_by_role("dialog", name="Your new token").get_by_role("textbox").input_value()
+    agent.headers["Authorization"] = f"Bearer {token}"
+    assert agent.get("/me").json()["person"] == "ana"
+    tab.press("Close")
+
+    expect(tab.item("Coder")).to_contain_text("A planner in Club website")
+    expect(tab.item("My script")).to_contain_text("Acts as you")
+    tab.check_layout("agents")
+    for name in ("Coder", "My script"):
+        tab.press("Revoke", tab.item(name))
+        tab.press("Revoke access")
+        expect(tab.item(name)).to_have_count(0)
+    assert agent.get("/me").status_code == 401

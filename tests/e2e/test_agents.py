@@ -1,0 +1,301 @@
+"""An agent connects with the server's address alone, acts as whom its person chose, and stops when it is revoked."""
+
+import hashlib
+import time
+from base64 import urlsafe_b64encode
+from collections.abc import Iterator
+from contextlib import closing
+from dataclasses import dataclass
+from typing import Any
+from uuid import uuid4
+
+import httpx
+import httpx2
+import pytest
+from mcp import Client
+from mcp.client.auth import OAuthClientProvider
+from mcp.client.streamable_http import streamable_http_client
+from mcp.shared.auth import AuthorizationCodeResult, OAuthClientMetadata
+
+from memory.accounts.agents import MAX_AGENTS
+from parley.settings import Settings
+from serving.auth.sessions import issue_sign_in_link
+from serving.auth.tokens import issue_local_token
+from tests.e2e.mcp_client import call_tool, load_mcp
+from tests.e2e.server import ApiClient, RunningServer, assert_problem
+from tests.patience import PATIENCE_S
+
+CALLBACK = "http://127.0.0.1:4711/callback"
+LONG_PATH = "/".join(["agent.example", *map(str, range(2000))])
+VERIFIER = "v" * 43
+CHALLENGE = urlsafe_b64encode(hashlib.sha256(VERIFIER.encode()).digest()).decode().rstrip("=")
+
+
+@dataclass
+class Member:
+    """Somebody with a signed-in browser."""
+
+    uid: str
+    browser: ApiClient
+
+    def consent(self, address: str | httpx.URL, project: str | None = None) -> httpx.QueryParams:
+        """Open an agent's address, agree, and return what the agent is told."""
+        request = read_request(self.browser.http.get(address))
+        return httpx.URL(self.browser.api.give_consent(self.uid, request=request, project=project).url).params
+
+    def make_token(self, project: str | None = None) -> str:
+        return self.browser.api.create_agent_token(self.uid, name="Script", project=project).token
+
+    def list_agents(self) -> list[tuple[str, str | None]]:
+        return [(agent.name, agent.project) for agent in self.browser.api.list_agents(self.uid)]
+
+    def revoke_oldest(self) -> None:
+        self.browser.api.revoke_agent(self.uid, self.browser.api.list_agents(self.uid)[0].id)
+
+
+@dataclass
+class Club:
+    """A project that Ana owns, and an agent that takes OAuth's steps one by one."""
+
+    id: str
+    ana: Member
+    ben: Member
+    http: httpx.Client
+    client_id: str
+
+    def build_address(self, **changes: str) -> httpx.URL:
+        params = {"client_id": self.client_id, "response_type": "code", "redirect_uri": CALLBACK, "state": "s&1"}
+        return httpx.URL("/authorize", params=params | {"code_challenge": CHALLENGE} | changes)
+
+    def redeem(self, code: str, **changes: str) -> dict[str, Any]:
+        form = {"client_id": self.client_id, "code": code, "code_verifier": VERIFIER, "redirect_uri": CALLBACK}
+        return self.http.post("/token", data={"grant_type": "authorization_code"} | form | changes).json()
+
+    def refresh(self, token: str) -> dict[str, Any]:
+        form = {"grant_type": "refresh_token", "client_id": self.client_id, "refresh_token": token}
+        return self.http.post("/token", data=form).json()
+
+    def connect(self, project: str | None = None) -> dict[str, Any]:
+        return self.redeem(self.ana.consent(self.build_address(), project)["code"])
+
+    def send(self, token: str, address: str = "GET /me", body: object = None) -> httpx.Response:
+        return self.http.request(*address.split(), json=body, headers={"Authorization": f"Bearer {token}"})
+
+    def list_planners(self) -> list[list[str]]:
+        return [planner.agents for planner in self.ben.browser.api.get_project(self.id).planners]
+
+
+def read_request(redirect: httpx.Response) -> str:
+    return redirect.headers["location"].partition("/#/connect/")[2]
+
+
+def register(http: httpx.Client, *uris: str) -> httpx.Response:
+    return http.post("/register", json={"client_name": "Coder", "redirect_uris": uris})
+
+
+def sign_up(server: RunningServer, name: str) -> Member:
+    uid = f"{name}-{uuid4().hex[:8]}"
+    with ApiClient.at(server.url, issue_local_token(server.state, uid)).api as api:
+        api.put_person(uid, name=name.title())
+    browser = ApiClient.at(server.url)
+    browser.http.headers["X-Requested-With"] = "tests"
+    browser.api.sign_in(token=issue_sign_in_link(Settings(state=server.state), "", uid).rpartition("/")[2])
+    return Member(uid, browser)
+
+
+@pytest.fixture
+def club(shared: RunningServer) -> Iterator[Club]:
+    id = f"club{uuid4().hex[:8]}"
+    ana = sign_up(shared, "ana")
+    ben = sign_up(shared, "ben")
+    ana.browser.api.put_project(id, title="Club", members=[ana.uid, ben.uid])
+    ben.browser.api.join_project(id, ben.uid)
+    with closing(ana.browser.http), closing(ben.browser.http), ApiClient.at(shared.url).http as http:
+        yield Club(id, ana, ben, http, register(http, CALLBACK).json()["client_id"])
+
+
+class Storage:
+    """Where the SDK's client keeps its registration and tokens."""
+
+    tokens: Any = None
+    client: Any = None
+
+    async def get_tokens(self) -> Any:
+        return self.tokens
+
+    async def set_tokens(self, tokens: Any) -> None:
+        self.tokens = tokens
+
+    async def get_client_info(self) -> Any:
+        return self.client
+
+    async def set_client_info(self, client_info: Any) -> None:
+        self.client = client_info
+
+
+async def test_the_sdk_connects_refreshes_and_asks_again_after_a_revocation(shared: RunningServer, club: Club) -> None:
+    answers: list[httpx.QueryParams] = []
+
+    async def open_browser(address: str) -> None:
+        answers.append(club.ana.consent(address, None if answers else club.id))
+
+    async def read_answer() -> AuthorizationCodeResult:
+        return AuthorizationCodeResult(**answers[-1])
+
+    url = load_mcp(shared)
+    metadata = OAuthClientMetadata.model_validate({"client_name": "Coder", "redirect_uris": [CALLBACK]})
+    storage = Storage()
+    auth = OAuthClientProvider(url, metadata, storage, open_browser, read_answer)
+    async with (
+        httpx2.AsyncClient(auth=auth, timeout=PATIENCE_S, trust_env=False) as http,
+        Client(streamable_http_client(url, http_client=http)) as agent,
+    ):
+        assert [project["id"] for project in (await call_tool(agent, "list_projects"))["projects"]] == [club.id]
+        assert "get_inbox" not in [tool.name for tool in (await agent.list_tools()).tools]
+        assert (club.ana.list_agents(), club.list_planners()) == ([("Coder", club.id)], [["Coder"]])
+
+        first = storage.tokens
+        auth.context.token_expiry_time = time.time() - 1
+        await call_tool(agent, "list_projects")
+        assert (storage.tokens.refresh_token != first.refresh_token, len(answers)) == (True, 1)
+
+        club.ana.revoke_oldest()
+        await call_tool(agent, "get_inbox")
+        assert (club.ana.list_agents(), club.list_planners()) == ([("Coder", None)], [])
+
+
+@pytest.mark.parametrize("is_planner", [False, True])
+def test_a_revocation_ends_both_tokens_at_once(club: Club, is_planner: bool) -> None:
+    tokens = club.connect(club.id if is_planner else None)
+    club.ben.browser.api.revoke_agent(club.ben.uid, club.ana.browser.api.list_agents(club.ana.uid)[0].id)
+    me = club.send(tokens["access_token"]).json()
+    assert (me["person"], me["plans"]) == ((None, [club.id]) if is_planner else (club.ana.uid, []))
+
+    club.ana.revoke_oldest()
+    refusal = club.send(tokens["access_token"], "POST /mcp", {})
+    assert_problem(refusal, 401)
+    assert "resource_metadata" in refusal.headers["www-authenticate"]
+    assert club.refresh(tokens["refresh_token"])["error"] == "invalid_grant"
+
+
+def test_a_code_needs_its_client_and_verifier_and_works_once(club: Club) -> None:
+    answer = club.ana.consent(club.build_address())
+    assert answer["state"] == "s&1"
+    other = register(club.http, CALLBACK, "https://other.example/").json()["client_id"]
+    assert club.redeem(answer["code"], client_id=other)["error"] == "invalid_grant"
+    assert club.redeem(answer["code"], code_verifier="w" * 43)["error"] == "invalid_grant"
+    assert club.refresh(answer["code"])["error"] == "invalid_grant"
+    assert club.redeem(read_request(club.http.get(club.build_address())))["error"] == "invalid_grant"
+
+    token = club.redeem(answer["code"])["access_token"]
+    assert club.send(token).is_success
+    assert club.redeem(answer["code"])["error"] == "invalid_grant"
+    assert_problem(club.send(token), 401)
+
+
+def test_a_refresh_can_be_retried_but_an_older_token_revokes_the_agent(club: Club) -> None:
+    first = club.connect()["refresh_token"]
+    assert "access_token" in club.refresh(first)
+    third = club.refresh(club.refresh(first)["refresh_token"])
+    assert club.send(third["access_token"]).is_success
+
+    assert club.refresh(first)["error"] == "invalid_grant"
+    assert_problem(club.send(third["access_token"]), 401)
+    assert club.ana.list_agents() == []
+
+
+@pytest.mark.parametrize("uri", ["http://agent.example/", "javascript:alert(1)", f"https://{LONG_PATH}"], ids=range(3))
+def test_an_unsafe_or_huge_address_cannot_be_registered(club: Club, uri: str) -> None:
+    assert register(club.http, uri).status_code == 400
+
+
+def test_a_code_goes_only_to_a_registered_address_or_another_port_of_loopback(club: Club) -> None:
+    club.client_id = register(club.http, CALLBACK, "https://agent.example/back").json()["client_id"]
+    for uri, host in (("http://127.0.0.1:99/callback", "127.0.0.1"), ("https://agent.example/back", "agent.example")):
+        request = read_request(club.http.get(club.build_address(redirect_uri=uri)))
+        shown = club.ana.browser.api.preview_consent(request=request)
+        assert (shown.name, shown.host, shown.refusal_url) == ("Coder", host, f"{uri}?error=access_denied&state=s%261")
+
+    for uri in ("http://127.0.0.1:4711/other", "https://agent.example:99/back", "https://other.example/back"):
+        assert club.http.get(club.build_address(redirect_uri=uri)).status_code == 400
+    assert club.http.get(club.build_address(client_id=club.client_id[1:])).status_code == 400
+
+
+def test_an_invalid_request_redirects_nobody(club: Club) -> None:
+    refusal = club.http.get(club.build_address(code_challenge_method="plain"))
+    assert "S256" in assert_problem(refusal, 400)["detail"]
+
+
+def test_only_the_owner_connects_a_planner(club: Club) -> None:
+    body = {"request": read_request(club.http.get(club.build_address())), "project": club.id}
+    assert_problem(club.ben.browser.http.post(f"/people/{club.ben.uid}/consents", json=body), 403)
+    assert (club.ben.list_agents(), club.list_planners()) == ([], [])
+
+
+def test_a_removed_planner_stays_out_when_its_owner_connects_another(club: Club) -> None:
+    old = club.ana.make_token(club.id)
+    planner = club.send(old).json()["planner_id"]
+    club.ana.browser.api.change_project(club.id, planners={planner: False})
+    assert club.ana.list_agents() == []
+
+    new = club.connect(club.id)["access_token"]
+    assert club.send(new).json()["planner_id"] == planner
+    assert_problem(club.send(old), 401)
+
+
+def test_revoking_one_of_two_planners_keeps_the_other_but_no_webhook(club: Club) -> None:
+    revoked = club.ana.make_token(club.id)
+    kept = club.connect(club.id)["access_token"]
+    assert club.send(revoked, f"POST /projects/{club.id}/webhooks", {"url": "https://agent.example/"}).is_success
+    club.ana.revoke_oldest()
+    project = club.send(kept, f"GET /projects/{club.id}").json()
+    assert (project["webhooks"], club.list_planners()) == ([], [["Coder"]])
+
+
+@pytest.mark.parametrize("address", ["/auth/session?others=true", "/people/{uid}"])
+def test_signing_out_elsewhere_or_erasure_ends_all_agents(club: Club, address: str) -> None:
+    tokens = [club.ana.make_token(), club.ana.make_token(club.id)]
+    refresh_token = club.connect()["refresh_token"]
+    assert club.ana.browser.http.delete(address.format(uid=club.ana.uid)).is_success
+    assert [club.send(token).status_code for token in tokens] == [401, 401]
+    assert (club.refresh(refresh_token)["error"], club.list_planners()) == ("invalid_grant", [])
+
+
+def test_an_agent_gets_no_other_way_in_and_locks_nobody_out(club: Club) -> None:
+    token = club.ana.make_token()
+    person = f"/people/{club.ana.uid}"
+    attempts = {
+        f"POST {person}/agents": {"name": "Another"},
+        f"POST {person}/consents": {"request": read_request(club.http.get(club.build_address())), "project": club.id},
+        f"POST {person}/sign-in-links": None,
+        f"POST {person}/calendar-feed": None,
+        f"PATCH {person}/email": {"address": "agent@example.org"},
+        f"POST /projects/{club.id}/links": {},
+        f"POST /projects/{club.id}/webhooks": {"url": "https://agent.example/"},
+        f"PATCH /projects/{club.id}": {"planners": {"bot": True}},
+        f"DELETE {person}/agents/any": None,
+        "DELETE /auth/session?others=true": None,
+        f"DELETE {person}": None,
+    }
+    statuses = {address: club.send(token, address, body).status_code for address, body in attempts.items()}
+    assert statuses == dict.fromkeys(attempts, 403)
+    assert (club.ana.list_agents(), club.list_planners()) == ([("Script", None)], [])
+
+
+def test_an_agent_is_not_reported_as_the_operators_token(club: Club) -> None:
+    before = club.ana.browser.api.list_notifications(club.ana.uid)
+    assert club.send(club.ana.make_token()).is_success
+    assert club.ana.browser.api.list_notifications(club.ana.uid) == before
+
+
+def test_a_person_has_a_limited_number_of_agents(club: Club) -> None:
+    for _ in range(MAX_AGENTS):
+        club.ana.make_token()
+    assert_problem(club.ana.browser.http.post(f"/people/{club.ana.uid}/agents", json={"name": "More"}), 409)
+    assert len(club.ana.list_agents()) == MAX_AGENTS
+
+
+def test_without_the_built_in_sign_in_there_is_no_oauth_server(client: ApiClient) -> None:
+    assert "authorization_servers" not in client.http.get("/.well-known/oauth-protected-resource/mcp").json()
+    assert_problem(client.http.get("/.well-known/oauth-authorization-server"), 404)
+    assert_problem(register(client.http, CALLBACK), 404)
