@@ -418,6 +418,19 @@ def test_a_plan_is_reviewed_and_put_to_the_people(server: RunningServer, client:
     expect(tab.record).to_contain_text("You have agreed.")
 
 
+def test_a_member_unfolds_the_diff_of_a_request_for_approval(
+    server: RunningServer, client: ApiClient, tab: Tab
+) -> None:
+    hedy, _ = client.create_group("page-diff", {"hedy": {}, "ivo": {}})
+    diff = "-<title>Our club</title>\n+<title>The Long Table</title>\n+https://example.org/" + "long" * 30
+    room = client.api.request_approval(project="page-diff", intention="Rename the website.", diff=diff).room_id
+    tab.page.set_viewport_size(PHONE)
+    tab.open_as(hedy, f"{server.url}/#/rooms/{room}")
+    tab.record.get_by_text("The change in detail").click()
+    expect(tab.record.get_by_text("+<title>The Long Table</title>")).to_be_visible()
+    tab.check_layout("diff")
+
+
 def test_a_newcomer_agrees_or_objects_from_the_link(
     server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
 ) -> None:
