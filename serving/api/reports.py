@@ -214,8 +214,8 @@ def _answer_request(room: RoomReport) -> tuple[Approval, str]:
     if room.status == "counting" or not (room.proposal or room.has_failed):
         return "wait", "The twins are still checking it. Read this room again shortly. Do not ask anew."
     if room.proposal is None:
-        return "stop", "It could not be checked, and nobody was asked. Ask anew later."
-    return "stop", "It is not possible or not wanted, and nobody was asked. Drop it, or change it and ask anew."
+        return "stop", "It could not be checked, and nobody was asked. Cancel this room, and ask anew later."
+    return "stop", "It is impossible or unwanted, and nobody was asked. Cancel this room. Ask anew if you change it."
 
 
 def _report_message(message: PublicMessage) -> ReportedMessage:
