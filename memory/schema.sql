@@ -138,8 +138,8 @@ CREATE TRIGGER mark_importing_room AFTER INSERT ON event FOR EACH ROW WHEN (new.
 CREATE TRIGGER notify_of_message AFTER INSERT ON event FOR EACH ROW WHEN (new.kind = 'message_posted' OR new.kind =
     'submission' AND (new.payload #>> '{submission,kind}') = 'comment' AND NOT is_under_review(new.stream)) EXECUTE
     FUNCTION notify_of_message();
-CREATE TRIGGER queue_deliveries AFTER INSERT ON event FOR EACH ROW WHEN (new.kind = 'result' AND (new.payload ->>
-    'closed_by') IS NOT NULL) EXECUTE FUNCTION queue_deliveries();
+CREATE TRIGGER queue_deliveries AFTER INSERT ON event FOR EACH ROW WHEN (new.kind = 'decision_challenged' OR new.kind =
+    'result' AND (new.payload ->> 'closed_by') IS NOT NULL) EXECUTE FUNCTION queue_deliveries();
 CREATE TRIGGER queue_reminders AFTER INSERT OR UPDATE OF payload ON event FOR EACH ROW WHEN (new.kind IN
     ('plan_amended', 'line_marked', 'member_left', 'decision_challenged')) EXECUTE FUNCTION queue_reminders();
 CREATE TRIGGER queue_room_notifications AFTER INSERT ON event FOR EACH ROW WHEN ((new.kind IN ('opened', 'submission',
@@ -653,6 +653,8 @@ CREATE INDEX room_stage ON room (project, stage_at, stream) INCLUDE (stage);
 CREATE INDEX room_importing ON room (stream) WHERE met_import AND status = 'open';
 CREATE INDEX room_with_input ON room (stream) WHERE input_version > handled_version;
 CREATE INDEX room_unconfirmed ON room USING gin ((summary::jsonb -> 'unconfirmed')) WHERE status = 'closed';
+CREATE INDEX room_of_planner ON room (project, opened_at DESC, stream) WHERE (asked::jsonb -> 'has_planner') = 'true';
+CREATE INDEX room_of_planner_active ON room (project, evidence_at) WHERE (asked::jsonb -> 'has_planner') = 'true';
 
 -- A room's opener, and everybody who has ever had a seat in it.
 CREATE TABLE room_participant (
@@ -1451,12 +1453,12 @@ BEGIN
     RETURN NULL;
 END $$;
 
--- Runs in the result's transaction, so no crash loses a delivery and no rebuild repeats one.
 CREATE FUNCTION queue_deliveries() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
     INSERT INTO webhook_delivery (webhook, event, transaction_id)
     SELECT w.id, NEW.id, NEW.transaction_id FROM webhook w
-    WHERE w.project = (SELECT project FROM room WHERE stream = NEW.stream)
+    WHERE w.project = CASE WHEN NEW.kind = 'result' THEN (SELECT project FROM room WHERE stream = NEW.stream)
+                           ELSE split_part(NEW.stream, '/', 2) END
     FOR KEY SHARE OF w
     ON CONFLICT DO NOTHING;
     RETURN NULL;

@@ -10,10 +10,11 @@ from negotiation.poll.state import Poll, get_turnout
 from negotiation.records import state_result
 from negotiation.shared.deadline import find_deadline
 from negotiation.shared.state import RoomHistory
-from parley.events.room import ResultReached
+from parley.events.room import ResultReached, Submitted, VerdictsGiven
 from parley.options import Facts
 from parley.rooms.outcomes import Attendance, Turnout
 from parley.rooms.results import Result
+from parley.rooms.submissions import ListsReviewed, PlanSubmitted
 from parley.rooms.summary import Summary
 
 _MAX_OPTIONS = 32
@@ -27,7 +28,7 @@ def add_summary(event: ResultReached, history: RoomHistory, now: datetime) -> Re
 def summarise_room(history: RoomHistory) -> Summary:
     """Summarise a room as of its latest event."""
     config = history.get_config()
-    shown = history.published.result if history.published else None
+    shown = history.published.result if history.published and not history.is_sealed else None
     decided = history.decision.result if history.decision else None
     closing = describe_closing(history, history.decision) if history.decision else None
     checks = history.last_count.checks
@@ -44,6 +45,7 @@ def summarise_room(history: RoomHistory) -> Summary:
         participants=config.question.participants,
         removed=config.removed,
         is_under_review=history.is_under_review,
+        impossible_at=_date_impossible(history) if config.has_planner and config.has_debate else (),
         has_debate=config.has_debate,
         lacks_proposal=config.has_debate and Debate(history).proposal is None,
         options=tuple(config.question.list_labels()[:_MAX_OPTIONS]),
@@ -63,6 +65,22 @@ def summarise_room(history: RoomHistory) -> Summary:
         work=_describe_proposed_work(history),
         best_attended=list_offered_times(history),
     )
+
+
+def _date_impossible(history: RoomHistory) -> list[datetime]:
+    """Return when a check first found a limit in the way of each text, or of each set of options.
+
+    A doubt counts too, since a planner is shown its line.
+    """
+    found: dict[int, datetime] = {}
+    revised = 0
+    for stored in history.events:
+        match stored.event:
+            case Submitted(submission=PlanSubmitted() | ListsReviewed()):
+                revised = stored.version
+            case VerdictsGiven(check=check) if any(verdict.vetoes or verdict.doubts for verdict in check.verdicts):
+                found.setdefault(revised, stored.occurred_at)
+    return list(found.values())
 
 
 def count_answers(history: RoomHistory) -> Turnout | None:

@@ -221,6 +221,11 @@ class RoomView:
         return self._history.is_final
 
     @property
+    def is_sealed(self) -> bool:
+        """Whether no planner may read the room yet."""
+        return self._history.is_sealed
+
+    @property
     def can_reopen(self) -> bool:
         """Whether the room has closed, and is not final."""
         return self.status == "closed" and not self.is_final

@@ -58,6 +58,7 @@ def everyday(team: Team) -> None:
 
     room = _open_poll(team)
     team.visit("list_open_proposals")
+    team.visit("list_proposals")
     team.visit("cast_vote", id=room, answers={"pizza": "yes", "sushi": "if_need_be"})
     team.visit("change_room: cancel", id=room, cancelled=True)
 

@@ -76,6 +76,16 @@ SELECT stream FROM room WHERE proposal = %(proposal)s ORDER BY opened_at LIMIT 1
 -- name: rooms_of_project
 SELECT stream FROM room WHERE project = %(project)s ORDER BY opened_at DESC, stream LIMIT %(limit)s OFFSET %(offset)s;
 
+-- name: planner_rooms
+SELECT stream FROM room WHERE project = %(project)s AND asked::jsonb -> 'has_planner' = 'true'
+ORDER BY opened_at DESC, stream LIMIT %(limit)s OFFSET %(offset)s;
+
+-- Those that have had a result since then, and those that have yet to count something.
+-- name: active_planner_rooms
+SELECT stream FROM room WHERE project = %(project)s AND asked::jsonb -> 'has_planner' = 'true' AND evidence_at > %(since)s
+UNION
+SELECT stream FROM room WHERE project = %(project)s AND asked::jsonb -> 'has_planner' = 'true' AND input_version > handled_version;
+
 -- A row's `xmin` is the transaction that last wrote it.
 -- name: digest_of_kinds
 SELECT md5(coalesce(string_agg(version || ':' || xmin, ' ' ORDER BY version), ''))

@@ -9,19 +9,23 @@ from parley.identity import new_transaction
 log = logging.getLogger(__name__)
 
 
-async def notify_account(connection: Connection, person: str, kind: AccountKind, occasion: str) -> None:
+async def notify_account(
+    connection: Connection, person: str, kind: AccountKind, occasion: str, detail: str = ""
+) -> None:
     """Notify a person within the connection's transaction, and log it, unless they were told of this `occasion`."""
     values = {"person": person, "kind": kind, "occasion": occasion, "transaction_id": new_transaction()}
-    if (await connection.execute(SQL["notify_account"], values)).rowcount:
+    if (await connection.execute(SQL["notify_account"], values | {"detail": detail})).rowcount:
         log.info("a person is told of an access to their account", extra={"twin": person, "access": kind})
 
 
 class AccountNotifier(PostgresStore):
     """Stores notifications about accounts. All methods raise `SyncError` if Postgres fails."""
 
-    async def notify(self, person: str, kind: AccountKind, occasion: str) -> None:
+    async def notify(self, person: str, kind: AccountKind, occasion: str, detail: str = "") -> None:
         """Notify a person and log it, unless they were told of this `occasion`, or do not exist."""
-        await self._postgres.run_autocommit(lambda connection: notify_account(connection, person, kind, occasion))
+        await self._postgres.run_autocommit(
+            lambda connection: notify_account(connection, person, kind, occasion, detail)
+        )
 
     async def record_destinations(self, digest: str, description: str) -> None:
         """Record where people's text is sent. If that has changed, notify everybody and log it.

@@ -28,8 +28,8 @@ NotificationKind = Literal[
 ]
 NOTIFICATION_KINDS: tuple[NotificationKind, ...] = get_args(NotificationKind)
 
-AccountKind = Literal["token", "sign_in", "export", "destinations"]
-"""The kinds that are about the account. Nobody can mute them."""
+AccountKind = Literal["token", "sign_in", "export", "destinations", "planner"]
+"""The kinds that are about the account, or about the safety of a project that it owns. Nobody can mute them."""
 
 
 class Notification(Value):

@@ -181,8 +181,8 @@ WHERE n.read;
 -- Every request with a minted token runs this, so the first check spares it a write. Ten of each kind are kept.
 -- name: notify_account
 WITH told AS (
-    INSERT INTO notification (person, kind, occasion, next_at, transaction_id)
-    SELECT uid, %(kind)s, %(occasion)s,
+    INSERT INTO notification (person, kind, occasion, detail, next_at, transaction_id)
+    SELECT uid, %(kind)s, %(occasion)s, %(detail)s,
            (SELECT now() FROM email_settings WHERE person = uid AND address IS NOT NULL), %(transaction_id)s
     FROM person
     WHERE uid = %(person)s AND NOT EXISTS (

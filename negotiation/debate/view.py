@@ -84,7 +84,7 @@ class DebateView:
         """Return the proposal, how it stands, and the reader's own part."""
         debate = self._debate
         seated = self._question.participants
-        is_planner = debate.config.is_plan and self._reader.insider
+        is_planner = debate.config.is_plan and self._reader.insider and not self._history.is_sealed
         return PublicDebate(
             proposal=self._publish(self.proposal) if self.proposal else None,
             step=debate.progress.step if not self._history.is_settled else None,

@@ -169,6 +169,11 @@ class RoomHistory:
         return self.get_config().is_under_review and not self.list_adopted()
 
     @property
+    def is_sealed(self) -> bool:
+        """Whether its verdicts are still kept from planners. Cancelling it does not end that."""
+        return self.get_config().is_sealed and self.status != "closed"
+
+    @property
     def closed_by(self) -> CloseReason | None:
         """Why the room is closed, or None if it is not."""
         return self.current.closed_by if self.status == "closed" else None

@@ -1107,6 +1107,25 @@ class ListRequest(Model):
     """Whether twins and people may add options."""
 
 
+class ListedProposal(Model):
+    """A planner's room, and what has become of it."""
+
+    room_id: str
+    title: str
+    asked_at: datetime
+    state: Literal["under_review", "open", "adopted", "undecided", "withdrawn", "challenged", "ended"]
+    """`under_review`: nobody was asked. `challenged`: it holds for now. `ended`: some or all of it no longer
+    holds, after a challenge or a later decision.
+    """
+    closes_at: datetime | None
+    ended: list[str] = Field(default_factory=list)
+    """Its lines that no longer hold."""
+    challenged_in: str | None = None
+    """The room of the challenge that is open, or has ended it."""
+    objections: list[str] = Field(default_factory=list)
+    """What members have said there for the whole project to read."""
+
+
 class LlmIn(Model):
     """A chat model."""
 
@@ -1273,7 +1292,7 @@ class NotificationOut(Model):
             "meeting_soon",
             "called_off",
         ]
-        | Literal["token", "sign_in", "export", "destinations"]
+        | Literal["token", "sign_in", "export", "destinations", "planner"]
     )
     project: str | None
     """Null if it is about the account. Those cannot be muted."""

@@ -308,7 +308,7 @@ class Operations:
             "meeting_soon",
             "called_off",
         ]
-        | Literal["token", "sign_in", "export", "destinations"]
+        | Literal["token", "sign_in", "export", "destinations", "planner"]
         | None = NOT_GIVEN,
     ) -> None:
         """Mark notifications as read.
@@ -631,6 +631,12 @@ class Operations:
     ) -> models.PlanOut:
         """Get a project's plan: what is open, its tasks, and the lines of its decisions with their IDs."""
 
+    @operation("GET", "/projects/{id}/proposals", query=["limit", "offset"])
+    def list_proposals(
+        self, id: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
+    ) -> list[models.ListedProposal]:
+        """List what has become of the proposals, requests for approval and other rooms of planners, newest first."""
+
     @operation("POST", "/projects/{id}/tasks")
     def add_task(
         self,
@@ -664,7 +670,8 @@ class Operations:
     def add_webhook(self, id: str, *, url: str) -> models.WebhookOut:
         """Post each closing of the project's rooms to a public URL as a signed `room.decided` event.
 
-        Adding the same URL again returns the same webhook and secret, and retries its undelivered events now.
+        A challenge of a decision is posted as `decision.challenged`. Adding the same URL again returns the same
+        webhook and secret, and retries its undelivered events now.
         """
 
     @operation("DELETE", "/projects/{id}/webhooks/{webhook}")

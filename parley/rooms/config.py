@@ -23,6 +23,7 @@ _NOT_HASHED = (
     "is_plan",
     "asks_approval",
     "by_planner",
+    "is_sealed",
     "guessing",
     "mode",
     "title",
@@ -113,6 +114,7 @@ class RoomConfig(RoomTerms):
         is_plan: It is a debate in which a planner writes the proposal.
         asks_approval: The room puts that proposal to the people by itself, unless its check stops it.
         by_planner: It was opened with a planner's token.
+        is_sealed: No planner may read it until it has closed, since too many proposals were impossible.
         answer_s: Seconds that a twin has for one answer, apart from waiting for the LLM.
         deadline_s: Seconds that each count has.
         title: The opener's, or else the parser's, if any. Readers get `short_title`.
@@ -133,6 +135,7 @@ class RoomConfig(RoomTerms):
     is_plan: bool = False
     asks_approval: bool = Field(default=False, exclude_if=lambda asks: not asks)
     by_planner: bool = False
+    is_sealed: bool = Field(default=False, exclude_if=lambda is_sealed: not is_sealed)
     question: RoomQuestion
     rule: Rule
     quorum: int = Field(ge=1)

@@ -21,12 +21,13 @@ class Heading(Value):
     asked_at: AwareDatetime
     opened_by: str | None
     title: str
+    has_planner: bool = False
 
     @classmethod
     def from_config(cls, config: RoomConfig) -> Self:
         """Take the heading from the configuration with which a room opened."""
         fields = config.question.model_dump(include=set(cls.model_fields))
-        return cls.model_validate(fields | {"title": config.title})
+        return cls.model_validate(fields | {"title": config.title, "has_planner": config.has_planner})
 
 
 class Closing(Value):
@@ -68,7 +69,8 @@ class Standing(Value):
 
     Attributes:
         version: It includes the submissions up to this stream version.
-        is_under_review: It is a plan that notifies nobody yet.
+        is_under_review: It is a planner's, and notifies nobody yet.
+        impossible_at: When each proposal in a planner's room was found to be impossible. Never published.
         has_debate: It is a debate, not a poll.
         lacks_proposal: It is a debate that has nothing to agree to.
         options: The labels of those that the organiser listed.
@@ -91,6 +93,7 @@ class Standing(Value):
     participants: tuple[str, ...]
     removed: tuple[str, ...]
     is_under_review: bool = False
+    impossible_at: tuple[AwareDatetime, ...] = Field(default=(), exclude_if=lambda times: not times)
     has_debate: bool = False
     lacks_proposal: bool = False
     options: tuple[str, ...]

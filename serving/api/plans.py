@@ -14,6 +14,7 @@ from parley.rooms.config import DEFAULT_WAIT, RoomConfig, check_deadline
 from parley.rooms.submissions import DeadlineChanged, PlanSubmitted
 from parley.schedule import Timestamp
 from serving.api.operation import operation, route
+from serving.api.planner_checks import require_check
 from serving.api.room_setup import configure_room, find_zone, require_endable, require_group
 from serving.api.rooms import RoomOut, SubmissionOut, create_room, present_opened
 from serving.api.schema import FreeText, Schema, Uid
@@ -132,6 +133,7 @@ async def revise_plan(services: Services, access: Access, id: Uid, body: PlanTex
     if body.ends and asked.admits_guests:
         raise RequestError("This room admits guests, and only members can change the plan.", 409, "Submit it anew.")
     await require_endable(asked.project, body.ends, asked.participants, services)
+    await require_check(config, services, access)
     receipt = await services.rooms.submit(id, body.to_submission())
     return SubmissionOut(id=receipt.id)
 

@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from negotiation.view import RoomState
+from negotiation.view import RoomState, RoomView
 from parley.rooms.config import Mode, RoomStatus
 from parley.rooms.debate import Step
 from parley.rooms.outcomes import Outcome, PersonResponse
@@ -17,7 +17,7 @@ from parley.rooms.public_poll import Answer
 from parley.text.quotation import join_sentences
 from serving.api.operation import operation, route
 from serving.api.participants import OwnBallot, get_ballot
-from serving.api.rooms import ReadAs, Seen, WaitSeconds, get_room_details
+from serving.api.rooms import SEALED, ReadAs, Seen, WaitSeconds, get_room_details, is_sealed_from
 from serving.api.schema import Uid
 from serving.auth.access import Access
 from serving.auth.rules import in_room
@@ -135,6 +135,9 @@ async def get_room(
     services: Services, access: Access, id: Uid, person: ReadAs = None, wait_s: WaitSeconds = 0, seen: Seen = None
 ) -> RoomReport:
     """Get a room's status, its conversation, its proposal or its poll's result, and your own part."""
+    if access.caller.plans and is_sealed_from(view := await services.rooms.view(id), access):
+        return _report_sealed(view)
+
     state = await get_room_details(services, access, id, person=person, wait_s=wait_s, seen=seen)
     report = _report_room(state)
     reader = person or access.caller.person
@@ -145,6 +148,17 @@ async def get_room(
     if state.debate is None and (state.status == "open" or state.you.may_reopen):
         own = own.replace(ballot=_report_ballot(await get_ballot(services, access, id, reader)))
     return report.replace(you=own)
+
+
+def _report_sealed(view: RoomView) -> RoomReport:
+    """Report only what a planner has asked, and until when people can answer."""
+    state = view.build_state()
+    asked = state.model_dump(include={"room_id", "project", "title", "question", "status"})
+    report = RoomReport(**asked, mode=view.config.mode, result=SEALED, closes_at=state.progress.closes_at)
+    if not view.config.asks_approval:
+        return report
+    answer, advice = _answer_request(report)
+    return report.replace(answer=answer, advice=advice)
 
 
 def _report_room(state: RoomState) -> RoomReport:

@@ -41,6 +41,7 @@ from parley.rooms.submissions import PlanSubmitted
 from parley.schedule import Period, Timestamp
 from parley.system.log import bind_scope
 from serving.api.operation import operation, route
+from serving.api.planner_checks import has_spent_checks
 from serving.api.room_setup import configure_room, find_zone, list_challengeable, name_zone, require_group
 from serving.api.schema import FreeText, Offset, PageSize, Schema, StreamEvent, Uid
 from serving.api.submissions.seats import seat_latecomers
@@ -71,6 +72,7 @@ _MAY_ASK = (
     & if_present(shares_project, "body.participants")
     & if_present(manages_room, "body.follows")
 )
+SEALED = "Too many proposals were impossible, so a planner learns nothing of this one until people have decided."
 _TWIN_S = 5
 _STEPS: dict[Step | None, str] = {
     None: "The twins are catching up",
@@ -384,6 +386,8 @@ async def create_room(
             return await services.rooms.open(existing.opening)
 
         config = await configure(room)
+        if await has_spent_checks(config, services, access):
+            config = config.replace(is_sealed=True, wait_for_people=True, confirm=False)
         await access.spend("new rooms")
         if access.caller.person:
             config = config.replace(question=config.question.replace(opened_by=access.caller.person))
@@ -540,7 +544,7 @@ async def _explain_verdict(own: OwnAnswer, person: str, services: Services) -> O
 @operation(in_room("id"))
 async def stream_room_events(services: Services, access: Access, id: Uid, after: int) -> AsyncGenerator[StreamEvent]:
     """Stream a room's visible events as server-sent events, from `Last-Event-ID` until all is counted."""
-    reader = await identify_reader((await services.rooms.view(id)).config, access)
+    reader = (await load_room(id, services, access)).reader
     return _follow_while_allowed(id, _follow_events(id, after, reader, services), access)
 
 
@@ -631,7 +635,14 @@ async def load_room(
         with_past: Also load superseded counts in full, to show the room as it was.
     """
     view = await services.rooms.view(id, with_past=with_past)
+    if is_sealed_from(view, access):
+        raise RequestError(SEALED, 403, f"Read its status: GET /rooms/{id}.")
     return view.show_to(await identify_reader(view.config, access, person))
+
+
+def is_sealed_from(view: RoomView, access: Access) -> bool:
+    """Return whether the caller is a planner, and may not read this room yet."""
+    return view.is_sealed and view.config.question.project in access.caller.plans
 
 
 async def identify_reader(config: RoomConfig, access: Access, person: str | None = None) -> Reader:

@@ -44,7 +44,8 @@ async def load_task(room: str, call: ToolCall) -> Task:
 
     task = _build_task(listed)
     if task.status.state not in OPEN_STATES:
-        record = await get_record_markdown(call.services, call.access, room)
+        is_cancelled = report.status == "cancelled"  # It has no decision, and may be sealed.
+        record = report.result if is_cancelled else await get_record_markdown(call.services, call.access, room)
         parts = [new_data_part(shorten_room(report)), new_text_part(record)]
         task.artifacts.append(Artifact(artifact_id=derive_id("result", room, record).hex, name="result", parts=parts))
     elif report.status != "counting":

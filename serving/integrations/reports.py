@@ -11,6 +11,7 @@ from parley.rooms.outcomes import Question
 from parley.rooms.public import PublicMessage
 from serving.api.chat import ChatOut
 from serving.api.notifications import Inbox
+from serving.api.planner_proposals import ListedProposal
 from serving.api.planning import Brief, InquiryOut, ReportItem
 from serving.api.project_plan import PlanDecision, PlanOut, PlanTask
 from serving.api.reports import RoomReport
@@ -118,6 +119,11 @@ def report_approval(room: RoomReport) -> Json:
     if room.answer == "wait":
         fields.add("closes_at")
     return _drop_empty(room.model_dump(mode="json", include=fields))
+
+
+def report_proposals(proposals: Sequence[ListedProposal]) -> Json:
+    """Report what has become of each of a planner's latest proposals."""
+    return {"proposals": [_drop_empty(listed.model_dump(mode="json", exclude={"asked_at"})) for listed in proposals]}
 
 
 def report_reply(reply: ChatOut) -> Json:

@@ -35,6 +35,8 @@ def build_input_schema(tool: AgentTool, caller: Caller) -> Json:
     properties = dict(tool.input_schema["properties"])
     if not caller.owner:
         properties.pop("person", None)
+    if caller.program:  # Its rooms have all members.
+        properties.pop("participants", None)
     return tool.input_schema | {"properties": properties}
 
 

@@ -16,6 +16,7 @@ from serving.api import (
     messages,
     notifications,
     participants,
+    planner_proposals,
     planning,
     plans,
     project_plan,
@@ -208,7 +209,7 @@ COMMON_TOOLS = {
     "get_plan": AgentTool(
         _read_plan,
         "reads",
-        "Get the project's plan: open rooms and tasks, and the decided lines that hold.",
+        "Get open rooms and tasks, and the decided lines that hold.",
         ["project", "as_of", "history", "markdown"],
         hints={"as_of": "", "history": "Add done, past and ended lines."},
         id="project",
@@ -233,7 +234,7 @@ COMMON_TOOLS = {
     "open_room": AgentTool(
         rooms.open_room,
         "adds",
-        "Have the twins decide a question or share out tasks, then call get_room. If `understood` is wrong, "
+        "Decide a question or share out tasks, then call get_room. If `understood` is wrong, "
         "cancel and retry with `lists`.",
         [
             *("project", "question", "title", "lists.name", "lists.kind", "lists.options", "lists.picks"),
@@ -250,7 +251,8 @@ COMMON_TOOLS = {
             "lists.picks": "How many of the best to take.",
             "period": "When it may take place.",
             "mode": "A debate ends in one proposal.",
-            "wait_for_people": "Otherwise twins decide, or a planner only drafts.",
+            "participants": "",
+            "wait_for_people": "Otherwise twins decide, or only draft.",
             "closes_at": "",
             "secret": "Show nobody's vote.",
             "ends": "IDs of the plan's lines to change.",
@@ -292,13 +294,13 @@ PLANNER_TOOLS = {
         hints={
             "title": "",
             "text": "One point on a line, with its times, prices, owners and hours.",
-            "ends": "IDs of the plan's lines to end.",
+            "ends": "Line IDs.",
         },
     ),
     "revise_proposal": AgentTool(
         _revise_proposal,
         "replaces",
-        "Replace your proposal in full, with all its `ends`.",
+        "Replace your proposal in full, with its `ends`.",
         ["room_id", "title", "text", "ends"],
         reports.report_review,
         hints={"title": "", "text": "", "ends": ""},
@@ -306,9 +308,17 @@ PLANNER_TOOLS = {
     "put_to_people": AgentTool(
         plans.put_plan_to_people,
         "replaces",
-        "Ask people to agree to your room's proposal. It is adopted once all do, or counted at `closes_at`.",
+        "Ask people to agree. It is adopted once all do, or counted at `closes_at`.",
         ["room_id", "closes_at"],
-        hints={"closes_at": "Default: in three days. At least one."},
+        hints={"closes_at": "Default: in 3 days."},
+    ),
+    "list_proposals": AgentTool(
+        planner_proposals.list_proposals,
+        "reads",
+        "See what became of yours. Undo what has `ended`.",
+        ["project"],
+        reports.report_proposals,
+        id="project",
     ),
 }
 """For an agent that plans for a project."""

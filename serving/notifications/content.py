@@ -50,6 +50,11 @@ _ACCOUNT_WORDS = {
         "That browser can read all that your twin knows, and act as you, until it is signed out.",
     ),
     "export": ("Your data was exported", "The export has your files, your chats and all that your twin knows."),
+    "planner": (
+        "Five proposals in your project were impossible within a day",
+        "Repeated checks could narrow down somebody's private limit. For now, further proposals go straight to the "
+        "people, and planners learn only what they decide. You can remove a planner on the project's page.",
+    ),
     "destinations": (
         "The operator has changed where your text is sent",
         "This is who now gets your files, your chats and all that your twin knows.",

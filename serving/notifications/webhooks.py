@@ -19,8 +19,9 @@ from memory.notifications.subscriptions import WebhookDelivery, WebhookStore
 from negotiation.shared.journal import find_opening
 from parley import settings
 from parley.clock import SystemClock
+from parley.events.project import DecisionChallenged
 from parley.events.room import ResultReached
-from parley.identity import derive_id
+from parley.identity import derive_id, parse_owner
 from parley.journal import StoredEvent
 from parley.options import Option
 from parley.records import Value
@@ -64,6 +65,22 @@ class RoomDecidedEvent(Value):
     data: DecisionPayload
 
 
+class ChallengePayload(Value):
+    """The decision of the room `room_id` is being challenged in the room `challenged_in`. It holds meanwhile."""
+
+    room_id: str
+    project: str
+    challenged_in: str
+
+
+class DecisionChallengedEvent(Value):
+    """The body of a webhook request."""
+
+    type: Literal["decision.challenged"] = "decision.challenged"
+    timestamp: datetime
+    data: ChallengePayload
+
+
 class WebhookSender:
     """Sends deliveries, one at a time per receiver. Tests replace the DNS resolver `resolve`."""
 
@@ -104,14 +121,12 @@ class WebhookSender:
 
         The body is rebuilt for each attempt, so that erased data is never sent.
         """
-        result = await self._journal.find_by_id(delivery.event)
+        event = await self._load_event(delivery)
         address = WebAddress.parse(delivery.url)
-        opening = await find_opening(self._journal, result.stream) if result else None
-        if result is None or opening is None or address is None:
+        if event is None or address is None:
             await self._webhooks.record_result(delivery, "The result no longer exists.", None)
             return
 
-        event = _build_event(result.narrow(ResultReached), opening.event.config)
         body = event.model_dump_json().encode()
         try:
             async with WebClient(self._fetcher) as client:
@@ -127,6 +142,17 @@ class WebhookSender:
                 await self._webhooks.record_result(delivery, None, None)
             else:
                 await self._record_failure(delivery, f"Answered with {response.status}.", response.retry_after_s or 0.0)
+
+    async def _load_event(self, delivery: WebhookDelivery) -> RoomDecidedEvent | DecisionChallengedEvent | None:
+        """Return the body of a delivery, or None if what it is about has been erased."""
+        stored = await self._journal.find_by_id(delivery.event)
+        if stored and isinstance(challenge := stored.event, DecisionChallenged):
+            project = parse_owner(stored.stream)
+            data = ChallengePayload(room_id=challenge.decision, project=project, challenged_in=challenge.room)
+            return DecisionChallengedEvent(timestamp=stored.occurred_at, data=data)
+
+        opening = await find_opening(self._journal, stored.stream) if stored else None
+        return _build_event(stored.narrow(ResultReached), opening.event.config) if stored and opening else None
 
     async def _record_failure(self, delivery: WebhookDelivery, error: str, retry_after_s: float = 0.0) -> None:
         """Store a delivery's error, and schedule a retry with backoff unless its attempts are used up."""

@@ -227,3 +227,20 @@ def test_the_example_is_a_coding_agents_day(
 def test_the_example_says_that_its_server_has_no_llm(keyless_server: RunningServer) -> None:
     with pytest.raises(SystemExit, match=r"needs an LLM.*Open a poll"):
         example.main(keyless_server.url)
+
+
+async def test_a_planner_reads_a_challenge_but_not_its_private_words(
+    server: RunningServer, client: ApiClient, club: Club
+) -> None:
+    room = ask(club, SMALL)
+    challenge = client.api.challenge_decision(club.id, room, person=club.sam, text="I want it by price.").room_id
+    client.api.challenge_decision(club.id, room, person=club.helen, text="Between us: me too.", private=True)
+    async with connect_mcp(server, club.token) as planner:
+        [listed] = (await call_tool(planner, "list_proposals", project=club.id))["proposals"]
+    assert (listed["state"], listed["challenged_in"]) == ("challenged", challenge)
+    assert listed["objections"] == ["I want it by price."]
+
+    client.api.close_room(challenge, proposal=client.api.wait_for_result(challenge).debate.proposal.id)
+    client.api.wait_for_result(challenge)
+    [ended] = club.planner.list_proposals(club.id)
+    assert (ended.state, ended.ended, ended.challenged_in) == ("ended", [SMALL], challenge)

@@ -143,3 +143,52 @@ def test_a_proposal_ends_the_lines_that_it_contradicts_without_naming_them(
     planner.put_plan_to_people(room)
     agree_all(client, room)
     assert list_lines(planner, club) == ["It is in English.", "We use WordPress with a database."]
+
+
+def test_after_five_impossible_proposals_a_planner_learns_no_verdict(
+    server: RunningServer, client: ApiClient, planner: Client, club: str
+) -> None:
+    helen = f"helen-{club}"
+    probed = planner.submit_plan(project=club, **STATIC).room_id
+    for number in range(5):
+        planner.wait_for_result(probed)
+        planner.revise_plan(probed, title="Dinner", text=f"- {number} plates of satay with peanuts")
+    assert planner.get_room(probed, wait_s=50).impossible
+    with pytest.raises(Problem, match=r"429.*submit it anew"):
+        planner.revise_plan(probed, **SATAY)
+
+    client.api.change_project(club, planners={"successor": True})
+    with ApiClient.at(server.url, issue_local_token(server.state, "successor", plans=[club])).api as successor:
+        impossible, possible = (
+            successor.request_approval(project=club, intention=intention).room_id
+            for intention in ("Serve satay with peanuts.", "Serve soup.")
+        )
+        assert client.api.wait_for_result(impossible).debate.proposal.is_vetoed
+        client.api.wait_for_result(possible)
+        own = {"room_id", "title", "question", "closes_at"}
+        told = [successor.get_room(room).model_dump(exclude=own) for room in (impossible, possible)]
+        assert (told[0]["answer"], told[0]["proposal"]) == ("wait", None)
+        assert told[0] == told[1]
+        assert {room.outcome for room in successor.list_rooms(project=club) if room.room_id != probed} == {None}
+
+        successor.change_room(impossible, cancelled=True)
+        for read in successor.get_room_details, successor.get_record_markdown:
+            with pytest.raises(Problem, match="learns nothing"):
+                read(impossible)
+        agree_all(client, possible)
+        assert successor.get_room(possible).answer == "go"
+
+    [notice] = (told for told in client.api.list_notifications(helen).notifications if told.kind == "planner")
+    assert club in notice.text
+
+
+def test_a_planner_reads_what_has_become_of_its_proposals(client: ApiClient, planner: Client, club: str) -> None:
+    client.api.open_room(project=club, question="Tea or cake?", wait_for_people=True)
+    rooms = {state: put(planner, club, STATIC) for state in ("open", "withdrawn", "adopted")}
+    rooms["under_review"] = planner.submit_plan(project=club, **SATAY).room_id
+    planner.change_room(rooms["withdrawn"], cancelled=True)
+    agree_all(client, rooms["adopted"])
+    planner.wait_for_result(rooms["withdrawn"])
+
+    assert {listed.state: listed.room_id for listed in planner.list_proposals(club)} == rooms
+    assert len(planner.list_proposals(club)) == len(rooms)

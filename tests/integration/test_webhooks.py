@@ -14,6 +14,8 @@ from memory.journal.registry import Registry
 from memory.notifications.subscriptions import WebhookStore
 from memory.postgres import Postgres
 from parley import settings
+from parley.events.project import DecisionChallenged
+from parley.identity import project_address
 from parley.journal import NewEvent
 from parley.people import Person, Project
 from parley.system.concurrency import Backoff
@@ -92,6 +94,19 @@ async def test_retries_keep_their_id_ignore_redirects_and_can_be_redriven(harnes
         ("/hook", sent[0].headers["webhook-id"])
     ] * 4
     assert "halloumi" in Webhook(harness.secret).verify(sent[-1].body, sent[-1].headers)["data"]["winner"]
+
+
+async def test_a_challenge_is_delivered(harness: WebhookHarness, journal: PostgresJournal) -> None:
+    await harness.send()
+    challenge = DecisionChallenged(decision="first", room="second")
+    stream = project_address(harness.project)
+    await journal.append([NewEvent(stream=stream, key="challenged", occurred_at=AT, event=challenge)], "t")
+    assert await harness.send() == [(2, 0, 0)]
+
+    sent = harness.receiver.requests[-1]
+    body = Webhook(harness.secret).verify(sent.body, sent.headers)
+    assert body["type"] == "decision.challenged"
+    assert body["data"] == {"room_id": "first", "project": harness.project, "challenged_in": "second"}
 
 
 async def test_host_that_resolves_privately_at_delivery_is_not_contacted(harness: WebhookHarness) -> None:

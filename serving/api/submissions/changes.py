@@ -18,6 +18,7 @@ from parley.rooms.submissions import (
     RoomCancelled,
 )
 from serving.api.operation import operation, route
+from serving.api.planner_checks import require_check
 from serving.api.room_setup import find_zone
 from serving.api.rooms import SubmissionOut, identify_reader
 from serving.api.schema import Schema, Uid
@@ -87,6 +88,7 @@ async def change_room(services: Services, access: Access, id: Uid, body: RoomCha
     config = view.config
     if body.confirmed or body.lists is not None:
         await access.spend("rooms")
+        await require_check(config, services, access)
         timezone = await find_zone(access.caller.person, services)
         lists = await read_correction(config, body.lists or (), services.parser, timezone)
         await services.rooms.submit(id, ListsReviewed(lists=lists))
