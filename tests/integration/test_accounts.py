@@ -9,6 +9,7 @@ from uuid import uuid4
 import pytest
 
 from memory.accounts.accounts import AccountChange, AccountStore
+from memory.accounts.agents import AgentStore
 from memory.accounts.sessions import SessionStore, SignInToken
 from memory.files.originals import FolderStore, OriginalStore
 from memory.files.references import StorageFull
@@ -116,6 +117,18 @@ async def test_a_person_is_told_of_each_minted_link_and_its_browser_cannot_hide_
         await AccountNotifier(postgres).notify(ana.uid, "token", str(occasion))
     kinds = [notification.kind for notification in await inbox.list_latest(ana.uid, 50)]
     assert kinds == ["token"] * 10 + ["sign_in"] * 2
+
+
+async def test_a_refresh_token_works_again_only_for_a_minute(ana: User, postgres: Postgres) -> None:
+    agents = AgentStore(postgres)
+    agent = await agents.add(ana.uid, await ana.sign_in(), "Coder", None)
+    assert await agents.renew(agent.id, 0)
+    assert all(await asyncio.gather(*(agents.renew(agent.id, 1) for _ in range(3))))
+
+    backdate = "UPDATE agent SET renewed_at = renewed_at - interval '61 s' WHERE id = %s"
+    await postgres.run(lambda connection: connection.execute(backdate, [agent.id]))
+    assert await agents.renew(agent.id, 1) is None
+    assert not await agents.is_connected(agent.id)
 
 
 async def test_link_works_once_even_concurrently(ana: User) -> None:
