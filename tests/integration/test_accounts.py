@@ -109,7 +109,7 @@ async def test_a_person_is_told_of_each_minted_link_and_its_browser_cannot_hide_
 
     await ana.sign_in(ana.issue(person=None))
     intruder = await ana.sign_in()
-    await inbox.mark_read(ana.uid, credential=intruder)
+    await inbox.mark_read(ana.uid, SystemClock().now(), credential=intruder)
     told = await inbox.list_latest(ana.uid, 50, credential=own)
     assert [(notification.kind, notification.read) for notification in told] == [("sign_in", False)] * 2
 
