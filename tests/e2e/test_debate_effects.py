@@ -95,7 +95,9 @@ def test_a_proposal_reaches_inboxes_and_its_adoption_calendars_the_plan_and_the_
     ben.wait_for_projections()
     cooks["ana"].api.delete_room(room)
     assert ben.api.get_profile(cooks.uid("ben")).faithfulness.predictions == 0
-    assert "quokka" not in str([stores.events(cooks.server, f"twin/{cooks.uid(name)}") for name in ("ana", "ben")])
+    assert "quokka" not in str(stores.events(cooks.server, f"twin/{cooks.uid('ana')}"))  # Ben's chat quotes the plan.
+    assert "zqxexplained" not in str(stores.events(cooks.server, f"twin/{cooks.uid('ben')}"))
+    assert ben.api.get_plan(cooks.id).decisions[0].lines[0].text == STEW.decision
 
 
 def test_a_twin_that_turns_against_a_proposal_says_why_and_offers_a_comment(cooks: Cooks) -> None:

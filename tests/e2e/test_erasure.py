@@ -284,7 +284,7 @@ def test_erased_person_is_in_no_plan_or_booking_even_of_a_deleted_room(
         own: ("(erased)", "Uma", False),
     }
     titles = ["Added by A former member", "When does A former member help?"]
-    assert [decision.title for decision in plan.decisions] == titles
+    assert [decision.title for decision in plan.decisions] == titles[1:]  # An added task is no decision.
     booked = {event.booking.title: len(event.booking.slots) for event in read_events(isolated, uma, TimeBooked)}
     assert booked == dict(zip(titles, (0, 1), strict=True))
 

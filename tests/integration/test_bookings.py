@@ -44,12 +44,10 @@ async def test_one_of_many_concurrent_bookings_is_stored(journal: PostgresJourna
 
 async def test_of_two_plans_that_close_at_once_one_has_to_count_again(journal: PostgresJournal) -> None:
     ana = uuid4().hex
-    days = ("2026-06-11", "2026-06-12")
-    results = await asyncio.gather(
-        *(book(journal, ana, day, work={"a": {day: 4}}) for day in days), return_exceptions=True
-    )
+    tasks = {"line": {"label": "Posters", "owner": ana, "hours": 4}}
+    results = await asyncio.gather(*(book(journal, ana, room, tasks=tasks) for room in "ab"), return_exceptions=True)
     assert sum(isinstance(result, BookingConflict) for result in results) == 1
-    await book(journal, ana, "informed", checked=1, work={"a": {days[0]: 4}})
+    await book(journal, ana, "informed", checked=1, tasks=tasks)
 
 
 async def test_only_unknown_overlaps_are_refused(journal: PostgresJournal) -> None:

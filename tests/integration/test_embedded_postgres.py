@@ -281,5 +281,5 @@ async def test_concurrent_migrations_apply_once(folder: Path) -> None:
     several = [Postgres(conninfo, connections=2) for _ in range(4)]
     await asyncio.gather(*(postgres.open() for postgres in several))
     await several[0].open()  # and again: nothing to do
-    assert query(conninfo, b"SELECT count(*) FROM migration WHERE name = '0001_baseline.sql'") == 1
+    assert query(conninfo, b"SELECT count(*) FROM migration WHERE name = '0002_baseline.sql'") == 1
     await asyncio.gather(*(postgres.close() for postgres in several))

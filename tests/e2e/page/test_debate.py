@@ -344,7 +344,7 @@ def test_agree_and_close_follow_the_whole_resolution_that_they_name(
     client.wait_for_notification(ben, SECOND.headline)
     tab.continue_as(ben, "inbox")
     card = tab.page.get_by_role("group", name="Proposal:")
-    expect(card).to_contain_text("Your objection holds until you answer again.")
+    expect(card).to_contain_text("Your objection holds until you agree or leave it to your twin.")
     expect(card.get_by_role("button")).to_have_text(["Agree", "Object", "Leave it to my twin"])
     tab.check_layout("objection-holds")
     tab.press("Agree")
