@@ -30,7 +30,7 @@ ASK_A_MEMBER = "Only members of the project can change its plan, so tell one of 
 class ChallengeIn(Schema):
     """Why a decision should not stand."""
 
-    model_config = ConfigDict(json_schema_extra={"examples": [{"text": "I cannot give thirty hours in June."}]})
+    model_config = ConfigDict(json_schema_extra={"examples": [{"text": "I have no time in June.", "person": "ana"}]})
     text: FreeText = Field(min_length=1, max_length=MAX_MESSAGE_LENGTH, description="What is wrong, or what would do.")
     private: bool = Field(default=False, description="Only the mediator reads it. Otherwise it is your comment.")
     veto: bool = Field(default=False, description="The decision is not possible for you.")

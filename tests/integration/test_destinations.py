@@ -8,6 +8,7 @@ import pytest
 from memory.journal.registry import Registry
 from memory.notifications.inbox import InboxStore
 from memory.postgres import Postgres
+from parley.clock import SystemClock
 from parley.people import Person
 from parley.settings import Settings
 from serving.destinations import announce_destinations
@@ -22,7 +23,7 @@ async def test_each_change_of_an_address_is_told_once(postgres: Postgres, monkey
 
     async def restart(**settings: Any) -> list[str]:
         """Return the lines of what Ana is told."""
-        await inbox.mark_read(uid)
+        await inbox.mark_read(uid, SystemClock().now())
         await announce_destinations(Settings(**settings), postgres)
         told = [notification.detail for notification in await inbox.list_latest(uid, 50) if not notification.read]
         return "\n".join(told).splitlines()

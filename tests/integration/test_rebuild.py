@@ -68,7 +68,8 @@ async def populate(harness: TwinHarness) -> None:
         )
     )
     await room.room(*(ScriptedTwin(uid, {"ferry": 5, "plane": 1}) for uid in PEOPLE)).run()
-    await harness.adapters.journal.append([context, *await room.events()], new_transaction())
+    ledger = await room.journal.read(project_address("rebuilt-trip"))
+    await harness.adapters.journal.append([context, *await room.events(), *ledger], new_transaction())
     await harness.project_everything()
 
 

@@ -391,7 +391,7 @@ async def test_a_newcomer_who_races_the_closing_learns_whether_their_vote_counts
     counter.leases = PostgresLeases(services.adapters.postgres)
     newcomer = f"newcomer-{room}"
     await register(services, newcomer, link)
-    twins = [ScriptedTwin(uid, {}) for uid in (*PEOPLE, newcomer)]
+    twins = [ScriptedTwin(uid, {"coffee": 5}) for uid in (*PEOPLE, newcomer)]
     await close_room(services, act_as(services, "opener"), room)
     if not is_first:
         await counter.room(*twins).run()
