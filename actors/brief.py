@@ -33,7 +33,7 @@ from parley.profile.values import ProfileValue
 from parley.profile.wording import is_worded_plainly
 from parley.profile.work import Capacity, Skill
 from parley.records import Value
-from parley.rooms.debate import Source, SpeakingMode
+from parley.rooms.debate import Source
 from parley.schedule import Period, load_zone
 
 log = logging.getLogger(__name__)
@@ -67,7 +67,9 @@ class MemberBrief(Value):
 
     person: str
     name: str
-    mode: SpeakingMode | None = Field(default=None, description="Null if their twin could not be reached.")
+    mode: Literal["speak_for_me", "only_vote"] | None = Field(
+        default=None, description="Null if their twin could not be reached. Nobody learns whether it also settles."
+    )
     needs: tuple[BriefEntry, ...] = Field(default=(), description="The hard limits that they let the group hear.")
     skills: tuple[BriefEntry, ...] = ()
     hours: tuple[BriefEntry, ...] = Field(default=(), description="The most work that they can take on.")
@@ -228,7 +230,7 @@ class Briefer:
         return MemberBrief(
             person=profile.person,
             name=profile.name,
-            mode=self.policy.mode,
+            mode="only_vote" if self.policy.mode == "only_vote" else "speak_for_me",
             needs=tuple(parts["needs"]),
             skills=tuple(parts["skills"]),
             hours=tuple(parts["hours"]),

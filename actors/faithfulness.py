@@ -17,6 +17,7 @@ from parley.options import NO_OPINION
 from parley.profile.decisions import GivenAnswer, OwnChoice, RatedOption, score_to_polarity
 from parley.profile.entries import Profile
 from parley.records import Value
+from parley.rooms.debate import Thresholds
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Draft, predict_side
 from parley.text.words import list_content_words
@@ -25,6 +26,8 @@ RECENT_WINDOW = 10  # predictions
 DRIFT_SIGNIFICANCE = 0.02
 """Below the usual .05, because the test is repeated after every prediction."""
 _MAX_MISSES = 20
+_SURE_TO_SETTLE = Thresholds().settle
+_ANSWERS_TO_GUESSES = ("confirmed", "corrected")
 _MIN_OBSERVATIONS = 3  # decisions needed to report a habit
 _MISSES: dict[GivenAnswer, str] = {
     "agreed": "I expected you to object, and you agreed.",
@@ -50,6 +53,14 @@ class CheckedGuess(Value):
     is_right: bool
 
 
+class Sureness(Value):
+    """How often a twin was sure enough to settle a proposal, whether it was allowed to or not."""
+
+    least_sure: int = Field(description="From how many percent it counts as sure.")
+    sure: int = Field(description="The proposals of which it was sure, and which the person then answered.")
+    right: int = Field(description="How many of them they were content with.")
+
+
 class Ratings(Value):
     """The number of rated answers, and their mean ratings from 1 to 5."""
 
@@ -65,6 +76,7 @@ class Faithfulness(Value):
     hits: int = Field(description="How many of them it had expected.")
     misses: tuple[Miss, ...] = Field(description=f"The latest {_MAX_MISSES} of the others, newest first.")
     guesses: tuple[CheckedGuess, ...] = Field(default=(), description="The latest that they confirmed or replaced.")
+    proposals: Sureness = Sureness(least_sure=_SURE_TO_SETTLE, sure=0, right=0)
     is_drifting: bool = Field(description="It has lately been right less often, by more than chance.")
     ratings: Ratings
 
@@ -74,8 +86,12 @@ class Faithfulness(Value):
         return self.hits / self.predictions if self.predictions else None
 
 
-def measure_faithfulness(events: Sequence[StoredEvent]) -> Faithfulness:
-    """Count a twin's hits and misses, and its person's ratings, in events of its stream, oldest first."""
+def measure_faithfulness(events: Sequence[StoredEvent], sure_to_settle: int = _SURE_TO_SETTLE) -> Faithfulness:
+    """Count a twin's hits and misses, and its person's ratings, in events of its stream, oldest first.
+
+    Args:
+        sure_to_settle: From how many percent the twin counts as sure of a proposal.
+    """
     hits: list[bool] = []
     misses: list[Miss] = []
     for stored in _list_answers(events):
@@ -96,6 +112,7 @@ def measure_faithfulness(events: Sequence[StoredEvent]) -> Faithfulness:
         hits=sum(hits),
         misses=tuple(misses[::-1][:_MAX_MISSES]),
         guesses=tuple(_list_guesses(events)[::-1][:_MAX_MISSES]),
+        proposals=_measure_sureness(events, sure_to_settle),
         is_drifting=_has_fallen(hits),
         ratings=Ratings(
             count=len(ratings),
@@ -110,10 +127,17 @@ def _list_guesses(events: Sequence[StoredEvent]) -> list[CheckedGuess]:
     guesses = []
     for stored in select(events, PredictionChecked):
         checked = stored.event
-        if checked.sure is not None:
+        if checked.sure is not None and checked.answer in _ANSWERS_TO_GUESSES:
             at = stored.occurred_at
             guesses.append(CheckedGuess(at=at, question=checked.question, sure=checked.sure, is_right=checked.is_right))
     return guesses
+
+
+def _measure_sureness(events: Sequence[StoredEvent], least_sure: int) -> Sureness:
+    """Count the answered proposals of which the twin was sure. An objection is wrong, whatever else it expected."""
+    answers = [event for event in select_events(events, PredictionChecked) if event.answer not in _ANSWERS_TO_GUESSES]
+    sure = [event for event in answers if event.sure is not None and event.sure >= least_sure]
+    return Sureness(least_sure=least_sure, sure=len(sure), right=sum(event.answer == "agreed" for event in sure))
 
 
 def _list_answers(events: Sequence[StoredEvent]) -> list[StoredEvent[ChoiceMade | PredictionChecked]]:

@@ -137,6 +137,12 @@ class Decision(Value):
         """Whether somebody may have agreed to it in person, or has accepted one of its tasks."""
         return self.agreed != 0 or any(line.owner and not line.is_offered for line in self.lines)
 
+    def describe_backing(self) -> str:
+        """Say how many agreed to a debate's decision in person, or that twins alone settled it. Otherwise return ""."""
+        if self.is_settled_by_twins:
+            return "settled by twins alone"
+        return "" if self.agreed is None else f"{self.agreed or 'nobody'} agreed in person"
+
     @property
     def holding(self) -> list[PlanLine]:
         """Its lines that hold."""

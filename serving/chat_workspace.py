@@ -402,7 +402,7 @@ def _describe_open_room(room: ListedRoom, person: str, timezone: str) -> str:
     if summary.lacks_proposal:
         return f"Open, with no proposal yet: “{room.title}”"
     if person in summary.voters:
-        return f"Open, and you have answered: “{room.title}”"
+        return f"Open, and you or your twin have answered: “{room.title}”"
     return f"Open: “{room.title}”"
 
 

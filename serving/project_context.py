@@ -153,11 +153,11 @@ class ProjectContextService:
 
 
 def _head(decision: Decision) -> str:
-    """Return a decision's title, day and any headline."""
+    """Return a decision's title, day and any headline, and says if it is not firm, or if twins alone settled it."""
     day = format_day(decision.decided_at.astimezone(ZoneInfo(decision.timezone)).date())
-    return (
-        f"“{decision.title}”, decided on {day}{'' if decision.is_firm else ', not firmly'}. {decision.headline}".strip()
-    )
+    made = "settled by twins alone" if decision.is_settled_by_twins else "decided"
+    firmness = "" if decision.is_firm else ", not firmly"
+    return f"“{decision.title}”, {made} on {day}{firmness}. {decision.headline}".strip()
 
 
 def _describe_line(line: PlanLine, plan: ProjectPlan) -> str:

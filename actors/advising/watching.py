@@ -171,7 +171,9 @@ async def _ask(
 
     plan: dict[str, dict[int, str]] = {}
     for line in _select_lines(request, profile.person):
-        plan.setdefault(request.plan.get_decision(line).title, {})[add(line)] = _describe_line(line, request)
+        decision = request.plan.get_decision(line)
+        title = f"{decision.title} ({decision.describe_backing()})" if decision.is_settled_by_twins else decision.title
+        plan.setdefault(title, {})[add(line)] = _describe_line(line, request)
 
     new = list_new_entries(profile, request)
     known = [entry for entry in sort_by_date(entries) if entry not in new]

@@ -92,6 +92,8 @@ class FoundDecision:
             parts.append(f"participants: {', '.join(self.participants)}")
         if not self.decision.is_firm:
             parts.append("not firm")
+        if backing := self.decision.describe_backing():
+            parts.append(backing)
         if self.decision.challenged_in:
             parts.append("being challenged, and holds meanwhile")
         return "; ".join(parts)

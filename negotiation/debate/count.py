@@ -61,6 +61,11 @@ def list_answered(debate: Debate) -> list[str]:
     return [person for person in seated if find_response(debate, person) in ("agreed", "objected")]
 
 
+def list_settled(debate: Debate) -> list[str]:
+    """Return whose twins agree to this version for them."""
+    return [person for person in debate.config.question.participants if find_response(debate, person) == "settled"]
+
+
 def count_agreed(debate: Debate) -> int:
     """Return how many agree in person to the proposal or, whatever has happened since, agreed to the decision."""
     history = debate.history

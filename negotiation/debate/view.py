@@ -13,6 +13,7 @@ from negotiation.debate.count import (
     is_vetoed,
     list_answered,
     list_own_vetoers,
+    list_settled,
 )
 from negotiation.debate.phases import Phase
 from negotiation.debate.schedule import has_failed, list_words
@@ -94,6 +95,7 @@ class DebateView:
             asks_approval=debate.config.asks_approval,
             impossible=tuple(self._list_impossible_lines()) if is_planner else (),
             agreed=count_agreed(debate) if self._reader.insider else 0,
+            is_settled_by_twins=self._reader.insider and self._is_settled_by_twins(),
             you=self._build_own_answer(self._reader.person) if self._reader.person in seated else None,
         )
 
@@ -221,9 +223,16 @@ class DebateView:
             return "All have answered. The link may bring more, so this waits for the organiser or the deadline."
         return ""
 
+    def _is_settled_by_twins(self) -> bool:
+        """Return whether the proposal was adopted without asking anybody, since all twins agreed for their people."""
+        is_adopted = bool(self._closing and self._closing.winner)
+        return is_adopted and 0 < len(list_settled(self._debate)) == len(self._question.participants)
+
     def _write_count(self) -> str:
         """Return how many have answered in person so far or, of a decision, only how many agreed to it."""
         debate = self._debate
+        if self._reader.insider and self._is_settled_by_twins():
+            return "The twins settled this for their people, so nobody was asked."
         if self._closing:
             agreed = count_agreed(debate)
             total = len(self._history.get_config(self._history.current).question.participants)
@@ -273,6 +282,7 @@ class DebateView:
             has_vetoed=person in list_own_vetoers(debate),
             is_asked_again=debate.has_missed_change(person),
             twin=_name_view(verdict),
+            sure=verdict.sure if response == "settled" else None,
             evidence=tuple(dict.fromkeys(evidence)),
             objection=objections[-1] if objections else "",
             questions=tuple(asked.place_in(self._question.room, debate.config.short_title) for asked in questions),

@@ -750,6 +750,7 @@ class Faithfulness(Model):
     """The latest 20 of the others, newest first."""
     guesses: list[CheckedGuess] = Field(default_factory=list)
     """The latest that they confirmed or replaced."""
+    proposals: Sureness | None = None
     is_drifting: bool
     """It has lately been right less often, by more than chance."""
     ratings: Ratings
@@ -1203,8 +1204,8 @@ class MemberBrief(Model):
 
     person: str
     name: str
-    mode: Literal["speak_for_me", "only_vote", "settle_for_me"] | None = None
-    """Null if their twin could not be reached."""
+    mode: Literal["speak_for_me", "only_vote"] | None = None
+    """Null if their twin could not be reached. Nobody learns whether it also settles."""
     needs: list[BriefEntry] = Field(default_factory=list)
     """The hard limits that they let the group hear."""
     skills: list[BriefEntry] = Field(default_factory=list)
@@ -1368,6 +1369,8 @@ class OwnAnswer(Model):
     """Your last answer was to another version."""
     twin: Literal["for", "neutral", "against", "impossible", "unknown"]
     """What your twin makes of the proposal."""
+    sure: int | None
+    """How sure it was, in percent, if it has agreed for you."""
     evidence: list[str]
     """The IDs of your entries that speak against it."""
     reasons: list[str]
@@ -1533,6 +1536,12 @@ class PlanDecision(Model):
     """It in one sentence. Empty for a poll, if the title says it, or once a line ends."""
     is_firm: bool
     """False if it is provisional, a best guess, or drawn at random."""
+    agreed: int | None
+    """How many agreed to a debate's wording in person. Null for a poll."""
+    is_settled_by_twins: bool
+    """Nobody was asked: all twins agreed for their people. List it apart."""
+    backing: str
+    """Those two in a few words, or empty."""
     decided_on: date
     timezone: str
     """The zone of the hours in its words."""
@@ -2019,6 +2028,8 @@ class PublicDebate(Model):
     """For the planner who wrote the proposal."""
     agreed: int
     """How many have agreed in person. Their names would show whose veto it is."""
+    is_settled_by_twins: bool
+    """All twins agreed to it for their people."""
     you: OwnAnswer | None
     """Null unless you take part."""
 
@@ -2735,6 +2746,17 @@ class SummaryOut(Model):
     summary: TwinSummary
     conflicts: list[parley.rooms.outcomes.Question]
     """With decisions or own votes. Show them: they count as told."""
+
+
+class Sureness(Model):
+    """How often a twin was sure enough to settle a proposal, whether it was allowed to or not."""
+
+    least_sure: int
+    """From how many percent it counts as sure."""
+    sure: int
+    """The proposals of which it was sure, and which the person then answered."""
+    right: int
+    """How many of them they were content with."""
 
 
 class TextLimit(Model):

@@ -352,7 +352,7 @@ async def _collect_llm(services: Services) -> AsyncIterator[Metric]:
 
 async def _collect_quality(services: Services, store: MetricsStore) -> AsyncIterator[Metric]:
     """Yield the gauges of the twins' faithfulness, of evaluations, and of differences that reconciliation found."""
-    twins = await load_faithfulness(services.adapters.postgres)
+    twins = await load_faithfulness(services)
     for name, (description, read) in TWIN_GAUGES.items():
         values = {uid: value for uid, twin in twins.items() if (value := read(twin)) is not None}
         yield _build_labelled_gauge(f"twin_{name}", description, "twin", values)

@@ -19,7 +19,6 @@ from actors.twin import Twin
 from actors.twin_memory import TwinMemory
 from memory.journal.feedback import FeedbackStore
 from memory.metrics import MetricsStore, SelftestResult
-from memory.postgres import Postgres
 from parley.attributes import Phrase
 from parley.errors import RequestError
 from parley.events.chat import AnswerRated, MessageAnswered
@@ -282,20 +281,22 @@ class EntriesOut(Schema):
     conflicts: list[Question] = Field(description="With decisions or own votes. Show them: they count as told.")
 
 
-async def load_faithfulness(postgres: Postgres, person: str | None = None) -> dict[str, Faithfulness]:
+async def load_faithfulness(services: Services, person: str | None = None) -> dict[str, Faithfulness]:
     """Return how often each twin was right about its person, and how its answers were rated, by UID.
 
     Without `person`, this covers everybody who has answered or rated anything. A twin is measured once after each
-    change to that, and the result is stored.
+    change to that or to `room.sure_to_settle`, and the result is stored.
     """
-    twins = {person: measure_faithfulness(())} if person else {}
+    postgres, least_sure = services.adapters.postgres, services.settings.room.sure_to_settle
+    twins = {person: measure_faithfulness((), least_sure)} if person else {}
     for uid, revision, stored in await postgres.fetch_all("faithfulness", person=person):
-        if stored:
-            twins[uid] = Faithfulness.model_validate_json(stored)
+        known = Faithfulness.model_validate_json(stored) if stored else None
+        if known and known.proposals.least_sure == least_sure:
+            twins[uid] = known
             continue
 
         feedback = await FeedbackStore(postgres).list_feedback(uid)
-        twins[uid] = await asyncio.to_thread(measure_faithfulness, feedback)
+        twins[uid] = await asyncio.to_thread(measure_faithfulness, feedback, least_sure)
         await FeedbackStore(postgres).save_faithfulness(uid, revision, twins[uid].model_dump_json())
     return twins
 
@@ -346,7 +347,7 @@ async def get_profile(
         questions=await list_twin_questions(services, uid),
         manner=stored.tuning,
         tendencies=list(describe_tendencies(choices)),
-        faithfulness=(await load_faithfulness(services.adapters.postgres, uid))[uid],
+        faithfulness=(await load_faithfulness(services, uid))[uid],
         selftest=await MetricsStore(services.adapters.postgres).get_selftest(uid),
         stats=stats,
     )

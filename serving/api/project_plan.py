@@ -83,6 +83,9 @@ class PlanDecision(Schema):
         description="It in one sentence. Empty for a poll, if the title says it, or once a line ends."
     )
     is_firm: bool = Field(description="False if it is provisional, a best guess, or drawn at random.")
+    agreed: int | None = Field(description="How many agreed to a debate's wording in person. Null for a poll.")
+    is_settled_by_twins: bool = Field(description="Nobody was asked: all twins agreed for their people. List it apart.")
+    backing: str = Field(description="Those two in a few words, or empty.")
     decided_on: date
     timezone: str = Field(description="The zone of the hours in its words.")
     challenged_in: RoomId | None = Field(description="The open room in which it is challenged. It holds meanwhile.")
@@ -307,6 +310,9 @@ class _PlanView:
             title=decision.title,
             headline=decision.headline,
             is_firm=decision.is_firm,
+            agreed=decision.agreed,
+            is_settled_by_twins=decision.is_settled_by_twins,
+            backing=decision.describe_backing(),
             decided_on=decision.decided_at.astimezone(zone).date(),
             timezone=decision.timezone,
             challenged_in=decision.challenged_in,
@@ -382,10 +388,19 @@ def _write_blocks(plan: PlanOut) -> Iterator[str]:
         yield "## Tasks"
         yield "\n".join(f"- {escape_markdown(describe_task(task))}" for task in tasks)
 
-    yield "## What holds" if plan.decisions else "No decision holds."
-    for decision in plan.decisions:
-        yield f"### {escape_markdown(decision.title)}"
-        decided = f"Decided on {format_day(decision.decided_on)}{'' if decision.is_firm else ', not firmly'}."
-        challenged = " It is being challenged." if decision.challenged_in else ""
-        yield f"{decided}{challenged} {escape_markdown(decision.headline)}".strip()
-        yield "\n".join(f"- {escape_markdown(describe_line(line))}" for line in decision.lines)
+    if not plan.decisions:
+        yield "No decision holds."
+    for heading, by_twins in ("What holds", False), ("Settled by twins", True):
+        if decisions := [decision for decision in plan.decisions if decision.is_settled_by_twins == by_twins]:
+            yield f"## {heading}"
+            yield from map(_write_decision, decisions)
+
+
+def _write_decision(decision: PlanDecision) -> str:
+    """Return a decision's title, how it was made, and its lines, in CommonMark."""
+    decided = f"Decided on {format_day(decision.decided_on)}{'' if decision.is_firm else ', not firmly'}"
+    backing = f"; {decision.backing}" if decision.backing else ""
+    challenged = " It is being challenged." if decision.challenged_in else ""
+    about = f"{decided}{backing}.{challenged} {escape_markdown(decision.headline)}".strip()
+    lines = "\n".join(f"- {escape_markdown(describe_line(line))}" for line in decision.lines)
+    return f"### {escape_markdown(decision.title)}\n\n{about}\n\n{lines}"

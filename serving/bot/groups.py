@@ -48,6 +48,12 @@ _TERMS = (
     "at your view. Matters of health, money or faith go only to the mediator, another AI, and without their cause. "
     "It asks before it speaks from a file."
 )
+_MODES = {"speak_for_me": "Speak for me", "settle_for_me": "Speak, and settle small things", "only_vote": "Only vote"}
+_TERMS_OF_SETTLING = (
+    "If you let it settle small things, it agrees for you when it is sure that you would not mind, and tells you once "
+    "a day. It never settles what costs money, gives you a task or a meeting, reaches outsiders or cannot be undone. "
+    "You can choose again with /start."
+)
 _TERMS_OFFLINE = (
     "For now no AI model is connected, so there are only polls, and no mediator. Your twin reads only calendars and "
     "plain statements, such as “I am allergic to peanuts”. Check that it confirms each one."
@@ -118,15 +124,14 @@ async def ask_to_join(bot: ChatBot, update: Incoming) -> None:
 async def offer_groups(bot: ChatBot, update: Incoming) -> None:
     """Offer a user, in their direct chat, each linked group that they are in, and tell them what joining means."""
     member = await bot.find_member(user=update.user)
+    has_llm = bool(bot.services.adapters.llm.name)
+    modes = {mode: label for mode, label in _MODES.items() if has_llm or mode != "settle_for_me"}
     cards = {}
     for group in await bot.store.list_groups():
         if await _is_in_group(bot, group, update.user):
-            buttons = {
-                "Speak for me": ("join", group.chat, "speak_for_me"),
-                "Only vote": ("join", group.chat, "only_vote"),
-            }
+            buttons: dict[str, BotAction] = {label: ("join", group.chat, mode) for mode, label in modes.items()}
             notes = ["It also learns from what you write in the group."] if group.learns else []
-            notes += [] if bot.services.adapters.llm.name else [_TERMS_OFFLINE]
+            notes.append(bot.spell(_TERMS_OF_SETTLING) if has_llm else _TERMS_OFFLINE)
             notes += [] if member else [bot.spell(_HAS_ACCOUNT)]
             terms = Titled(f"To join “{group.title}”, choose what your twin may do", _TERMS)
             cards[f"{update.id} {group.chat}"] = Card([terms, *notes], buttons)

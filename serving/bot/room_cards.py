@@ -70,11 +70,16 @@ async def show_room(bot: ChatBot, chat: str, room: str) -> None:
         # A revision is a new message, so that a tap or a /close is about the text that its person read.
         proposal = {derive_id("proposal", card.on_reply).hex: card}
         cards = await _build_cards(bot, state, withdrawal, proposal, ("comment", room))
-    await _show_cards(screen, room, cards)
+    await _show_cards(screen, room, cards, is_quiet=bool(state.debate and state.debate.is_settled_by_twins))
 
 
-async def _show_cards(screen: Screen, room: str, cards: dict[str, Card]) -> None:
-    """Show a room's cards. A decision is sent first, so that it does not wait for edits and deletions."""
+async def _show_cards(screen: Screen, room: str, cards: dict[str, Card], *, is_quiet: bool) -> None:
+    """Show a room's cards. A decision is sent first, so that it does not wait for edits and deletions.
+
+    Args:
+        is_quiet: Twins have settled the room for all who read this chat, so only what is already there is updated.
+    """
+    cards = {key: replace(card, is_past=card.is_past or is_quiet) for key, card in cards.items()}
     if decision := {key: card for key, card in cards.items() if key.startswith("decision")}:
         with suppress(ChatRefusal):  # That must not hold up a deletion.
             await screen.show(room_address(room), decision, keeps_others=True)
@@ -103,7 +108,7 @@ async def show_own_room(member: BotMember, room: str) -> None:
         if own and own.notice:
             notice = Card([Titled(state.title, own.notice)], on_reply=("remark", room))
             cards[f"notice {notice.digest}"] = notice
-    await _show_cards(member.screen, room, cards)
+    await _show_cards(member.screen, room, cards, is_quiet=bool(state and state.you.response == "settled"))
 
 
 async def show_status(member: BotMember, update: Incoming) -> str:
@@ -113,7 +118,8 @@ async def show_status(member: BotMember, update: Incoming) -> str:
         if room.status == "open" and (state := await _find_own_state(member, room.room_id)):
             card = Card([state.title, *_describe_poll(state)])
             if state.debate and (proposal := state.debate.proposal):
-                blocks = [Titled(f"{_name_proposal(proposal)}: {proposal.headline}", state.record.count)]
+                blocks: list[Block] = [Titled(f"{_name_proposal(proposal)}: {proposal.headline}", state.record.count)]
+                blocks += _describe_settling(state.debate.you)
                 card = Card([state.title, *blocks], _list_answer_buttons(room.room_id, proposal))
             cards[f"{update.id} {room.room_id}"] = _add_own_position(card, state)
     await member.screen.show("status", cards)
@@ -437,7 +443,7 @@ def _describe_own_facts(state: RoomState, known: Sequence[str] = ()) -> Block:
 
 
 def _describe_own_answer(own: OwnAnswer, proposal: ShownProposal) -> Iterator[Block]:
-    """Yield what has changed since the reader objected, and why their twin is against the proposal."""
+    """Yield what has changed since the reader objected, and why their twin is against it or has agreed."""
     if own.is_asked_again and own.response == "objected":
         yield Titled("Changed since you objected", "Your objection holds until you answer again.")
         for heading, lines in (("New", proposal.added), ("Dropped", proposal.removed)):
@@ -445,6 +451,14 @@ def _describe_own_answer(own: OwnAnswer, proposal: ShownProposal) -> Iterator[Bl
                 yield list_excerpts(heading, lines)
     if own.twin in _TWIN_VIEWS:
         yield Titled(_TWIN_VIEWS[own.twin], "\n".join(own.reasons))
+    yield from _describe_settling(own)
+
+
+def _describe_settling(own: OwnAnswer | None) -> Iterator[Block]:
+    """Yield that the reader's twin has agreed for them, if it has."""
+    if own and own.response == "settled":
+        sure = f"It was {own.sure} % sure that you would not mind, which only you see. You can still answer."
+        yield Titled("Your twin has agreed for you", sure)
 
 
 def _describe_ballot(ballot: OwnBallot, *, with_times: bool) -> list[Block]:

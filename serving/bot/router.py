@@ -105,7 +105,7 @@ Your words in the group are a comment. In your direct chat, begin one with /tell
 
 In your direct chat with me:
 Talk to your twin, ask it for advice, or send it files and voice notes.
-/start joins a group, and /account CODE links a Parley account.
+/start joins a group or changes what your twin may do there, and /account CODE links a Parley account.
 /invite gives the owner a link for somebody who would use the page instead of this chat.
 /status shows how your open questions stand and what your twin has guessed, and lets you answer unseen.
 /plan shows your projects' plans. There you challenge a decision that you missed, or the owner calls off a meeting.

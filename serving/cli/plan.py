@@ -102,12 +102,17 @@ def _describe_plan(plan: "models.PlanOut", *, history: bool) -> Iterator[str]:
         yield "\nTasks"
         yield from map(_describe_task, tasks)
 
-    yield "\nWhat holds" if plan.decisions else "\nNo decision holds."
-    for decision in plan.decisions:
-        yield from _describe_decision(decision)
-    if history and plan.history:
-        yield "\nHistory"
-        for decision in plan.history:
+    if not plan.decisions:
+        yield "\nNo decision holds."
+    sections = {
+        "What holds": [decision for decision in plan.decisions if not decision.is_settled_by_twins],
+        "Settled by twins": [decision for decision in plan.decisions if decision.is_settled_by_twins],
+        "History": plan.history if history else [],
+    }
+    for heading, decisions in sections.items():
+        if decisions:
+            yield f"\n{heading}"
+        for decision in decisions:
             yield from _describe_decision(decision)
 
 
@@ -128,7 +133,8 @@ def _describe_decision(decision: "models.PlanDecision") -> Iterator[str]:
     firmness = "" if decision.is_firm else ", not firmly"
     room = f", in room {decision.room_id}" if decision.has_room else ""
     challenge = f"; being challenged in room {decision.challenged_in}" if decision.challenged_in else ""
-    yield f"  {decision.title} (decided on {decision.decided_on}{firmness}{room}{challenge})"
+    backing = f"; {decision.backing}" if decision.backing else ""
+    yield f"  {decision.title} (decided on {decision.decided_on}{firmness}{room}{backing}{challenge})"
     for line in decision.lines:
         state = "" if line.state == "holds" else f"[{line.state}] "
         times = f" (Your time: {'; '.join(line.times)})" if line.times else ""

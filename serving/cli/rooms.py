@@ -129,6 +129,8 @@ def _describe_debate(room: "models.RoomState") -> Iterator[str]:
         yield from _write_section("Your twin is against it (only you see this)", debate.you.reasons)
         if debate.you.is_asked_again and debate.you.response == "objected":
             yield "\nThis has changed since you objected. Your objection holds until you answer again."
+        if debate.you.response == "settled":
+            yield f"\nYour twin has agreed for you. It was {debate.you.sure} % sure, which only you see."
         if debate.you.notice:
             yield f"\n{debate.you.notice}"
         for question in debate.you.questions:

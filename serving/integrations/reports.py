@@ -28,17 +28,23 @@ def report_projects(projects: Sequence[Project]) -> Json:
 def report_plan(plan: PlanOut, *, with_history: bool) -> Json:
     """Report a plan's open rooms, open tasks and lines. `decisions` is there even if none holds."""
     others = {
+        "settled_by_twins": _report_decisions(plan.decisions, by_twins=True),
         "open": [{"room_id": room.room_id, "title": room.title} for room in plan.open],
         "tasks": [report_task(task) for task in plan.tasks if with_history or not task.is_done],
         "history": list(map(_report_decision, plan.history)) if with_history else [],
     }
-    return {"decisions": list(map(_report_decision, plan.decisions))} | _drop_empty(others)
+    return {"decisions": _report_decisions(plan.decisions, by_twins=False)} | _drop_empty(others)
 
 
 def report_task(task: PlanTask) -> Json:
     """Report a task with its owner and date. Its wording is in the line with its ID."""
     fields = {"id", "label", "owner_name", "is_offered", "due", "repeats", "is_overdue", "is_done", "is_turn_done"}
     return _drop_empty(task.model_dump(mode="json", include=fields))
+
+
+def _report_decisions(decisions: Sequence[PlanDecision], *, by_twins: bool) -> list[Json]:
+    """Report either the decisions that twins alone have settled, or the others."""
+    return [_report_decision(decision) for decision in decisions if decision.is_settled_by_twins == by_twins]
 
 
 def _report_decision(decision: PlanDecision) -> Json:
@@ -49,7 +55,8 @@ def _report_decision(decision: PlanDecision) -> Json:
     ]
     about = decision.model_dump(mode="json", include={"title", "decided_on", "challenged_in"})
     room = decision.has_room and decision.room_id
-    return _drop_empty({"room_id": room, **about, "is_tentative": not decision.is_firm, "lines": lines})
+    standing = {"is_tentative": not decision.is_firm, "agreed_in_person": decision.agreed}
+    return _drop_empty({"room_id": room, **about, **standing, "lines": lines})
 
 
 def report_brief(brief: Brief) -> Json:
@@ -61,7 +68,8 @@ def report_brief(brief: Brief) -> Json:
             sections.append({"title": section.title, "lines": lines})
 
     plan = {
-        "decisions": list(map(_report_decision, brief.decisions)),
+        "decisions": _report_decisions(brief.decisions, by_twins=False),
+        "settled_by_twins": _report_decisions(brief.decisions, by_twins=True),
         "decisions_left_out": brief.decisions_left_out or None,
         "tasks": list(map(report_task, brief.tasks)),
     }

@@ -100,11 +100,11 @@ def tap(user: ChatUser, chat: str, button: str) -> None:
     user.tap(see(user, chat, "", button), button)
 
 
-def join(user: ChatUser, group: str) -> str:
+def join(user: ChatUser, group: str, mode: str = "Speak for me") -> str:
     """Join by three taps, and return the direct chat."""
     tap(user, group, "Join")
     direct = user.follow_invitation()
-    user.tap(see(user, direct, "Everybody in the group reads", "Speak for me"), "Speak for me")
+    user.tap(see(user, direct, "Everybody in the group reads", mode), mode)
     see(user, direct, "You have joined")
     return direct
 

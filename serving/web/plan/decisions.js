@@ -21,25 +21,38 @@ const isInQuestion = ({ may_challenge, challenged_in }) => may_challenge || Bool
 /** A decision of which only tasks hold needs no card: they lead to its room. @param {Api.PlanDecision} decision */
 export const hasPoints = (decision) => isInQuestion(decision) || !decision.lines.every(isTask);
 
-/** The newest are shown in full, and older ones by their titles. @param {Api.PlanDecision[]} decisions @param {Reading} reading */
+/** What twins alone have settled is listed apart. @param {Api.PlanDecision[]} decisions @param {Reading} reading */
 export function renderDecisions(decisions, reading) {
+  const byPeople = decisions.filter((decision) => !decision.is_settled_by_twins);
+  const byTwins = decisions.filter((decision) => decision.is_settled_by_twins);
+  return [
+    byPeople.length > 0 && renderSection("What holds", byPeople, reading, "more-decisions"),
+    byTwins.length > 0 && renderSection("Settled by twins", byTwins, reading, "more-settled"),
+  ];
+}
+
+/**
+ * The newest are shown in full, and older ones by their titles.
+ * @param {string} title @param {Api.PlanDecision[]} decisions @param {Reading} reading @param {string} id Its fold's.
+ */
+function renderSection(title, decisions, reading, id) {
   const rows = decisions.map((decision, index) =>
     renderDecision(decision, reading.isFiltered || index < UNFOLDED || Boolean(decision.challenged_in), reading),
   );
   return h(
     "section",
-    { "aria-label": "What holds" },
-    h(".spread", h("h2.kicker", "What holds"), reading.isCurrent && h("small", "Choose a line to change it")),
-    fold(rows, VISIBLE, "more-decisions", "ul.rows"),
+    { "aria-label": title },
+    h(".spread", h("h2.kicker", title), reading.isCurrent && h("small", "Choose a line to change it")),
+    fold(rows, VISIBLE, id, "ul.rows"),
   );
 }
 
 /** @param {Api.PlanDecision} decision @param {boolean} isUnfolded @param {Reading} reading */
 function renderDecision(decision, isUnfolded, reading) {
-  const { room_id, has_room, title, headline, is_firm, decided_on, lines } = decision;
+  const { room_id, has_room, title, headline, is_firm, backing, decided_on, lines } = decision;
   const points = lines.filter((line) => !isTask(line));
   const tasks = lines.length - points.length;
-  const facts = joinParts(formatShortDay(decided_on), tasks > 0 && `${pluralise(tasks, "open task")} above`);
+  const facts = joinParts(formatShortDay(decided_on), backing, tasks > 0 && `${pluralise(tasks, "open task")} above`);
   const heading = h(
     ".actions",
     h("h3", { dir: "auto" }, isUnfolded && has_room ? linkRoom(room_id, title) : title),

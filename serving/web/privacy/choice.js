@@ -3,6 +3,7 @@
 import { get, patch, path, put } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { checkbox, form, openDialog, quietButton, submitButton, tag, toast } from "../lib/widgets.js";
+import { describeSureness } from "../twin/accuracy.js";
 import { createReleases, loadReleases, renderEffect, saveReleases } from "./releases.js";
 
 /** @typedef {{ id: string, title: string, room?: string }} Place A project, with the `room` that a guest answers for. */
@@ -10,10 +11,15 @@ import { createReleases, loadReleases, renderEffect, saveReleases } from "./rele
 const QUESTION = "How should your twin speak for you?";
 const TOLD = "told";
 const RECOMMENDED = "speak_for_me";
+const SETTLING = "settle_for_me";
 const MODES = {
   speak_for_me: [
     "Speak for me",
     "It argues your case and answers the group’s questions, labelled as your twin. It may post a guess at your view, and says so. You can withdraw what it posts.",
+  ],
+  settle_for_me: [
+    "Speak, and settle small things",
+    "It also agrees for you when it is sure that you would not mind, and tells you once a day. It never settles what costs money, gives you a task or a meeting, reaches outsiders or cannot be undone.",
   ],
   only_vote: [
     "Only vote",
@@ -27,9 +33,10 @@ const MODES = {
  */
 async function renderChoice(me, { id, room }, label, onSaved) {
   const address = { uid: me.uid, id };
-  const [{ mode, has_chosen }, releases] = await Promise.all([
+  const [{ mode, has_chosen }, releases, server] = await Promise.all([
     get("/people/{uid}/projects/{id}/disclosure", address),
     loadReleases(me, room, id),
+    get("/server"),
   ]);
   // Whoever chooses for the first time finds what they told their twin ticked. A guest's already is.
   const offersTold = !has_chosen && !room;
@@ -44,7 +51,15 @@ async function renderChoice(me, { id, room }, label, onSaved) {
     room ? renderEffect("whoever can read this room") : renderEffect(),
   );
   const current = has_chosen ? mode : RECOMMENDED;
-  list.hidden = current === "only_vote";
+  const record = h("small", { role: "status" });
+  /** A profile may be large, so only whoever considers settling loads it. @param {string} value */
+  const select = async (value) => {
+    list.hidden = value === "only_vote";
+    record.hidden = value !== SETTLING;
+    if (!record.hidden)
+      fill(record, describeSureness((await get("/twin/{uid}/profile", { uid: me.uid })).faithfulness));
+  };
+  select(current);
   /** @param {[string, string[]]} mode */
   const option = ([value, [title, meaning]]) =>
     checkbox(h("span", h("b", title), " ", value === RECOMMENDED && tag("recommended", "good"), h("small", meaning)), {
@@ -52,7 +67,7 @@ async function renderChoice(me, { id, room }, label, onSaved) {
       name: "mode",
       value,
       checked: value === current,
-      onchange: () => (list.hidden = value === "only_vote"),
+      onchange: () => select(value),
     });
   /** @param {Fields} data */
   const save = async (data) => {
@@ -76,8 +91,10 @@ async function renderChoice(me, { id, room }, label, onSaved) {
     toast(confirmation);
     await onSaved();
   };
-  const modes = h("fieldset.modes", h("legend", QUESTION), Object.entries(MODES).map(option));
-  return form(save, modes, list, submitButton(label));
+  const maySettle = current === SETTLING || (server.model && !room);
+  const offered = Object.entries(MODES).filter(([value]) => maySettle || value !== SETTLING);
+  const modes = h("fieldset.modes", h("legend", QUESTION), offered.map(option));
+  return form(save, modes, record, list, submitButton(label));
 }
 
 /**

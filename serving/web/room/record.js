@@ -8,7 +8,7 @@ import { actions, button, openFormDialog, quietButton, submitButton, tag } from 
 import { changeRoom, closeRoom, renderMediation, renderNextStep } from "./manage.js";
 import { describeMeetings, getMeetings } from "./marks.js";
 import { renderForYou, renderImpossible, renderList, renderProposal } from "./proposal.js";
-import { describeStanding, mayAnswer, renderCautions } from "./response.js";
+import { describeSettling, describeStanding, mayAnswer, renderCautions } from "./response.js";
 
 const CHALLENGED =
   "A member who missed this decision has challenged it. If nothing is adopted here, its lines end, and what they replaced holds again.";
@@ -43,7 +43,7 @@ function renderStakes({ status, is_final, result }) {
 
 /** @param {Room} state */
 function renderDebated(state) {
-  const { proposal, impossible } = state.debate;
+  const { proposal, impossible, you } = state.debate;
   const notice = mayAnswer(state) ? describeStanding(state.debate) : state.debate.notice;
   const isRejected = state.status === "closed" && !state.result?.winner;
   return [
@@ -53,6 +53,7 @@ function renderDebated(state) {
     mayAnswer(state) && renderCautions(state.debate),
     renderImpossible(impossible),
     renderProposal(proposal, isRejected ? [] : state.for_you),
+    state.status === "closed" && !isRejected && you?.response === "settled" && h("p.answered", describeSettling(you)),
   ];
 }
 

@@ -36,6 +36,10 @@ const RECEIPTS = {
   delegated: "You have left this to your twin. It abstains if it does not know your view.",
 };
 
+/** @param {Api.OwnAnswer} own */
+export const describeSettling = ({ sure }) =>
+  `Your twin has agreed for you. It was ${sure}\u00a0% sure that you would not mind, which only you see.`;
+
 /** @type {Map<string, string>} Unsent objections by room. A revision may arrive while somebody is typing. */
 const drafts = new Map();
 
@@ -83,9 +87,10 @@ export function renderResponse({ room_id: id, debate: { proposal, you }, convers
       submitButton("Send my objection"),
     );
   };
+  const receipt = you.response === "settled" ? describeSettling(you) : RECEIPTS[you.response];
   if (!isAwaited(you))
     return actions(
-      h("p.answered", { role: "status" }, you.has_vetoed ? VETO_HOLDS : RECEIPTS[you.response]),
+      h("p.answered", { role: "status" }, you.has_vetoed ? VETO_HOLDS : receipt),
       you.response !== "agreed" && quietButton("Agree", agree),
       you.response === "objected" ? renderDelegation(id, uid, reload) : quietButton("Object", object),
     );

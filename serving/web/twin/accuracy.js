@@ -10,11 +10,17 @@ const VISIBLE_MISSES = 3;
 /** @param {Api.Faithfulness} faithfulness */
 export const describeHits = ({ hits, predictions }) => `Right ${hits} of ${pluralise(predictions, "time")}`;
 
-/** @param {Session} me @param {Api.ProfileOut} profile */
-export function renderAccuracy(
-  me,
-  { faithfulness: { misses, guesses, is_drifting, ratings }, selftest, tendencies, voice },
-) {
+/** How often a twin was sure enough to settle a proposal, and then right. @param {Api.Faithfulness} faithfulness */
+export function describeSureness({ proposals: { least_sure, sure, right } }) {
+  const record = sure
+    ? `Your twin was sure of ${pluralise(sure, "proposal")} that you then answered, and right about ${right}.`
+    : "You have not yet answered a proposal of which your twin was sure.";
+  return `${record} “Sure” means at least ${least_sure}\u00a0% sure that you would not mind.`;
+}
+
+/** @param {Session} me @param {Api.ProfileOut} profile @param {boolean} hasLlm */
+export function renderAccuracy(me, { faithfulness, selftest, tendencies, voice }, hasLlm) {
+  const { misses, guesses, is_drifting, ratings } = faithfulness;
   /** @param {string} label @param {number} value @param {(value: number) => string} format */
   const row = (label, value, format) => value != null && h("li.spread", h("small", label), format(value));
   /** @param {number} value */
@@ -23,6 +29,11 @@ export function renderAccuracy(
   return [
     h("p", "Whenever you answer for yourself, your twin checks whether it had expected that answer."),
     is_drifting && h("p.error", "It is right less often than it was. Check your entries for what has changed."),
+    hasLlm && [
+      h("h3", "When it was sure"),
+      h("p", describeSureness(faithfulness)),
+      h("small", "Only you see this. It counts whether or not you let your twin settle small things."),
+    ],
     missed.length > 0 && [
       h("h3", "Where it was wrong"),
       h("small", "Only you see this."),

@@ -43,7 +43,7 @@ export async function profileView({ me, id, signal }) {
     );
     hits.textContent = describeHits(profile.faithfulness);
     hits.hidden = !profile.faithfulness.predictions;
-    redraw(accuracy, profile, () => renderAccuracy(me, profile));
+    redraw(accuracy, profile, () => renderAccuracy(me, profile, Boolean(server.model)));
     sharing.show(profile);
     entries.show(profile);
   };

@@ -1,0 +1,29 @@
+"""In a chat, whoever lets their twin settle small things is left in peace. The LLM's answers are scripted."""
+
+from tests.bot.club import Club, join, see, tap
+from tests.fakes.scripted import Move, Scenario
+
+RENAME = "We rename the folder."
+
+
+def test_a_twin_agrees_for_its_person_who_alone_can_look_that_up(club: Club) -> None:
+    group, (ana, ben, cleo) = club.link_group()
+    of_ana = join(ana, group)
+    join(cleo, group)
+    of_ben = join(ben, group, "Speak, and settle small things")
+    ben.say(of_ben, "I love tidy code.")  # A twin that knows nothing is never sure.
+    see(ben, of_ben, "tidy code")
+
+    club.llm.play(Scenario(moves=[Move(RENAME)], content={RENAME: 92}))
+    ana.say(group, "/decide What do we call the folder?")
+    see(ana, group, f"Proposal: {RENAME}", "Agree")
+    ben.say(of_ben, "/status")
+    assert "92 % sure" in see(ben, of_ben, "Your twin has agreed for you", "Object").text
+    assert "agreed for you" not in str([ana.read(group), ana.read(of_ana)])
+
+    tap(ana, group, "Agree")
+    tap(cleo, group, "Agree")
+    see(ana, group, "2 of 3 agreed to this wording in person.")
+    ben.say(of_ben, "/plan")
+    see(ben, of_ben, "(2 agreed in person)")
+    assert "decided without your answer" not in str(ben.read(of_ben))
