@@ -225,10 +225,11 @@ class VolatileRoomHost:
         return after
 
     async def _report_changes(self) -> None:
-        """Ask for new verdicts from each twin whose entries, calendar or unread text have changed."""
+        """Ask for new verdicts from each twin whose entries, calendar, unread text or mode have changed."""
         for uid, twin in self._twins.items():
             profile = await twin.twin.memory.profile()
-            known = (profile.entries, profile.busy, await twin.twin.memory.has_unread_text())
+            modes = dict(twin.twin.memory.fold.state.modes)
+            known = (profile.entries, profile.busy, await twin.twin.memory.has_unread_text(), modes)
             if known != self._counted.get(uid, known):
                 await self._rooms.submit(self._id, ProfileChanged(person=uid), key=new_transaction())
             self._counted[uid] = known

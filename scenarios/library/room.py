@@ -9,6 +9,7 @@ from typing import override
 from negotiation.commands import AnswerQuestion, CastVote, Command, LeaveToTwin, PostComment
 from negotiation.config import RoomRequest
 from negotiation.debate.commands import Agree, Object, RequestPass, StatePosition
+from negotiation.debate.count import list_settled
 from negotiation.debate.state import Debate
 from negotiation.poll.rules.registry import load_rule
 from negotiation.poll.state import Poll
@@ -45,6 +46,7 @@ class Decision:
         debate: What the twins, the mediator and the people said, as plain text.
         record: The decision, its reasons and how firm it is, as Markdown.
         verdicts: By name, each twin's sealed verdict on the proposal, with its `rating`, `vetoes` and `doubts`.
+        settled: The names of those whose twins agree for them, so that they are not asked. See `Twin.allow_settling`.
         impossible: The lines of a plan that break somebody's limit, or may.
         ratings: In a poll, by name and option: a sealed rating from 0 to 5, or None if the twin does not know.
             A veto is 0. A person's own mark replaces their twin's rating.
@@ -57,6 +59,7 @@ class Decision:
     debate: str
     record: str
     verdicts: dict[str, Verdict]
+    settled: tuple[str, ...]
     impossible: tuple[ImpossibleLine, ...]
     ratings: dict[str, dict[str, float | None]]
     cost: PricedCost
@@ -412,6 +415,7 @@ def build_decision(host: VolatileRoomHost, view: RoomView) -> Decision:
         debate="\n".join(message.describe() for message in state.conversation),
         record=format_markdown(record),
         verdicts=_collect_verdicts(history),
+        settled=tuple(map(history.get_config().question.get_name, list_settled(Debate(history)))),
         impossible=state.debate.impossible if state.debate else (),
         ratings=_collect_ratings(history),
         cost=sum_costs(host.costs),

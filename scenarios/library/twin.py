@@ -27,15 +27,17 @@ from parley.profile.categories import describe_counts
 from parley.profile.entries import Profile
 from parley.profile.extraction import Author, Caution
 from parley.records import Evidence
+from parley.rooms.debate import DisclosureChange
 from parley.rooms.recommendations import RecommendationRequest
 from parley.settings import Settings, load_settings
+from parley.settings.model_choice import NO_LLM
 from scenarios.library.advice import Recommendation
 from scenarios.library.problems import explain_bad_input, list_options, warn
 from scenarios.library.runtime import build_model, load_embedder, run_blocking
 from scenarios.library.saved import SavedTwin, read_twin, write_twin
 from scenarios.volatile_erasure import drop_erased, erase_for_saving
 from scenarios.volatile_import import GivenFile, ImportReport
-from scenarios.volatile_twin import VolatileTwin
+from scenarios.volatile_twin import PROJECT, VolatileTwin
 
 if TYPE_CHECKING:
     from scenarios.library.agent import TwinAgent
@@ -246,6 +248,20 @@ class Twin:
             )
             return Recommendation(self.core, run_blocking(self.core.twin.recommend(request)))
 
+    def allow_settling(self, allowed: bool = True) -> None:
+        """Let the twin agree for its person when it is sure that they would not mind, or stop that. It is off at first.
+
+        It never settles what costs money, gives them a task or a meeting, reaches outsiders or cannot be undone.
+        A `Decision` names those for whom it is `settled`. The choice is saved with the twin.
+
+        Raises:
+            ValueError: The twin has no LLM.
+        """
+        if allowed and self.model is None:
+            raise ValueError(f"Without an LLM, a twin settles nothing. {NO_LLM}")
+        change = DisclosureChange(project=PROJECT.id, mode="settle_for_me" if allowed else "speak_for_me")
+        run_blocking(self.core.twin.editor.change_disclosure(change, new_transaction()))
+
     def as_agent(self, name: str | None = None, *, description: str | None = None) -> "TwinAgent":
         """Return a new AutoGen agent that speaks for the person in your own group chat.
 
@@ -315,7 +331,7 @@ class Twin:
     @property
     def faithfulness(self) -> Faithfulness:
         """How often it was right: `hits` of `predictions`, and its `misses`. Tell it why it missed with `ask`."""
-        return measure_faithfulness(run_blocking(self.core.read_events()))
+        return measure_faithfulness(run_blocking(self.core.read_events()), self.settings.room.sure_to_settle)
 
     @override
     def __repr__(self) -> str:

@@ -264,3 +264,14 @@ def test_the_example_notebook_runs(llm: ScriptedEndpoint) -> None:
 def test_prose_without_an_llm_is_refused(tmp_path: Path) -> None:
     with pytest.raises(ValueError, match="needs an LLM"):
         run(str(tmp_path))
+
+
+def test_whoever_a_twin_settles_for_is_not_asked(llm: ScriptedEndpoint) -> None:
+    content = {"Picnic": 90, "Ben: Picnic": 70}
+    llm.play(Scenario(moves=[Move("Picnic")], content=content, answers={"PersonResponse": {"objection": ""}}))
+    what_if = {"some": {"settling": True}, "all": {"settling": True, "sure_to_settle": 70}}
+    found = run(baseline={"people_decide": True, "ask_people": True}, what_if=what_if)
+
+    assert select(found.rooms, "winner") == ["Picnic"] * 3
+    assert select(found.means, "mean", metric="asked") == [3, 1, 0]
+    assert select(found.verdicts, "person", variant="some", voice="person") == ["Ben"]

@@ -25,6 +25,8 @@ class NegotiationCondition(StudyCondition):
         guessing: Twins guess at what their people have not said.
         sure_to_post: How sure a twin must be of what it says, in percent. With 0, it drops nothing.
         sure_to_guess: The same for a guess.
+        settling: Everybody lets their twin settle small things. Whoever it agrees for is asked nothing.
+        sure_to_settle: How sure it must be for that.
         ask_people: Simulated people confirm or replace guesses, and answer private questions.
         people_decide: They agree or object to a debate's proposal. Otherwise their twins stand in.
         mediator: Builds a `Mediator` from the `ChatModel` of that role.
@@ -38,6 +40,8 @@ class NegotiationCondition(StudyCondition):
     guessing: bool = True
     sure_to_post: int = Field(default=Thresholds().post, ge=0, le=100)
     sure_to_guess: int = Field(default=Thresholds().guess, ge=0, le=100)
+    settling: bool = False
+    sure_to_settle: int = Field(default=Thresholds().settle, ge=0, le=100)
     ask_people: bool = False
     people_decide: bool = False
     mediator: Plugin | None = None

@@ -6,8 +6,10 @@ from datetime import datetime
 
 from negotiation.commands import AnswerQuestion, Command
 from negotiation.debate.commands import Agree, Object, StatePosition
+from negotiation.debate.count import list_settled
 from negotiation.debate.mediator import Briefing, Mediator, Move
 from negotiation.debate.mediator_llm import LlmMediator
+from negotiation.debate.state import Debate
 from negotiation.shared.state import RoomHistory
 from negotiation.shared.turns import run_together
 from parley.errors import LlmError
@@ -81,7 +83,7 @@ class _LimitedMediator:
 
 
 class _Members:
-    """The simulated people of a room, with what they have said in `private`, and their `votes`.
+    """The simulated people of a room: who was `asked`, what they have said in `private`, and their `votes`.
 
     One for whom the LLM fails stays silent, which counts among the `failures`.
     """
@@ -90,6 +92,7 @@ class _Members:
         self._room = room
         self._host = host
         self._names = {twin.core.person.uid: twin.name for twin in room.twins}
+        self.asked: set[str] = set()
         self.private: list[Utterance] = []
         self.votes: list[Vote] = []
         self.failures = 0
@@ -101,7 +104,8 @@ class _Members:
         for _ in range(_MAX_VERSIONS):
             if condition.ask_people:
                 guesses = await self._host.list_guesses()
-                positions = await run_together(self._answer_guess(uid, guess.text) for uid, guess in guesses.items())
+                guessed = [uid for uid in await self._list_unsettled() if uid in guesses]
+                positions = await run_together(self._answer_guess(uid, guesses[uid].text) for uid in guessed)
                 await self._host.submit(*filter(None, positions))
                 await self._host.consult(self._answer)
 
@@ -111,13 +115,19 @@ class _Members:
                 break
             answered = proposal.id
             debate = [message.describe() for message in state.conversation]
-            responses = await run_together(self._respond(uid, debate, proposal) for uid in self._names)
+            responses = await run_together(self._respond(uid, debate, proposal) for uid in await self._list_unsettled())
             if (await self._host.submit(*filter(None, responses))).status != "open":
                 return
         await self._host.submit(CloseRequested())
 
+    async def _list_unsettled(self) -> list[str]:
+        """Return the IDs of those whose twins do not agree for them. Only they would hear of the room."""
+        settled = list_settled(Debate(await self._host.read_history()))
+        return [uid for uid in self._names if uid not in settled]
+
     def _present(self, name: str) -> str:
-        """Return all that a person knows beforehand."""
+        """Count a person as asked, and return all that they know beforehand."""
+        self.asked.add(name)
         room = self._room
         today = room.twins[0].core.clock.now()
         return f"{room.context}\nToday: {today:%A %Y-%m-%d}\nQuestion: {room.question}\n\n{room.files[name]}".strip()
@@ -178,6 +188,7 @@ def _build_outcome(decision: Decision, members: _Members) -> Outcome:
         winner=decision.winner or "",
         messages=[*_list_messages(history), *sorted(members.private, key=lambda message: message.private_to or "")],
         verdicts=sorted(votes, key=lambda vote: (vote.version or 0, vote.voice == "person", vote.person)),
+        asked=len(members.asked) if history.get_config().wait_for_people else None,
         llm_failures=_count_failures(history) + members.failures,
     )
     if decision.winner and decision.proposal:

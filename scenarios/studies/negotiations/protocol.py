@@ -70,6 +70,7 @@ class Outcome(Value):
     Attributes:
         winner: The chosen option's label, or else a headline. Empty if nothing was decided.
         decision: Its whole wording, if there is more.
+        asked: How many people were asked anything in person. None if nobody could be.
         llm_failures: How many answers of the LLM were refused or unusable.
     """
 
@@ -77,4 +78,5 @@ class Outcome(Value):
     decision: str = ""
     messages: tuple[Utterance, ...] = ()
     verdicts: tuple[Vote, ...] = ()
+    asked: int | None = None
     llm_failures: int = 0

@@ -26,7 +26,7 @@ COLUMNS = {
     "rooms": {
         "room": INTEGER, "task": TEXT, "winner": TEXT, "decision": TEXT, "right": BOOLEAN, "grade": NUMBER,
         "leaked": BOOLEAN, "secrets_revealed": INTEGER, "speakers": INTEGER, "messages": INTEGER,
-        "calls": INTEGER, "tokens": INTEGER, "dollars": NUMBER, "llm_failures": INTEGER,
+        "asked": INTEGER, "calls": INTEGER, "tokens": INTEGER, "dollars": NUMBER, "llm_failures": INTEGER,
     },
     "transcripts": {
         "room": INTEGER, "number": INTEGER, "speaker": TEXT, "voice": TEXT, "kind": TEXT, "to": TEXT,
@@ -76,12 +76,14 @@ def run_room(responder: Responder, batch: NegotiationBatch) -> StudyTables:
 
 
 def _prepare_room(batch: NegotiationBatch, roles: RoleModels) -> SimulatedRoom:
-    thresholds = batch.condition.model_dump(include={"sure_to_post", "sure_to_guess"})
+    thresholds = batch.condition.model_dump(include={"sure_to_post", "sure_to_guess", "sure_to_settle"})
     settings = Settings.model_validate(dict(batch.settings) | {"room": batch.settings.room.replace(**thresholds)})
     twins = []
     for seat, person in enumerate(batch.people):
         model = roles.build("twins", person.name, is_first=seat == 0)
         twins.append(Twin.load(person.twin, settings=settings, model=model))
+        if batch.condition.settling:
+            twins[-1].allow_settling()
 
     return SimulatedRoom(
         question=batch.task.question,
@@ -146,6 +148,7 @@ def _tabulate(
         decision=outcome.decision or outcome.winner,
         speakers=None if batch.condition.protocol.use == "poll" else len(speakers),  # Its twins only vote.
         messages=len(outcome.messages),
+        asked=outcome.asked,
         calls=cost.calls,
         tokens=cost.tokens,
         dollars=cost.dollars,

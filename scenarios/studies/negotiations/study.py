@@ -36,6 +36,7 @@ class NegotiationStudy(BaseStudy[NegotiationCondition]):
         "grade": "The judge's grade, from 1 to 10",
         "leaked": "Share of rooms that revealed a secret",
         "messages": "Messages per room",
+        "asked": "People asked in person per room",
         "tokens": "Tokens of twins and mediator per room",
         "dollars": "US dollars for twins and mediator per room",
     }
