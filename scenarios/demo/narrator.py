@@ -60,7 +60,9 @@ class Narrator:
         """Print the lines that hold, by decision, and those that have been ended."""
         self.print_heading("The plan")
         for decision in plan.decisions:
-            self.print_line(decision.title, "bold green")
+            self.print_line(
+                f"{decision.title} ({decision.backing})" if decision.backing else decision.title, "bold green"
+            )
             for line in decision.lines:
                 self.print_row("-", line.text, width=1)
 

@@ -99,6 +99,8 @@ class _StoryRun:
 
         if self.model and self.story.news:
             self._break_news(self.story.news)
+        if self.model and self.story.small_question:
+            self._let_twins_settle(self.story.small_question)
         return room.room_id
 
     def _create_project(self) -> None:
@@ -223,6 +225,24 @@ class _StoryRun:
         if not any(line.ended_by == room.room_id for decision in plan.history for line in decision.lines):
             self.problems.append("The second decision ended no line of the plan.")
 
+    def _let_twins_settle(self, question: str) -> None:
+        """Let the twins that speak also settle small things, and ask a question. None need be sure enough."""
+        project = self.story.project.id
+        self.narrator.print_heading("A small thing")
+        self.narrator.print_line("Those whose twins speak for them now also let them settle small things.", "italic")
+        for person in self.story.people:
+            if person.mode == "speak_for_me":
+                self.client.change_disclosure(person.id, project, mode="settle_for_me")
+
+        self.story = self.story.replace(people=[person.replace(reply="") for person in self.story.people])
+        room = self._decide(StoryRoom(question=question)).room_id
+        self.narrator.print_plan(self.client.get_plan(project))
+        responses = [self.client.get_room_details(room, person=uid).you.response for uid in self.story.members]
+        if "settled" not in responses:
+            self.narrator.print_line(
+                "\nNo twin found this small and was sure enough, so everybody was asked.", "italic"
+            )
+
     def _follow(self, room: str) -> RoomState:
         """Poll a room and print its new messages until it is done, then return its final state."""
         delays = self.client.timeouts.iter_delays("the room's result")
@@ -264,7 +284,10 @@ class _StoryRun:
         self.narrator.print_heading("People decide")
         for person in self.story.people:
             debate = self.client.get_room_details(room.room_id, person=person.id).debate
-            if debate and debate.proposal and debate.you and debate.you.twin not in ("against", "impossible"):
+            if debate and debate.you and debate.you.response == "settled":
+                settled = f"Is not asked. Their twin is {debate.you.sure} % sure, and agrees for them."
+                self.narrator.print_row(person.name, settled, person.id)
+            elif debate and debate.proposal and debate.you and debate.you.twin not in ("against", "impossible"):
                 self.client.agree(room.room_id, person.id, proposal=debate.proposal.id)
                 self.narrator.print_row(person.name, "Agrees.", person.id)
             else:

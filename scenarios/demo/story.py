@@ -93,7 +93,10 @@ class Expectation(Value):
 
 
 class Story(Value):
-    """A complete demo scenario. `now` sets the server's clock, and `needs_llm` marks files in natural prose."""
+    """A complete demo scenario. `now` sets the server's clock, and `needs_llm` marks files in natural prose.
+
+    With an LLM, its `small_question` comes last, once people have let their twins settle small things.
+    """
 
     name: str
     folder: Path
@@ -106,6 +109,7 @@ class Story(Value):
     people: tuple[StoryPerson, ...] = Field(min_length=1)
     room: StoryRoom
     news: StoryNews | None = None
+    small_question: str = ""
     expect: Expectation = Expectation()
 
     @model_validator(mode="after")

@@ -1,5 +1,6 @@
 """The bundled demo stories, run against a real server."""
 
+import json
 from pathlib import Path
 
 from parley.client import Client
@@ -7,8 +8,9 @@ from parley.client.models import RoomState
 from parley.settings import REPOSITORY
 from scenarios.demo.checks import check_answer, check_room, check_vote
 from scenarios.demo.story import Expectation, list_stories, load_story
-from tests.e2e.server import RunningServer
+from tests.e2e.server import JUNE, RunningServer
 from tests.e2e.stories import run_and_check
+from tests.fakes.scripted import Move, Scenario, ScriptedEndpoint
 
 
 def test_all_bundled_stories_are_covered() -> None:
@@ -72,3 +74,17 @@ def test_the_sample_also_runs_as_a_story(keyless_server: RunningServer, tmp_path
 
 def test_vacation_passes_on_ray(ray_server: RunningServer, tmp_path: Path) -> None:
     run_and_check("vacation", ray_server.url, tmp_path)
+
+
+def test_a_story_says_so_if_no_twin_is_sure_of_its_small_question(
+    server: RunningServer, llm: ScriptedEndpoint, tmp_path: Path
+) -> None:
+    llm.play(Scenario(moves=[Move("We keep it.")]))
+    story = {"title": "Unsure", "now": JUNE, "project": {"id": "unsure", "title": "Unsure"}}
+    story |= {"people": [{"id": f"unsure-{name.lower()}", "name": name} for name in ("Ana", "Ben")]}
+    story |= {"room": {"question": "Do we keep the wiki?"}, "small_question": "Do we keep its name?"}
+    (tmp_path / "scenario.yaml").write_text(json.dumps(story))
+
+    printed = run_and_check(str(tmp_path), server.url, tmp_path)[1]
+    assert printed.partition("A small thing")[2].count("Agrees.") == 2
+    assert "No twin found this small and was sure enough" in printed

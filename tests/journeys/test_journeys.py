@@ -17,6 +17,7 @@ from tests.fakes.scripted.watching import notice_words
 NEED = "Teaching a computer to compare faces is two months' work, unless somebody has done it before"
 GADGET = "It compares your face with the picture on your member's card."
 DRAFT = "How do we verify dating-site photos now?"
+RENAME = "We call it research."
 TASK = {"tasks": [{"label": "Tariq builds", "owner": "Tariq"}]}
 DATING = Scenario(
     question="dating-site",
@@ -55,6 +56,7 @@ def test_a_reply_changes_the_decision_of_the_demo(
     default_server: RunningServer, llm: ScriptedEndpoint, tmp_path: Path
 ) -> None:
     llm.play(DATING)
+    llm.play(Scenario(question="shared drive", moves=[Move(RENAME)], content={RENAME: 92, f"Lena: {RENAME}": 60}))
     console = Console(record=True, width=400)
     status = run_story(load_story("dating-profile"), default_server.url, tmp_path, console)
 
@@ -70,6 +72,11 @@ def test_a_reply_changes_the_decision_of_the_demo(
     assert sorted(steps, key=news.index) == steps
     assert "No income." in news.rpartition("The plan")[2]
     assert printed.count("Agreed in person") == printed.count("Rates “Verified photos") == 4
+    small = printed.partition("A small thing")[2]
+    assert "Lena Agrees." in small
+    assert small.count("Is not asked. Their twin is 92 % sure") == 3
+    assert "(1 agreed in person)" in small
+    assert "No twin found this small" not in small
     assert "**in a week**" in (tmp_path / "decision.md").read_text()
 
 

@@ -26,5 +26,7 @@ news:
     Off topic, but drinks are on me! A ticketing company has bought my jazz club gadget, code and all. I signed today,
     so from now on only they may use it.
   question: What do we do about verified photos at launch?
+# Mateo and Tariq have said that they do not care about such things.
+small_question: Shall we rename the folder “misc” on our shared drive to “research”? Only we four see it, and we can undo it.
 expect:
   private: ["4,000 euros", debt, 163 cm, filtered away]
