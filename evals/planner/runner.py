@@ -67,7 +67,7 @@ class _MeteredPlanner:
         """Return the figures of the conversation so far."""
         return {
             "schemas": {"tools": len(self._tools), "tokens": _count_tokens(self._tools)},
-            "until adopted": {"requests": len(self._requests), "tokens": sum(self._requests)},
+            "until put": {"requests": len(self._requests), "tokens": sum(self._requests)},
         }
 
 

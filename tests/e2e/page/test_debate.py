@@ -416,6 +416,7 @@ def test_a_plan_is_reviewed_and_put_to_the_people(server: RunningServer, client:
     tab.press("Put it to the people")
     tab.press("Agree")
     expect(tab.record).to_contain_text("You have agreed.")
+    expect(tab.page.get_by_role("button", name="Close the room")).to_have_count(0)
 
 
 def test_a_member_unfolds_the_diff_of_a_request_for_approval(
