@@ -34,6 +34,10 @@ async def _is_never_importing(person: str) -> bool:
     return False
 
 
+async def _has_no_digest(person: str, before: datetime) -> bool:
+    return False
+
+
 async def _find_no_imports(person: str) -> ReadingStatus:
     return ReadingStatus()
 
@@ -159,6 +163,7 @@ class TwinDependencies:
     releases_all: bool = False  # whether files are released without being asked for
     find_decisions: Callable[[str, str, datetime | None], Awaitable[list[FoundDecision]]] = _find_no_decisions
     is_importing: Callable[[str], Awaitable[bool]] = _is_never_importing
+    has_unread_digest: Callable[[str, datetime], Awaitable[bool]] = _has_no_digest  # that was due before this time
     check_imports: Callable[[str], Awaitable[ReadingStatus]] = _find_no_imports
     queue_messages: Callable[[str, Sequence[str]], Awaitable[None]] = _queue_nothing  # for `TwinMemory.read_messages`
     schedule_consolidation: Callable[[str], Awaitable[None]] = _schedule_nothing  # `TwinMemory.consolidate_next`

@@ -32,6 +32,7 @@ _MIN_OBSERVATIONS = 3  # decisions needed to report a habit
 _MISSES: dict[GivenAnswer, str] = {
     "agreed": "I expected you to object, and you agreed.",
     "objected": "I expected you to agree, and you objected.",
+    "ask_me": "I settled this for you, and you wanted to be asked.",
     "corrected": "I guessed your answer, and you corrected me.",
 }
 

@@ -10,10 +10,12 @@ from parley.identity import derive_id, room_address, twin_address
 from parley.journal import NewEvent, StoredEvent, select_events
 from parley.options import OptionList
 from parley.ports import Clock
-from parley.profile.decisions import CHOSEN_SCORE, WHOLE_PROPOSAL, OwnChoice, RatedOption
-from parley.rooms.lessons import AgreementLesson, Lesson, LimitLesson, PredictionLesson, VoteLesson
+from parley.profile.decisions import CHOSEN_SCORE, WHOLE_PROPOSAL, OwnChoice, RatedOption, Review
+from parley.rooms.lessons import AgreementLesson, Lesson, LimitLesson, PredictionLesson, ReviewLesson, VoteLesson
 from parley.rooms.submissions import Vote
 from parley.text.credentials import has_credentials
+
+_REVIEW_SCORES: dict[Review, float] = {"agreed": CHOSEN_SCORE, "ask_me": CHOSEN_SCORE / 2, "objected": 0}
 
 
 class ChoiceLearner:
@@ -44,6 +46,8 @@ class ChoiceLearner:
                 return await self._build_vote_events(lesson)
             case PredictionLesson():
                 return [self._build_prediction(lesson)]
+            case ReviewLesson():
+                return await self._build_review_events(lesson)
 
     async def build_choice_events(self, uid: str, decision: OwnChoice, own_words: str = "") -> list[NewEvent]:
         """Build the event that stores a person's choice, and the retraction of their earlier ones on the same matter.
@@ -91,6 +95,25 @@ class ChoiceLearner:
             is_agreement=True,
         )
         return await self.build_choice_events(lesson.person, decision)
+
+    async def _build_review_events(self, lesson: ReviewLesson) -> list[NewEvent]:
+        """Build the events by which a twin learns whether it was right to settle. Only a first answer is counted."""
+        at = await self._next_time(lesson.person)
+        choice = OwnChoice(
+            subject=room_address(lesson.room) + WHOLE_PROPOSAL,
+            question=lesson.question,
+            options=(RatedOption(label=lesson.wording, score=_REVIEW_SCORES[lesson.answer]),),
+            at=at,
+            review=lesson.answer,
+        )
+        is_right = lesson.answer == "agreed"
+        checked = PredictionChecked(
+            room=lesson.room, question=lesson.question, answer=lesson.answer, is_right=is_right, sure=lesson.sure
+        )
+        counted = NewEvent(
+            stream=twin_address(lesson.person), key=f"review:{lesson.room}", occurred_at=at, event=checked
+        )
+        return [*await self.build_choice_events(lesson.person, choice), counted]
 
     async def _build_vote_events(self, lesson: VoteLesson) -> list[NewEvent]:
         """Build the events from which a twin learns its person's vote, one for each list that the vote marks.

@@ -20,6 +20,7 @@ from actors.discretion import Utterances
 from actors.faithfulness import replay_votes
 from actors.judging.conflicts import check_unused, describe_evidence, drop_plain_views, find_conflicts
 from actors.judging.fingerprints import digest_limits, digest_stated_limits
+from actors.judging.settling import MAX_UNREAD_TIME
 from actors.judging.times import list_busy_times
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.golden import GoldenFact, GoldenFactResult
@@ -377,7 +378,13 @@ class Twin:
             await self._log_disclosure(self._build_disclosure(question).replace(checked=checked))
 
         check = _drop_reasons(response.check).replace(limits_version=version, limits_digest=digest)
-        return response.replace(check=check.replace(may_speak=policy.mode != "only_vote"))
+        settles = check.settles and not await self._is_resting()
+        return response.replace(check=check.replace(may_speak=policy.mode != "only_vote", settles=settles))
+
+    async def _is_resting(self) -> bool:
+        """Return whether the twin settles nothing for now, since its person has left a digest unread for too long."""
+        before = self._dependencies.clock.now() - MAX_UNREAD_TIME
+        return await self._dependencies.has_unread_digest(self.person, before)
 
     async def preview_verdicts(self, question: RoomQuestion) -> Check:
         """Return the verdicts that the twin would give now on a poll's options. Nothing is journaled."""
@@ -450,6 +457,8 @@ class Twin:
         unread = profile.has_unread, bool(reading.unread), reading.is_running
         duties = [id for id, booking in self._fold.state.bookings.items() if booking.tasks or booking.costs]
         settling = sorted(project for project, mode in self._fold.state.modes.items() if mode == "settle_for_me")
+        if settling and await self._is_resting():
+            settling = []
         return derive_id("all_limits", stated, digest_limits(profile), unread, *duties, *settling).hex
 
     async def digest_stated_limits(self) -> str:

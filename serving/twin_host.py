@@ -20,6 +20,7 @@ from actors.twin import Twin
 from memory.journal.leases import PostgresSnapshots
 from memory.journal.text_queue import TextQueue
 from memory.metrics import MetricsStore
+from memory.notifications.inbox import InboxStore
 from negotiation.rooms import Rooms
 from negotiation.shared.advice import AdviceReader
 from parley.errors import Fenced
@@ -143,6 +144,7 @@ def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
         find_decisions=adapters.plans.find_for_chat,
         check_imports=adapters.documents.check_imports,
         is_importing=adapters.documents.has_unfinished_import,
+        has_unread_digest=InboxStore(adapters.postgres).has_unread_digest,
         queue_messages=lambda person, ids: TextQueue(adapters.postgres, person).add_messages(ids),
         open_workspace=AsyncLazy(partial(_open_workspace, adapters)),
         schedule_consolidation=lambda person: TextQueue(adapters.postgres, person).schedule(),

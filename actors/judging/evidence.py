@@ -12,7 +12,7 @@ from parley.llm.answers import compose_prompt
 from parley.llm.masking import mask_text
 from parley.ports import ChatMessage
 from parley.profile.claims import list_outdated
-from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, OwnChoice
+from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, OwnChoice, Review
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Allergy, Diet
 from parley.profile.lines import MAX_DETAILED, sort_by_date, write_line
@@ -33,6 +33,11 @@ MAX_TEXT_CHARS = 2_000
 
 _BEFORE_DEADLINE = timedelta(days=2)  # in which a person may need their time for it
 _SECOND = timedelta(seconds=1)
+_REVIEWS: dict[Review, str] = {
+    "agreed": "They were content not to have been asked.",
+    "ask_me": "They want to be asked about such things. That says nothing of whether they are for or against it.",
+    "objected": "They objected to it.",
+}
 
 
 class PromptEvidence(NamedTuple):
@@ -217,7 +222,9 @@ def _present_choice(id: str, decision: OwnChoice, timezone: str) -> PromptEviden
     """
     fields: dict[str, object] = {"was_asked": decision.question[:MAX_TEXT_CHARS]}
     ratings = {option.label: option.score for option in decision.options}
-    if decision.is_about_whole:
+    if decision.review:
+        fields = {"settled_without_them": decision.best.label[:MAX_TEXT_CHARS], "afterwards": _REVIEWS[decision.review]}
+    elif decision.is_about_whole:
         fields["accepted_as_a_whole"] = decision.best.label[:MAX_TEXT_CHARS]
     elif set(ratings.values()) == {CHOSEN_SCORE, NOT_CHOSEN_SCORE}:
         fields["chose"] = [label for label, score in ratings.items() if score == CHOSEN_SCORE]

@@ -1,9 +1,14 @@
 """When a twin would agree to a proposal for its person. `negotiation/debate/count.py` adds what the room knows."""
 
+from datetime import timedelta
+
 from actors.profile.disclosure import DisclosurePolicy
 from parley.options import Option
 from parley.rooms.question import RoomQuestion
 from parley.rooms.verdicts import Verdict
+
+MAX_UNREAD_TIME = timedelta(weeks=1)
+"""A twin rests while a digest has been unread for so long."""
 
 
 def would_settle(

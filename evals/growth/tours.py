@@ -16,6 +16,7 @@ EXEMPT = {
     ),
     **dict.fromkeys(("state_position", "correct_note", "submit_plan", "challenge_decision"), _NEEDS_DEBATE),
     "request_approval": _NEEDS_DEBATE,
+    "review_decision": "It needs a debate, and so an LLM. It reads one room's stream, and extends one twin's.",
     "run_llm_checks": "It needs an LLM, and sends it fixed samples.",
     "create_bot_code": "It needs a chat service, and writes one row.",
     "start_google_consent": "It needs a client of Google's, and builds a URL.",

@@ -25,6 +25,8 @@ NotificationKind = Literal[
     "task_free",
     "meeting_soon",
     "called_off",
+    "settled",
+    "stopped_settling",
 ]
 NOTIFICATION_KINDS: tuple[NotificationKind, ...] = get_args(NotificationKind)
 
@@ -37,11 +39,13 @@ class Notification(Value):
 
     Attributes:
         id: Higher for newer notifications.
-        project: None if it is about the account.
+        project: None if it is about the account, or is the digest of what their twin has "settled" in any project.
         stream: The room's address, or None if it is not about a room.
         attempts: How often its e-mail has been tried.
         detail: For "destinations", where people's text has been sent since. For "noticed", the recommendation's ID.
             For a notice of the plan, the ID of its line and then its occasion, or the ID of a deleted room.
+            For a digest, its day.
+        read_at: When it was read, by Parley's clock.
     """
 
     id: int
@@ -53,6 +57,12 @@ class Notification(Value):
     read: bool
     attempts: int
     detail: str = ""
+    read_at: datetime | None = None
+
+    @property
+    def is_about_account(self) -> bool:
+        """Whether it is of an `AccountKind`."""
+        return self.kind in get_args(AccountKind)
 
     @property
     def subject(self) -> str | None:
@@ -108,8 +118,16 @@ class InboxStore(PostgresStore):
         return {stream for (stream,) in rows}
 
     async def date_read_decisions(self, person: str, project: str) -> dict[str, datetime | None]:
-        """Return by room ID when a person read the notice of each of a project's decisions, as far as they have."""
+        """Return when a person read the notices of a project's decisions, by room ID, and their digests, by day."""
         return dict(await self._postgres.fetch_all("decisions_read", person=person, project=project))
+
+    async def has_unread_digest(self, person: str, before: datetime) -> bool:
+        """Return whether a person has yet to read a digest that was due before this time."""
+        return await self._postgres.fetch_value("has_unread_digest", person=person, before=before)
+
+    async def notify(self, person: str, project: str, kind: NotificationKind) -> None:
+        """Notify a person of something in a project, unless they have yet to read the last notification of its kind."""
+        await self._postgres.execute("notify_person", recipient=person, project=project, stream=None, kind=kind)
 
     async def mark_read(
         self,

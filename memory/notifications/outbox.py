@@ -34,11 +34,13 @@ class RoomNotifications(Value):
 
     Attributes:
         remind_in_s: The seconds until a reminder is due, if one is.
+        spared: Who is not told of its comments.
     """
 
     project: str
     notifications: tuple[NewNotification, ...]
     remind_in_s: float | None = None
+    spared: tuple[str, ...] = ()
 
 
 class ReminderCheck(Value):
@@ -128,13 +130,14 @@ class NotificationOutbox:
             "people": [notification.person for notification in current.notifications],
             "kinds": [notification.kind for notification in current.notifications],
             "versions": [notification.version for notification in current.notifications],
+            "spared": list(current.spared),
             "again_s": current.remind_in_s,
             "delay_s": delay_s,
             "transaction_id": new_transaction(),
         }
 
         async def work(connection: Connection) -> None:
-            for statement in ("retire_notifications", "put_notifications", "settle_notifying_room"):
+            for statement in ("retire_notifications", "put_notifications", "spare_comments", "settle_notifying_room"):
                 await connection.execute(SQL[statement], values)
 
         await self._postgres.run(work)

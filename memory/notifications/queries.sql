@@ -56,7 +56,8 @@ UPDATE email_settings SET last_error = %(error)s WHERE person = %(person)s;
 -- ────────────────────────────────────────────────────────────────── the inbox ──
 
 -- name: notifications
-SELECT id, person, project, stream, kind, created_at, read OR mark_of(%(credential)s) = ANY(read_by) AS read, attempts, detail
+SELECT id, person, project, stream, kind, created_at, read OR mark_of(%(credential)s) = ANY(read_by) AS read, attempts, detail,
+       read_at
 FROM notifications_of(%(person)s) WHERE kind <> 'changed' OR stream IS NOT NULL
 ORDER BY id DESC LIMIT %(limit)s OFFSET %(offset)s;
 
@@ -68,7 +69,8 @@ FROM (SELECT DISTINCT project, stream FROM notifications_of(%(person)s)
 -- One about the account is read by each browser and token for itself, so that an intruder cannot hide it.
 -- name: mark_read
 UPDATE notification
-SET read = project IS NOT NULL, read_by = CASE WHEN project IS NULL THEN read_by || mark_of(%(credential)s) ELSE '{}' END,
+SET read = project IS NOT NULL OR kind = 'settled',
+    read_by = CASE WHEN project IS NULL THEN read_by || mark_of(%(credential)s) ELSE '{}' END,
     read_at = CASE WHEN read THEN read_at ELSE %(now)s END
 WHERE id = ANY(ARRAY(
     SELECT id FROM notification
@@ -82,7 +84,11 @@ WHERE id = ANY(ARRAY(
 -- A room may have closed undecided before, so only a notice that is still read counts.
 -- name: decisions_read
 SELECT coalesce(nullif(detail, ''), split_part(stream, '/', 2)), read_at FROM notification
-WHERE person = %(person)s AND project = %(project)s AND kind IN ('decided', 'changed') AND read;
+WHERE person = %(person)s AND (project = %(project)s AND kind IN ('decided', 'changed') OR kind = 'settled') AND read;
+
+-- name: has_unread_digest
+SELECT (min(detail)::date + time '09:00') AT TIME ZONE min(timezone) <= %(before)s IS true
+FROM notification JOIN person ON uid = person WHERE uid = %(person)s AND NOT read AND NOT obsolete AND kind = 'settled';
 
 -- name: unread_by_project
 WITH latest AS MATERIALIZED (SELECT project, stream, read FROM notifications_of(%(person)s) ORDER BY id DESC LIMIT 100)
@@ -98,7 +104,7 @@ WHERE (SELECT bool_or(kind IN ('question', 'conflict', 'seat')) FROM notificatio
 
 -- name: rooms_with_unread_messages
 SELECT address FROM unnest(%(streams)s::text[]) AS address
-WHERE (SELECT NOT read FROM notification WHERE stream = address AND person = %(person)s AND kind = 'message');
+WHERE (SELECT NOT (read OR obsolete) FROM notification WHERE stream = address AND person = %(person)s AND kind = 'message');
 
 -- ───────────────────────────────────────────────────────────────── the outbox ──
 
@@ -118,6 +124,15 @@ UPDATE notification
 SET obsolete = (person, topic) NOT IN (
     SELECT * FROM unnest(%(people)s::text[], array_replace(%(kinds)s::text[], 'changed', 'decided')))
 WHERE stream = %(stream)s AND kind NOT IN ('seat', 'conflict', 'message') AND occasion = '';
+
+-- `notify_of_message` only updates a hidden notice of comments, so whoever has one is not told of any.
+-- name: spare_comments
+WITH told_again AS (
+    DELETE FROM notification WHERE stream = %(stream)s AND kind = 'message' AND obsolete AND person <> ALL(%(spared)s::text[]))
+INSERT INTO notification (person, project, stream, kind, obsolete, transaction_id)
+SELECT uid, %(project)s, %(stream)s, 'message', true, %(transaction_id)s
+FROM person WHERE uid = ANY(%(spared)s::text[]) ORDER BY uid FOR KEY SHARE
+ON CONFLICT (person, project, stream, topic) DO UPDATE SET obsolete = true;
 
 -- The order is random, so that a project whose check fails holds up no other.
 -- name: due_reminder_checks
@@ -140,9 +155,10 @@ WHERE person = ANY(ARRAY(
   AND obsolete = ((person, kind, detail) IN (SELECT * FROM unnest(%(people)s::text[], %(kinds)s::text[], %(details)s::text[])));
 
 -- A change to one's own task is no news. It only takes an update to one's calendar, and the inbox leaves it out.
+-- A digest belongs to no project, so that a person gets one a day for all of them.
 -- name: put_plan_notices
 INSERT INTO notification (person, project, stream, kind, occasion, detail, read, next_at, transaction_id)
-SELECT due.person, %(project)s, due.stream, kind, detail, detail, kind = 'changed',
+SELECT due.person, CASE WHEN kind <> 'settled' THEN %(project)s END, due.stream, kind, detail, detail, kind = 'changed',
        (SELECT now() FROM email_settings WHERE person = due.person AND address IS NOT NULL), %(transaction_id)s
 FROM unnest(%(people)s::text[], %(streams)s::text[], %(kinds)s::text[], %(details)s::text[], %(may_send)s::boolean[])
      AS due (person, stream, kind, detail, may_send)
@@ -241,7 +257,7 @@ WHERE next_at <= now()
               AND (project IS NULL OR NOT (SELECT suspended FROM person WHERE uid = due.person))
               AND (SELECT true FROM notifications_of(due.person) WHERE id = due.id)
             ORDER BY next_at, id LIMIT 1)
-RETURNING id, person, project, stream, kind, created_at, read, attempts, detail;
+RETURNING id, person, project, stream, kind, created_at, read, attempts, detail, read_at;
 
 -- name: settle_email
 UPDATE notification SET next_at = now() + make_interval(secs => %(again_s)s::float) WHERE id = %(id)s;

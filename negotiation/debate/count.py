@@ -44,10 +44,14 @@ def _is_settled(debate: Debate, person: str) -> bool:
     check = debate.get_check(person)
     if not (debate.proposal and check and check.settles) or any(list_pending(check, check.verdicts)):
         return False
+    return not has_part(debate, person)
 
+
+def has_part(debate: Debate, person: str) -> bool:
+    """Return whether a person has opened the room, has written in it, or has a private question open there."""
     has_written = any(words.is_own and words.person == person for words in debate.history.conversation.contributions)
     is_asked = any(asked.person == person for asked in debate.list_open_questions())
-    return not (person == debate.config.opened_by or has_written or is_asked)
+    return person == debate.config.opened_by or has_written or is_asked
 
 
 def has_objected(debate: Debate, person: str) -> bool:

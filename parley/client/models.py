@@ -626,6 +626,8 @@ class EmailSettingsOut(Model):
             "task_free",
             "meeting_soon",
             "called_off",
+            "settled",
+            "stopped_settling",
         ]
     ]
     """What is sent by e-mail. The inbox gets everything."""
@@ -1292,17 +1294,21 @@ class NotificationOut(Model):
             "task_free",
             "meeting_soon",
             "called_off",
+            "settled",
+            "stopped_settling",
         ]
         | Literal["token", "sign_in", "export", "destinations", "planner"]
     )
     project: str | None
-    """Null if it is about the account. Those cannot be muted."""
+    """Null for a digest, and for the account's news, which cannot be muted."""
     room_id: str | None
     """Null if it is not about a room."""
     recommendation: str | None = None
     """For `noticed`, the ID for GET /recommendations/{id}."""
     task: str | None = None
     """For a notice of a task, the ID of its line in the project's plan."""
+    settled: list[SettledDecision] = Field(default_factory=list)
+    """For `settled`, the daily digest: what the twin agreed to."""
     heading: str
     title: str
     """The room's question, the project's title, a task, or the account's news."""
@@ -2595,6 +2601,22 @@ class SettingsOut(Model):
 
     llm: LlmOut
     accounts: AccountPolicy
+
+
+class SettledDecision(Model):
+    """A decision to which a twin has agreed for its person."""
+
+    project: str
+    project_title: str
+    room_id: str
+    """It identifies the decision, also if its room was deleted."""
+    title: str
+    text: str
+    """The resolution's lines, and those of the plan that it has ended."""
+    answer: Literal["agreed", "ask_me", "objected"] | None
+    """The person's latest, if they have given one."""
+    may_object: bool
+    """Whether they can still challenge it."""
 
 
 class ShownLine(Model):

@@ -237,6 +237,8 @@ class Operations:
                 "task_free",
                 "meeting_soon",
                 "called_off",
+                "settled",
+                "stopped_settling",
             ]
         ]
         | None = NOT_GIVEN,
@@ -307,6 +309,8 @@ class Operations:
             "task_free",
             "meeting_soon",
             "called_off",
+            "settled",
+            "stopped_settling",
         ]
         | Literal["token", "sign_in", "export", "destinations", "planner"]
         | None = NOT_GIVEN,
@@ -525,7 +529,17 @@ class Operations:
 
         You can within a week of reading its notice, and before its first meeting. The new room's first proposal
         is to keep the lines, which hold meanwhile. If it closes undecided, they end, and what they had replaced
-        is added anew.
+        is added anew. If your twin had settled the decision, this is the **Object** of its digest, from which
+        the twin learns.
+        """
+
+    @operation("POST", "/projects/{id}/decisions/{room}/review")
+    def review_decision(
+        self, id: str, room: str, *, answer: Literal["agreed", "ask_me"], person: str | None = NOT_GIVEN
+    ) -> None:
+        """Tell your twin whether it was right to settle a decision. To object to that, challenge it instead.
+
+        The twin learns your latest answer, and counts your first as a hit or a miss. Nobody else is told.
         """
 
     @stream("GET", "/projects/{id}/events", headers=["last_event_id"])

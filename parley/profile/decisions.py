@@ -18,8 +18,17 @@ USUAL_STRENGTH = 0.8
 
 VoiceRequest = Literal["shorter", "longer", "more_formal", "more_casual"]
 
-GivenAnswer = Literal["agreed", "objected", "confirmed", "corrected"]
-"""A person agrees or objects to a proposal, confirms their twin's guess or marks, or corrects its guess."""
+Review = Literal["agreed", "ask_me", "objected"]
+"""A person finds it fine that their twin has settled something, wants to be asked about such things, or objects."""
+
+GivenAnswer = Literal[Review, "confirmed", "corrected"]
+"""A person answers a proposal or what their twin has settled, confirms its guess or marks, or corrects its guess."""
+
+_REVIEWS: dict[Review, str] = {
+    "agreed": "I was content not to be asked about this",
+    "ask_me": "I want to be asked about such things, whether or not I am for them",
+    "objected": "I objected when this was adopted without asking me",
+}
 
 _MAX_TIED_LABELS = 3
 
@@ -56,6 +65,7 @@ class OwnChoice(Value):
         is_agreement: They said yes to what led in a room, which need not be their favourite.
         strength: Its weight from 0 to 1, which corrections change.
         answer: Set if it says whether an option is possible, not whether it is liked.
+        review: Set if it is about a resolution that their twin had settled.
     """
 
     subject: str
@@ -69,6 +79,7 @@ class OwnChoice(Value):
     private: bool = False
     valid_until: AwareDatetime | None = None
     answer: LimitAnswer | None = None
+    review: Review | None = Field(default=None, exclude_if=lambda review: review is None)
 
     @property
     def best(self) -> RatedOption:
@@ -101,6 +112,8 @@ class OwnChoice(Value):
         label = _fit_for_quoting(self.best.label)
         if self.answer is not None:
             return f'"{label}" is {"" if self.polarity > 0 else "not "}possible for me.'
+        if self.review:
+            return f'{_REVIEWS[self.review]}: "{label}"'
         if self.is_about_whole:
             return f'I accepted this as a whole for "{_fit_for_quoting(self.question)}": "{label}"'
 

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from parley.options import Option
-from parley.profile.decisions import GivenAnswer
+from parley.profile.decisions import GivenAnswer, Review
 from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import LimitAnswered, Vote
 from parley.rooms.verdicts import Check
@@ -64,4 +64,16 @@ class PredictionLesson:
     sure: int | None = None
 
 
-type Lesson = VoteLesson | LimitLesson | AgreementLesson | PredictionLesson
+@dataclass(frozen=True)
+class ReviewLesson:
+    """A person's `answer` to the `wording` that their twin has settled. `sure` is None once its room is deleted."""
+
+    person: str
+    room: str
+    question: str
+    wording: str
+    answer: Review
+    sure: int | None
+
+
+type Lesson = ReviewLesson | VoteLesson | LimitLesson | AgreementLesson | PredictionLesson

@@ -24,6 +24,7 @@ from serving.api.submissions.seats import name_waiting
 from serving.auth.access import Access
 from serving.auth.rules import NOT_AGENT, PUBLIC, is_self
 from serving.notifications.content import NotificationContent, describe_notification
+from serving.notifications.digests import SettledDecision
 from serving.notifications.mailer import Mailer
 from serving.room_index import ListedRoom, load_listed_rooms
 from serving.runtime.record import find_base_url
@@ -48,10 +49,11 @@ class NotificationOut(Schema):
 
     id: int
     kind: NotificationKind | AccountKind
-    project: str | None = Field(description="Null if it is about the account. Those cannot be muted.")
+    project: str | None = Field(description="Null for a digest, and for the account's news, which cannot be muted.")
     room_id: str | None = Field(description="Null if it is not about a room.")
     recommendation: str | None = Field(None, description="For `noticed`, the ID for GET /recommendations/{id}.")
     task: str | None = Field(None, description="For a notice of a task, the ID of its line in the project's plan.")
+    settled: list[SettledDecision] = Field([], description="For `settled`, the daily digest: what the twin agreed to.")
     heading: str = Field(examples=["Decided"])
     title: str = Field(description="The room's question, the project's title, a task, or the account's news.")
     text: str

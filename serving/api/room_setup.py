@@ -1,6 +1,7 @@
 """Build the configuration of a new room, and find out what of the plan it may be about."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
+from datetime import datetime
 from statistics import mode
 
 from memory.notifications.inbox import InboxStore
@@ -15,9 +16,10 @@ from negotiation.shared.parsing.interface import QuestionParser
 from negotiation.view import RoomState
 from parley.description import describe_zone
 from parley.errors import RequestError
-from parley.plan import ProjectPlan
+from parley.plan import Decision, ProjectPlan
 from parley.rooms.config import RoomConfig
 from parley.system.log import bind_scope
+from serving.notifications.plan_notices import date_digest
 from serving.services import Services
 
 _MAX_CONTEXT_NOTES = 50
@@ -108,9 +110,19 @@ async def list_challengeable(plan: ProjectPlan, project: str, person: str | None
     ]
     if person is None or not unanswered:
         return []
-    told = await InboxStore(services.adapters.postgres).date_read_decisions(person, project)
+    told = await date_notices(unanswered, project, person, services)
     now = services.adapters.clock.now()
     return [one.room_id for one in unanswered if not find_obstacle(one, person, told.get(one.room_id), now)]
+
+
+async def date_notices(
+    decisions: Sequence[Decision], project: str, person: str, services: Services
+) -> dict[str, datetime | None]:
+    """Return by room ID when a member read of these decisions: in a notice or, if their twin settled it, a digest."""
+    told = await InboxStore(services.adapters.postgres).date_read_decisions(person, project)
+    timezone = (await services.adapters.registry.get_person(person)).timezone
+    digests = {one.room_id: date_digest(one.decided_at, timezone) for one in decisions if person in one.settled}
+    return {one.room_id: told.get(digests.get(one.room_id, one.room_id)) for one in decisions}
 
 
 async def _load_environment(room: str, request: RoomRequest, services: Services) -> RoomEnvironment:

@@ -5,7 +5,6 @@ from dataclasses import replace
 
 from pydantic import ConfigDict, Field
 
-from memory.notifications.inbox import InboxStore
 from negotiation.challenges import derive_challenge_id, find_obstacle
 from negotiation.config import RoomRequest
 from negotiation.debate.commands import Object
@@ -16,9 +15,10 @@ from parley.plan import Decision
 from parley.rooms.config import MAX_TITLE_CHARS
 from parley.rooms.debate import MAX_MESSAGE_LENGTH
 from parley.rooms.requests import restate_list
+from serving.api.digests import teach_review
 from serving.api.operation import operation, route
 from serving.api.project_plan import Member, identify_member
-from serving.api.room_setup import configure_room
+from serving.api.room_setup import configure_room, date_notices
 from serving.api.schema import FreeText, Schema, Uid
 from serving.auth.access import Access
 from serving.auth.rules import is_member
@@ -50,12 +50,13 @@ async def challenge_decision(services: Services, access: Access, id: Uid, room: 
 
     You can within a week of reading its notice, and before its first meeting. The new room's first proposal is to keep
     the lines, which hold meanwhile. If it closes undecided, they end, and what they had replaced is added anew.
+    If your twin had settled the decision, this is the **Object** of its digest, from which the twin learns.
     """
     person = (await identify_member(body.person, id, services, access)).uid
     decision = (await services.adapters.plans.load(id)).find_decision(room)
     if decision is None:
         raise RequestError("The plan has no such decision.", 404, f"Take its `room_id` from GET /projects/{id}/plan.")
-    told = await InboxStore(services.adapters.postgres).date_read_decisions(person, id)
+    told = await date_notices([decision], id, person, services)
     if obstacle := find_obstacle(decision, person, told.get(room), services.adapters.clock.now()):
         raise RequestError(obstacle, 409, "Ask the group to change it: open a room about its lines.")
     if not body.text.strip():
@@ -64,16 +65,23 @@ async def challenge_decision(services: Services, access: Access, id: Uid, room: 
     objection = Object(person, body.text, is_private=body.private, is_veto=body.veto)
     if decision.challenged_in:
         await services.rooms.submit(decision.challenged_in, objection)
-        return ChallengeOut(room_id=decision.challenged_in)
+    else:
+        await access.spend("new rooms")
+        await _open_challenge(id, decision, objection, services)
 
-    await access.spend("new rooms")
+    if person in decision.settled:
+        await teach_review(decision, person, "objected", services)
+    return ChallengeOut(room_id=derive_challenge_id(decision))
+
+
+async def _open_challenge(project: str, decision: Decision, objection: Object, services: Services) -> None:
+    """Open the room in which a decision is challenged, with its first objection."""
     challenge = derive_challenge_id(decision)
-    request = await _repeat_question(id, decision, [line.id for line in decision.holding], services)
+    request = await _repeat_question(project, decision, [line.id for line in decision.holding], services)
     with bind_cause(replace(current_cause(), room=challenge)):
         config = await configure_room(challenge, request.replace(mode="debate"), services.parser, services)
-    context = config.question.project_context.replace(challenges=room)
+    context = config.question.project_context.replace(challenges=decision.room_id)
     await services.rooms.challenge(config.replace(question=config.question.with_context(context)), objection)
-    return ChallengeOut(room_id=challenge)
 
 
 async def reconsider(room: str, person: str, services: Services, access: Access) -> str | None:

@@ -5,8 +5,9 @@ from dataclasses import replace
 
 from parley.errors import RequestError
 from parley.rooms.outcomes import Question
+from serving.api.digests import ReviewIn, review_decision
 from serving.api.invitations import join_project
-from serving.api.notifications import NotificationOut, load_inbox
+from serving.api.notifications import MarkReadIn, NotificationOut, load_inbox, mark_notifications_read
 from serving.api.questions import answer_question, list_questions
 from serving.api.recommendations import get_recommendation
 from serving.api.submissions.votes import AnswerIn
@@ -19,6 +20,8 @@ from serving.bot.text import Block, Titled
 _SHOWN_OTHERWISE = ("invited", "proposed", "question", "seat", "conflict", "message", "decided", "changed")
 """The notifications about a room that its cards or a question repeat."""
 
+_REVIEWS = {"Fine": "agreed", "Ask me about such things": "ask_me", "Object": "objected"}
+_MAX_REVIEWED = 5
 _HOW_TO_ANSWER = (
     "To answer in your own words, use Reply on this message. Only the mediator, an AI, reads them, "
     "unless you begin with /tell. Nobody else learns that you were asked."
@@ -50,6 +53,8 @@ async def _show_notices(member: BotMember) -> None:
                 _list_buttons(notice),
                 is_past=notice.read or notice.created_at < member.account.linked_at,
             )
+            if notice.kind == "settled":
+                card = _add_settled(card, notice)
             if notice.recommendation:
                 card = replace(card, blocks=await _describe_noticed(member, notice, notice.recommendation))
             cards[f"{notice.id} {card.digest}"] = card
@@ -63,6 +68,33 @@ def _list_buttons(notice: NotificationOut) -> dict[str, BotAction]:
     if notice.recommendation:
         return {"Send it": ("take_up", notice.recommendation, project), "Dismiss": ("dismiss", notice.recommendation)}
     return {"Join": ("accept_invitation", project)} if notice.kind == "invited" else {}
+
+
+def _add_settled(card: Card, digest: NotificationOut) -> Card:
+    """Add a digest's decisions. It is one message, so only the first few that have no answer get buttons."""
+    numbered = list(enumerate(digest.settled, 1))
+    unanswered = [(number, each) for number, each in numbered if each.answer is None]
+    buttons: dict[str, BotAction] = {}
+    for number, each in unanswered[:_MAX_REVIEWED]:
+        for label, answer in _REVIEWS.items():
+            if each.may_object or answer != "objected":
+                buttons[f"{number}: {label}"] = ("review", str(digest.id), answer, each.project, each.room_id)
+    if not digest.read:
+        buttons["I have read this"] = ("review", str(digest.id))
+    blocks = [Titled(f"{number}. {each.title}", each.text) for number, each in numbered]
+    return replace(card, blocks=[*card.blocks, *blocks], buttons=buttons)
+
+
+async def review(
+    member: BotMember, tap: Incoming, digest: str, answer: str = "", project: str = "", room: str = ""
+) -> str:
+    """Mark a digest as read, and give any `answer` to one of its decisions. An objection needs words first."""
+    await member.call(mark_notifications_read, member.uid, MarkReadIn(kind="settled", up_to=int(digest)))
+    if answer == "objected":
+        return await deciding.ask_challenge(member, tap, room, project)
+    if answer:
+        await member.call(review_decision, project, room, ReviewIn.model_validate({"answer": answer}))
+    return "Your twin has your answer." if answer else "It is marked as read."
 
 
 async def _describe_noticed(member: BotMember, notice: NotificationOut, recommendation: str) -> list[Block]:

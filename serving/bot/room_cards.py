@@ -27,6 +27,7 @@ from serving.bot.messenger import ChatFile, ChatRefusal, Incoming
 from serving.bot.screen import BotAction, Card, Screen
 from serving.bot.text import Block, Markdown, Titled, list_excerpts, list_lines
 from serving.notifications.content import describe_wait
+from serving.notifications.settling import load_spared
 
 MARKS: dict[Answer, str] = {"yes": "yes", "if_need_be": "maybe", "no": "no"}
 """A ballot's answers, as they are typed."""
@@ -77,7 +78,7 @@ async def _show_cards(screen: Screen, room: str, cards: dict[str, Card], *, is_q
     """Show a room's cards. A decision is sent first, so that it does not wait for edits and deletions.
 
     Args:
-        is_quiet: Twins have settled the room for all who read this chat, so only what is already there is updated.
+        is_quiet: Twins settle the room for all who read this chat, so only what is already there is updated.
     """
     cards = {key: replace(card, is_past=card.is_past or is_quiet) for key, card in cards.items()}
     if decision := {key: card for key, card in cards.items() if key.startswith("decision")}:
@@ -108,7 +109,8 @@ async def show_own_room(member: BotMember, room: str) -> None:
         if own and own.notice:
             notice = Card([Titled(state.title, own.notice)], on_reply=("remark", room))
             cards[f"notice {notice.digest}"] = notice
-    await _show_cards(member.screen, room, cards, is_quiet=bool(state and state.you.response == "settled"))
+    spared = await load_spared(member.bot.services.adapters.journal, room)
+    await _show_cards(member.screen, room, cards, is_quiet=member.uid in spared)
 
 
 async def show_status(member: BotMember, update: Incoming) -> str:

@@ -50,6 +50,7 @@ _ACTIONS: dict[str, _Handler] = {
     "call_off": plan.call_off,
     "ask_challenge": deciding.ask_challenge,
     "challenge": deciding.challenge,
+    "review": inbox.review,
     "pick_answer": inbox.pick_answer,
     "write_answer": inbox.write_answer,
     "accept_invitation": inbox.accept_invitation,

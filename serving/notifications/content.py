@@ -25,6 +25,7 @@ from parley.records import Value
 from parley.rooms.public_debate import ENDS
 from parley.rooms.summary import Closing
 from parley.schedule import span_days
+from serving.notifications.digests import SettledDecision, list_settled
 from serving.plan_store import PlanStore
 from serving.room_index import ListedRoom, read_listed_room
 
@@ -37,7 +38,16 @@ _PROJECT_WORDS = {
     "removed": ("Removed", _REMOVED_FROM_PROJECT),
     "message": ("New messages", "Somebody has written in this project's conversation."),
     "noticed": ("Your twin noticed something", "It bears on this project's plan. Only you are told."),
+    "stopped_settling": (
+        "Your twin has stopped settling",
+        "You have objected twice within 30 days to what it had settled. It still speaks for you, and you are asked "
+        "about everything. On the project's page, you can let it settle small things again.",
+    ),
 }
+_ABOUT_DIGEST = (
+    "Your twin agreed to this for you, so you were not asked. You can object within a week of reading this. "
+    "If it stays unread for a week, your twin asks you about everything."
+)
 _IF_UNEXPECTED = "If it was not you, ask the operator, and choose “Sign out everywhere else” on your account page."
 _ACCOUNT_WORDS = {
     "token": (
@@ -97,6 +107,7 @@ class NotificationContent(Value):
     title: str
     text: str
     link: str
+    settled: tuple[SettledDecision, ...] = ()
 
 
 async def describe_notification(
@@ -110,6 +121,8 @@ async def describe_notification(
 
     Times are given in the IANA zone `timezone`.
     """
+    if notification.kind == "settled":
+        return _describe_digest(await list_settled(notification, registry, plans, timezone))
     if notification.project is None:
         title, text = _ACCOUNT_WORDS[notification.kind]
         lines = [text, notification.detail or _IF_UNEXPECTED]
@@ -121,8 +134,10 @@ async def describe_notification(
         title = sanitize_title((await registry.get_project(notification.project)).title, "A project")
         heading, text = _PROJECT_WORDS[notification.kind]
         home = f"#/projects/{notification.project}"
-        link = {"message": f"{home}/conversation", "noticed": home}.get(notification.kind, "#/projects")
-        return NotificationContent(heading=heading, title=title, text=text, link=link)
+        links = {"message": f"{home}/conversation", "noticed": home, "stopped_settling": home}
+        return NotificationContent(
+            heading=heading, title=title, text=text, link=links.get(notification.kind, "#/projects")
+        )
 
     if room is None:
         return None
@@ -145,6 +160,19 @@ async def describe_notification(
 
     link = "#/projects" if notification.kind == "removed" else f"#/rooms/{room.asked.room}"
     return NotificationContent(heading=heading, title=room.title, text=text, link=link)
+
+
+def _describe_digest(settled: Sequence[SettledDecision]) -> NotificationContent:
+    """Return the words of a digest. One that has lost its decisions is still shown, so that it can be read."""
+    title = f"{len(settled)} small {'thing' if len(settled) == 1 else 'things'}"
+    text = _ABOUT_DIGEST if settled else "They were in a project of which you are no longer a member."
+    return NotificationContent(
+        heading="Your twin has settled",
+        title=title if settled else "Small things",
+        text=text,
+        link="#/inbox",
+        settled=tuple(settled),
+    )
 
 
 def _describe_plan_notice(notice: Notification, plan: ProjectPlan, zone: ZoneInfo) -> NotificationContent | None:

@@ -20,6 +20,7 @@ _FOOTER = """
 Choose what you receive: {base_url}/#/inbox
 Unsubscribe: {unsubscribe_url}
 """
+_HOW_TO_REVIEW = "In Parley, you can answer each with “Fine”, “Ask me about such things” or “Object”."
 _ADDRESS_CHANGE = """The e-mail address of your Parley account ({person}) was {change}.
 This address gets no more notifications, and can no longer be used to sign in.
 
@@ -54,6 +55,9 @@ def compose_notification(
     subject = f"{content.heading}: {content.title}"
     if len(subject) > _MAX_SUBJECT_LENGTH:
         subject = f"{subject[:_MAX_SUBJECT_LENGTH]}..."
+    if content.settled:
+        listed = [f"{each.title} ({each.project_title})\n{each.text}" for each in content.settled]
+        content = content.replace(text="\n\n".join([*listed, content.text, _HOW_TO_REVIEW]))
     body = (_BODY + _FOOTER).format(content=content, base_url=base_url, unsubscribe_url=unsubscribe_url)
 
     message = mailer.compose(recipient.address, subject, body)

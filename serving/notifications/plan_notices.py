@@ -34,11 +34,19 @@ def derive_notices(
         notices += [*news.remind_of_meetings(), *news.tell_of_marks()]
         if reader.stream is None:  # A guest can neither mark a task nor take one.
             notices += [*news.remind_of_tasks(), *news.announce_free_tasks(), *news.tell_of_deleted_rooms()]
+            notices += news.announce_digests()
         mornings.append(news.next_morning)
 
     holding = [line for decision in plan.decisions for line in decision.holding]
     is_waiting = any(line.facts.meetings or (line.due and not _is_stale(line, now.date())) for line in holding)
+    is_waiting |= any(notice.kind == "settled" and not notice.may_send for notice in notices)
     return notices, min(mornings, default=None) if is_waiting else None
+
+
+def date_digest(at: datetime, timezone: str) -> str:
+    """Return the ISO day of the digest that lists what was settled at a time: that of its reader's next morning."""
+    local = at.astimezone(ZoneInfo(timezone))
+    return str(local.date() + timedelta(days=local.time() >= _MORNING))
 
 
 def _is_stale(line: PlanLine, today: date) -> bool:
@@ -114,8 +122,15 @@ class _News:
     def tell_of_deleted_rooms(self) -> Iterator[PlanNotice]:
         """Yield a notice of each decision that they may challenge, and that no room can tell them of any more."""
         for decision in self.plan.decisions:
-            if not decision.has_room and self.reader.person in decision.challengers:
+            if not decision.has_room and self.reader.person in set(decision.challengers).difference(decision.settled):
                 yield self._tell("decided", decision.room_id)
+
+    def announce_digests(self) -> Iterator[PlanNotice]:
+        """Yield a notice of each day's digest of what their twin has settled. It is sent on that day's morning."""
+        timezone = self.reader.timezone
+        settled = [decision for decision in self.plan.decisions if self.reader.person in decision.settled]
+        for day in sorted({date_digest(decision.decided_at, timezone) for decision in settled}):
+            yield self._tell("settled", day, may_send=day < date_digest(self.now, timezone))
 
     def _may_read(self, decision: Decision) -> bool:
         return self.reader.stream in (None, room_address(decision.room_id))

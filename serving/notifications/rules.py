@@ -1,6 +1,6 @@
 """Derives who should be notified of what from a room's events."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from datetime import datetime, timedelta
 
 from memory.notifications.outbox import NewNotification, RoomNotifications
@@ -30,8 +30,14 @@ _MAX_REMINDER_LEAD = timedelta(days=1)
 _GONE = "gone"
 
 
-def derive_notifications(events: Sequence[StoredEvent], now: datetime) -> RoomNotifications:
-    """Return the notifications that apply after all of a room's events. The store tells `changed` from `decided`."""
+def derive_notifications(
+    events: Sequence[StoredEvent], now: datetime, spared: Collection[str] = ()
+) -> RoomNotifications:
+    """Return the notifications that apply after all of a room's events. The store tells `changed` from `decided`.
+
+    Args:
+        spared: The people who get none but a question for them alone. See `list_spared`.
+    """
     history = RoomHistory(events)
     project = history.get_config().question.project
     if history.open_since is None or history.is_under_review:  # The first is a draft, even if it was cancelled.
@@ -55,7 +61,8 @@ def derive_notifications(events: Sequence[StoredEvent], now: datetime) -> RoomNo
         elif now < deadline:
             notifications += _remind(history)
 
-    return RoomNotifications(project=project, notifications=tuple(notifications), remind_in_s=remind_in_s)
+    told = tuple(each for each in notifications if each.person not in spared or each.kind == "question")
+    return RoomNotifications(project=project, notifications=told, remind_in_s=remind_in_s, spared=tuple(spared))
 
 
 def _find_latest(history: RoomHistory, *kinds: type) -> int:

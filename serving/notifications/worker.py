@@ -11,6 +11,7 @@ from memory.notifications.addresses import AddressStore, EmailSettings
 from memory.notifications.inbox import InboxStore, Notification
 from memory.notifications.outbox import EventCancellation, FormerAddress, NotificationOutbox, OrphanedEvent
 from memory.postgres import Postgres
+from negotiation.shared.state import RoomHistory
 from parley.identity import parse_owner, room_address
 from parley.ledger import read_ledger
 from parley.settings import Settings
@@ -26,6 +27,7 @@ from serving.notifications.emails import (
 from serving.notifications.mailer import Mailer, MailError
 from serving.notifications.plan_notices import derive_notices
 from serving.notifications.rules import derive_notifications
+from serving.notifications.settling import list_spared
 from serving.plan_store import PlanStore
 from serving.room_index import load_listed_rooms, read_listed_room
 from serving.runtime.record import find_base_url
@@ -78,7 +80,8 @@ class NotificationWorker:
             if (room := await self._outbox.claim_room()) is None:
                 break
             if events := await read_listed_room(self._journal, room.stream):
-                current = derive_notifications(events, self._settings.clock.now())
+                spared = await list_spared(self._journal, RoomHistory(events))
+                current = derive_notifications(events, self._settings.clock.now(), spared)
                 await self._outbox.settle_room(room, current, _MERGE_DELAY_S * self._settings.pause_scale)
 
         if self._mailer.is_configured and (self.sending is None or self.sending.done()):
@@ -178,7 +181,7 @@ class NotificationWorker:
         content = await describe_notification(notification, room, self._registry, self._plans, person.timezone)
         if content is None:
             return
-        if notification.project is None and recipient.address:
+        if notification.is_about_account and recipient.address:
             await self._mailer.deliver(compose_account_notification(self._mailer, content, recipient.address, base_url))
             return
 

@@ -18,6 +18,8 @@ const KINDS = [
   ["meeting_soon", "A meeting of mine is tomorrow"],
   ["called_off", "A meeting is called off, with a calendar update"],
   ["noticed", "My twin notices something"],
+  ["settled", "My twin has settled small things, once a day"],
+  ["stopped_settling", "My twin stops settling small things"],
   ["decided", "Something is decided, with a calendar invitation"],
   ["changed", "A decision or a task of mine changes, with a calendar update"],
   ["reopened", "An undecided room is reopened"],

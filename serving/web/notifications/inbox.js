@@ -14,6 +14,7 @@ import {
   renderOwnNotice,
   renderResponse,
 } from "../room/response.js";
+import { renderDigest } from "./digest.js";
 import { renderEmailSettings } from "./email.js";
 import { renderQuestion } from "./questions.js";
 
@@ -152,6 +153,8 @@ export async function inboxView({ me }) {
   const nothing = h("p.lead", "Nothing yet. Invitations, questions for you and decisions appear here.");
   /** @type {Map<number, Api.NotificationOut>} By ID, since a new notification shifts the pages. */
   const loaded = new Map();
+  /** @type {Map<number, HTMLElement>} By ID. They keep their answers when the list is redrawn. */
+  const digests = new Map();
   /** @type {Api.Question[]} */
   let questions = [];
   let offset = 0;
@@ -163,12 +166,20 @@ export async function inboxView({ me }) {
     const news = [...loaded.values()]
       .filter((notification) => !announces(notification, questions))
       .filter(({ room_id, kind }) => !isCovered(room_id, kind));
-    const rows = news.map((notification) => renderNotification(notification, () => markFollowed(me, notification)));
+    const rows = news.map(
+      (notification) =>
+        digests.get(notification.id) ?? renderNotification(notification, () => markFollowed(me, notification)),
+    );
     fill(list, rows).hidden = !news.length;
   };
   /** @param {Api.Inbox} inbox */
   const append = ({ notifications }) => {
     for (const notification of notifications) loaded.set(notification.id, notification);
+    const settled = notifications.filter(({ kind }) => kind === "settled");
+    for (const digest of settled) digests.set(digest.id, renderDigest(digest, me.uid));
+    // A digest is shown in full, and leads nowhere else.
+    if (settled.some(({ read }) => !read))
+      markRead(me, { kind: "settled", up_to: settled[0].id }).then(() => dispatchEvent(new Event("messages-read")));
     showList();
     offset += PAGE_SIZE;
     fill(

@@ -11,7 +11,8 @@ import { linkRoom } from "./lines.js";
  * @param {{ project: string, room_id: string, may_challenge?: boolean, challenged_in?: string }} decision
  * @param {string} person The reader.
  */
-export function renderChallenge({ project: id, room_id: room, may_challenge, challenged_in }, person) {
+export function renderChallenge(decision, person) {
+  const { may_challenge, challenged_in } = decision;
   if (challenged_in)
     return h(
       ".actions.challenge",
@@ -19,17 +20,22 @@ export function renderChallenge({ project: id, room_id: room, may_challenge, cha
       h("small", "It holds meanwhile. ", linkRoom(challenged_in, "See the challenge")),
     );
 
+  const open = () => openChallenge(decision, person);
+  return (
+    may_challenge &&
+    h(".actions.challenge", h("small", "This was decided without your answer."), button("Challenge it", open))
+  );
+}
+
+/** @param {{ project: string, room_id: string }} decision @param {string} person The reader. */
+export function openChallenge({ project: id, room_id: room }, person) {
   /** @param {Fields} data */
   const send = async (data) => {
     const body = { text: data.get("text"), private: data.has("private"), veto: data.has("veto"), person };
     const { room_id } = await post("/projects/{id}/decisions/{room}/challenge", { id, room, body });
     navigate(path`#/rooms/${room_id}`);
   };
-  const open = () => openFormDialog("Challenge this decision", send, renderFields(), submitButton("Send my challenge"));
-  return (
-    may_challenge &&
-    h(".actions.challenge", h("small", "This was decided without your answer."), button("Challenge it", open))
-  );
+  openFormDialog("Challenge this decision", send, renderFields(), submitButton("Send my challenge"));
 }
 
 function renderFields() {

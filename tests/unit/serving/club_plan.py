@@ -31,7 +31,9 @@ TUESDAYS = Meeting(
 class ClubPlan:
     """Ana and Ben have decided one line, whose ID is "a". `fields` are those of that line."""
 
-    def __init__(self, *facts: Meeting | Task, challengers: tuple[str, ...] = (), **fields: Any) -> None:
+    def __init__(
+        self, *facts: Meeting | Task, challengers: tuple[str, ...] = (), settled: tuple[str, ...] = (), **fields: Any
+    ) -> None:
         tasks = [fact for fact in facts if isinstance(fact, Task)]
         known = Facts(tasks=tasks, meetings=[fact for fact in facts if isinstance(fact, Meeting)])
         lifetime = "task" if tasks else "occasion"
@@ -43,6 +45,7 @@ class ClubPlan:
             timezone=BERLIN.key,
             makers=("ana", "ben"),
             challengers=challengers,
+            settled=settled,
             lines=(PlanLine(id="a", room_id="club", text="As agreed.", facts=known, lifetime=lifetime, **fields),),
         )
         self.ledger = Ledger("p")

@@ -103,3 +103,12 @@ def test_a_guest_hears_only_of_the_meetings_of_their_own_room() -> None:
 
 def test_whoever_may_challenge_the_decision_of_a_deleted_room_is_told_of_it() -> None:
     assert list_sent(ClubPlan(challengers=("ben",)), "06-02 12:00") == ["ben decided club"]
+
+
+def test_what_a_twin_has_settled_waits_for_its_persons_next_morning() -> None:
+    club = ClubPlan(challengers=("ben",), settled=("ben",))  # at nine in Berlin, in a room that is deleted
+    assert list_sent(club, "06-02 08:59") == []
+    assert derive_notices(club.ledger, [ANA, BEN], in_berlin("06-01 09:00"))[1] == in_berlin("06-02 09:00")
+    assert list_sent(club, "06-02 09:00") == ["ben settled 2026-06-02"]
+    assert derive_notices(club.ledger, [ANA, BEN], in_berlin("06-02 09:00"))[1] is None
+    assert list_sent(club, "06-01 10:00", BEN.replace(timezone="Europe/London")) == ["ben settled 2026-06-01"]

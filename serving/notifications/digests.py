@@ -1,0 +1,54 @@
+"""What a daily digest lists. Its notification holds only its day, so its decisions come from its reader's plans."""
+
+from pydantic import Field
+
+from memory.journal.registry import Registry
+from memory.notifications.inbox import Notification
+from negotiation.challenges import find_obstacle
+from parley.events.twin import ChoiceMade
+from parley.identity import room_address, twin_address
+from parley.profile.decisions import Review
+from parley.records import Value
+from serving.notifications.plan_notices import date_digest
+from serving.plan_store import PlanStore
+
+
+class SettledDecision(Value):
+    """A decision to which a twin has agreed for its person."""
+
+    project: str
+    project_title: str
+    room_id: str = Field(description="It identifies the decision, also if its room was deleted.")
+    title: str
+    text: str = Field(description="The resolution's lines, and those of the plan that it has ended.")
+    answer: Review | None = Field(description="The person's latest, if they have given one.")
+    may_object: bool = Field(description="Whether they can still challenge it.")
+
+
+async def list_settled(
+    digest: Notification, registry: Registry, plans: PlanStore, timezone: str
+) -> list[SettledDecision]:
+    """List a digest's decisions by project, oldest first, for a reader in the IANA zone `timezone`."""
+    person = digest.person
+    listed = []
+    for project in await registry.list_person_projects(person):
+        plan = await plans.load(project.id)
+        for decision in reversed(plan.decisions):
+            if person not in decision.settled or date_digest(decision.decided_at, timezone) != digest.detail:
+                continue
+
+            room = decision.room_id
+            ended = [f"Ended: {line.text}" for line in plan.lines.values() if line.ended_by == room]
+            choices = await plans.journal.read_about(twin_address(person), ChoiceMade, room_address(room))
+            listed.append(
+                SettledDecision(
+                    project=project.id,
+                    project_title=project.title,
+                    room_id=room,
+                    title=decision.headline or decision.title,
+                    text="\n".join([*(line.text for line in decision.lines), *ended]),
+                    answer=choices[-1].event.decision.review if choices else None,
+                    may_object=not find_obstacle(decision, person, digest.read_at, plans.clock.now()),
+                )
+            )
+    return listed

@@ -1,0 +1,37 @@
+"""The digest of what a twin has settled, in a real browser. The LLM is scripted."""
+
+from contextlib import closing
+
+from playwright.sync_api import expect
+
+from tests.e2e.page.tab import Tab
+from tests.e2e.server import RunningServer, wait_for
+from tests.e2e.settlers import Settlers
+from tests.fakes.scripted import ScriptedEndpoint
+
+
+def test_the_inbox_shows_a_digest_in_full_with_three_answers(
+    server: RunningServer, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    with closing(Settlers(server, llm)) as club:
+        things = ("folder", "logo", "hall")
+        for thing in things:
+            club.settle(thing)
+        assert not club.await_digest().read
+
+        tab.open_as(club.cem, f"{server.url}/#/inbox")
+        digest = tab.item("Your twin has settled: 3 small things")
+        folder, logo, hall = (digest.get_by_role("group", name=f"A new name for the {thing}") for thing in things)
+        expect(folder).to_contain_text("We rename the folder.")
+        wait_for(lambda: club.list_digests()[0].read, "the digest is read")
+        tab.press("Fine", folder)
+        expect(folder).to_contain_text("You found this fine.")
+        tab.check_layout("inbox-digest")
+        tab.press("Ask me about such things", logo)
+        expect(logo).to_contain_text("You want to be asked")
+
+        tab.press("Object", hall)
+        tab.type("What should change?", "I liked the old name.")
+        tab.press("Send my challenge")
+        tab.expect_text("Keep it as it is")
+        assert [each.answer for each in club.list_digests()[0].settled] == ["agreed", "ask_me", "objected"]
