@@ -427,12 +427,11 @@ SELECT count(*) FROM outbox WHERE stream = %(stream)s AND version <= %(up_to)s;
 -- name: outbox_clear
 DELETE FROM outbox WHERE starts_with(stream, %(prefix)s);
 
--- With any closing, the projector writes all that the graph lacks of a project's plan.
--- name: outbox_repeat_closing
+-- With any entry of its ledger, the projector writes all that the graph lacks of a project's plan.
+-- name: outbox_repeat_amendment
 INSERT INTO outbox (stream, version, transaction_id)
 SELECT stream, version, %(transaction_id)s FROM event
-WHERE stream = (SELECT stream FROM room WHERE project = %(project)s AND stage NOT IN ('draft', 'open') LIMIT 1)
-  AND kind = 'result' AND payload ->> 'closed_by' IS NOT NULL
+WHERE stream = 'project/' || %(project)s AND kind = 'plan_amended'
 ORDER BY version DESC LIMIT 1
 ON CONFLICT DO NOTHING;
 

@@ -134,9 +134,9 @@ class Outbox:
         rows, oldest_s, attempts, last_error = await self._postgres.fetch_one("outbox_lag") or (0, 0.0, 0, None)
         return OutboxLag(rows=rows, oldest_s=oldest_s, attempts=attempts or 0, last_error=last_error)
 
-    async def repeat_closing(self, project: str) -> None:
-        """Queue one closing of a project's rooms again, so that the projector repairs the facts of its plan."""
-        await self._postgres.execute("outbox_repeat_closing", project=project)
+    async def repeat_amendment(self, project: str) -> None:
+        """Queue one entry of a project's ledger again, so that the projector repairs the facts of its plan."""
+        await self._postgres.execute("outbox_repeat_amendment", project=project)
 
     async def refill(self, prefix: str = "") -> int:
         """Queue all projected events of the streams under `prefix` for a rebuild, and return their number.

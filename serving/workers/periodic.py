@@ -163,7 +163,7 @@ async def reconcile(adapters: Adapters, twins: Directory) -> JobOutcome:
     stores = adapters.stores
     for project in await adapters.registry.list_projects():
         if any(await adapters.plans.compare_graph(project.id)):
-            await adapters.outbox.repeat_closing(project.id)
+            await adapters.outbox.repeat_amendment(project.id)
 
     auditor = ProjectionAuditor(adapters.journal, stores.memory_store, adapters.index, stores.graph, adapters.clock)
     inconsistent = 0
