@@ -285,14 +285,15 @@ class ProfileEditor:
         """Return what the twin may use and say in a project or, given a room's question, in that room.
 
         The LLM may be asked which of the person's occasions a question is about. Its answer holds for every `draft`,
-        and until the question or its listed options change. If the policy is only `for_conflicts`, mere wishes are no
-        reason to ask.
+        and until the question, its options or a planner's text change. If the policy is only `for_conflicts`, mere
+        wishes are no reason to ask.
         """
         is_guest = project not in await self._dependencies.people.get_memberships(self._uid)
         occasions = None
         if question and (not for_conflicts or may_conflict_on_occasion(self._fold.profile)):
             shown = question.replace(context=(), description="") if is_guest else question
-            judged = self._recall_occasions(question.room, question.text, *(option.id for option in question.options))
+            listed = (option.id for option in question.options)
+            judged = self._recall_occasions(question.room, question.text, question.planned, *listed)
             occasions = await self._dependencies.jobs.judge_occasions(self._fold.profile, shown, judged)
         if question and draft:
             question = frame_question(question, draft)

@@ -103,7 +103,7 @@ class Pass:
         said = debate.history.conversation.messages
         read_version = debate.progress.read_version
         unread = [posted.content.id for posted in said if posted.is_own and posted.version > read_version]
-        return debate.config.question.replace(messages=list_heard(debate.history, unread), briefing=self.twins.briefing)
+        return debate.question.replace(messages=list_heard(debate.history, unread), briefing=self.twins.briefing)
 
     async def hold(self) -> PassOutcome:
         """Hold the pass, and journal how it ended. Raises RoundSuperseded if it has become obsolete meanwhile."""

@@ -63,7 +63,7 @@ async def ask_for_check(debate: Debate, twins: Panel, person: str, draft: Draft)
     unknown = Check(person=person, verdicts=[Verdict(option=option.id) for option in draft.options])
     # A line that the organiser asked to change still holds, with its bookings, unless the resolution ends it.
     # The proposal to keep the lines restates them, so they must not stand in its way.
-    asked = debate.config.question
+    asked = debate.question
     is_keeping = any(option.keeps_plan for option in draft.options)
     question = asked if is_keeping else asked.with_ends(id for option in draft.options for id in option.ends)
     question = question.replace(cited=debate.list_cited(person))

@@ -21,6 +21,7 @@ from parley.journal import StoredEvent
 from parley.options import Option
 from parley.rooms.debate import MEDIATOR, Source, Withdrawal
 from parley.rooms.proposals import PrivateQuestion, Proposal, make_resolution
+from parley.rooms.question import RoomQuestion
 from parley.rooms.submissions import (
     Agreed,
     CloseRequested,
@@ -102,6 +103,12 @@ class Debate:
         """Where the debate has been since its last pass ended. A withdrawal may have taken its proposal since."""
         is_blocked = self.progress.phase is Phase.PROPOSED and self.proposal is None
         return Phase.BLOCKED if is_blocked else self.progress.phase
+
+    @property
+    def question(self) -> RoomQuestion:
+        """The room's question as a twin gets it, which in a planner's room includes the latest text."""
+        asked = self.config.question
+        return asked.replace(planned=f"{self.plan.text}\n{self.plan.diff}".strip()) if self.plan else asked
 
     @property
     def resolution_id(self) -> str:

@@ -9,8 +9,11 @@ from parley.options import Expense, Facts
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
 from parley.rooms.requests import OptionRequest
+from parley.rooms.submissions import PlanSubmitted
+from tests.fakes.room_people import make_config
 from tests.fakes.scripted import Move, Scenario
 from tests.profiles import make_entry
+from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group, list_ruled_out
 
 LUNCH = make_entry(PriceLimit(amount=15), scope=Scope(occasion="lunch"))
@@ -30,6 +33,20 @@ async def test_one_answer_serves_all_passes_and_only_a_new_occasion_is_asked_abo
     assert llm.list_prompts("Judgements", "Salad")
     asked = [list(call.data["occasions"].values()) for call in llm.calls if call.schema == "OccasionFits"]
     assert asked == [["lunch"], ["dinner"]]
+
+
+async def test_a_planners_title_cannot_hide_the_occasion_of_its_text() -> None:
+    group = await Group.create(ana=[LUNCH], ben="")
+    world = group.world
+    terms = {"project": PROJECT, "question": "A small change", "mode": "debate"}
+    config = make_config(("ana", "ben"), terms, model="scripted", asked_at=world.clock.now()).replace(is_plan=True)
+    plan = PlanSubmitted(title="A small change", text="We go out for lunch.", diff="+ at noon")
+    await Rooms(world.journal, world.clock).open(config, plan=plan)
+    await group.run(config)
+    await group.submit(config.question.room, plan.replace(text="We go out for dinner.", diff=""))
+
+    asked = [call.data["question"] for call in world.llm.calls if call.schema == "OccasionFits"]
+    assert asked == ["A small change\nWe go out for lunch.\n+ at noon", "A small change\nWe go out for dinner."]
 
 
 async def test_an_occasion_applies_only_to_its_options_in_every_count_of_a_poll() -> None:
