@@ -229,7 +229,10 @@ def _answer_request(room: RoomReport) -> tuple[Approval, str]:
         return "wait", "The twins are still checking it. Read this room again shortly. Do not ask anew."
     if room.proposal is None:
         return "stop", "It could not be checked, and nobody was asked. Cancel this room, and ask anew later."
-    return "stop", "It is impossible or unwanted, and nobody was asked. Cancel this room. Ask anew if you change it."
+    return "stop", (
+        "It is impossible or unwanted, and nobody was asked. Cancel this room, and ask anew if you change it. "
+        "If it only lacks somebody's own yes, put it to the people instead."
+    )
 
 
 def _report_message(message: PublicMessage) -> ReportedMessage:
