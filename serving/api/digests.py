@@ -29,7 +29,7 @@ _OBJECTIONS_COUNT_FOR = timedelta(days=30)
 class ReviewIn(Schema):
     """What a person thinks of a decision that their twin has settled."""
 
-    model_config = ConfigDict(json_schema_extra={"examples": [{"answer": "ask_me"}]})
+    model_config = ConfigDict(json_schema_extra={"examples": [{"answer": "ask_me", "person": "ana"}]})
     answer: Literal["agreed", "ask_me"] = Field(description="**Fine**, or **Ask me about such things**.")
     person: Member = None
 

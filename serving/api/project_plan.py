@@ -110,7 +110,7 @@ class PlanOut(Schema):
 class TaskMarkIn(Schema):
     """One change to a task."""
 
-    model_config = ConfigDict(json_schema_extra={"examples": [{"is_done": True}, {"is_mine": False}]})
+    model_config = ConfigDict(json_schema_extra={"examples": [{"is_done": True, "person": "ana"}]})
     is_done: bool | None = Field(default=None, description="Finish it, or its present turn. False opens it again.")
     is_mine: bool | None = Field(default=None, description="Accept or take it. False declines it, or hands it back.")
     due: date | None = Field(default=None, description="Its new last day.")
@@ -136,7 +136,7 @@ class TaskMarkIn(Schema):
 class TaskIn(Schema):
     """A task of your own."""
 
-    model_config = ConfigDict(json_schema_extra={"examples": [{"label": "Print the posters"}]})
+    model_config = ConfigDict(json_schema_extra={"examples": [{"label": "Print the posters", "person": "ana"}]})
     label: Phrase
     due: date | None = None
     hours: float | None = Field(default=None, gt=0, le=10_000)

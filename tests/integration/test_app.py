@@ -35,6 +35,9 @@ class Broken:
     def __call__(self, *_: object, **__: object) -> Any:
         raise self._error
 
+    def __bool__(self) -> bool:
+        raise self._error
+
 
 @pytest.fixture(scope="module")
 def app() -> FastAPI:
