@@ -1375,7 +1375,7 @@ class OwnAnswer(Model):
     """Your last answer was to another version."""
     twin: Literal["for", "neutral", "against", "impossible", "unknown"]
     """What your twin makes of the proposal."""
-    sure: int | None
+    sure: int | None = None
     """How sure it was, in percent, if it has agreed for you."""
     evidence: list[str]
     """The IDs of your entries that speak against it."""
@@ -2034,7 +2034,7 @@ class PublicDebate(Model):
     """For the planner who wrote the proposal."""
     agreed: int
     """How many have agreed in person. Their names would show whose veto it is."""
-    is_settled_by_twins: bool
+    is_settled_by_twins: bool = False
     """All twins agreed to it for their people."""
     you: OwnAnswer | None
     """Null unless you take part."""

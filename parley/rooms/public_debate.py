@@ -69,7 +69,11 @@ class OwnAnswer(Public):
     has_vetoed: bool = Field(default=False, description="Your objection says that it is not possible for you.")
     is_asked_again: bool = Field(description="Your last answer was to another version.")
     twin: TwinView = Field(description="What your twin makes of the proposal.")
-    sure: int | None = Field(default=None, description="How sure it was, in percent, if it has agreed for you.")
+    sure: int | None = Field(
+        default=None,
+        exclude_if=lambda sure: sure is None,
+        description="How sure it was, in percent, if it has agreed for you.",
+    )
     evidence: tuple[str, ...] = Field(description="The IDs of your entries that speak against it.")
     reasons: tuple[str, ...] = Field(default=(), description="Those entries in words.")
     objection: str = Field(description="Your twin's objection, to edit and send as your own.")
@@ -88,5 +92,9 @@ class PublicDebate(Public):
     asks_approval: bool = Field(default=False, description="A planner has asked whether it may go ahead.")
     impossible: tuple[ImpossibleLine, ...] = Field(description="For the planner who wrote the proposal.")
     agreed: int = Field(description="How many have agreed in person. Their names would show whose veto it is.")
-    is_settled_by_twins: bool = Field(default=False, description="All twins agreed to it for their people.")
+    is_settled_by_twins: bool = Field(
+        default=False,
+        exclude_if=lambda is_settled: not is_settled,
+        description="All twins agreed to it for their people.",
+    )
     you: OwnAnswer | None = Field(description="Null unless you take part.")
