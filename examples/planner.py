@@ -23,7 +23,7 @@ RESORT = "Sort the recipes on the website by date, newest first."
 
 
 @dataclass
-class Agent:
+class CodingAgent:
     """Asks before each change, and follows up on the answers. `done` and `waiting` have intentions by room ID."""
 
     parley: Client
@@ -72,7 +72,7 @@ def found_club(parley: Client, project: str) -> list[str]:
     return people
 
 
-def answer_as_people(agent: Agent, people: list[str], sorting: str) -> None:
+def answer_as_people(agent: CodingAgent, people: list[str], sorting: str) -> None:
     """Both agree to what waits for them. If twins settled the `sorting`, Sam challenges it, and it falls."""
     parley = agent.parley
     for room in agent.waiting:
@@ -91,7 +91,7 @@ def main(url: str = "http://127.0.0.1:8000") -> None:
     """Play the day on the server at `url`, and print the plan that the agent would commit."""
     try:
         with Client(url) as parley:
-            agent = Agent(parley, f"supper-{uuid4().hex[:6]}")
+            agent = CodingAgent(parley, f"supper-{uuid4().hex[:6]}")
             people = found_club(parley, agent.project)
 
             sorting = agent.attempt(SORT, diff="-recipes = load()\n+recipes = sorted(load(), key=title)")

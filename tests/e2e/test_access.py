@@ -110,6 +110,7 @@ def test_an_operator_sees_dead_letters_without_anybodys_text(signed_in: SignedIn
 
 
 FOR_EVERY_TOKEN = {"anybody", "any signed-in caller, for their own data"}
+FOR_EVERY_PERSON = {"a person", "a person, and not through a connected agent"}
 
 
 @pytest.mark.parametrize(
@@ -127,7 +128,7 @@ def test_stranger_gets_the_same_403_for_existing_and_missing_resources(
     for operation in list_operations(document):
         who = document["paths"][operation.path][operation.method.lower()]["x-who-may"]
         id = next((id for kind, id in ids.items() if f"/{kind}/" in operation.path), "1")
-        if who in FOR_EVERY_TOKEN or who == "a person" or (roles.get("operator") and "an operator" in who):
+        if who in FOR_EVERY_TOKEN | FOR_EVERY_PERSON or (roles.get("operator") and "an operator" in who):
             response = (
                 stranger.get(operation.format_path(uid=ANA, id=id, model=ANA)) if operation.method == "GET" else None
             )
