@@ -160,10 +160,12 @@ def build_decision_query(
 ) -> ConflictQuery:
     """Build the query with which a twin checks what still holds of a closing's `decision`, and concerns its person.
 
-    The question as it was first `asked` supplies the project's notes.
+    The question as it was first `asked` supplies the project's notes. Somebody who was seated after the closing is
+    not booked, but means to come. So the meetings concern them like those who made the decision.
     """
     options = []
     if decision:
+        decision = decision.replace(makers=(*decision.makers, person))
         attended = {meeting for line in decision.holding for meeting in decision.select_facts(line, person).meetings}
         for option in decision.trim(closing.adopted):
             meetings = [meeting for meeting in option.facts.meetings if meeting in attended]

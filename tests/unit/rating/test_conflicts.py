@@ -133,6 +133,14 @@ async def test_a_latecomer_brings_their_constraints(group: Group) -> None:
     assert (await check(group, room, "cy")).causes[0].kind == "violated"
 
 
+async def test_a_latecomer_learns_that_the_meeting_is_at_a_time_that_they_lack(group: Group) -> None:
+    room = await decide(group, WHEN, participants=("ana", "ben"))
+    await group.submit(room, Joined(person="cy", name="Cy"))
+    assert await check(group, room, "cy") is None
+    await tell(group, "cy", "I'm away on 12 June.")
+    assert (await check(group, room, "cy")).causes[0].kind == "violated"
+
+
 async def test_a_new_limit_on_work_conflicts_with_ones_own_tasks() -> None:
     group = await Group.create(ana="I love painting.", ben="I love cooking.")
     hours = {"painting": 8, "cooking": 1}
