@@ -71,7 +71,10 @@ async def show_room(bot: ChatBot, chat: str, room: str) -> None:
         # A revision is a new message, so that a tap or a /close is about the text that its person read.
         proposal = {derive_id("proposal", card.on_reply).hex: card}
         cards = await _build_cards(bot, state, withdrawal, proposal, ("comment", room))
-    await _show_cards(screen, room, cards, is_quiet=bool(state.debate and state.debate.is_settled_by_twins))
+
+    awaited = max(len(view.config.question.participants), view.config.expected or 0)
+    spared = await load_spared(bot.services.adapters.journal, room)
+    await _show_cards(screen, room, cards, is_quiet=len(spared) == awaited)
 
 
 async def _show_cards(screen: Screen, room: str, cards: dict[str, Card], *, is_quiet: bool) -> None:
