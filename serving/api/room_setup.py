@@ -1,8 +1,9 @@
 """Build the configuration of a new room, and find out what of the plan it may be about."""
 
 from collections.abc import Collection, Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 from statistics import mode
+from zoneinfo import ZoneInfo
 
 from memory.notifications.inbox import InboxStore
 from negotiation.challenges import find_obstacle
@@ -51,15 +52,21 @@ async def find_zone(person: str | None, services: Services) -> str | None:
 
 
 async def name_zone(state: RoomState, services: Services) -> str:
-    """Return a sentence that names a room's time zone, or "" if it involves no time or all its people live there."""
+    """Return a sentence that names a room's time zone, or "" if it involves no time or all are on its clock."""
     question = state.config.question
     proposal = state.debate.proposal if state.debate else None
     if not (question.period or (proposal and proposal.facts.meetings)):
         return ""
 
     people = await services.adapters.registry.list_people(list(question.participants))
-    is_shared = all(person.timezone == question.timezone for person in people)
-    return "" if is_shared else f"Times are those of {describe_zone(question.timezone)}."
+    zones = {question.timezone, *(person.timezone for person in people)}
+    clocks = {_list_offsets(zone, question.asked_at) for zone in zones}
+    return "" if len(clocks) == 1 else f"Times are those of {describe_zone(question.timezone)}."
+
+
+def _list_offsets(zone: str, start: datetime) -> tuple[timedelta | None, ...]:
+    """Return a zone's offset from UTC on each day of a year. Zones of different names, as Oslo and Rome, share them."""
+    return tuple((start + timedelta(days=day)).astimezone(ZoneInfo(zone)).utcoffset() for day in range(366))
 
 
 def require_group(request: RoomRequest) -> RoomRequest:
