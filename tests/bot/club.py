@@ -19,11 +19,11 @@ from tests.fakes.scripted import ScriptedEndpoint
 class Club:
     """A chat service, a server that can be killed, and a linked group of Ana, Ben and Cleo."""
 
-    def __init__(self, network: ChatNetwork, state: Path, stack: ExitStack) -> None:
+    def __init__(self, network: ChatNetwork, state: Path, stack: ExitStack, groups: int = 80) -> None:
         self.network = network
         self.is_matrix = network.settings["service"] == "matrix"
         self.llm = stack.enter_context(ScriptedEndpoint())
-        self.admins = [network.add_user("Ana") for _ in range(8 if self.is_matrix else 80)]  # one for each group
+        self.admins = [network.add_user("Ana") for _ in range(groups)]  # The server reads them only at its start.
         self._state = state
         self._stack = stack
         self._settings = {f"PARLEY_BOT__{name.upper()}": value for name, value in network.settings.items()}

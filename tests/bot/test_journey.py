@@ -35,7 +35,8 @@ STORY = Scenario(
 def club(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Club]:
     with ExitStack() as stack:
         running = run_matrix(tmp_path_factory.mktemp("synapse")) if request.param == "matrix" else run_telegram()
-        yield Club(stack.enter_context(running), tmp_path_factory.mktemp("bot"), stack)
+        tests = sum(name.startswith("test_") for name in dir(request.module))  # Each links one group.
+        yield Club(stack.enter_context(running), tmp_path_factory.mktemp("bot"), stack, groups=tests)
 
 
 @pytest.fixture
