@@ -1,11 +1,12 @@
 """A list of options as a planner gives it, in any protocol."""
 
+from collections.abc import Sequence
 from typing import Annotated
 
 from pydantic import Field, StringConstraints
 
 from parley.identity import Title
-from parley.options import MAX_OPTIONS, Facts, ListKind, Option, OptionList, make_option
+from parley.options import KEEP_AS_IT_IS, MAX_OPTIONS, Facts, ListKind, Option, OptionList, make_option
 from parley.records import Value
 
 MAX_LISTS = 8
@@ -51,3 +52,13 @@ def restate_list(listed: OptionList) -> ListRequest:
     """Return the request that gives exactly this list, so that a correction can start from it."""
     options = [OptionRequest(text=option.text, facts=Facts(**dict(option.facts))) for option in listed.options]
     return ListRequest(options=tuple(options), **listed.model_dump(exclude={"options", "is_lasting", "no_change"}))
+
+
+def restate_decided(lists: Sequence[OptionList]) -> list[ListRequest]:
+    """Return the lists for a poll that repeats a question, while the lines that answered it hold.
+
+    A yes or no gives way to a list for ideas, since its "No" would keep what "Yes" has decided.
+    """
+    if all(listed.is_motion for listed in lists):
+        return [ListRequest(name="what to do", kind="choice", options=(KEEP_AS_IT_IS,), takes_ideas=True)]
+    return list(map(restate_list, lists))

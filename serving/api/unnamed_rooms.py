@@ -14,7 +14,7 @@ from parley.llm.cause import bind_cause, current_cause
 from parley.plan import Decision
 from parley.rooms.config import MAX_TITLE_CHARS
 from parley.rooms.debate import MAX_MESSAGE_LENGTH
-from parley.rooms.requests import restate_list
+from parley.rooms.requests import restate_decided, restate_list
 from serving.api.digests import teach_review
 from serving.api.operation import operation, route
 from serving.api.project_plan import Member, identify_member
@@ -155,9 +155,10 @@ async def _repeat_question(
         return request
 
     config = earlier.config
+    asked = config.question.lists
     return request.replace(
         question=config.question.text,
-        lists=tuple(map(restate_list, config.question.lists)),
+        lists=tuple(map(restate_list, asked) if config.has_debate else restate_decided(asked)),
         timezone=config.question.timezone,
         topics=config.question.topics,
         optional=tuple(uid for uid in config.optional if uid in request.participants),

@@ -124,3 +124,5 @@ def test_a_poll_that_follows_a_challenge_offers_to_keep_the_lines_only_once(team
 
     poll = team["ana"].api.wait_for_result(team["ana"].api.follow_with_poll(room).room_id).poll
     assert [row.option.label for listed in poll.lists for row in listed.rows] == ["Keep it as it is"]
+    assert poll.ends_heading == "Every option but “Keep it as it is” would replace"
+    assert poll.lists[0].takes_ideas

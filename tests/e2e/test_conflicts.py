@@ -186,3 +186,15 @@ def test_any_participant_reopens_an_undecided_room_and_nobody_else(server: Runni
         assert choir["ben"].room(room)["you"]["may_reopen"]
         choir["ben"].api.reopen_room(room)
         assert choir.read(room)["status"] == "open"
+
+
+def test_a_yes_that_is_reconsidered_is_not_kept_by_a_no(client: ApiClient) -> None:
+    people = client.create_group("motion", {name: {"notes.md": "I love sushi."} for name in ("ana", "ben")})
+    room = client.decide("motion", "Shall we have sushi?", people)["room_id"]
+    client.ask(people[1], "I hate sushi.")
+    second = client.api.answer_question(people[1], question=f"{room}:conflict", answer=RECONSIDER).room_id
+
+    poll = wait_for_count(client, second)["poll"]
+    [listed] = poll["lists"]
+    assert listed["takes_ideas"]
+    assert poll["ends_heading"] == "Every option but “Keep it as it is” would replace"

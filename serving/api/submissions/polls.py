@@ -4,7 +4,7 @@ from parley.errors import RequestError
 from parley.identity import fit_title
 from parley.options import KEEP_AS_IT_IS, Facts
 from parley.rooms.public_debate import ShownProposal
-from parley.rooms.requests import ListRequest, OptionRequest, restate_list
+from parley.rooms.requests import ListRequest, OptionRequest, restate_decided, restate_list
 from serving.api.operation import operation, route
 from serving.api.rooms import RoomIn, RoomOut, load_room, open_room
 from serving.api.schema import Uid
@@ -29,10 +29,13 @@ async def follow_with_poll(services: Services, access: Access, id: Uid, idempote
         raise RequestError("This room is a poll already.", 409, "Ask its people another question.")
 
     config = view.config
-    lists = list(map(restate_list, config.question.lists))
+    context = config.question.project_context
+    lines = (await services.adapters.plans.load(state.project)).lines
+    ends = [line for line in context.ends if line in lines and lines[line].state == "holds"]
+    asked = config.question.lists
+    lists = restate_decided(asked) if context.challenges and ends else list(map(restate_list, asked))
     if state.debate.proposal and state.debate.proposal.headline != KEEP_AS_IT_IS:  # The poll offers that anyway.
         lists = _add_proposal(lists, state.debate.proposal)
-    lines = (await services.adapters.plans.load(state.project)).lines
     poll = RoomIn(
         project=state.project,
         question=state.question,
@@ -40,7 +43,7 @@ async def follow_with_poll(services: Services, access: Access, id: Uid, idempote
         follows=id,
         mode="poll",
         lists=lists,
-        ends=[line for line in config.question.project_context.ends if line in lines and lines[line].state == "holds"],
+        ends=ends,
         period=config.question.period,
         optional=() if config.by_planner else config.optional,
         wait_for_people=config.wait_for_people or config.has_planner,
