@@ -48,8 +48,8 @@ _UNREAD = {
     "failed": "The mediator failed, so your last words have changed nothing yet. It reads them on its next try.",
 }
 _PROVISIONAL = {
-    "limit": "somebody has yet to confirm that it is possible for them",
-    "unread": "a twin has not read all of its person's text",
+    "limit": "when it was checked, somebody had not confirmed that it is possible for them",
+    "unread": "a twin checked it without having read all of its person's text",
     "absent": "a twin could not check it",
 }
 

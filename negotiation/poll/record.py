@@ -45,9 +45,9 @@ _LLM_FAILURES: dict[LlmFailure, str] = {
     "failed": "The LLM refused a part of this count, or its answer was unusable.",
 }
 _PENDING: dict[PendingReason, str] = {
-    "limit": "It may conflict with somebody's hard limit, which they have yet to confirm.",
+    "limit": "It may conflict with somebody's hard limit, which they had not confirmed at the count.",
     "absent": "No twin has checked it for {people}.",
-    "unread": "Some files or messages were not read, so it has not been fully checked.",
+    "unread": "Some files or messages were unread at the count, so it was not fully checked.",
     "unused": "Not taken into account: {unused}.",
 }
 _NEXT_STEPS: dict[Outcome, str] = {

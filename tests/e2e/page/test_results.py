@@ -7,7 +7,7 @@ from tests.e2e.page.tab import Tab
 from tests.e2e.server import ApiClient, RunningServer
 
 
-def test_the_form_for_limits_settles_unread_text_in_a_closed_room(
+def test_the_form_for_limits_settles_unread_text_and_a_closed_room_keeps_its_record(
     keyless_server: RunningServer, keyless_client: ApiClient, tab: Tab
 ) -> None:
     notes = {"notes.md": "I love bowling.\n\nMust get the EpiPen renewed.\n\nThe stairs were painted."}
@@ -31,6 +31,13 @@ def test_the_form_for_limits_settles_unread_text_in_a_closed_room(
     tab.page.get_by_label("Other allergies").fill("prawns")
     tab.check_layout("unread-form", height=1100)
     tab.press("Save")
+    expect(tab.page.get_by_role("heading", name="Provisional")).to_be_visible()
+    expect(tab.record).to_contain_text("were unread at the count")
+    assert keyless_client.api.list_questions(ulla, room=room) == []
+    expect(tab.page.get_by_text("Please check in private").filter(visible=True)).to_have_count(0)
+
+    later = keyless_client.decide("page-unread", "What shall we do: bowling or karaoke?", people)["room_id"]
+    tab.page.goto(f"{keyless_server.url}/#/rooms/{later}")
     expect(tab.page.get_by_role("heading", name="Decided")).to_be_visible()
     expect(asked).to_have_count(0)
 
@@ -59,14 +66,14 @@ def test_times_are_on_the_viewers_clock_and_follow_their_hours(
         options.append({"text": f"Mondays {start}-{end}", "facts": {"meetings": [meeting]}})
     project = keyless_client.create_project("page-zones", *people)
     lists = [{"name": "day", "kind": "times", "options": options}]
-    room = keyless_client.decide(project, "When is the call?", people, lists=lists)["room_id"]
+    room = keyless_client.decide(project, "When is the call?", people, lists=lists, wait_for_people=True)["room_id"]
     tab.page.goto(f"{keyless_server.url}/#/rooms/{room}")
     tab.press("Lou")
-    expect(tab.record).to_contain_text("first on Monday 1 March 2027 08:00")
-    tab.unfold("More")
-    tab.unfold("Your answer")
     expect(tab.page.get_by_role("radiogroup", name="17:00")).to_contain_text("every Monday 17:00-18:00 (Europe/Berlin)")
     tab.check_layout("local-time")
+    keyless_client.api.close_room(room)
+    expect(tab.decision).to_contain_text("17:00")
+    expect(tab.record).to_contain_text("first on Monday 1 March 2027 08:00")
     keyless_client.ask(people[1], "I love chess.")
     tab.page.goto(f"{keyless_server.url}/#/profile")
     tab.unfold("Everything it knows")

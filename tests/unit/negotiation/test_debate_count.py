@@ -130,7 +130,9 @@ async def test_agree_lifts_no_doubt_whose_question_outlasts_the_closing():
     await room.send(Agree("ana", ID))
     await room.send(Agree("ben", ID))
 
-    assert (await room.show("ben")).record.count.startswith("Provisional: somebody has yet to confirm")
+    assert (await room.show("ben")).record.count.startswith(
+        "Provisional: when it was checked, somebody had not confirmed"
+    )
     [question] = (await room.history()).list_open_questions()
     assert (question.person, question.text) == ("ana", "Is this possible for you? “At Luigi”")
     await room.send(AnswerQuestion("ana", question.id, "Yes"))

@@ -166,7 +166,7 @@ async def test_an_open_secret_poll_still_asks_about_a_constraint() -> None:
     await poll.submit(CloseRequested())
     assert {
         "Provisional: Blorn stew.",
-        "It may conflict with somebody's hard limit, which they have yet to confirm.",
+        "It may conflict with somebody's hard limit, which they had not confirmed at the count.",
     } <= set(await poll.read_text("ben"))
 
 
