@@ -95,7 +95,6 @@ class DebateView:
             asks_approval=debate.config.asks_approval,
             impossible=tuple(self._list_impossible_lines()) if is_planner else (),
             agreed=count_agreed(debate) if self._reader.insider else 0,
-            is_settled_by_twins=self._reader.insider and self._is_settled_by_twins(),
             you=self._build_own_answer(self._reader.person) if self._reader.person in seated else None,
         )
 

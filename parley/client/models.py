@@ -2034,8 +2034,6 @@ class PublicDebate(Model):
     """For the planner who wrote the proposal."""
     agreed: int
     """How many have agreed in person. Their names would show whose veto it is."""
-    is_settled_by_twins: bool = False
-    """All twins agreed to it for their people."""
     you: OwnAnswer | None
     """Null unless you take part."""
 

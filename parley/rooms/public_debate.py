@@ -92,9 +92,4 @@ class PublicDebate(Public):
     asks_approval: bool = Field(default=False, description="A planner has asked whether it may go ahead.")
     impossible: tuple[ImpossibleLine, ...] = Field(description="For the planner who wrote the proposal.")
     agreed: int = Field(description="How many have agreed in person. Their names would show whose veto it is.")
-    is_settled_by_twins: bool = Field(
-        default=False,
-        exclude_if=lambda is_settled: not is_settled,
-        description="All twins agreed to it for their people.",
-    )
     you: OwnAnswer | None = Field(description="Null unless you take part.")
