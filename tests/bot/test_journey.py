@@ -333,7 +333,8 @@ def test_the_plan_is_read_its_tasks_are_finished_and_twins_watch_it(club: Club) 
     ana.say(group, "/plan")
     plan = see(cleo, group, ": the plan")
     assert (
-        "Tasks\n• Flyers: Ben, due Saturday 20 June 2026\n\nDecided: Who does what?\n• We meet on Mondays." in plan.text
+        "Tasks\n• Flyers: Ben, due Saturday 20 June 2026\n\nDecided: Who does what? (2 agreed in person)\n"
+        "• We meet on Mondays." in plan.text
     )
     assert plan.text.count("Flyers") == 1
     tap(ben, of_ben, "Undo 1: Hosting")

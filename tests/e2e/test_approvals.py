@@ -219,8 +219,8 @@ def test_the_example_is_a_coding_agents_day(
         ("go", example.RESORT),
     ]
     assert [line.replace("\\", "") for line in re.findall(r"^- (.*)", plan, re.MULTILINE)] == [
-        example.RESORT,
         example.RENAME,
+        example.RESORT,  # What twins alone settled is listed apart.
     ]
 
 

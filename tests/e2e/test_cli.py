@@ -116,9 +116,7 @@ def test_a_guess_is_withdrawn(parley: Parley, client: ApiClient, llm: ScriptedEn
     assert "has no guess" in parley(f"withdraw-guess {uma} {room}")
 
 
-def test_a_proposal_is_revised_and_adopted(
-    parley: Parley, client: ApiClient, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_proposal_is_revised_and_put_to_the_people(parley: Parley, client: ApiClient, tmp_path: Path) -> None:
     fay, _ = client.create_group("snacks", {"fay": {"a.md": "I am allergic to peanuts."}, "gil": {}})
     review = parley("proposal submit snacks 'Friday snacks' --item Peanuts --item Crisps", with_notes=True)
     assert "Not possible for somebody\n- Peanuts" in review
@@ -133,6 +131,15 @@ def test_a_proposal_is_revised_and_adopted(
     assert f"A proposal waits for you: Friday snacks\n  parley show {room}" in parley(f"inbox {fay}")
     parley(f"delegate {fay} {room}")
     assert "A proposal waits" not in parley(f"inbox {fay}")
+
+
+def test_a_debate_is_closed_on_the_proposal_that_was_shown(
+    parley: Parley, client: ApiClient, llm: ScriptedEndpoint, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    client.create_group("nibbles", {"hal": {"a.md": "I love crisps."}, "ivy": {}})
+    llm.play(Scenario(moves=[Move("Crisps", "- Crisps")]))
+    room = client.api.open_room(project="nibbles", question="Which snacks?", wait_for_people=True).room_id
+    client.api.wait_for_result(room)
 
     monkeypatch.setattr("sys.stdin", StringIO("n\ny\n"))
     assert "- Crisps" in parley(f"close {room}", 1)

@@ -101,13 +101,11 @@ def test_only_its_maker_puts_a_room_to_a_link(choir: Choir) -> None:
     assert [link.id for link in choir["ben"].api.list_links(choir.id)] == [his_link["id"]]
 
 
-def test_a_planner_puts_no_room_to_the_local_owners_link(choir: Choir, client: ApiClient) -> None:
+def test_no_link_leads_to_a_planners_room(choir: Choir, client: ApiClient) -> None:
     choir["ana"].api.change_project(choir.id, planners={"bot": True})
     choir.clients["bot"] = ApiClient.at(choir.server.url, issue_local_token(choir.server.state, "bot", [choir.id]))
-    first = choir["bot"].api.open_room(project=choir.id, question="Tea or coffee?", expected=9).room_id
-    link = {"url": client.api.create_link(choir.id, room=first).url}
-    ask_again(choir, first, by="bot")
-    assert list_rooms(choir, link) == [first]
+    first = choir["bot"].api.open_room(project=choir.id, question="Tea or coffee?").room_id
+    assert client.http.post(f"/projects/{choir.id}/links", json={"room": first}).status_code == 409
 
 
 def test_a_retry_puts_no_room_to_a_newer_link(choir: Choir) -> None:
