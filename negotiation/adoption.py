@@ -62,7 +62,7 @@ def build_amendment(
         decided_at=at,
         timezone=question.timezone,
         makers=question.participants,
-        agreed=len(ending.agreed) if is_debated else None,
+        agreed=len(ending.agreed) if config.has_debate and result.adopted else None,
         settled=sorted(ending.settled),
         challengers=unanswered if is_debated and not challenged else (),
         lines=_list_lines(question, adopted, ending, members),

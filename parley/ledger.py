@@ -120,7 +120,10 @@ class Ledger:
         self._decisions[room] = entry.decision.replace(evidence_id=str(stored.id))
         self._adopted |= {line.id: line for line in entry.decision.lines}
         if entry.settles:
-            self._decisions[entry.settles] = self._decisions[entry.settles].replace(challengers=(), challenged_in=None)
+            challenged = self._decisions[entry.settles]
+            if entry.decision.agreed and not entry.decision.lines:  # They have agreed to keep its wording.
+                challenged = challenged.replace(agreed=max(challenged.agreed or 0, entry.decision.agreed))
+            self._decisions[entry.settles] = challenged.replace(challengers=(), challenged_in=None)
 
         # Whoever moves a concert, or changes its place, still speaks of that concert.
         ended = [self._lines[id] for id in entry.ends]

@@ -97,7 +97,8 @@ class Decision(Value):
         is_debated: It is the resolution of a debate, and not the result of a poll.
         timezone: The IANA zone of the hours and days in its words.
         makers: Who took part.
-        agreed: How many of them agreed to a debate's wording in person. None for anything else, and before 0.7.0.
+        agreed: How many of them agreed to a debate's wording in person, at first or when it was challenged. None for
+            anything else, and before 0.7.0.
         settled: Those whose twins agreed for them. Never published.
         challengers: Who may challenge it, since they did not answer in person. Never published.
         challenged_in: The room in which it is being challenged.
@@ -130,7 +131,7 @@ class Decision(Value):
     @property
     def is_settled_by_twins(self) -> bool:
         """Whether nobody was asked, since all twins agreed for their people."""
-        return bool(self.settled) and set(self.settled) == set(self.makers)
+        return bool(self.settled) and set(self.settled) == set(self.makers) and not self.agreed
 
     @property
     def is_agreed_in_person(self) -> bool:
