@@ -695,7 +695,11 @@ class Operations:
 
     @operation("GET", "/proposals/open", query=["project"])
     def list_open_proposals(self, *, project: str | None = NOT_GIVEN) -> list[models.OpenQuestion]:
-        """List the questions of open rooms, oldest first: in all your projects or in one."""
+        """List the questions of open rooms, oldest first: in all your projects or in one.
+
+        A proposal that has not been put to the people is listed only for planners, and for the member who
+        submitted it.
+        """
 
     @operation("GET", "/proposals/{pid}/status", query=["as_of", "person"])
     def get_proposal_status(

@@ -66,10 +66,15 @@ class ProposalStatus(Schema):
 @route("GET /proposals/open", core=True)
 @operation(SIGNED_IN)
 async def list_open_proposals(services: Services, access: Access, project: Uid | None = None) -> list[OpenQuestion]:
-    """List the questions of open rooms, oldest first: in all your projects or in one."""
+    """List the questions of open rooms, oldest first: in all your projects or in one.
+
+    A proposal that has not been put to the people is listed only for planners, and for the member who submitted it.
+    """
+    person = access.caller.person
     projects = [own.id for own in await access.list_projects() if project in (None, own.id)]
-    rooms = await query_rooms(services.adapters.journal, "open_rooms", projects=projects, person=access.caller.person)
-    return [_present_question(room) for room in rooms if project in (None, room.asked.project)]
+    rooms = await query_rooms(services.adapters.journal, "open_rooms", projects=projects, person=person)
+    shown = [room for room in rooms if not room.summary.is_under_review or person in (None, room.asked.opened_by)]
+    return [_present_question(room) for room in shown if project in (None, room.asked.project)]
 
 
 @route("GET /proposals/{pid}/status", errors=[404], core=True)
