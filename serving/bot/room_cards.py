@@ -317,6 +317,7 @@ def _describe_proposal(debate: PublicDebate, proposal: ShownProposal) -> list[Bl
         Markdown(proposal.decision) if proposal.author == "mediator" else proposal.decision,
         list_lines("Facts", proposal.fact_lines),
         _strike_out(proposal.ends),
+        Titled("The change in detail", proposal.diff) if proposal.diff else "",
         "The reasons are at the end of the debate above." if proposal.explanation else "",
     ]
 

@@ -27,3 +27,11 @@ def test_a_twin_agrees_for_its_person_who_alone_can_look_that_up(club: Club) -> 
     ben.say(of_ben, "/plan")
     see(ben, of_ben, "(2 agreed in person)")
     assert "decided without your answer" not in str(ben.read(of_ben))
+
+
+def test_whoever_is_asked_for_approval_sees_the_diff(club: Club) -> None:
+    group, (ana, ben, _) = club.link_group()
+    join(ana, group)
+    join(ben, group)
+    club.api.request_approval(project=club.find_project(), intention="Tidy the site.", diff="+<plan>paid</plan>")
+    assert "+<plan>paid</plan>" in see(ben, group, "Tidy the site.", "Agree").text
