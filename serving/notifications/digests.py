@@ -19,8 +19,9 @@ class SettledDecision(Value):
     project: str
     project_title: str
     room_id: str = Field(description="It identifies the decision, also if its room was deleted.")
+    has_room: bool = Field(description="False if its room was deleted. Otherwise that has the reasons, and any diff.")
     title: str
-    text: str = Field(description="The resolution's lines, and those of the plan that it has ended.")
+    text: str = Field(description="Its lines, unless the title says it all, and those that it has ended.")
     answer: Review | None = Field(description="The person's latest, if they have given one.")
     may_object: bool = Field(description="Whether they can still challenge it.")
 
@@ -38,6 +39,8 @@ async def list_settled(
                 continue
 
             room = decision.room_id
+            title = decision.headline or decision.title
+            lines = [line.text for line in decision.lines if line.text != title]
             ended = [f"Ended: {line.text}" for line in plan.lines.values() if line.ended_by == room]
             choices = await plans.journal.read_about(twin_address(person), ChoiceMade, room_address(room))
             listed.append(
@@ -45,8 +48,9 @@ async def list_settled(
                     project=project.id,
                     project_title=project.title,
                     room_id=room,
-                    title=decision.headline or decision.title,
-                    text="\n".join([*(line.text for line in decision.lines), *ended]),
+                    has_room=decision.has_room,
+                    title=title,
+                    text="\n".join([*lines, *ended]),
                     answer=choices[-1].event.decision.review if choices else None,
                     may_object=not find_obstacle(decision, person, digest.read_at, plans.clock.now()),
                 )

@@ -5,6 +5,7 @@ import { fill, h } from "../lib/dom.js";
 import { formatTime, joinParts } from "../lib/format.js";
 import { actions, button, tag } from "../lib/widgets.js";
 import { openChallenge } from "../plan/challenge.js";
+import { linkRoom } from "../plan/lines.js";
 
 const RECEIPTS = {
   agreed: "You found this fine.",
@@ -14,7 +15,7 @@ const RECEIPTS = {
 
 /** @param {Api.SettledDecision} decision @param {string} person The reader. */
 function renderSettled(decision, person) {
-  const { project: id, project_title, room_id: room, title, text, may_object } = decision;
+  const { project: id, project_title, room_id: room, has_room, title, text, may_object } = decision;
   const answers = h("div", { "aria-live": "polite" });
   const object = may_object && button("Object", () => openChallenge(decision, person));
   /** @param {Api.ReviewIn["answer"]} answer */
@@ -36,7 +37,7 @@ function renderSettled(decision, person) {
   return h(
     ".card.stack",
     { role: "group", "aria-label": title },
-    h("div", h("small", project_title), h("h4", { dir: "auto" }, title)),
+    h("div", h("small", project_title), h("h4", { dir: "auto" }, has_room ? linkRoom(room, title) : title)),
     text.split("\n").map((line) => line && h("p", { dir: "auto" }, line)),
     answers,
   );

@@ -15,14 +15,14 @@ def test_the_inbox_shows_a_digest_in_full_with_three_answers(
 ) -> None:
     with closing(Settlers(server, llm)) as club:
         things = ("folder", "logo", "hall")
-        for thing in things:
-            club.settle(thing)
+        rooms = [club.settle(thing) for thing in things]
         assert not club.await_digest().read
 
         tab.open_as(club.cem, f"{server.url}/#/inbox")
         digest = tab.item("Your twin has settled: 3 small things")
         folder, logo, hall = (digest.get_by_role("group", name=f"A new name for the {thing}") for thing in things)
         expect(folder).to_contain_text("We rename the folder.")
+        expect(folder.get_by_role("link")).to_have_attribute("href", f"#/rooms/{rooms[0]}")
         wait_for(lambda: club.list_digests()[0].read, "the digest is read")
         tab.press("Fine", folder)
         expect(folder).to_contain_text("You found this fine.")
