@@ -133,6 +133,9 @@ class YourPart(_Shown):
     debate: OwnPart | None = Field(description="Null unless you take part, and the room has a debate.")
     is_guest: bool = Field(description="You may read this room, but nothing else of its project.")
     may_manage: bool = Field(default=False, description="You may edit, close and cancel the room.")
+    may_delete: bool = Field(
+        default=False, description="You manage the room and, if it is a planner's, own its project."
+    )
     may_reopen: bool = Field(default=False, description="The room closed undecided, and you take part or manage it.")
     cost: PricedCost | None = Field(default=None, description="The room's LLM usage, if you manage it.")
 

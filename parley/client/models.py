@@ -2608,9 +2608,11 @@ class SettledDecision(Model):
     project_title: str
     room_id: str
     """It identifies the decision, also if its room was deleted."""
+    has_room: bool
+    """False if its room was deleted. Otherwise that has the reasons, and any diff."""
     title: str
     text: str
-    """The resolution's lines, and those of the plan that it has ended."""
+    """Its lines, unless the title says it all, and those that it has ended."""
     answer: Literal["agreed", "ask_me", "objected"] | None
     """The person's latest, if they have given one."""
     may_object: bool
@@ -3081,6 +3083,8 @@ class YourPart(Model):
     """You may read this room, but nothing else of its project."""
     may_manage: bool = False
     """You may edit, close and cancel the room."""
+    may_delete: bool = False
+    """You manage the room and, if it is a planner's, own its project."""
     may_reopen: bool = False
     """The room closed undecided, and you take part or manage it."""
     cost: parley.cost.PricedCost | None = None

@@ -249,15 +249,11 @@ async def identify_member(person: str | None, project: str, services: Services, 
 
 async def _append_mark(mark: LineMarked, project: str, services: Services, access: Access) -> ProjectPlan:
     """Enter a mark that the caller may make, and return the plan after it. Raises like `admit_mark`."""
-    owns_project = await _owns_project(project, access)
+    owns_project = await access.owns_project(project)
     clock = services.adapters.clock
     return await services.adapters.plans.append(
         project, lambda plan: admit_mark(plan, mark, clock.now(), owns_project=owns_project)
     )
-
-
-async def _owns_project(id: str, access: Access) -> bool:
-    return access.caller.owner or await access.can_access("ownership", [id])
 
 
 @dataclass(frozen=True)
@@ -360,7 +356,7 @@ async def _view_plan(
         person.uid: ZoneInfo(person.timezone)
         for person in await services.adapters.registry.list_people(list(concerned))
     }
-    owns_project = not as_of and await _owns_project(project, access)
+    owns_project = not as_of and await access.owns_project(project)
     challengeable = [] if as_of else await list_challengeable(plan, project, reader, services)
     return _PlanView(plan, as_of or services.adapters.clock.now(), reader, owns_project, zones, challengeable)
 

@@ -458,6 +458,7 @@ async def get_room_details(
     state = view.build_state(timezone)
     state.you.may_manage = await access.manages_room(id)
     if state.you.may_manage:
+        state.you.may_delete = not view.config.has_planner or await access.owns_project(state.project)
         cost = await services.adapters.ledger.get_room_cost(id)
         state.you.cost = cost if access.caller.owner else cost.round_up()
     takes_part = view.reader.person in view.config.question.participants

@@ -161,6 +161,10 @@ class Access:
         opener = identify_caller(OWNER if caller.succeeds_owner else caller)
         return await MembershipStore(self._postgres).select_managed(rooms, caller.person, caller.plans, opener)
 
+    async def owns_project(self, project: str) -> bool:
+        """Return whether the caller owns a project, or the whole server."""
+        return self.caller.owner or await self.can_access("ownership", [project])
+
     async def is_guest(self, project: str) -> bool:
         """Return whether a caller who may read one of a project's rooms may see nothing else of the project."""
         return not (self.caller.owner or await self.can_access("project", [project]))

@@ -21,13 +21,13 @@ SATAY = {"title": "Dinner", "text": "- Satay with peanuts"}
 def club(client: ApiClient) -> str:
     project = f"club{uuid4().hex[:8]}"
     client.create_group(project, FILES, opted_in=True)
-    client.api.change_project(project, planners={"bot": True})
+    client.api.change_project(project, planners={f"bot-{project}": True})  # Each has its own rate limit.
     return project
 
 
 @pytest.fixture
 def planner(server: RunningServer, club: str) -> Iterator[Client]:
-    with ApiClient.at(server.url, issue_local_token(server.state, "bot", plans=[club])).api as api:
+    with ApiClient.at(server.url, issue_local_token(server.state, f"bot-{club}", plans=[club])).api as api:
         yield api
 
 
@@ -56,6 +56,18 @@ def test_a_planner_cannot_erase_a_decision(client: ApiClient, planner: Client, c
         planner.delete_room(room)
     client.api.delete_room(room)
     assert list_lines(planner, club) == ["It is in English.", "It is static, with no database."]
+
+
+def test_a_member_is_not_offered_to_delete_their_proposal(server: RunningServer, club: str) -> None:
+    owner, sam = (
+        ApiClient.at(server.url, issue_local_token(server.state, f"{name}-{club}")) for name in ("helen", "sam")
+    )
+    with owner.api, sam.api:
+        room = sam.api.submit_plan(project=club, **STATIC).room_id
+        parts = [reader.api.get_room_details(room).you for reader in (owner, sam)]
+        assert [(you.may_manage, you.may_delete) for you in parts] == [(True, True), (True, False)]
+        with pytest.raises(Problem, match="403"):
+            sam.api.delete_room(room)
 
 
 def test_a_planner_cannot_get_past_a_veto(client: ApiClient, planner: Client, club: str) -> None:

@@ -211,14 +211,15 @@ export function renderEndings(state, remove) {
           cancel,
         ),
       ),
-    quietButton("Delete the room", () =>
-      confirm(
-        "Delete this room?",
-        `Its votes, debate and record are erased for everybody.${state.is_final ? LINES_STAY : ""}`,
-        "Delete permanently",
-        () => remove(() => del("/rooms/{id}", { id: state.room_id })),
+    state.may_delete &&
+      quietButton("Delete the room", () =>
+        confirm(
+          "Delete this room?",
+          `Its votes, debate and record are erased for everybody.${state.is_final ? LINES_STAY : ""}`,
+          "Delete permanently",
+          () => remove(() => del("/rooms/{id}", { id: state.room_id })),
+        ),
       ),
-    ),
   );
 }
 
