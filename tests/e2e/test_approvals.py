@@ -16,7 +16,9 @@ from examples import planner as example
 from parley.client import Client, Problem
 from serving.auth.tokens import issue_local_token
 from tests.e2e.mcp_client import call_expecting_error, call_tool, connect_mcp
+from tests.e2e.proposals import agree_all
 from tests.e2e.server import ApiClient, RunningServer, wait_for
+from tests.e2e.settlers import backdate_decisions
 from tests.fakes.scripted import Scenario, ScriptedEndpoint
 from tests.patience import PATIENCE_S
 
@@ -43,11 +45,11 @@ def club(server: RunningServer, client: ApiClient, llm: ScriptedEndpoint) -> Ite
     helen, sam = client.create_group(id, FILES, opted_in=True)
     for person in (helen, sam):
         client.api.change_disclosure(person, id, mode="settle_for_me")
-    client.api.change_project(id, planners={"bot": True})
+    client.api.change_project(id, planners={f"bot-{id}": True})  # Each has its own rate limit.
     client.wait_for_jobs()
     llm.reset()
     llm.play(SURE)
-    token = issue_local_token(server.state, "bot", plans=[id])
+    token = issue_local_token(server.state, f"bot-{id}", plans=[id])
     with ApiClient.at(server.url, token).api as planner:
         yield Club(id, helen, sam, token, planner)
 
@@ -244,3 +246,39 @@ async def test_a_planner_reads_a_challenge_but_not_its_private_words(
     client.api.wait_for_result(challenge)
     [ended] = club.planner.list_proposals(club.id)
     assert (ended.state, ended.ended, ended.challenged_in) == ("ended", [SMALL], challenge)
+
+
+def test_twins_do_not_settle_away_what_people_have_agreed_to_keep(
+    client: ApiClient, llm: ScriptedEndpoint, club: Club
+) -> None:
+    llm.play(Scenario(answers={"MediatorText": {"keeps_decision": True}}))
+    room = ask(club, SMALL)
+    challenge = client.api.challenge_decision(club.id, room, person=club.sam, text="Why by course?").room_id
+    agree_all(client, challenge)
+    [kept] = client.api.get_plan(club.id).decisions
+    assert (kept.room_id, kept.backing, kept.is_settled_by_twins) == (room, "2 agreed in person", False)
+
+    by_price = "Sort the menu by price."
+    llm.play(Scenario(content={by_price: 95}, plan_ends=["by course"]))
+    assert club.planner.get_room(ask(club, by_price)).answer == "wait"
+
+
+def test_a_digest_says_an_intention_once(server: RunningServer, client: ApiClient, club: Club) -> None:
+    room = ask(club, SMALL)
+    backdate_decisions(server, [club.id])
+
+    def list_settled() -> list[tuple[str, str, bool]]:
+        notices = client.api.list_notifications(club.sam).notifications
+        return [(each.title, each.text, each.has_room) for notice in notices for each in notice.settled]
+
+    assert wait_for(list_settled, "Sam gets a digest") == [(SMALL, "", True)]
+    client.api.delete_room(room)
+    assert list_settled() == [(SMALL, "", False)]
+
+
+def test_a_stopped_request_is_open_only_for_its_planner(server: RunningServer, club: Club) -> None:
+    stopped, waiting = ask(club, "Advertise a cruise."), ask(club, LARGE)
+    assert {room.room_id for room in club.planner.get_plan(club.id).open} == {stopped, waiting}
+    with ApiClient.at(server.url, issue_local_token(server.state, club.sam)).api as sam:
+        own = sam.submit_plan(project=club.id, title="The logo", text="It is blue.").room_id
+        assert {room.room_id for room in sam.get_plan(club.id).open} == {waiting, own}

@@ -404,6 +404,7 @@ def test_a_guest_releases_a_file_to_the_room_and_takes_it_back(
 
     tab.follow("Let your twin speak for you")
     choice.check()
+    expect(tab.page.get_by_role("group", name="How should your twin speak").get_by_role("radio")).to_have_count(2)
     tab.check_layout("guest-choice")
     tab.press("Continue")
     expect(tab.page.locator(".debate")).to_contain_text("I love sushi.")
