@@ -79,6 +79,7 @@ def llm(llm_endpoint: ScriptedEndpoint) -> Iterator[ScriptedEndpoint]:
 def _run_shared_server(state: Path, settings: dict[str, str]) -> Generator[RunningServer]:
     settings = RUNTIME | NO_ENTITIES | NO_COMPACTION | settings
     settings |= {"PARLEY_ROOM__VOTING_RULES": "examples.studies.nash:nash_product"}
+    settings |= {"PARLEY_MODEL__SERVER_TOKENS_PER_DAY": str(10**9)}  # Hundreds of teams share its one fixed day.
     with (
         google_api({"primary": Calendar("Main")}) as google,
         running_server(state, **settings, **google_environment(google)) as server,

@@ -26,7 +26,7 @@ def test_a_used_sample_goes_and_leaves_its_owners_data(server: RunningServer, cl
         proposal = client.wait_for_result(room)["debate"]["proposal"]
         own.agree(room, uid, proposal=proposal["id"])
         assert wait_for(lambda: get_winner(client.room(room)), "the room closes") == proposal["headline"]
-        own.open_room(project=sample.project, question="Hiking or karaoke?", expected=4)
+        own.wait_for_result(own.open_room(project=sample.project, question="Hiking or karaoke?", expected=4).room_id)
         own.add_task(sample.project, label="Buy lemons")
 
         client.wait_for_jobs()
