@@ -74,7 +74,7 @@ async def test_a_hidden_room_is_named_only_if_its_asker_has_joined(
 async def test_a_proposal_opens_with_its_revision_and_its_changes_and_has_all_that_an_agreement_names() -> None:
     proposal = Mock(version=2, headline="Grill", decision="[Ben]: pays", explanation="It is warm.")
     proposal.configure_mock(fact_lines=["Lamb", "Pay: Ben"], stated_facts=["Pay: Ben"])
-    proposal.configure_mock(author="mediator", ends=[EndedLine(id="a", text="No meat")])
+    proposal.configure_mock(author="mediator", ends=[EndedLine(id="a", text="No meat")], diff="")
     proposal.configure_mock(added=["|---|:-:|", "| Lamb | **Ben** |"], removed=["- Nuts"])
     debate = Mock(proposal=proposal, notice="Provisional.", you=Mock(response="objected"))
     state = Mock(title="Lunch", debate=debate, you=Mock(for_you=[]))
