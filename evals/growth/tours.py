@@ -141,10 +141,10 @@ def poll(team: Team) -> None:
     team.call("cast_vote", id=room, answers={"pizza": "yes"})
 
     team.visit("close_room", id=room)
-    for person in (ANA, BEN):
-        team.call("cast_vote", by=person, id=known, answers={"Pizza margherita": "no", "Pizza marinara": "no"})
-    team.call("close_room", id=known)
-    team.visit("reopen_room", id=known)
+    unknown = _open_poll(team, (team.prose.make_word(), team.prose.make_word()))  # No twin has a view of these.
+    team.call("close_room", id=unknown)
+    team.visit("reopen_room", id=unknown)
+    team.call("delete_room", id=unknown)
     team.visit("mark_notifications_read", room_id=room)
 
     team.visit("delete_room", id=room)
@@ -203,7 +203,8 @@ def conversation(team: Team) -> None:
     seen = {"last-event-id": str(team.call("list_messages")["last_event_id"])}
     message = team.call("post_message", text=f"Tea or coffee for {team.prose.make_word()}?")["id"]
     team.visit("stream_messages", **seen)
-    room = team.visit("open_room: from a message", **team.write_room(*DISHES), from_message=message)["room_id"]
+    asked = team.write_room(*DISHES) | {"from_message": message, "wait_for_people": True}
+    room = team.visit("open_room: from a message", **asked)["room_id"]
     team.call("change_room", id=room, cancelled=True)
     corrected = team.visit("post_message: correct", replaces=message, text=team.prose.make_sentence())
     team.visit("withdraw_message", message=corrected["id"])
