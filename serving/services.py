@@ -94,6 +94,13 @@ class Services:
         if self.settings.auth.issuer != LOCAL_ISSUER:
             raise RequestError("Built-in sign-in is off.", 409, "See GET /server, or run `parley serve --share`.")
 
+    async def write_operator_notice(self) -> str:
+        """Say who runs this server, and that they could read its data. People see it before they join or upload."""
+        operators = await self.adapters.registry.list_people(await self.sessions.list_operators())
+        names = self.settings.operator_name or " and ".join(person.name for person in operators)
+        reader = f"This server is run by {names}, who" if names else "Whoever runs this server"
+        return f"{reader} could read all that you write or upload, even what your twin never says."
+
     def twin(self, person: str) -> TwinHandle:
         """Return a handle to the twin of the person with this UID."""
         return self.directory.twin(person)

@@ -283,6 +283,8 @@ class CallerOut(Model):
     """If false, call PUT /people/{uid} first."""
     owner: bool
     operator: bool
+    operator_notice: str
+    """Who runs the server and could read its data. Show it before an upload."""
     may_create_projects: bool
     may_invite: bool
     """False if the operator forbids you to make invitation links."""
@@ -988,6 +990,8 @@ class InvitationOut(Model):
     title: str | None = None
     """That of the `room`, or of the project if the link is for members."""
     invited_by: str
+    operator_notice: str
+    """Who runs the server and could read its data. Show it before joining."""
     has_joined: bool
     needs_approval: bool = False
     """The organiser would have to approve your seat."""

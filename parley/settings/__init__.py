@@ -91,6 +91,9 @@ class Settings(BaseSettings):
         pattern=r"^https?://[A-Za-z0-9.:\[\]_-]+(/[A-Za-z0-9._~/-]*)?$",
         description="Address at which people open Parley, for links: https://parley.example",
     )
+    operator_name: str | None = Field(
+        None, description="Who runs the server, as people are told. Empty: those who signed in as operators"
+    )
     token: SecretStr | None = Field(None, description="Bearer token used by the `parley` command")
     secret_key: SecretStr | None = Field(
         None,

@@ -115,6 +115,7 @@ class InvitationOut(Schema):
     project: ProjectId
     title: str | None = Field(None, description="That of the `room`, or of the project if the link is for members.")
     invited_by: str
+    operator_notice: str = Field(description="Who runs the server and could read its data. Show it before joining.")
     has_joined: bool
     needs_approval: bool = Field(False, description="The organiser would have to approve your seat.")
     is_waiting: bool = Field(False, description="You have asked for a seat, and the organiser has yet to answer.")
@@ -221,6 +222,7 @@ async def preview_invitation(services: Services, access: Access, body: Invitatio
         project=project.id,
         title=project.title if link.role == "member" else None,
         invited_by=(await registry.get_person(link.person or project.members[0])).name,
+        operator_notice=await services.write_operator_notice(),
         has_joined=person in project.members,
     )
     if link.role == "member":

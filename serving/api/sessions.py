@@ -74,6 +74,7 @@ class CallerOut(Schema):
     registered: bool = Field(description="If false, call PUT /people/{uid} first.")
     owner: bool
     operator: bool
+    operator_notice: str = Field(description="Who runs the server and could read its data. Show it before an upload.")
     may_create_projects: bool
     may_invite: bool = Field(description="False if the operator forbids you to make invitation links.")
     plans: list[str] = Field(description="Projects for which you have a `plan:` role and have been admitted.")
@@ -157,6 +158,7 @@ async def get_me(services: Services, access: Access, base_url: str) -> CallerOut
         registered=bool(await adapters.registry.list_people([caller.person or ""])),
         owner=caller.owner,
         operator=caller.operator,
+        operator_notice=await services.write_operator_notice(),
         may_create_projects=rights.may_create_projects,
         may_invite=rights.may_invite,
         plans=sorted(caller.plans),

@@ -34,18 +34,18 @@ ROOM_COMMANDS = {"cancel": cancel_room, "reopen": reopen_room, "retry": request_
 _MARKED = "Your marks count. The poll waits until you have marked every option, or tap “Leave it to my twin”."
 _HOW_TO_OBJECT = (
     "What should change? What you write in the next five minutes is your objection. "
-    "Only the mediator, an AI, reads it.\n"
+    "It goes to the mediator, an AI, and not to the group.\n"
     "Begin with /tell to let the group read a message, or with /veto if the proposal is not possible for you."
 )
 _HOW_TO_CHALLENGE = (
     "What should change? What you write in the next five minutes is your challenge. "
-    "Only the mediator, an AI, reads it. The same people then decide again, and are not told who asked for that. "
-    "The decision holds meanwhile, and ends if they decide nothing.\n"
+    "It goes to the mediator, an AI, and not to the group. The same people then decide again, and are not told who "
+    "asked for that. The decision holds meanwhile, and ends if they decide nothing.\n"
     "Begin with /tell to let the group read it with your name, or with /veto if the decision is not possible for you."
 )
 _HOW_TO_STATE = (
     "What do you think, and why? What you write in the next five minutes is your own answer. "
-    "Only the mediator, an AI, reads it.\n"
+    "It goes to the mediator, an AI, and not to the group.\n"
     "Begin with /tell to let the group read a message. Then your twin can also say it for you in later rooms. "
     "Otherwise the group still sees any guess, until you withdraw it."
 )
@@ -157,7 +157,7 @@ async def challenge(member: BotMember, update: Incoming, room: str, project: str
     await drop_objection(member)
     body = ChallengeIn(**_read_objection(update).model_dump(include={"text", "private", "veto"}))
     opened = await member.call(challenge_decision, project, room, body)
-    receipt = f"You have challenged it. {'Only the mediator' if body.private else 'The group'} reads why."
+    receipt = f"You have challenged it. {'The mediator, not the group,' if body.private else 'The group'} reads why."
     return await confirm_words(member, update, receipt, opened.room_id)
 
 
@@ -181,7 +181,7 @@ async def _send_words(
         await sending
     except RequestError as error:  # The proposal may have changed while they were typing.
         return await _tell_mediator(member, update, f"That has not counted as an answer. {error}", room, proposal)
-    reader = "The group" if update.command == "tell" or not update.is_direct else "Only the mediator"
+    reader = "The group" if update.command == "tell" or not update.is_direct else "The mediator, not the group,"
     return await confirm_words(member, update, f"{receipt} {reader} reads it.", room, proposal)
 
 
@@ -194,7 +194,7 @@ async def add_words(member: BotMember, update: Incoming, room: str, proposal: st
 
 async def _tell_mediator(member: BotMember, update: Incoming, receipt: str, room: str, proposal: str) -> str:
     await member.call(state_position, room, member.uid, PositionIn(text=update.words, private=True))
-    return await confirm_words(member, update, f"{receipt} Only the mediator reads it.", room, proposal)
+    return await confirm_words(member, update, f"{receipt} The mediator, not the group, reads it.", room, proposal)
 
 
 async def confirm_words(member: BotMember, update: Incoming, receipt: str, room: str, proposal: str = "") -> str:

@@ -132,6 +132,7 @@ async def offer_groups(bot: ChatBot, update: Incoming) -> None:
             buttons: dict[str, BotAction] = {label: ("join", group.chat, mode) for mode, label in modes.items()}
             notes = ["It also learns from what you write in the group."] if group.learns else []
             notes.append(bot.spell(_TERMS_OF_SETTLING) if has_llm else _TERMS_OFFLINE)
+            notes.append(await bot.services.write_operator_notice())
             notes += [] if member else [bot.spell(_HAS_ACCOUNT)]
             terms = Titled(f"To join “{group.title}”, choose what your twin may do", _TERMS)
             cards[f"{update.id} {group.chat}"] = Card([terms, *notes], buttons)

@@ -23,8 +23,8 @@ _SHOWN_OTHERWISE = ("invited", "proposed", "question", "seat", "conflict", "mess
 _REVIEWS = {"Fine": "agreed", "Ask me about such things": "ask_me", "Object": "objected"}
 _MAX_REVIEWED = 5
 _HOW_TO_ANSWER = (
-    "To answer in your own words, use Reply on this message. Only the mediator, an AI, reads them, "
-    "unless you begin with /tell. Nobody else learns that you were asked."
+    "To answer in your own words, use Reply on this message. They go to the mediator, an AI, and not to the group, "
+    "unless you begin with /tell. The group is not told that you were asked."
 )
 
 
@@ -105,7 +105,7 @@ async def _describe_noticed(member: BotMember, notice: NotificationOut, recommen
         assert draft is not None
         sending = "post this in the project's conversation" if draft.is_post else "ask the group to decide this"
         return [
-            Titled(f"{notice.heading}: {notice.title}", f"{noticed.summary} Only you see this."),
+            Titled(f"{notice.heading}: {notice.title}", f"{noticed.summary} The group does not see this."),
             Titled(f"If you send it, you {sending}", draft.question),
             "To word it differently, write it yourself instead.",
         ]

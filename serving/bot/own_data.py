@@ -37,7 +37,8 @@ async def add_file(member: BotMember, update: Incoming, file: ChatFile) -> None:
         update.id,
         is_forwarded=bool(update.forwarded_from),
     )
-    await member.screen.show(f"upload/{upload.upload_id}", {"progress": Card([_READING])})
+    notice = await member.bot.services.write_operator_notice()
+    await member.screen.show(f"upload/{upload.upload_id}", {"progress": Card([_READING, notice])})
 
 
 async def read_all(member: BotMember, _: Incoming, upload: str) -> str:

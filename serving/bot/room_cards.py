@@ -137,7 +137,7 @@ def _add_own_position(card: Card, state: RoomState) -> Card:
     buttons = dict(card.buttons)
     note = ""
     if own and own.guess:
-        sure = f" It is {own.guess.sure} % sure, which only you see." if own.guess.sure else ""
+        sure = f" It is {own.guess.sure} % sure, which the group does not see." if own.guess.sure else ""
         note = f"Your twin has posted this guess: “{own.guess.text}”{sure}"
         buttons["Confirm the guess"] = ("confirm_guess", room, own.guess.id)
         buttons["Put it in my words"] = ("ask_position", room)
@@ -463,7 +463,7 @@ def _describe_own_answer(own: OwnAnswer, proposal: ShownProposal) -> Iterator[Bl
 def _describe_settling(own: OwnAnswer | None) -> Iterator[Block]:
     """Yield that the reader's twin has agreed for them, if it has."""
     if own and own.response == "settled":
-        sure = f"It was {own.sure} % sure that you would not mind, which only you see. You can still answer."
+        sure = f"It was {own.sure} % sure that you would not mind, which the group does not see. You can still answer."
         yield Titled("Your twin has agreed for you", sure)
 
 

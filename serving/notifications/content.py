@@ -37,7 +37,7 @@ _PROJECT_WORDS = {
     "invited": ("Invited", "You are invited to this project. Your twin takes part only if you join."),
     "removed": ("Removed", _REMOVED_FROM_PROJECT),
     "message": ("New messages", "Somebody has written in this project's conversation."),
-    "noticed": ("Your twin noticed something", "It bears on this project's plan. Only you are told."),
+    "noticed": ("Your twin noticed something", "It bears on this project's plan. The group is not told."),
     "stopped_settling": (
         "Your twin has stopped settling",
         "You have objected twice within 30 days to what it had settled. It still speaks for you, and you are asked "
@@ -84,7 +84,7 @@ _FIXED_WORDS = {
     "conflict": (
         "Please check",
         "Something that your twin knows may conflict with this decision. "
-        "Only you are told. The room shows you what it is, and what you can do.",
+        "The group is not told. The room shows you what it is, and what you can do.",
     ),
 }
 _WHAT_TO_DO = "Mark it once it is done, move its date, or hand it back."
@@ -238,7 +238,7 @@ def describe_debate(kind: str, person: str, history: RoomHistory, timezone: str)
     debate = view.build_state()
     questions = debate.you.questions if debate.you else ()
     if kind == "question" and questions:
-        return "Question for you", "Only you see this question. Your answer could change the proposal."
+        return "Question for you", "The group does not see this question. Your answer could change the proposal."
     if kind == "question":
         return ("No proposal", f"{debate.notice} You can try again, or hold a poll.") if debate.has_failed else None
     if view.proposal is None or debate.proposal is None or debate.you is None:

@@ -258,6 +258,7 @@ def test_a_removed_member_cannot_rejoin_by_a_tap(club: Club, *, discard: bool) -
     of_ben = join(ben, group)
     project = club.api.get_project(club.find_project())
     offer = see(ben, of_ben, "Everybody in the group reads", "Speak for me")
+    assert see(ben, of_ben, "runs this server could read", "Speak for me") == offer
 
     club.api.leave_project(project.id, project.members[1], discard=discard)
     ben.tap(offer, "Speak for me")

@@ -186,7 +186,7 @@ def test_the_group_reads_guesses_which_their_people_confirm_replace_or_withdraw(
     ben.tap(see(ben, direct[ben.id], "“I would swim.” It is 85 % sure", "Put it in my words"), "Put it in my words")
     see(ben, direct[ben.id], "What do you think, and why?")
     ben.say(direct[ben.id], "Neither, I prefer cycling.")
-    be_told(ben, direct[ben.id], "Only the mediator reads it")
+    be_told(ben, direct[ben.id], "The mediator, not the group, reads it")
     tap(ben, direct[ben.id], "Confirm the guess")
     be_told(ben, direct[ben.id], OUTDATED)
 

@@ -140,7 +140,14 @@ function openImportDialog(me) {
       ),
     );
   };
-  openFormDialog("Import an export", send, field("Zip file", picker), progress, status, submitButton("Import"));
+  openFormDialog(
+    "Import an export",
+    send,
+    field("Zip file", picker, me.operator_notice),
+    progress,
+    status,
+    submitButton("Import"),
+  );
 }
 
 /** @param {Session} me */

@@ -76,7 +76,12 @@ function renderInvitation({ me, id: token, signal }, invitation) {
     status === "open" && !proposal && turnout?.answered > 0 && h("p.lead", `${describeTurnout(turnout)}.`),
     status === "closed" &&
       h("p.lead", "The room has closed. Join to see the result, and to say if it is not possible for you."),
-    h(".card.stack", needsProvider ? renderSignInOptions(me) : renderJoinForm(me, token, invitation)),
+    h(
+      ".card.stack",
+      needsProvider
+        ? [renderSignInOptions(me), h("small", invitation.operator_notice)]
+        : renderJoinForm(me, token, invitation),
+    ),
     me.signedOut &&
       !needsProvider &&
       h("details.aside", h("summary", "Used Parley on another device?"), h(".card.stack", renderSignInOptions(me))),
@@ -166,6 +171,7 @@ function renderJoinForm(me, token, invitation) {
       : nameField("No password needed. This browser remembers you.", !proposal && ballot.isEmpty()),
     invitation.needs_approval && h("p", "The organiser has to let you in first."),
     actions(send, object),
+    h("small", invitation.operator_notice),
     terms,
     !me.projects?.includes(invitation.project) && h("small", describeRole(invitation)),
   );
@@ -174,5 +180,5 @@ function renderJoinForm(me, token, invitation) {
 /** @param {Api.InvitationOut} invitation */
 const describeRole = ({ room, title }) =>
   room
-    ? "You join as a guest. Your twin, a private assistant, learns from your votes and rules out what is not possible for you. It does so unnamed, but a very small group can guess. The organiser may ask you further questions, or invite you to become a member. You can leave at any time."
-    : `You join “${title}”, where your twin, a private assistant, votes for you from what you tell it. If you let it, it also speaks for you, and members read what it says. They see your name and the results.`;
+    ? "You join as a guest. Your twin, an AI, learns from your votes and rules out what is not possible for you. It does so unnamed, but a very small group can guess. The organiser may ask you further questions, or invite you to become a member. You can leave at any time."
+    : `You join “${title}”, where your twin, an AI, votes for you from what you tell it. If you let it, it also speaks for you, and members read what it says. They see your name and the results.`;

@@ -55,8 +55,8 @@ export function renderQuestion(question, onAnswered, room) {
     h("h2", writeHeading(question)),
     !room && !["release", "limits", "changes", "replacement"].includes(kind) && h("a", { href }, title),
     renderBody(),
-    kind === "conflict" && h("small", "Only you see this. Nobody is told your name or your reason."),
-    kind === "limits" && room && h("small", "Only you see this."),
+    kind === "conflict" && h("small", "The group does not see this, and is not told your name or your reason."),
+    kind === "limits" && room && h("small", "The group does not see this."),
     kind === "unknown" && room?.status === "closed" && h("small", room.is_final ? NO_ASKS_AGAIN : ANSWER_REOPENS),
   );
   return element;
@@ -94,7 +94,10 @@ function renderPrivateQuestion({ text, sentence, answers }, send) {
     asked,
     inWords,
     actions(answers.map(renderButton)),
-    h("small", "Only the mediator, an AI, reads your answer, unless you tell the group. Your twin learns from it."),
+    h(
+      "small",
+      "Your answer goes to the mediator, an AI. The group sees it only if you say so. Your twin learns from it.",
+    ),
   ];
 }
 

@@ -49,7 +49,7 @@ function renderNotice(me, notice, reload) {
     await reload();
   };
   return renderRecommendation({ label: recommended, isPick: true }, [
-    h(".actions", h("small", "Your twin noticed something"), tag("Only you see this")),
+    h(".actions", h("small", "Your twin noticed something"), tag("Not shown to the group")),
     h("p", { dir: "auto" }, summary),
     renderQuotes(me, recommendations[0].evidence, 0),
     actions(
@@ -102,9 +102,6 @@ function renderSwitch(me, id, checked) {
     });
     toast("Saved.");
   };
-  const hint = h(
-    "small",
-    "At most once a day, it tells only you if news affects the plan. It sends nothing by itself.",
-  );
+  const hint = h("small", "At most once a day, it tells you if news affects the plan. It sends nothing by itself.");
   return h(".card", checkbox(h("span", "My twin watches the plan", hint), { checked, onchange }));
 }

@@ -9,7 +9,7 @@ import { select, tag, toast } from "../lib/widgets.js";
 export const AUDIENCES = [
   ["group", "Allowed projects"],
   ["mediator", "Only the mediator"],
-  ["self", "Only my twin"],
+  ["self", "Never said"],
 ];
 
 /** Mark an entry that no project may hear. @param {Api.ProfileEntryOut} entry */
@@ -30,11 +30,7 @@ const LISTS = {
     "The mediator is the AI that drafts a result. It gets only these words, in confidence.",
     "Search what the mediator may hear",
   ],
-  self: [
-    "Only your twin knows",
-    "It says these to nobody. They count in its secret vote, and in your own chat.",
-    "Search what only your twin knows",
-  ],
+  self: ["Your twin never says", "They count in its secret vote, and in your own chat.", "Search what is never said"],
 };
 
 /**
@@ -82,7 +78,11 @@ export function createWordings(me, audience, reload) {
   const renderRow = ({ wording }) => h("li", renderWording(me, wording, audience, reload));
   const list = createGroupedList(searchLabel, renderRow);
   const summary = h("summary");
-  const element = h("details", summary, h(".stack", h("small", explanation), list.element));
+  const element = h(
+    "details",
+    summary,
+    h(".stack", h("small", explanation, " ", audience !== "group" && me.operator_notice), list.element),
+  );
 
   /** @param {Api.ProfileOut} profile */
   const show = (profile) => {

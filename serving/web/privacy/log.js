@@ -20,7 +20,7 @@ export function renderLog(me, projects) {
     const items = await get("/people/{uid}/disclosures", { uid: me.uid, limit: PAGE_SIZE, offset });
     const older = h(".stack");
     if (items.length === PAGE_SIZE) older.append(actions(button("Older", () => load(older, offset + PAGE_SIZE))));
-    const note = !offset && h("small", items.length ? "Only you see this list." : "Nothing yet.");
+    const note = !offset && h("small", items.length ? "The group does not see this list." : "Nothing yet.");
     fill(
       place,
       note,

@@ -25,7 +25,7 @@ export function renderNotices(me, room) {
         room
           ? h("a", { href: "#/profile" }, "Your limits")
           : h("a", { href: path`#/rooms/${room_id}` }, "Open the room"),
-        h("small", "Only you see this."),
+        h("small", "The group does not see this."),
       ),
     );
   get("/people/{uid}/notices", { uid: me.uid }).then((all) =>

@@ -22,7 +22,7 @@ const STATED =
   "Your twin learns from it. Unless you tick “Only to the mediator”, everybody here sees it with your name, and your twin may repeat it in this project.";
 const GUESS_STAYS = "If you tell only the mediator, the others still see the guess, until you withdraw it.";
 const CONFIDENTIAL =
-  "Only you and the mediator, an AI, can read it. It is told to honour it and never mention it, except as a safety rule that names nobody.";
+  "The group does not see it. The mediator, an AI, is told to honour it and never mention it, except as a safety rule that names nobody.";
 const OPEN = "Your twin took this from what you have released here. The mediator may repeat it, with your name.";
 
 /** Return the `element` and `update(state)`. Words are edited in dialogs, which updates leave alone. */
@@ -83,7 +83,7 @@ export function renderOwnGuess(state) {
     h(
       "small",
       "“Confirm” posts it as your own words. ",
-      sure && `Your twin is ${sure}\u00a0% sure, which only you see.`,
+      sure && `Your twin is ${sure}\u00a0% sure, which the group does not see.`,
     ),
   ];
 }
@@ -117,7 +117,7 @@ export function createInvitation(first) {
 
 /** @param {HTMLElement} box */
 function renderPositionFields(box) {
-  const hint = h("small", "The mediator, an AI, reads these words. No other member does.");
+  const hint = h("small", "These words go to the mediator, an AI, and not to the group.");
   return [
     field("What do you think, and why?", box, STATED),
     checkbox(h("span", "Only to the mediator ", hint), { name: "private" }),

@@ -85,7 +85,7 @@ export function renderTwinView({ twin, reasons, objection, response, is_asked_ag
   return h(
     ".twin-view",
     { role: "group", "aria-label": title },
-    h("p", h("b", title), " ", tag("Only you see this")),
+    h("p", h("b", title), " ", tag("Not shown to the group")),
     h("ul", reasons.map(renderItem)),
     objection && h("small", "“Object” opens its objection, for you to edit and send."),
   );

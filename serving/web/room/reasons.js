@@ -12,7 +12,7 @@ import { isActive } from "./status.js";
 export function createWhy() {
   const shared = h(".stack");
   const own = h(".stack");
-  const heading = h("summary", h("h3.kicker", "Your twin’s view"), " ", tag("Only you see this"));
+  const heading = h("summary", h("h3.kicker", "Your twin’s view"), " ", tag("Not shown to the group"));
   const sealed = h("details.own-reasons", heading, own);
   const element = h("details.why", h("summary", h("h2", "Why?")), h(".stack", shared, sealed));
   /** @type {Room} */

@@ -53,7 +53,7 @@ function renderOffer({ room_id, me, is_guest }, release, onAnswered) {
     ".card.stack",
     h("h3", "May your twin speak from this?"),
     renderSource(me, release, null),
-    h("small", `Only you see this. If you allow it, ${listeners} may hear any of these.`),
+    h("small", `The group does not see this. If you allow it, ${listeners} may hear any of these.`),
     actions(button(`Allow in this ${is_guest ? "room" : "project"}`, accept), quietButton("Not now", close)),
   );
   return card;

@@ -38,7 +38,7 @@ const RECEIPTS = {
 
 /** @param {Api.OwnAnswer} own */
 export const describeSettling = ({ sure }) =>
-  `Your twin has agreed for you. It was ${sure}\u00a0% sure that you would not mind, which only you see.`;
+  `Your twin has agreed for you. It was ${sure}\u00a0% sure that you would not mind, which the group does not see.`;
 
 /** @type {Map<string, string>} Unsent objections by room. A revision may arrive while somebody is typing. */
 const drafts = new Map();
@@ -52,7 +52,7 @@ export const isAwaited = ({ response, is_asked_again }) => response === "none" |
 
 /** Why the mediator has not read the reader's words. @param {Api.OwnAnswer} [own] */
 export const renderOwnNotice = (own) =>
-  own?.notice && h("p.standing.fair.own-notice", { role: "status" }, own.notice, " ", tag("Only you see this"));
+  own?.notice && h("p.standing.fair.own-notice", { role: "status" }, own.notice, " ", tag("Not shown to the group"));
 
 /** How the proposal stands. Whoever is asked again after their veto knows why. @param {Api.PublicDebate} debate */
 export const describeStanding = ({ notice, you }) => (you?.has_vetoed && you.is_asked_again ? "" : notice);
@@ -129,7 +129,7 @@ export function renderObjectionFields(room, suggested = "", isPrivate = false) {
       box,
       "Everybody in this room sees it with your name, unless you tick “Only to the mediator”.",
     ),
-    tick("private", "Only to the mediator", "The mediator, an AI, reads these words. No other member does.", isPrivate),
+    tick("private", "Only to the mediator", "These words go to the mediator, an AI, and not to the group.", isPrivate),
     tick(
       "veto",
       "Not possible for me",

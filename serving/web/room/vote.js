@@ -40,7 +40,7 @@ export function openVoteDialog(state, send) {
     ),
     state.status === "closed" && h("p", "Casting it reopens the room."),
     state.poll.lists.map(renderScores),
-    field("Reason (optional)", input("why"), "Only your twin sees this, unless you post it."),
+    field("Reason (optional)", input("why"), "It teaches your twin. The group does not see it, unless you post it."),
     checkbox("Post it in the conversation, with my name", { name: "post_why" }),
     submitButton("Cast my vote"),
   );

@@ -32,16 +32,16 @@ export function renderAccuracy(me, { faithfulness, selftest, tendencies, voice }
     hasLlm && [
       h("h3", "When it was sure"),
       h("p", describeSureness(faithfulness)),
-      h("small", "Only you see this. It counts whether or not you let your twin settle small things."),
+      h("small", "The group does not see this. It counts whether or not you let your twin settle small things."),
     ],
     missed.length > 0 && [
       h("h3", "Where it was wrong"),
-      h("small", "Only you see this."),
+      h("small", "The group does not see this."),
       fold(missed, VISIBLE_MISSES),
     ],
     guesses.length > 0 && [
       h("h3", "Its guesses in debates"),
-      h("small", "Only you see how sure it was."),
+      h("small", "The group does not see how sure it was."),
       fold(guesses.map(renderGuess), VISIBLE_MISSES),
     ],
     h(

@@ -49,7 +49,7 @@ export async function editEntry(me, entry, onSaved) {
   const showType = () => {
     const type = types.value;
     editor = buildForm(schemas[type], entry?.value.type === type ? entry.value : {});
-    fill(fields, editor.element, hasReason() && field("Why", reason, "Only your twin reads this."));
+    fill(fields, editor.element, hasReason() && field("Why", reason, "Your twin never repeats this."));
   };
   const save = async () => {
     const body = {

@@ -119,6 +119,7 @@ export async function createSources(me, open, onChange, signal) {
       !model && h("small", WITHOUT_LLM),
       rereading,
       dropZone,
+      h("small", me.operator_notice),
       sending,
       h(
         "details",
@@ -225,6 +226,7 @@ async function askConsent(me, files, projects, send) {
     start,
     releases,
     h("details", h("summary", "Share the text itself instead"), field("Share it with", sharing, effect)),
+    h("small", me.operator_notice),
     submitButton("Upload"),
   );
 }

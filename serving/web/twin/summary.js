@@ -90,7 +90,7 @@ function editSentence(me, sentence, reload) {
   openFormDialog(
     sentence ? "Correct this" : "Add a sentence",
     save,
-    field("In your words", text, "Only your twin reads this, and it needs an LLM to act on it. It is not a limit."),
+    field("In your words", text, "Your twin never repeats this, and needs an LLM to act on it. It is not a limit."),
     sentence?.evidence.length > 0 && [h("small", "Your twin wrote it from:"), renderQuotes(me, sentence.evidence)],
     actions(h("button.primary", "Save"), sentence && h("button", { name: "delete" }, "Delete")),
   );

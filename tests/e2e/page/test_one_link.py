@@ -95,6 +95,7 @@ def test_four_phones_decide_with_one_link(shared: RunningServer, mail: MailServe
 
     omar, pia, rob = map(open_phone, [link] * 3)
     omar.type("What is your name?", "Omar")
+    omar.expect_text("This server is run by Nina")
     inspect(omar, "join")
     answer(omar, "If need be", "Yes", "No")
     assert count_clicks_and_fields(omar) == [4, 1]

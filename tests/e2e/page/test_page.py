@@ -168,7 +168,7 @@ def correct_profile(deployment: Deployment, tab: Tab) -> None:
     tab.unfold("Everything it knows")
     tab.unfold("Food and drink")
     tab.press("Change", tab.entry("Likes grilled halloumi"))
-    tab.page.get_by_role("dialog").get_by_role("combobox").select_option(label="Only my twin")
+    tab.page.get_by_role("dialog").get_by_role("combobox").select_option(label="Never said")
     tab.expect_text("Saved.")
     tab.press("Close")
     tab.check_layout("profile")
