@@ -10,7 +10,7 @@ import { welcomeView } from "./account/welcome.js";
 import { askAgainView, askView } from "./question/ask.js";
 import { joinView } from "./invitations/join.js";
 import { Problem, post } from "./lib/api.js";
-import { fill, findAll, h, navigate } from "./lib/dom.js";
+import { fill, findAll, findOne, h, navigate } from "./lib/dom.js";
 import { setViewerZone } from "./lib/format.js";
 import { actions, button, personBadge, toast } from "./lib/widgets.js";
 import { confirmEmailView, unsubscribeView } from "./notifications/email.js";
@@ -26,32 +26,32 @@ import { chatView } from "./twin/chat.js";
 import { completeGoogleConsent } from "./twin/connectors.js";
 import { firstRunView } from "./twin/first-run.js";
 
-/** Views by the first segment of the fragment. `under` is the navigation item to highlight. */
-const VIEWS = new Map([
-  ["profile", { draw: profileView, under: "profile", tab: "Profile" }],
-  ["chat", { draw: chatView, under: "profile", tab: "Chat" }],
-  ["room-sharing", { draw: roomSharingView }],
-  ["sharing", { draw: sharingView }],
-  ["limits", { draw: firstRunView, under: "profile" }],
-  [
-    "projects",
-    { draw: (context) => (context.id ? projectView(context) : projectListView(context)), under: "projects" },
-  ],
-  ["ask", { draw: askView, under: "projects" }],
-  ["ask-again", { draw: askAgainView, under: "projects" }],
-  ["join", { draw: joinView, isPublic: true }],
-  ["sign-in", { draw: signInView, isPublic: true }],
-  ["connect", { draw: connectView, isPublic: true }],
-  ["rooms", { draw: roomView, under: "projects" }],
-  ["inbox", { draw: inboxView, under: "inbox" }],
-  ["confirm-email", { draw: confirmEmailView, isPublic: true }],
-  ["unsubscribe", { draw: unsubscribeView, isPublic: true }],
-  ["settings", { draw: settingsView, isPublic: true }],
-  ["account", { draw: accountView, under: "account" }],
-]);
+/**
+ * Views by the first segment of the fragment. `under` is the navigation item to highlight.
+ * @type {Record<string, { draw: (context: ViewContext) => Child | Promise<Child>, under?: string, tab?: string, isPublic?: boolean }>}
+ */
+const VIEWS = {
+  profile: { draw: profileView, under: "profile", tab: "Profile" },
+  chat: { draw: chatView, under: "profile", tab: "Chat" },
+  "room-sharing": { draw: roomSharingView },
+  sharing: { draw: sharingView },
+  limits: { draw: firstRunView, under: "profile" },
+  projects: { draw: (context) => (context.id ? projectView(context) : projectListView(context)), under: "projects" },
+  ask: { draw: askView, under: "projects" },
+  "ask-again": { draw: askAgainView, under: "projects" },
+  join: { draw: joinView, isPublic: true },
+  "sign-in": { draw: signInView, isPublic: true },
+  connect: { draw: connectView, isPublic: true },
+  rooms: { draw: roomView, under: "projects" },
+  inbox: { draw: inboxView, under: "inbox" },
+  "confirm-email": { draw: confirmEmailView, isPublic: true },
+  unsubscribe: { draw: unsubscribeView, isPublic: true },
+  settings: { draw: settingsView, isPublic: true },
+  account: { draw: accountView, under: "account" },
+};
 
-const main = document.querySelector("main");
-const navigation = document.getElementById("navigation");
+const main = findOne(document, "main");
+const navigation = findOne(document, "#navigation");
 /** @type {AbortController} */
 let viewController;
 
@@ -78,7 +78,7 @@ const renderTabs = (current) =>
   h(
     "nav.tabs",
     { "aria-label": "My twin" },
-    [...VIEWS].map(([name, { tab }]) => tab && link(name, tab, current)),
+    Object.entries(VIEWS).map(([name, { tab }]) => tab && link(name, tab, current)),
   );
 
 /**
@@ -95,15 +95,15 @@ async function renderView(signal) {
   setViewerZone(me.timezone);
   signal.throwIfAborted();
   const [, requested, id = "", part] = location.hash.split("/");
-  const home = me.invitations?.length || me.auth.has_session ? "projects" : "profile";
-  const name = VIEWS.has(requested) ? requested : home;
-  const { draw, under, tab, isPublic } = VIEWS.get(name);
+  const home = me.invitations.length || me.auth.has_session ? "projects" : "profile";
+  const name = Object.hasOwn(VIEWS, requested) ? requested : home;
+  const { draw, under = "", tab, isPublic } = VIEWS[name];
   watchMode(me, name, signal);
   wakeTwin(me);
   /** @type {Record<string, Api.MarkReadIn>} */
   const seen = id ? { rooms: { room_id: id } } : {};
   fill(navigation, me.uid && renderMasthead(me, under, renderBadge(me, seen[name], signal)));
-  const isSpectator = name === "rooms" && (me.owner || me.plans?.length); // Watching a room needs no twin.
+  const isSpectator = name === "rooms" && (me.owner || me.plans.length); // Watching a room needs no twin.
   if (!me.uid && !isSpectator && !isPublic) return welcomeView(me);
   return [tab && renderTabs(name), await draw({ me, id: decodeURIComponent(id), part, signal })];
 }
@@ -128,7 +128,7 @@ async function route() {
   if (signal.aborted) return;
   fill(main, children).removeAttribute("aria-busy");
   main.inert = false;
-  document.title = `${main.querySelector("h1").textContent} · Parley`;
+  document.title = `${findOne(main, "h1").textContent} · Parley`;
   scrollTo(0, 0);
   main.focus({ preventScroll: true });
   findAll(main, "[autofocus]")[0]?.focus({ preventScroll: true });

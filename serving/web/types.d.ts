@@ -6,8 +6,8 @@ declare global {
   /** The API's schemas, such as `Api.RoomState`. */
   export import Api = schemas;
 
-  /** Who is using the page. See `loadSession`. */
-  interface Session extends Partial<Api.CallerOut>, Partial<Api.Person> {
+  /** Who is using the page. For a visitor without a twin, `uid` and `name` are empty. See `loadSession`. */
+  interface Session extends Api.Person, Api.CallerOut {
     auth: Api.AuthSettingsOut;
     signedOut?: boolean;
     offered?: string;
@@ -30,12 +30,16 @@ declare global {
     name: (uid: string) => string;
   }
 
+  /** A debate that has a proposal, and one in which the reader can answer it. */
+  type Proposed = Api.PublicDebate & { proposal: Api.ShownProposal };
+  type Answerable = Proposed & { you: Api.OwnAnswer };
+
   /** An open chat. */
   interface Conversation {
     me: Session;
     session: string;
     projects: Api.ProjectSummary[];
-    send: (message: string, tool?: Api.ToolIn) => void;
+    send: (message: string, tool?: Maybe<Api.ToolIn>) => void;
   }
 
   type RunTool = (label: string, name?: string, values?: Api.ToolIn["arguments"]) => void;
@@ -47,9 +51,10 @@ declare global {
     has(name: string): boolean;
   }
 
+  type Maybe<T> = T | null | undefined;
   type Action = () => unknown;
-  type Child = Node | string | number | boolean | readonly Child[];
-  type Attributes = Record<string, string | number | boolean | Listener>;
+  type Child = Node | string | number | boolean | null | undefined | readonly Child[];
+  type Attributes = Record<string, string | number | boolean | null | undefined | Listener>;
   type Listener = ((event: ControlEvent) => unknown) | Function;
   type ControlEvent = Event & { target: HTMLInputElement };
   type TagStyle = readonly [label: string, tone?: string];

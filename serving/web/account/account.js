@@ -126,8 +126,8 @@ function openImportDialog(me) {
     fill(status);
   };
   const send = async () => {
-    const body = { file: picker.files[0] };
-    await upload("/people/{uid}/import", { uid: me.uid, body }, showProgress).finally(reset);
+    const [file] = picker.files ?? [];
+    await upload("/people/{uid}/import", { uid: me.uid, body: { file } }, showProgress).finally(reset);
     openDialog(
       "Your twin is restored",
       h(

@@ -8,12 +8,27 @@ import { slugify } from "../lib/format.js";
 /** @type {Api.AuthSettingsOut} */
 let auth;
 
-export const isSignedIn = () => Boolean(token.get() || auth?.has_session);
 export const getTimezone = () => Intl.DateTimeFormat().resolvedOptions().timeZone;
+
+/** A visitor who has not signed in: no twin and no rights. */
+const NOBODY = {
+  ...{ uid: "", name: "", aliases: [], timezone: getTimezone(), person: null, planner_id: null, people: null },
+  ...{ registered: false, owner: false, operator: false, may_create_projects: false, may_invite: false },
+  ...{
+    plans: [],
+    awaiting_admission: [],
+    projects: [],
+    invitations: [],
+    page: { url: "", notice: "" },
+    operator_notice: "",
+  },
+};
+
+export const isSignedIn = () => Boolean(token.get() || auth?.has_session);
 
 /**
  * Return `GET /me` with `auth` (the sign-in settings) and, once registered, the person's `uid`, `name` and so on.
- * Before sign-in there is only `auth`, `signedOut` and a link's `offered` token.
+ * Before sign-in it is `NOBODY`, with `auth`, `signedOut` and a link's `offered` token.
  * @returns {Promise<Session>}
  */
 export async function loadSession() {
@@ -21,12 +36,13 @@ export async function loadSession() {
   const offered = location.hash.match(/^#token=(.+)/)?.[1];
   if (offered) history.replaceState(null, "", "#/");
   const caller = !offered && (isSignedIn() || !auth.required) && (await get("/me").catch(handleRejectedToken));
-  if (!caller) return { auth, signedOut: true, offered };
-  if (!caller.owner)
-    return { auth, ...caller, ...(caller.registered && (await get("/people/{uid}", { uid: caller.person }))) };
+  if (!caller) return { ...NOBODY, auth, signedOut: true, offered };
+  const me = { ...NOBODY, auth, ...caller };
+  if (!me.owner)
+    return me.registered && me.person ? { ...me, ...(await get("/people/{uid}", { uid: me.person })) } : me;
   const uid = sessionStorage.getItem("person") ?? localStorage.getItem("person");
   if (uid) sessionStorage.setItem("person", uid);
-  return { auth, ...caller, ...caller.people.find((person) => person.uid === uid) };
+  return { ...me, ...me.people?.find((person) => person.uid === uid) };
 }
 
 /** @param {Problem} error */
@@ -51,7 +67,7 @@ export function actAs(uid) {
  */
 export async function createPerson(me, name) {
   const plain = slugify(name) || "person";
-  const uid = me.person ?? (me.people.some((person) => person.uid === plain) ? `${plain}-${randomId(3)}` : plain);
+  const uid = me.person ?? (me.people?.some((person) => person.uid === plain) ? `${plain}-${randomId(3)}` : plain);
   await put("/people/{uid}", { uid, body: { name, timezone: getTimezone() } });
   if (me.owner) actAs(uid);
   return uid;
@@ -94,13 +110,14 @@ export async function signIn() {
 export async function completeSignIn() {
   const params = new URLSearchParams(location.search);
   if (!params.has("state")) return;
-  const { state, verifier, hash = "" } = JSON.parse(sessionStorage.getItem("signing-in")) ?? {};
+  const { state, verifier, hash = "" } = JSON.parse(sessionStorage.getItem("signing-in") ?? "{}");
   sessionStorage.removeItem("signing-in");
   history.replaceState(null, "", getRedirectUri() + hash);
   if (params.get("state") !== state)
     throw new Problem({ detail: "This sign-in was not started here. Please sign in again." });
-  if (!params.has("code")) throw new Problem({ detail: params.get("error_description") ?? "You were not signed in." });
-  const body = { code: params.get("code"), code_verifier: verifier, redirect_uri: getRedirectUri() };
+  const code = params.get("code");
+  if (!code) throw new Problem({ detail: params.get("error_description") ?? "You were not signed in." });
+  const body = { code, code_verifier: verifier, redirect_uri: getRedirectUri() };
   token.set((await post("/auth/token", { body })).access_token);
   localStorage.removeItem("prompt");
 }

@@ -54,7 +54,7 @@ function renderFirstStep(me, title) {
       h("h2", title),
       renderRegistration((name) => createPerson(me, name), me.may_create_projects && me.projects.length === 0, next),
       !me.owner && h("small", me.operator_notice),
-      me.people?.length > 0 && renderPersonSwitcher("Or continue as", me.people),
+      me.people && me.people.length > 0 && renderPersonSwitcher("Or continue as", me.people),
     ];
   return [
     h("h2", "This token belongs to a program"),

@@ -36,10 +36,10 @@ export function createConversation(channel) {
       rows.delete(id);
     }
     for (const [place, message] of groupAnswers(messages).entries()) {
-      if (!rows.has(message.id)) rows.set(message.id, h("div"));
-      const row = rows.get(message.id);
+      const row = rows.get(message.id) ?? h("div");
+      rows.set(message.id, row);
       const colour = people.indexOf(message.author);
-      const answered = byId.get(message.replies_to);
+      const answered = byId.get(message.replies_to ?? "");
       if (log.children[place] !== row) log.insertBefore(row, log.children[place] ?? null);
       redraw(row, [message, colour, answered, mayWrite], () => {
         const reply = mayWrite && !message.is_yours && quietButton("Reply", () => composer.replyTo(message));
@@ -108,7 +108,7 @@ const describeReply = (answered) => `Replying to ${answered.label} · ${answered
 /** @param {Message} [answered] Missing if it is not loaded, or was replaced. */
 function renderReference(answered) {
   if (!answered) return h("span.reference", "Replying to an earlier message");
-  const reveal = () => document.getElementById(`message-${answered.id}`).focus();
+  const reveal = () => document.getElementById(`message-${answered.id}`)?.focus();
   return button(describeReply(answered), reveal, { class: "reference" });
 }
 
@@ -138,14 +138,14 @@ export function hideButton(noun, consequence, hide) {
 export function sendOnEnter(event) {
   if (event.key !== "Enter" || event.shiftKey || event.isComposing || matchMedia("(pointer: coarse)").matches) return;
   event.preventDefault();
-  event.target.form.requestSubmit();
+  event.target.form?.requestSubmit();
 }
 
 /** @param {Channel} channel */
 function createComposer(channel) {
   const box = textBox("", { rows: 2, class: "growing", onkeydown: sendOnEnter });
   const reference = h(".replying");
-  /** @type {Message} */
+  /** @type {Message | undefined} */
   let answered;
   /** @param {Message} [message] */
   const setAnswered = (message) => {
@@ -181,7 +181,7 @@ function createComposer(channel) {
     box.focus();
   };
   /** @param {Map<string, Message>} messages */
-  const refresh = (messages) => setAnswered(messages.get(answered?.id));
+  const refresh = (messages) => setAnswered(answered && messages.get(answered.id));
   const element = form(
     send,
     reference,

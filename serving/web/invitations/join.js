@@ -3,7 +3,7 @@
 import { createPerson, getTimezone } from "../account/session.js";
 import { confirmSignOut, nameField, renderDeadLink, renderSignInOptions } from "../account/sign-in.js";
 import { path, post, put } from "../lib/api.js";
-import { fill, h, navigate } from "../lib/dom.js";
+import { fill, findOne, h, navigate } from "../lib/dom.js";
 import { actions, button, form, personBadge, quietButton, tag, toast } from "../lib/widgets.js";
 import { finishJoining } from "../privacy/choice.js";
 import { createBallot, describeSending } from "../room/ballot.js";
@@ -20,8 +20,9 @@ const PROGRESS = {
   answered: "Answered",
 };
 
-/** @param {Session} me @param {string} token @param {string} [room] */
-const loadInvitation = (me, token, room) => post("/invitations/preview", { body: { token, room, person: me.uid } });
+/** @param {Session} me @param {string} token @param {Maybe<string>} room */
+const loadInvitation = (me, token, room) =>
+  post("/invitations/preview", { body: { token, room, person: me.uid || null } });
 
 /** @param {Api.InvitationOut} invitation */
 const enter = ({ room, project }) => location.replace(room ? path`#/rooms/${room}` : path`#/projects/${project}`);
@@ -35,7 +36,7 @@ export function joinView(context) {
   return loadInvitation(me, token, room).then(
     (invitation) =>
       !room && invitation.rooms.length > 1 ? renderRooms(token, invitation) : renderInvitation(context, invitation),
-    (error) => (room && error.status === 409 ? joinView({ ...context, part: null }) : renderDeadLink(error)),
+    (error) => (room && error.status === 409 ? joinView({ ...context, part: undefined }) : renderDeadLink(error)),
   );
 }
 
@@ -72,8 +73,8 @@ function renderInvitation({ me, id: token, signal }, invitation) {
   return h(
     ".narrow",
     h("p.asker", personBadge(invited_by), room ? "asks" : "invites you to"),
-    room ? renderTitle({ title, question }, !proposal) : h("h1", title),
-    status === "open" && !proposal && turnout?.answered > 0 && h("p.lead", `${describeTurnout(turnout)}.`),
+    room && title && question ? renderTitle({ title, question }, !proposal) : h("h1", title),
+    status === "open" && !proposal && turnout && turnout.answered > 0 && h("p.lead", `${describeTurnout(turnout)}.`),
     status === "closed" &&
       h("p.lead", "The room has closed. Join to see the result, and to say if it is not possible for you."),
     h(
@@ -95,13 +96,13 @@ function renderJoinForm(me, token, invitation) {
   const terms = h("small", AGREEMENT_IS_COUNTED);
   const objection = h(".stack");
   const startObjection = () => {
-    fill(objection, renderObjectionFields(invitation.room)).querySelector("textarea").focus();
+    findOne(fill(objection, renderObjectionFields(invitation.room ?? "")), "textarea").focus();
     labelButtons();
   };
   const object = button("Object", startObjection);
   const ballot = createBallot(() => labelButtons());
-  /** @type {Api.ShownProposal} */
-  let proposal;
+  /** @type {Api.InvitationOut["proposal"]} */
+  let proposal = null;
 
   const isAgreeing = () => Boolean(proposal) && !objection.hasChildNodes();
   const labelButtons = () => {
@@ -115,7 +116,7 @@ function renderJoinForm(me, token, invitation) {
     const { ballot: sections, notice, secret, timezone } = current;
     proposal = current.proposal;
     fill(proposed, proposal && [h("p.kicker", "Proposal"), renderProposal(proposal)]);
-    ballot.show({ sections, notice, secret }, timezone);
+    ballot.show({ sections, notice, secret }, timezone ?? getTimezone());
   };
   /** @param {string} name */
   const register = async (name) =>
@@ -135,7 +136,7 @@ function renderJoinForm(me, token, invitation) {
   /** @param {Fields} data */
   const join = async (data) => {
     const { agree, objects, vote } = readAnswer();
-    uid ??= await register(data.get("name"));
+    uid ||= await register(data.get("name"));
     const joined = await put("/projects/{id}/members/{uid}", {
       id: invitation.project,
       uid,
@@ -146,7 +147,7 @@ function renderJoinForm(me, token, invitation) {
       throw error;
     });
     if (joined.role === "waiting") return hasMore ? showMore() : navigate();
-    if (objects) await sendObjection(invitation.room, uid, proposal.id, data);
+    if (objects && invitation.room && proposal) await sendObjection(invitation.room, uid, proposal.id, data);
     else if (agree) toast("You have agreed.");
     else if (vote && !joined.vote_counts)
       toast("The room closed before your answer arrived, so it was not counted.", "bad");
@@ -173,7 +174,7 @@ function renderJoinForm(me, token, invitation) {
     actions(send, object),
     h("small", invitation.operator_notice),
     terms,
-    !me.projects?.includes(invitation.project) && h("small", describeRole(invitation)),
+    !me.projects.includes(invitation.project) && h("small", describeRole(invitation)),
   );
 }
 

@@ -1,7 +1,7 @@
 // An invitation link, with its QR code and the ways to pass it on.
 
 import { del, get, path, post } from "../lib/api.js";
-import { fill, h } from "../lib/dom.js";
+import { fill, findOne, h } from "../lib/dom.js";
 import {
   actions,
   button,
@@ -53,7 +53,7 @@ function showQrCode(subject, link) {
 
 /**
  * The link to a project or, with `room`, to one of its rooms. `subject` accompanies it in messages.
- * @param {Session} me @param {string} project @param {string} subject @param {string} room
+ * @param {Session} me @param {string} project @param {string} subject @param {string | null} room
  * @param {string} warning What creating it does besides.
  * @param {boolean} awaitsMembers The project's link serves as long as the room has none of its own.
  */
@@ -102,12 +102,12 @@ export function renderInvitationLink(me, project, subject, room = null, warning 
   const create = async () => {
     await post("/projects/{id}/links", { id: project, body: { room } });
     await load();
-    await copyLink(element.querySelector("input"));
+    await copyLink(findOne(element, "input"));
   };
   const load = async () => {
     const links = await get("/projects/{id}/links", { id: project });
     const forMembers = links.find(({ role }) => role === "member");
-    const forGuests = links.find(({ rooms }) => rooms.includes(room));
+    const forGuests = links.find(({ rooms }) => rooms.some((id) => id === room));
     const isForProject = !room || Boolean(awaitsMembers && forMembers && !forGuests);
     const link = isForProject ? forMembers : forGuests;
     fill(

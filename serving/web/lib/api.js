@@ -4,7 +4,7 @@
 // `put("/rooms/{id}/votes/{uid}", { id, uid, body })`. Parameters that are not in the path go into the query.
 
 /** @import { Call, Frame, Input, Method, Output, Path } from "./operations.js" */
-/** @typedef {{ body?: unknown, headers?: {}, signal?: AbortSignal }} AnyInput */
+/** @typedef {{ body?: unknown, headers?: unknown, signal?: AbortSignal }} AnyInput */
 
 import { h, sleep } from "./dom.js";
 
@@ -66,7 +66,11 @@ function buildUrl(template, parameters) {
 
 /** @param {Method} method @param {string} template @param {AnyInput} input */
 async function request(method, template, { body, signal, headers: extraHeaders, ...parameters } = {}) {
-  const headers = { ...extraHeaders, ...getAuthHeaders(), ...(body && { "content-type": "application/json" }) };
+  const headers = {
+    ...Object(extraHeaders),
+    ...getAuthHeaders(),
+    ...(body ? { "content-type": "application/json" } : {}),
+  };
   const options = { method: method.toUpperCase(), headers, signal, body: JSON.stringify(body) };
   const response = await fetch(buildUrl(template, parameters), options).catch((error) => {
     throw error.name === "AbortError" ? error : new Problem();
@@ -121,6 +125,7 @@ export async function poll(load, seconds, signal) {
 export async function* streamEvents(method, template, input, onOpen) {
   const response = await request(method, template, input);
   onOpen?.();
+  if (!response.body) return;
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
   const next = () =>
     reader.read().catch((error) => {
@@ -129,12 +134,13 @@ export async function* streamEvents(method, template, input, onOpen) {
   let rest = "";
   for (let chunk = await next(); !chunk.done; chunk = await next()) {
     const blocks = (rest + chunk.value).split("\n\n");
-    rest = blocks.pop();
+    rest = blocks.pop() ?? "";
     for (const lines of blocks.map((block) => block.split("\n"))) {
       /** @param {string} name */
       const field = (name) => lines.find((line) => line.startsWith(name))?.slice(name.length);
-      if (!field("data: ")) continue;
-      const frame = /** @type {Frame<M, P>} */ ({ event: field("event: "), data: JSON.parse(field("data: ")) });
+      const data = field("data: ");
+      if (!data) continue;
+      const frame = /** @type {Frame<M, P>} */ ({ event: field("event: "), data: JSON.parse(data) });
       yield Object.assign({ id: field("id: ") }, frame);
     }
   }
@@ -150,7 +156,7 @@ export function upload(template, input, onProgress) {
   /** @type {AnyInput} */
   const { body, ...parameters } = input;
   const form = new FormData();
-  for (const [name, values] of Object.entries(body)) {
+  for (const [name, values] of Object.entries(body ?? {})) {
     for (const value of [values].flat()) if (value) form.append(name, value);
   }
   return new Promise((resolve, reject) => {

@@ -43,6 +43,17 @@ export function fill(element, ...children) {
 export const findAll = (parent, selector) =>
   [...parent.querySelectorAll(selector)].filter((element) => element instanceof HTMLElement);
 
+/**
+ * The first match, for markup that always has one.
+ * @template {string} Selector
+ * @param {ParentNode} parent @param {Selector} selector
+ */
+export function findOne(parent, selector) {
+  const element = parent.querySelector(selector);
+  if (!element) throw new Error(`No element matches ${selector}`);
+  return /** @type {ElementOf<Selector>} */ (element);
+}
+
 const renderedData = new WeakMap();
 
 /**

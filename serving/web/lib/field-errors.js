@@ -31,7 +31,7 @@ function describeInvalid(control) {
 function show(errors) {
   for (const [control, sentence] of errors) {
     const note = h("p.error", { id: `error-${randomId()}`, role: "alert" }, sentence);
-    (control.closest(".field") ? control : control.parentElement).after(note);
+    (control.closest(".field") ? control : control.parentElement)?.after(note);
     control.setAttribute("aria-invalid", "true");
     control.setAttribute("aria-describedby", note.id);
     control.closest("details")?.setAttribute("open", "");
@@ -44,7 +44,7 @@ function show(errors) {
 
 /** @param {HTMLInputElement} control */
 function clear(control) {
-  document.getElementById(control.getAttribute("aria-describedby"))?.remove();
+  document.getElementById(control.getAttribute("aria-describedby") ?? "")?.remove();
   for (const name of ["aria-invalid", "aria-describedby"]) control.removeAttribute(name);
 }
 

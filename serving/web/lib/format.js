@@ -33,7 +33,7 @@ export const pluralise = (value, one, many = `${one}s`) =>
   `${formatNumber(value)} ${formatNumber(value) === "1" ? one : many}`;
 /** @param {string[]} words */
 export const formatList = (words) => new Intl.ListFormat(LOCALE).format(new Set(words));
-/** @param {(string | number | boolean)[]} parts */
+/** @param {Maybe<string | number | boolean>[]} parts */
 export const joinParts = (...parts) => parts.filter(Boolean).join(" · ");
 /** @param {string} text */
 export const capitalise = (text) => text.charAt(0).toUpperCase() + text.slice(1);

@@ -6,6 +6,8 @@ import { input, quietButton } from "./widgets.js";
 
 /** @typedef {{ heading: string, text: string, isOnlyForSearch?: boolean }} Row A search reads `heading` and `text`. */
 
+/** @typedef {{ isOpen: boolean, length: number }} View How much of a group is shown. */
+
 const FEW_ROWS = 10; // They need no search and no folding.
 const FURTHER_ROWS = 50;
 
@@ -26,7 +28,7 @@ export function createGroupedList(searchLabel, renderRow) {
   let headings = [];
   /** @type {{ row: R, searchable: string }[]} */
   let index = [];
-  /** @type {Map<string, { isOpen: boolean, length: number }>} */
+  /** @type {Map<string, View>} */
   const views = new Map();
 
   const oninput = () => {
@@ -56,15 +58,15 @@ export function createGroupedList(searchLabel, renderRow) {
     const present = headings.filter((heading) => found.some((row) => row.heading === heading));
     const groups = present.map((heading) => {
       const rows = found.filter((row) => row.heading === heading);
-      if (!views.has(heading)) views.set(heading, { isOpen: isSearching || isShort, length: FEW_ROWS });
-      return { heading, total: rows.length, rows: rows.slice(0, views.get(heading).length) };
+      const view = views.get(heading) ?? { isOpen: isSearching || isShort, length: FEW_ROWS };
+      views.set(heading, view);
+      return { heading, view, total: rows.length, rows: rows.slice(0, view.length) };
     });
-    redraw(list, [search.value, groups], () => groups.map(renderGroup));
+    redraw(list, [search.value, groups.map(({ view, ...shown }) => shown)], () => groups.map(renderGroup));
   };
 
-  /** @param {{ heading: string, total: number, rows: R[] }} group */
-  const renderGroup = ({ heading, total, rows }) => {
-    const view = views.get(heading);
+  /** @param {{ heading: string, view: View, total: number, rows: R[] }} group */
+  const renderGroup = ({ heading, view, total, rows }) => {
     const further = Math.min(FURTHER_ROWS, total - rows.length);
     const showMore = () => {
       view.length += FURTHER_ROWS;

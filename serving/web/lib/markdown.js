@@ -31,7 +31,7 @@ function takeBlock(lines) {
   if (NUMBER.test(lines[0])) return h("ol", takeMatching(NUMBER).map(renderNumbered));
   if (QUOTE.test(lines[0])) return h("blockquote", takeMatching(QUOTE).map(renderQuoted));
 
-  const line = lines.shift();
+  const line = lines.shift() ?? "";
   if (FENCE.test(line)) {
     const code = takeWhile(lines, (next) => !FENCE.test(next));
     lines.shift();
@@ -51,13 +51,13 @@ function takeWhile(lines, fits) {
 
 /** @param {string} line */
 function renderBullet(line) {
-  const [mark, indent] = line.match(BULLET);
+  const [mark = "", indent] = line.match(BULLET) ?? [];
   return h("li", { class: indent && "nested" }, renderSpans(line.slice(mark.length)));
 }
 
 /** An item keeps its number: "17. Mai" below "3. Mai" is not the fourth. @param {string} line */
 function renderNumbered(line) {
-  const [mark, indent, value] = line.match(NUMBER);
+  const [mark = "", indent, value] = line.match(NUMBER) ?? [];
   return h("li", { class: indent && "nested", value }, renderSpans(line.slice(mark.length)));
 }
 

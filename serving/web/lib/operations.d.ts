@@ -8,7 +8,7 @@ type Json<Value> = { content: { "application/json": Value } };
 interface SignInRelay {
   "/auth/authorize": {
     post: {
-      requestBody: Json<{ state: string; code_challenge: string; redirect_uri: string; prompt: string }>;
+      requestBody: Json<{ state: string; code_challenge: string; redirect_uri: string; prompt: string | null }>;
       responses: { 200: Json<{ url: string }> };
     };
   };
@@ -23,7 +23,7 @@ interface SignInRelay {
 type Paths = paths & SignInRelay;
 
 /** `T[Key]`, or `never` if there is no such key. */
-type Get<T, Key> = T extends unknown ? T[Key & keyof T] : never;
+type Get<T, Key> = T extends unknown ? Exclude<T[Key & keyof T], undefined> : never;
 type OrEmpty<T> = [T] extends [never] ? {} : T;
 
 export type Method = "get" | "post" | "put" | "patch" | "delete";

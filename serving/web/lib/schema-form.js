@@ -2,7 +2,7 @@
 // `x-choices` lists pairs of a value and its label, `x-currency` offers the currencies, and `x-hidden` leaves a field out.
 // `x-last` moves it to the end.
 
-import { h } from "./dom.js";
+import { findOne, h } from "./dom.js";
 import { capitalise, splitItems } from "./format.js";
 import { actions, checkbox, field, input, quietButton, select } from "./widgets.js";
 
@@ -53,7 +53,7 @@ const text = (label, attributes) => (value) => control(label, input("", { value,
 /** @type {(label: string) => Control} */
 const flag = (label) => (checked) => {
   const element = checkbox(label, { checked });
-  return { element, read: () => element.querySelector("input").checked };
+  return { element, read: () => findOne(element, "input").checked };
 };
 
 /**
@@ -145,13 +145,13 @@ const LIST_ITEMS = { Interval: ["Add dates", interval], Recurrence: ["Add a repe
  * The name of the schema that a `$ref` points to.
  * @param {string} reference
  */
-export const nameReference = (reference) => reference.split("/").at(-1);
+export const nameReference = (reference) => reference.slice(reference.lastIndexOf("/") + 1);
 
 /**
  * Merge a property with the first of its alternatives, which is its type apart from null.
  * @param {JsonSchema} property
  */
-const unwrap = (property) => ({ ...property.anyOf?.[0], ...property });
+const unwrap = (property) => ({ title: "", ...property.anyOf?.[0], ...property });
 
 /**
  * List the values of a property with their labels, or return null if it is free. Null is written as "".
@@ -167,7 +167,7 @@ export function listChoices(property) {
   return isNullable ? [["", "Any"], ...choices] : choices;
 }
 
-/** @param {JsonSchema} property @param {boolean} required */
+/** @param {JsonSchema} property @param {boolean} [required] */
 function buildControl(property, required) {
   const schema = unwrap(property);
   const choices = listChoices(property);
@@ -176,7 +176,7 @@ function buildControl(property, required) {
     case "boolean":
       return flag(schema.title);
     case "array": {
-      if (!schema.items.$ref) return phrases(schema.title);
+      if (!schema.items?.$ref) return phrases(schema.title);
       const [addLabel, item] = LIST_ITEMS[nameReference(schema.items.$ref)];
       return list(schema.title, addLabel, item);
     }
@@ -201,7 +201,7 @@ export function buildForm(schema, value) {
   const controls = {};
   /** @type {Record<string, unknown>} */
   const defaults = {};
-  const properties = Object.entries(schema.properties);
+  const properties = Object.entries(schema.properties ?? {});
   properties.sort(([, one], [, other]) => Number("x-last" in one) - Number("x-last" in other));
   for (const [name, property] of properties) {
     defaults[name] = property.default;

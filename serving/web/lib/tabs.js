@@ -33,8 +33,8 @@ export function createTabs(title, base, contents, onSwitch, signal) {
     if (target === undefined || event.altKey || event.metaKey) return; // With those, an arrow means Back or Forward.
     event.preventDefault();
     const tab = tabs.at(target % tabs.length);
-    tab.focus();
-    tab.click();
+    tab?.focus();
+    tab?.click();
   };
   /** @param {Event} event */
   const stayInView = (event) => {

@@ -1,13 +1,13 @@
 // Shared widgets, built from native HTML so that keyboards and screen readers work.
 
 import { Problem } from "./api.js";
-import { fill, findAll, h, randomId } from "./dom.js";
+import { fill, findAll, findOne, h, randomId } from "./dom.js";
 import { showInvalidFields, showProblem } from "./field-errors.js";
 
 /** @param {string} text @param {string} tone */
 export function toast(text, tone = "") {
   const note = h("p", { class: tone, onanimationend: () => note.remove() }, text);
-  fill(document.getElementById("toast"), note);
+  fill(findOne(document, "#toast"), note);
 }
 
 /**
@@ -81,7 +81,7 @@ export const section = (title, lead, ...children) => h("section", h("h2", title)
 
 /**
  * `choices`: [value, label] pairs.
- * @param {string} name @param {(string | number | boolean)[][]} choices @param {Attributes} attributes
+ * @param {string} name @param {Maybe<string | number | boolean>[][]} choices @param {Attributes} attributes
  */
 export const select = (name, choices, { chosen, ...attributes } = {}) =>
   h(
@@ -145,7 +145,7 @@ export function openDialog(title, ...children) {
     h("header", h("h2", { id }, title), closeButton),
     children,
   );
-  document.querySelector("main").append(element);
+  findOne(document, "main").append(element);
   element.showModal();
   findAll(element, "input, textarea, select")[0]?.focus();
   return element;
@@ -167,7 +167,7 @@ export function openFormDialog(title, action, ...children) {
 
 /**
  * Show an erasure's receipt, if there is one.
- * @param {Api.ErasureReceipt} receipt
+ * @param {Maybe<Api.ErasureReceipt>} receipt
  */
 export function showErasureResult(receipt) {
   if (receipt?.remains.length)

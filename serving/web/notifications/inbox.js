@@ -67,7 +67,7 @@ const renderLine = (line) => h("p", { dir: "auto" }, line);
  * @param {Session} me @param {Api.NotificationOut} notification
  */
 async function markFollowed(me, { kind, link, project, room_id }) {
-  if (link !== path`#/projects/${project}`) return;
+  if (!project || link !== path`#/projects/${project}`) return;
   await markRead(me, room_id ? { room_id, kind } : { project, kind });
   dispatchEvent(new Event("messages-read"));
 }
@@ -88,7 +88,7 @@ const renderNotification = ({ heading, title, text, link, created_at, read, proj
       ),
       !read && tag("New", "chosen"),
     ),
-    task && actions(h("a.button", { href: path`#/ask/${project}/${task}` }, "Change this")),
+    project && task && actions(h("a.button", { href: path`#/ask/${project}/${task}` }, "Change this")),
   );
 
 /**
@@ -97,18 +97,19 @@ const renderNotification = ({ heading, title, text, link, created_at, read, proj
  */
 async function loadProposed(me, notifications) {
   /** @param {string} wanted */
-  const listRooms = (wanted) => notifications.filter(({ kind }) => kind === wanted).map(({ room_id }) => room_id);
+  const listRooms = (wanted) =>
+    notifications.filter(({ kind }) => kind === wanted).flatMap(({ room_id }) => room_id ?? []);
   const ids = [...new Set(listRooms("proposed"))].filter((id) => !listRooms("decided").includes(id));
   const person = me.owner ? me.uid : null;
   // One that cannot be loaded stays in the list of notifications.
   const loads = await Promise.allSettled(ids.map((id) => get("/rooms/{id}/details", { id, person })));
   const rooms = loads.flatMap((load) => (load.status === "fulfilled" ? [load.value] : []));
-  return rooms.filter((room) => mayAnswer(room) && isAwaited(room.debate.you));
+  return rooms.filter(mayAnswer).filter((room) => isAwaited(room.debate.you));
 }
 
 /**
  * A proposal in full, so that the reader can answer without opening its room.
- * @param {Session} me @param {Api.RoomState} room
+ * @param {Session} me @param {Api.RoomState & { debate: Answerable }} room
  */
 function renderProposed(me, room) {
   const { room_id, title, debate } = room;
@@ -158,7 +159,7 @@ export async function inboxView({ me }) {
   /** @type {Api.Question[]} */
   let questions = [];
   let offset = 0;
-  /** A proposal stands for its room's other requests to answer. @param {string} room @param {string} kind */
+  /** A proposal stands for its room's other requests to answer. @param {string | null} room @param {string} kind */
   const isCovered = (room, kind) => REQUESTS.includes(kind) && proposed.some(({ room_id }) => room_id === room);
   /** @param {Api.Question} question */
   const render = (question) => renderQuestion(question, () => navigate());

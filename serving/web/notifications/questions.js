@@ -62,11 +62,13 @@ export function renderQuestion(question, onAnswered, room) {
   return element;
 }
 
-/** The time and details of the poll's option that a question is about. @param {Room} room @param {string} id */
+/** The time and details of the poll's option that a question is about. @param {Room} room @param {Maybe<string>} id */
 function describeAsked({ poll, config }, id) {
   const listed = poll?.lists.find(({ rows }) => rows.some(({ option }) => option.id === id));
   const row = listed?.rows.find(({ option }) => option.id === id);
-  return row && describeOption(row, { ...listed, kind: "choice", rows: [row] }, config.question.timezone).at(-1);
+  return (
+    listed && row && describeOption(row, { ...listed, kind: "choice", rows: [row] }, config.question.timezone).at(-1)
+  );
 }
 
 /**
@@ -105,7 +107,7 @@ function renderPrivateQuestion({ text, sentence, answers }, send) {
 function renderAnswers(question, send, room) {
   const limitsForm = room ? path`#/limits/${room.room_id}` : "#/limits";
   const addLimit = question.kind === "limits" && h("a.button", { href: limitsForm }, "Add a limit");
-  const toBallot = path`#/rooms/${question.room}`;
+  const toBallot = path`#/rooms/${question.room ?? ""}`;
   const openBallot = question.kind === "ballot" && h("a.button.primary", { href: toBallot }, "Mark my ballot");
   return [
     question.text.split("\n").map((line) => h("p", line)),

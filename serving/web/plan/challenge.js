@@ -8,7 +8,7 @@ import { linkRoom } from "./lines.js";
 
 /**
  * That a decision is being challenged, or else that the reader can challenge it.
- * @param {{ project: string, room_id: string, may_challenge?: boolean, challenged_in?: string }} decision
+ * @param {{ project: string, room_id: string, may_challenge?: boolean, challenged_in?: string | null }} decision
  * @param {string} person The reader.
  */
 export function renderChallenge(decision, person) {

@@ -100,7 +100,7 @@ function openCallOff({ id: line, text, coming_days }, { project: id, reload }) {
 /** Ended lines and past meetings, the latest first. @param {Api.PlanDecision[]} history @param {Reading} reading */
 export function renderHistory(history, reading) {
   const lines = history.flatMap(({ lines }) => lines).filter(({ state }) => state !== "done");
-  lines.sort((one, other) => Date.parse(other.left_at) - Date.parse(one.left_at));
+  lines.sort((one, other) => Date.parse(other.left_at ?? "") - Date.parse(one.left_at ?? ""));
   const rows = lines.map((line) => renderFormerLine(line, reading));
   return (
     rows.length > 0 &&
@@ -115,15 +115,17 @@ export function renderHistory(history, reading) {
 
 /** @param {Api.ShownLine} line @param {Reading} reading */
 function renderFormerLine({ text, room_id, state, left_at, ended_by }, { decisions }) {
-  const day = formatDate(left_at);
+  const day = left_at && formatDate(left_at);
+  const decision = decisions.get(room_id);
   const describeEnd = () => {
     if (state === "past") return `over since ${day}`;
     if (!ended_by) return `called off on ${day}`;
-    return [`ended on ${day} by `, decisions.has(ended_by) ? nameDecision(decisions.get(ended_by)) : "a later room"];
+    const later = decisions.get(ended_by);
+    return [`ended on ${day} by `, later ? nameDecision(later) : "a later room"];
   };
   return h(
     "li.former",
     h("p", { dir: "auto" }, state === "ended" ? h("del", text) : text),
-    h("small", "Decided in ", nameDecision(decisions.get(room_id)), ", ", describeEnd()),
+    h("small", decision && ["Decided in ", nameDecision(decision), ", "], describeEnd()),
   );
 }

@@ -26,7 +26,7 @@ export function createFilter(label, oninput) {
  * @returns {Api.PlanOut}
  */
 export function narrowPlan(plan, query) {
-  /** @param {string[]} texts */
+  /** @param {Maybe<string>[]} texts */
   const matches = (...texts) => query.split(/\s+/).every((word) => texts.join(" ").toLowerCase().includes(word));
   const tasks = new Map(plan.tasks.map(({ id, label, owner_name }) => [id, `${label} ${owner_name ?? ""}`]));
   /** @param {Api.PlanDecision} decision */

@@ -67,7 +67,7 @@ export function createPlan(me, id, reload) {
     const as_of = wanted && findInstant(wanted, "23:59", getViewerZone());
     const plan = wanted && (await get("/projects/{id}/plan", { id, as_of }));
     if (wanted !== day.value) return;
-    earlier = wanted ? { day: wanted, as_of, plan } : undefined;
+    earlier = plan ? { day: wanted, as_of, plan } : undefined;
     show();
     notice.scrollIntoView({ block: "center" });
   };

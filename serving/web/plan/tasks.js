@@ -74,7 +74,7 @@ function renderTask(task, reading) {
     task.repeats,
     due && !is_overdue && `${is_turn_done && !is_done ? "done for now, next" : "due"} ${formatShortDay(due)}`,
   );
-  const lateness = is_overdue && [" · ", h("b.overdue", `was due ${formatShortDay(due)}`)];
+  const lateness = due && is_overdue && [" · ", h("b.overdue", `was due ${formatShortDay(due)}`)];
   const summary = [h(is_done ? "s" : "span", label), h("small", facts, lateness)];
   return h(
     "li",

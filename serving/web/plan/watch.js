@@ -40,6 +40,7 @@ export async function createWatch(me, id) {
 /** @param {Session} me @param {Api.RecommendationsOut} notice @param {Action} reload */
 function renderNotice(me, notice, reload) {
   const { id, recommended, summary, recommendations, group_question: draft } = notice;
+  if (!draft || !recommended) return null;
   /** @param {Api.ChoiceIn} body */
   const choose = (body) => post("/recommendations/{id}/choice", { id, body });
   const open = () => openDraft(me, draft, () => choose({ option: recommended }).then(reload));
@@ -61,6 +62,7 @@ function renderNotice(me, notice, reload) {
 
 /** @param {Session} me @param {Api.GroupQuestion} draft @param {Action} onSent */
 async function openDraft(me, { project, question, is_post, ends }, onSent) {
+  if (!project) return;
   const lines = createLineChoice(is_post ? undefined : await get("/projects/{id}/plan", { id: project }), ends);
   const headers = { "idempotency-key": randomId() }; // A retry sends nothing twice.
   /** Return the address that shows it. @param {string} text */

@@ -35,7 +35,7 @@ const LISTS = {
 
 /**
  * An entry's wording with the choice of its audience, which is saved at once. `reload` then shows what is stored.
- * @param {Session} me @param {Api.Source} wording @param {string} audience @param {Action} reload
+ * @param {Session} me @param {Pick<Api.Source, "id" | "text">} wording @param {string} audience @param {Action} reload
  */
 export function renderWording(me, { id, text }, audience, reload) {
   let stored = audience;
@@ -74,7 +74,7 @@ const listKept = (entries) =>
  */
 export function createWordings(me, audience, reload) {
   const [title, explanation, searchLabel] = LISTS[audience];
-  /** @param {{ heading: string, text: string, wording: Api.Source }} row */
+  /** @param {{ heading: string, text: string, wording: Pick<Api.Source, "id" | "text"> }} row */
   const renderRow = ({ wording }) => h("li", renderWording(me, wording, audience, reload));
   const list = createGroupedList(searchLabel, renderRow);
   const summary = h("summary");
@@ -89,8 +89,10 @@ export function createWordings(me, audience, reload) {
     const { entries, categories } = profile;
     const wordings = audience === "self" ? listKept(entries) : profile[audience];
     const byId = new Map(entries.map((entry) => [entry.id, entry]));
-    const rows = wordings.map((wording) => {
-      const { hard, category } = byId.get(wording.id);
+    const rows = wordings.flatMap((wording) => {
+      const entry = byId.get(wording.id);
+      if (!entry) return [];
+      const { hard, category } = entry;
       const heading = hard ? HARD_LIMITS : categories[category];
       return { wording, heading, text: `${categories[category]} ${wording.text}` };
     });

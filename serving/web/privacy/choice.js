@@ -31,16 +31,17 @@ const MODES = {
  * The form. Nothing is saved until it is submitted.
  * @param {Session} me @param {Place} place @param {string} label @param {Action} onSaved
  */
-async function renderChoice(me, { id, room }, label, onSaved) {
+async function renderChoice(me, { id, room = "" }, label, onSaved) {
   const address = { uid: me.uid, id };
   const [{ mode, has_chosen }, releases, server] = await Promise.all([
     get("/people/{uid}/projects/{id}/disclosure", address),
-    loadReleases(me, room, id),
+    loadReleases(me, room || undefined, id),
     get("/server"),
   ]);
   // Whoever chooses for the first time finds what they told their twin ticked. A guest's already is.
   const offersTold = !has_chosen && !room;
-  if (offersTold) releases.find(({ source }) => source === TOLD).released_to = [id];
+  const told = releases.find(({ source }) => source === TOLD);
+  if (offersTold && told) told.released_to = [id];
   const sources = createReleases(me, releases, [{ id, title: `Allow in this ${room ? "room" : "project"}` }]);
   const list = h(
     ".stack",
@@ -99,7 +100,7 @@ async function renderChoice(me, { id, room }, label, onSaved) {
 
 /**
  * Whether the twin could say something in a project, and its person has not been asked whether it may.
- * @param {{ uid?: string }} me @param {string} id
+ * @param {{ uid: string }} me @param {string} id
  */
 async function needsConsent(me, id) {
   const [{ has_chosen }, releases] = await Promise.all([
@@ -111,7 +112,7 @@ async function needsConsent(me, id) {
 
 /**
  * Return the address that follows joining or creating a project.
- * @param {{ uid?: string }} me @param {string} id
+ * @param {{ uid: string }} me @param {string} id
  */
 export const finishJoining = async (me, id) =>
   (await needsConsent(me, id)) ? path`#/sharing/${id}` : path`#/projects/${id}`;
@@ -126,7 +127,7 @@ export async function sharingView(context) {
 export async function roomSharingView(context) {
   const { me, id: room } = context;
   const { config, you } = await get("/rooms/{id}/details", { id: room, person: me.owner ? me.uid : null });
-  const place = { id: config.question.project, title: "this project", room: you.is_guest ? room : null };
+  const place = { id: config.question.project, title: "this project", room: you.is_guest ? room : undefined };
   return renderStep(context, place, path`#/rooms/${room}`);
 }
 

@@ -65,6 +65,11 @@ function renderLines(title, lines) {
   const items = lines.map((line) => h("li", { dir: "auto" }, line));
   return (
     items.length > 0 &&
-    h("div", { role: "group", "aria-label": title }, h("small", title), fold(items, VISIBLE_LINES, null, "ul.quoted"))
+    h(
+      "div",
+      { role: "group", "aria-label": title },
+      h("small", title),
+      fold(items, VISIBLE_LINES, undefined, "ul.quoted"),
+    )
   );
 }

@@ -1,7 +1,7 @@
 // Releases: where a twin may speak from each of its person's sources.
 
 import { get, patch } from "../lib/api.js";
-import { fill, h } from "../lib/dom.js";
+import { fill, findOne, h } from "../lib/dom.js";
 import { formatNumber } from "../lib/format.js";
 import { actions, checkbox, fold, form, openDialog, quietButton, submitButton, tag, toast } from "../lib/widgets.js";
 
@@ -29,7 +29,7 @@ export const renderEffect = (listeners = `the project’s ${LISTENERS}`) =>
 
 /**
  * Load all sources, as they stand in the person's projects or in one `room`. Examples are for the `project`, if given.
- * @param {{ uid?: string }} me @param {string} [room] @param {string} [project]
+ * @param {{ uid: string }} me @param {string} [room] @param {string} [project]
  */
 export async function loadReleases({ uid }, room, project) {
   /** @type {Api.SourceRelease[]} */
@@ -53,7 +53,7 @@ export async function saveReleases(me, changes) {
 
 /**
  * A source's name, the first things that could be said from it or all on request, and the `choices` about it.
- * @param {{ uid?: string }} me @param {Api.SourceRelease} release @param {Child} choices
+ * @param {{ uid: string }} me @param {Api.SourceRelease} release @param {Child} choices
  */
 export function renderSource({ uid }, { source, name, entries, examples }, choices) {
   /** @param {string} example */
@@ -76,7 +76,7 @@ export function renderSource({ uid }, { source, name, entries, examples }, choic
 
 /**
  * Sources with one box for each project. Return the `element`, and `listChanges()` for what the person has changed.
- * @param {{ uid?: string }} me @param {Api.SourceRelease[]} releases @param {Project[]} projects
+ * @param {{ uid: string }} me @param {Api.SourceRelease[]} releases @param {Project[]} projects
  */
 export function createReleases(me, releases, projects) {
   /** @type {Map<HTMLElement, Change>} */
@@ -92,7 +92,7 @@ export function createReleases(me, releases, projects) {
     };
     const label = h("span", title, wasPartial && h("small", "So far only in part"));
     const box = checkbox(label, { checked: wasReleased, onchange });
-    box.querySelector("input").indeterminate = wasPartial;
+    findOne(box, "input").indeterminate = wasPartial;
     return box;
   };
   const sources = releases.map((release) =>
@@ -152,7 +152,7 @@ export async function openReleases(me, reload, only) {
  * @param {Api.Question} question @param {Action} onAnswered
  */
 export function renderReleaseQuestion({ id, person: uid }, onAnswered) {
-  const source = id.split(":").at(-1);
+  const source = id.slice(id.lastIndexOf(":") + 1);
   const body = h("div");
   Promise.all([loadReleases({ uid }), get("/people/{uid}/projects", { uid })]).then(([releases, memberships]) => {
     const { element, listChanges } = createReleases(

@@ -29,7 +29,8 @@ const UNITS = {
  * @param {Save} save @param {Partial<Api.ProjectNote>} note
  */
 function editBudget(save, { id, value } = {}) {
-  const { amount, currency, per = "group" } = value?.limit ?? {};
+  const { amount, currency } = value?.limit ?? {};
+  const per = value?.limit.per ?? "group";
   const topic = input("topic", { value: value?.topic, maxlength: 300, placeholder: "Everything" });
   const fields = [
     field("At most", input("amount", { value: amount, type: "number", min: 0, step: "any", required: true })),

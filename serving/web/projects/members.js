@@ -28,7 +28,8 @@ export function renderMembers(me, project, load) {
     ".card.stack",
     h("h2.kicker", "Members"),
     renderPeople(Object.values(names)),
-    h("small", owner === me.uid ? "You own this project." : `${names[owner]} owns this project, and invites people.`),
+    owner &&
+      h("small", owner === me.uid ? "You own this project." : `${names[owner]} owns this project, and invites people.`),
     invited.length > 0 && h("small", `Invited: ${formatNames(invited)}`),
     Object.keys(guests).length > 0 && [
       h("h2.kicker", "Guests"),

@@ -2,7 +2,7 @@
 
 import { createConversation, hideButton, textBox, withdrawButton } from "../conversation/conversation.js";
 import { del, get, path, post, streamEvents } from "../lib/api.js";
-import { h, navigate, randomId, sleep } from "../lib/dom.js";
+import { findOne, h, navigate, randomId, sleep } from "../lib/dom.js";
 import { button, field, openFormDialog, quietButton, submitButton } from "../lib/widgets.js";
 
 const RECONNECT_MS = 2000;
@@ -43,8 +43,8 @@ export async function createMessages({ me, id, signal }, members, isOwner) {
     post: (body) => post("/projects/{id}/messages", { id, body: { ...body, person: me.uid } }).then(showOwn),
     renderActions: (message) => [
       message.is_yours ? renderOwnActions(message) : isOwner && renderHiding(message),
-      quietButton("Put to a vote", () => raiseQuestion(id, message, known.get(message.replies_to))),
-      known.get(message.id).rooms.map((room) => h("a.button.quiet", { href: path`#/rooms/${room}` }, "Open the room")),
+      quietButton("Put to a vote", () => raiseQuestion(id, message, known.get(message.replies_to ?? ""))),
+      known.get(message.id)?.rooms.map((room) => h("a.button.quiet", { href: path`#/rooms/${room}` }, "Open the room")),
     ],
   });
   const earlier = quietButton("Earlier messages", async () => {
@@ -59,7 +59,7 @@ export async function createMessages({ me, id, signal }, members, isOwner) {
   };
   const write = () => {
     begin();
-    composer.querySelector("textarea").focus();
+    findOne(composer, "textarea").focus();
   };
   const invitation = h(
     ".empty",

@@ -2,7 +2,7 @@
 
 import { renderInvitationLink } from "../invitations/share.js";
 import { Problem, get, path, poll } from "../lib/api.js";
-import { h, redraw } from "../lib/dom.js";
+import { findOne, h, redraw } from "../lib/dom.js";
 import { formatMoment, joinParts } from "../lib/format.js";
 import { renderFaces, isSample } from "../lib/people.js";
 import { createTabs, createUnreadBadge } from "../lib/tabs.js";
@@ -65,7 +65,7 @@ export async function projectView(context) {
 
     const isReading = tabs.getSelected() === "conversation";
     const hasUnread = news.first_unread !== null;
-    unreadMessages.show(hasUnread && !isReading ? messages.countFrom(news.first_unread) : 0);
+    unreadMessages.show(news.first_unread !== null && !isReading ? messages.countFrom(news.first_unread) : 0);
     if (hasUnread && isReading) {
       await markRead(me, { project: id, kind: "message" });
       dispatchEvent(new Event("messages-read"));
@@ -147,7 +147,7 @@ function renderWaitingRoom({ room_id, title, needs, turnout, closes_at }, twinsA
   const isEarly = twinsAreBusy && needs === "vote";
   const facts = joinParts(
     isEarly && "The twins are still at work",
-    needs === "vote" ? describeTurnout(turnout) : "There is a question for you",
+    needs === "vote" ? turnout && describeTurnout(turnout) : "There is a question for you",
     closes_at && `Closes by ${formatMoment(closes_at)}`.replaceAll(" ", "\u00a0"),
   );
   const about = h("div", h("h3", { dir: "auto" }, title), h("small", facts));
@@ -158,7 +158,7 @@ function renderWaitingRoom({ room_id, title, needs, turnout, closes_at }, twinsA
 /** Return the `element` and `fit(plan)`: it has examples at first, and shrinks once there is a plan. @param {string} project */
 function createAskBox(project) {
   const question = questionField("");
-  const box = question.querySelector("textarea");
+  const box = findOne(question, "textarea");
   /** @param {string} example */
   const tryOut = (example) => {
     box.value = example;
@@ -176,7 +176,7 @@ function createAskBox(project) {
     const hasPlan = decisions.length + history.length > 0;
     examples.hidden = hasPlan || open.length > 0 || isSample(project);
     element.classList.toggle("slim", hasPlan);
-    question.querySelector("span").classList.toggle("visually-hidden", hasPlan);
+    findOne(question, "span").classList.toggle("visually-hidden", hasPlan);
     if (hasPlan) box.placeholder = "What shall we decide?";
   };
   return { element, fit };

@@ -111,7 +111,7 @@ export function editProject(me, { id, title = "", description = "", members = []
     if (wrong)
       throw fieldProblem("invited", `“${wrong}” is not an ID. Send them the link under “Invite people” instead.`);
     // Whoever is left out is removed, so those who have joined since the dialog opened are kept.
-    const current = isNew ? [] : (await get("/projects/{id}", { id })).members;
+    const current = isNew || !id ? [] : (await get("/projects/{id}", { id })).members;
     const unticked = choices.map(({ uid }) => uid).filter((uid) => !data.getAll("member").includes(uid));
     const everybody = [
       ...current.filter((uid) => !unticked.includes(uid)),

@@ -1,7 +1,7 @@
 // The one way to ask on the page: a question, a summary of how it was understood, and then a room.
 
 import { get, patch, path, post, Problem, put } from "../lib/api.js";
-import { fill, h, navigate, randomId } from "../lib/dom.js";
+import { fill, findOne, h, navigate, randomId } from "../lib/dom.js";
 import { slugify } from "../lib/format.js";
 import { formatNames, isSample } from "../lib/people.js";
 import { actions, button, field, form, input, quietButton, submitButton } from "../lib/widgets.js";
@@ -30,7 +30,7 @@ const QUESTION_BOX = {
   maxlength: 2000,
   "data-missing": "Type your question.",
 };
-/** @type {Api.GroupQuestion | undefined} */
+/** @type {Pick<Api.GroupQuestion, "question" | "options"> | undefined} */
 let handedOver;
 
 /** @param {string} text @param {{ required?: boolean, hint?: string }} options */
@@ -170,11 +170,11 @@ export async function askView({ me, id, part }, earlier) {
         ),
       ),
     );
-    view.querySelector("h1").focus();
+    findOne(view, "h1").focus();
   };
   showQuestion(handedOver?.question ?? "");
   if (handedOver?.options.length) showOptions(handedOver.options);
-  if (handedOver?.question) view.querySelector("form").dispatchEvent(new SubmitEvent("submit"));
+  if (handedOver?.question) findOne(view, "form").dispatchEvent(new SubmitEvent("submit"));
   handedOver = undefined;
   return view;
 }
@@ -264,7 +264,7 @@ function renderPreview(
   };
   const edit = button("Edit", () => {
     showFields();
-    fields.querySelector("input").focus();
+    findOne(fields, "input").focus();
   });
   fields.addEventListener("field-error", showFields);
   return form(

@@ -38,9 +38,9 @@ export function createDatePicker(options, { zone, now, period }) {
     show([...rows, added]);
     findAll(list.children[rows.indexOf(added)], "input")[0].focus();
   };
-  /** @param {Row} row @param {Api.OptionRequest} [option] */
+  /** @param {Row | null} row @param {Api.OptionRequest} [option] */
   const remove = (row, option) => {
-    undated.delete(option);
+    if (option) undated.delete(option);
     show(rows.filter((otherRow) => otherRow !== row));
     list.focus();
   };
@@ -101,7 +101,7 @@ function toOption(row, zone) {
   const { option } = row;
   const label = describeSlot(row);
   const [meeting] = option ? getMeetings(option) : [];
-  if (meeting && describeSlot(toSlot(meeting, zone)) === label) return option;
+  if (option && meeting && describeSlot(toSlot(meeting, zone)) === label) return option;
   const meetings = [{ label: meeting?.label ?? label, ...toInterval(row, zone) }];
   return { text: label + (option?.text.slice(getLabel(option).length) ?? ""), facts: { ...option?.facts, meetings } };
 }

@@ -13,7 +13,7 @@ export function createLineChoice(plan, first) {
   const lines = listLines(plan?.decisions ?? []);
   const chosen = new Set(lines.filter(({ id }) => first.includes(id)).map(({ id }) => id));
   const read = () => [...chosen];
-  if (!lines.length) return { element: null, read };
+  if (!plan || !lines.length) return { element: null, read };
 
   const shown = h(".to-change");
   const summary = h("summary");

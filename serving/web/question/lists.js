@@ -9,8 +9,10 @@ import { createDatePicker } from "./dates.js";
 import { createOptionList } from "./options.js";
 import { createTaskList } from "./tasks.js";
 
-/** @typedef {{ question: string, zone: string, now: string, period?: Api.Period }} Setting `zone` is the room's. */
+/** @typedef {{ question: string, zone: string, now: string, period?: Api.Period | null }} Setting `zone` is the room's. */
 /** @typedef {"choice" | "several" | "times" | "yes_no" | "tasks"} Shape */
+
+/** @typedef {Pick<Api.OptionList, "kind" | "name"> & Partial<Api.OptionList>} Listed A new list has only these two. */
 
 const SHAPES = [
   ["choice", "One option"],
@@ -28,12 +30,12 @@ export function createListEditor(understanding, setting) {
   const list = h(".stack.lists");
   /** @type {Set<ReturnType<typeof createBlock>>} */
   const blocks = new Set();
-  /** @param {Api.OptionList} listed */
+  /** @param {Listed} listed */
   const append = (listed) => {
     const block = createBlock(listed, { ...setting, period: understanding.period }, () => {
       blocks.delete(block);
       block.element.remove();
-      findAll(additions, "button").at(-1).focus();
+      findAll(additions, "button").at(-1)?.focus();
     });
     blocks.add(block);
     list.append(block.element);
@@ -59,13 +61,13 @@ export function createListEditor(understanding, setting) {
   return { element, read, isChanged: () => JSON.stringify(read()) !== original };
 }
 
-/** @param {Api.OptionList} listed @returns {Shape} */
+/** @param {Listed} listed @returns {Shape} */
 function findShape(listed) {
   if (isMotion(listed)) return "yes_no";
-  return listed.picks > 1 && listed.kind === "choice" ? "several" : listed.kind;
+  return (listed.picks ?? 1) > 1 && listed.kind === "choice" ? "several" : listed.kind;
 }
 
-/** @param {Api.OptionList} listed @param {Setting} setting @param {Action} remove */
+/** @param {Listed} listed @param {Setting} setting @param {Action} remove */
 function createBlock(listed, setting, remove) {
   const original = findShape(listed);
   const name = input("", { required: true, maxlength: 200, value: listed.name, placeholder: "place" });

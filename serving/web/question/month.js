@@ -35,7 +35,7 @@ export function createMonthGrid({ start, today, isChosen, toggle }) {
   let cursor = start;
 
   const refresh = () => {
-    for (const cell of findAll(grid, "button")) cell.ariaPressed = String(isChosen(cell.dataset.day));
+    for (const cell of findAll(grid, "button")) cell.ariaPressed = String(isChosen(cell.dataset.day ?? ""));
   };
   /** @param {KeyboardEvent} event @param {string} day */
   const moveFocus = (event, day) => {

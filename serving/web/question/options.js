@@ -1,6 +1,6 @@
 // The editor for a list of options, and for the time at which all of them take place.
 
-import { findAll, h } from "../lib/dom.js";
+import { findAll, findOne, h } from "../lib/dom.js";
 import { joinParts } from "../lib/format.js";
 import { actions, checkbox, iconButton, input, quietButton } from "../lib/widgets.js";
 import { describeExtras, describeMeetings, getLabel, getMeetings, shareOneTime } from "../room/marks.js";
@@ -90,7 +90,7 @@ function createRow(option, ownTime, addNext, remove) {
     /** @template T @param {T[]} facts */
     const rename = (facts = []) => facts.map((fact) => ({ ...fact, label: name }));
     const facts = getMeetings(option).length ? { meetings: rename(getMeetings(option)) } : {};
-    if (!stillTrue.querySelector("input").checked) return { text: name, facts };
+    if (!findOne(stillTrue, "input").checked) return { text: name, facts };
     const text = name + option.text.slice(getLabel(option).length);
     return { text, facts: { ...facts, costs: rename(option.facts?.costs) } };
   };

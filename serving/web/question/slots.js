@@ -13,7 +13,7 @@ import { addDays, countDaysBetween, findInstant, readClock } from "../lib/zones.
 const MIDNIGHT = "00:00";
 const USUAL_HOURS = 2; // As for a question that names no end.
 
-/** @param {{ start?: string, end?: string }} interval @param {string} zone @returns {Slot} */
+/** @param {{ start: string, end: string }} interval @param {string} zone @returns {Slot} */
 export function toSlot({ start, end }, zone) {
   const first = readClock(start, zone);
   const last = readClock(end, zone);

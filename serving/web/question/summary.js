@@ -56,10 +56,10 @@ function renderList(listed, zone, visible) {
 
 /** @param {Api.Option[]} options @param {string} zone @param {number} visible */
 function renderTasks(options, zone, visible) {
-  const periods = options.map((option) => option.facts.tasks[0].days).filter(Boolean);
+  const periods = options.flatMap((option) => option.facts.tasks[0].days ?? []);
   const all = periods.flatMap(({ start, end }) => [start, end]).sort();
   const items = options.map((option) => {
-    const [{ hours, days, after }] = option.facts.tasks;
+    const [{ hours, days, after = [] }] = option.facts.tasks;
     const terms = joinParts(
       hours && `${formatNumber(hours)} h`,
       describeMeetings(option, zone),
@@ -68,7 +68,7 @@ function renderTasks(options, zone, visible) {
     );
     return renderItem(getLabel(option), terms);
   });
-  const period = all.length ? formatDays({ start: all.at(0), end: all.at(-1) }) : "";
+  const period = all.length ? formatDays({ start: all[0], end: all[all.length - 1] }) : "";
   return renderPart("Who does what", period, renderItems(items, visible));
 }
 
@@ -78,5 +78,5 @@ function renderTasks(options, zone, visible) {
  */
 function listNotes({ notes, topics, read_by }) {
   const about = formatList(topics.map((topic) => TOPICS[topic])) || "neither food nor a place";
-  return [...notes, read_by !== "model" && `Read as being about ${about}.`].filter(Boolean);
+  return read_by === "model" ? notes : [...notes, `Read as being about ${about}.`];
 }

@@ -7,7 +7,7 @@ import { getLabel } from "../room/marks.js";
 
 /** @param {Api.OptionRequest[]} options Each has one task. @param {string} today */
 export function createTaskList(options, today) {
-  const periods = options.map((option) => option.facts.tasks[0].days).filter(Boolean);
+  const periods = options.flatMap((option) => option.facts?.tasks?.[0].days ?? []);
   const days = periods.flatMap(({ start, end }) => [start, end]).sort();
   const oninput = () => {
     first.required = Boolean(first.value || last.value);
@@ -43,7 +43,7 @@ export function createTaskList(options, today) {
 
 /** @param {Api.OptionRequest} option @param {string[]} allDays Those of all tasks, sorted. @param {Action} remove */
 function createTask(option, allDays, remove) {
-  const task = option.facts?.tasks[0];
+  const task = option.facts?.tasks?.[0];
   const name = input("", { required: true, maxlength: 190, value: getLabel(option) });
   const hours = input("", { type: "number", min: 0.01, max: 10000, step: "any", value: task?.hours });
   const due = input("", { type: "date", value: task?.days?.end !== allDays.at(-1) && task?.days?.end });

@@ -33,7 +33,7 @@ export function createModeSwitch(mode, mayDebate) {
   return { element, setSecret, read: () => mode };
 }
 
-/** @param {number} value */
+/** @param {number | null} value */
 export const expectedField = (value) =>
   field(
     "How many are you? (optional)",
@@ -53,7 +53,7 @@ export function guestsCheckbox(expected) {
   return h(".stack", checkbox("Also invite guests with a link", { name: "guests", onchange }), details);
 }
 
-/** @param {string} [closesAt] */
+/** @param {string | null} [closesAt] */
 export function deadlineField(closesAt) {
   const clock = closesAt && readClock(closesAt, getViewerZone());
   const control = input("closes_at", {

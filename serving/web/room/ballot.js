@@ -89,7 +89,7 @@ export function createBallot(onChange) {
     );
   };
 
-  /** @param {string[][]} entries */
+  /** @param {Maybe<string>[][]} entries */
   const keepFilled = (entries) => Object.fromEntries(entries.filter(([, value]) => value));
   /** What the twin has filled in is accepted, unless the person has marked that row. @returns {Api.VoteIn} */
   const collect = () => {

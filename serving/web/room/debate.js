@@ -61,21 +61,21 @@ export function createDebate(first, onComment) {
     );
 
     const guess = status === "open" && state.you.debate?.guess;
-    redraw(ownGuess, guess, () => guess && renderOwnGuess(state));
+    redraw(ownGuess, guess, () => guess && renderOwnGuess(state, guess));
     const speech = guess && log.querySelector(`#message-${guess.id} .speech`);
     if (speech && ownGuess.parentElement !== speech) speech.append(ownGuess);
 
     const proposal = debate?.proposal;
     const post = conversation.findLast(({ kind, text }) => kind === "proposal" && text === proposal?.headline);
-    const showsChanges = post && !(status === "open" && debate.you?.is_asked_again); // Then the proposal has them.
-    redraw(changes, showsChanges && proposal, () => showsChanges && renderChanges(proposal));
-    if (post) log.querySelector(`#message-${post.id} .speech`).append(changes);
+    const showsChanges = post && !(status === "open" && debate?.you?.is_asked_again); // Then the proposal has them.
+    redraw(changes, showsChanges && proposal, () => showsChanges && proposal && renderChanges(proposal));
+    if (post) log.querySelector(`#message-${post.id} .speech`)?.append(changes);
   };
   return { element, belowMessages, update };
 }
 
 /** Whether the twins are at work on a first proposal. @param {Room} state */
-export const isDebating = (state) => isBusy(state) && Boolean(state.debate) && !state.debate.proposal;
+export const isDebating = (state) => isBusy(state) && state.debate !== null && !state.debate.proposal;
 
 /** @param {string} room @param {Api.PublicMessage} message */
 function renderHiding(room, { id, kind, voice }) {

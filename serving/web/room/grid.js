@@ -5,10 +5,10 @@ import { formatNumber } from "../lib/format.js";
 import { tag } from "../lib/widgets.js";
 import { ANSWERS, describeOption, getLabel, listRows } from "./marks.js";
 
-/** @param {Room} state */
-export function renderGrid(state) {
-  const rows = state.poll.lists.flatMap((listed) => listRows(listed).map((row) => ({ listed, row })));
-  const voters = state.poll.voters.filter((uid) => rows.some(({ row }) => row.marks[uid]));
+/** @param {Room} state @param {NonNullable<Room["poll"]>} poll */
+export function renderGrid(state, poll) {
+  const rows = poll.lists.flatMap((listed) => listRows(listed).map((row) => ({ listed, row })));
+  const voters = poll.voters.filter((uid) => rows.some(({ row }) => row.marks[uid]));
   if (!voters.length) return null;
 
   const hasGaps = rows.some(({ row }) => voters.some((uid) => !row.marks[uid]));
@@ -51,7 +51,7 @@ function describeOutcome(listed, { option, is_picked }, { result, status, name, 
   const adopted = result?.adopted.find((other) => getLabel(other) === getLabel(option));
   if (!adopted) return "";
   const { owner } = adopted.facts.tasks[0];
-  return participants.includes(owner) ? name(owner) : "No owner";
+  return owner && participants.includes(owner) ? name(owner) : "No owner";
 }
 
 /** @param {Api.PollRow} row @param {Api.GridCell["answer"]} value */

@@ -16,7 +16,7 @@ export function createRoomList(me, project) {
   const list = h("ul.rows", { "aria-label": "Every room" });
   /** @param {number} offset @returns {Promise<HTMLElement[]>} */
   const loadRows = async (offset) => {
-    const rooms = await get("/rooms", { project, reader: me.uid, limit: PAGE_SIZE, offset });
+    const rooms = await get("/rooms", { project, reader: me.uid || null, limit: PAGE_SIZE, offset });
     const showMore = async () => more.replaceWith(...(await loadRows(offset + PAGE_SIZE)));
     /** @type {HTMLElement} */
     const more = h("li", quietButton("Show more", showMore));

@@ -1,7 +1,7 @@
 // What an organiser does with a room: confirm, correct, steer, close, reopen, cancel and delete it.
 
 import { del, get, patch, path, post } from "../lib/api.js";
-import { fill, h, navigate } from "../lib/dom.js";
+import { fill, findOne, h, navigate } from "../lib/dom.js";
 import { actions, button, form, openFormDialog, quietButton, section, submitButton, toast } from "../lib/widgets.js";
 import { createListEditor } from "../question/lists.js";
 import { deadlineField, expectedField, readDeadline, readExpected } from "../question/terms.js";
@@ -74,7 +74,7 @@ function openPollDialog({ room_id: id }) {
 function renderDebateControls(state) {
   const isOpen = state.status === "open";
   return [
-    isOpen && state.debate.proposal && button("Debate again", () => requestPass(state)),
+    isOpen && state.debate?.proposal && button("Debate again", () => requestPass(state)),
     (isOpen || state.result?.winner) && button("Follow with a poll", () => followWithPoll(state)),
   ];
 }
@@ -86,7 +86,7 @@ function renderDebateControls(state) {
 export function renderMediation(state) {
   const { status, debate, room_id: id } = state;
   if (status === "closed" && !state.result?.winner) return button("Follow with a poll", () => followWithPoll(state));
-  if (status !== "open") return null;
+  if (status !== "open" || !debate) return null;
   const primary = { class: "primary" };
   const holdPoll = button("Hold a poll", () => (debate.proposal ? followWithPoll(state) : openPollDialog(state)));
   if (state.waiting_for === "llm" || state.waiting_for === "budget") return holdPoll;
@@ -132,7 +132,7 @@ function openCloseDialog(state) {
   const close = () =>
     closeRoom(state, debate ? { proposal: debate.proposal?.id ?? "" } : {}).catch(async (error) => {
       if (error.status === 409) {
-        ({ debate } = await get("/rooms/{id}/details", { id, person: me.owner ? me.uid : null }));
+        ({ debate } = await get("/rooms/{id}/details", { id, person: (me.owner && me.uid) || null }));
         fill(consequence, describeClosing(debate));
       }
       throw error;
@@ -140,7 +140,7 @@ function openCloseDialog(state) {
   openFormDialog("Close the room?", close, consequence, submitButton("Close it now"));
 }
 
-/** @param {Api.PublicDebate} debate That of the room, unless it is a poll. */
+/** @param {Api.PublicDebate | null} debate That of the room, unless it is a poll. */
 function describeClosing(debate) {
   const standIn = "Twins stand in for those who have not answered.";
   const told = "Everybody is told the result, and a chosen time is booked.";
@@ -176,9 +176,9 @@ function openReopenDialog({ room_id, may_manage, config }) {
 function openClosingTermsDialog(state) {
   const expected = expectedField(state.config.expected);
   const deadline = deadlineField(state.closes_at);
-  expected.querySelector("input").required = Boolean(state.config.expected);
+  findOne(expected, "input").required = Boolean(state.config.expected);
   /** @param {HTMLElement} field */
-  const isEdited = (field) => field.querySelector("input").value !== field.querySelector("input").defaultValue;
+  const isEdited = (field) => findOne(field, "input").value !== findOne(field, "input").defaultValue;
   /** @param {Fields} data */
   const save = async (data) => {
     if (isEdited(deadline)) await changeRoom(state, { closes_at: readDeadline(data) });

@@ -8,7 +8,7 @@ import { dropMarkup } from "../lib/markdown.js";
 /** @typedef {Pick<Api.PollRow, "option" | "fact_lines">} Row */
 /** @typedef {Pick<Api.PollList, "name" | "kind"> & { rows: Row[] }} Listed */
 
-/** @type {{ value: Api.BallotRow["answer"], label: string, symbol: string, tone: string }[]} */
+/** @type {{ value: NonNullable<Api.BallotRow["answer"]>, label: string, symbol: string, tone: string }[]} */
 export const ANSWERS = [
   { value: "yes", label: "Yes", symbol: "✓", tone: "good" },
   { value: "if_need_be", label: "If need be", symbol: "(✓)", tone: "fair" },
@@ -67,7 +67,7 @@ export function describeOccasion({ kind, rows }, zone) {
   return isShared ? capitalise(describeMeetings(rows[0].option, zone, rows[0].fact_lines)) : "";
 }
 
-/** @param {{ amount: number | string, currency?: string, per?: string }} price */
+/** @param {{ amount: number | string, currency?: string | null, per?: string | null }} price */
 const describePrice = ({ amount, currency, per }) =>
   [Number(amount), currency, per && `per ${per}`].filter((part) => part != null).join(" ");
 
@@ -100,7 +100,7 @@ export const nameRow = (option, { name }) => (getAnswer(option) === "yes" ? name
 
 /**
  * The answers, as radio buttons.
- * @param {string} name @param {string} [chosen]
+ * @param {string} name @param {Maybe<string>} chosen
  */
 export function renderMarks(name, chosen) {
   /** @param {(typeof ANSWERS)[number]} answer */

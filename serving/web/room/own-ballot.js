@@ -62,7 +62,7 @@ export function createOwnBallot(first) {
     const lacksOpinions = state.closed_by === "twins" && !state.winner;
     askedAgain.hidden = !(isAwaited && state.is_asked_again);
     delegation.hidden = !isAwaited;
-    const { ends: lines = [], ends_heading } = state.poll ?? {};
+    const { ends: lines = [], ends_heading = "" } = state.poll ?? {};
     redraw(ends, [lines, ends_heading], () => renderEnded(ends_heading, lines));
     ballot.show(paper, config.question.timezone);
     fill(progress, renderProgress(response, paper));

@@ -46,7 +46,7 @@ export function createParticipation(showsLink) {
   /** @param {Room} state */
   const update = (state) => {
     const { me, room_id, project, participants, config, status } = state;
-    const mayAct = isActive(state) && me.uid && me.projects.includes(project);
+    const mayAct = isActive(state) && me.uid !== "" && me.projects.includes(project);
     const mayInvite = mayAct && state.may_manage && !config.has_planner && !isSample(state.project);
     const maySit = mayAct && !me.owner && config.open_to_members && !Object.hasOwn(state.names, me.uid);
     invitation.present(mayInvite, status === "open" && showsLink);

@@ -17,6 +17,8 @@ import {
 import { announceChange, isActive } from "./status.js";
 import { renderWithdrawal } from "./withdrawal.js";
 
+/** @typedef {NonNullable<Api.YourPart["debate"]>} OwnPart */
+
 const POSTED = "Everybody in this room sees it with your name.";
 const STATED =
   "Your twin learns from it. Unless you tick “Only to the mediator”, everybody here sees it with your name, and your twin may repeat it in this project.";
@@ -36,8 +38,8 @@ export function createOwnPosition() {
     card.present(Boolean(own) && isActive(state), false);
     if (!own) return;
     redraw(body, [own, status], () => [
-      renderPosition(state),
-      renderNote(state),
+      renderPosition(state, own),
+      renderNote(state, own),
       own.open_note && renderPart("Open note", own.open_note, OPEN, null),
       h("small", h("a", { href: path`#/room-sharing/${room_id}` }, "Choose what your twin may say")),
     ]);
@@ -45,9 +47,8 @@ export function createOwnPosition() {
   return { element: card.element, update };
 }
 
-/** @param {Room} state */
-function renderPosition(state) {
-  const { position, mode } = state.you.debate;
+/** @param {Room} state @param {OwnPart} own */
+function renderPosition(state, { position, mode }) {
   const own = state.status === "open" && button("State my position", () => openPositionDialog(state));
   if (position) return renderPart("Position", position.text, POSTED, [own, renderWithdrawal(state.room_id, position)]);
   const why = mode === "only_vote" ? "Your twin only votes here." : "You have no position here so far.";
@@ -72,9 +73,11 @@ function openPositionDialog(state, guess = "") {
   openFormDialog("Your position", (data) => sendPosition(state, data), fields, submitButton("Send my words"));
 }
 
-/** What only its person sees beneath a guess. "Withdraw" is above it, as on any message. @param {Room} state */
-export function renderOwnGuess(state) {
-  const { text, sure } = state.you.debate.guess;
+/**
+ * What only its person sees beneath a guess. "Withdraw" is above it, as on any message.
+ * @param {Room} state @param {NonNullable<OwnPart["guess"]>} guess
+ */
+export function renderOwnGuess(state, { text, sure }) {
   return [
     actions(
       button("Confirm", () => statePosition(state, { text })),
@@ -124,9 +127,8 @@ function renderPositionFields(box) {
   ];
 }
 
-/** @param {Room} state */
-function renderNote(state) {
-  const { note } = state.you.debate;
+/** @param {Room} state @param {OwnPart} own */
+function renderNote(state, { note }) {
   /** @param {Fields} data */
   const save = async (data) => {
     await put("/rooms/{id}/notes/{uid}", { id: state.room_id, uid: state.me.uid, body: { text: data.get("text") } });

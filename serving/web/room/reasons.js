@@ -27,7 +27,7 @@ export function createWhy() {
     });
     if (state !== current) return;
     redraw(own, verdicts, () => {
-      const known = verdicts.filter(({ rating, status }) => rating !== null || status !== "possible");
+      const known = (verdicts ?? []).filter(({ rating, status }) => rating !== null || status !== "possible");
       const rows = known.map((verdict) => renderVerdict(state, verdict));
       return rows.length ? h("ul.stack", rows) : h("p", "Your twin has no view of these options.");
     });

@@ -22,7 +22,7 @@ const REASONS = ["reasons", "alternatives", "dissent", "notes"]; // The conversa
  */
 export function renderHeadline(state) {
   const { record, for_you, debate } = state;
-  if (debate?.proposal) return renderDebated(state);
+  if (debate?.proposal) return renderDebated(state, { ...debate, proposal: debate.proposal });
   const toChange = state.poll?.ends.map(({ text }) => text) ?? [];
   const time = state.result?.winner && describeMeetings(state.result.winner, state.config.question.timezone);
   return [
@@ -41,13 +41,13 @@ function renderStakes({ status, is_final, result }) {
   return is_final && !result?.winner && result?.outcome !== "failed" && h("p.standing", UNDONE);
 }
 
-/** @param {Room} state */
-function renderDebated(state) {
-  const { proposal, impossible, you } = state.debate;
-  const notice = mayAnswer(state) ? describeStanding(state.debate) : state.debate.notice;
+/** @param {Room} state @param {Proposed} debate */
+function renderDebated(state, debate) {
+  const { proposal, impossible, you } = debate;
+  const notice = mayAnswer(state) ? describeStanding(debate) : debate.notice;
   const isRejected = state.status === "closed" && !state.result?.winner;
   return [
-    h("p.kicker", nameProposal(state)),
+    h("p.kicker", nameProposal(state, debate)),
     renderStakes(state),
     notice && h("p.standing", { class: proposal.is_vetoed || isRejected ? "bad" : "fair" }, notice),
     mayAnswer(state) && renderCautions(state.debate),
@@ -57,16 +57,16 @@ function renderDebated(state) {
   ];
 }
 
-/** @param {Room} state */
-function nameProposal({ status, debate, result }) {
+/** @param {Room} state @param {Proposed} debate */
+function nameProposal({ status, result }, debate) {
   if (status === "closed") return result?.winner ? "Decided" : "Not adopted";
   if (debate.is_under_review) return "A planner’s proposal, under review";
   if (debate.proposal.author === "planner") return "A planner’s proposal";
   return debate.proposal.version > 1 ? "Revised proposal" : "Proposal";
 }
 
-/** How many have agreed to a debate's proposal, and whether that may still change. @param {Room} state */
-function describeAnswers({ status, debate, record, next_pass_at, participants }) {
+/** How many have agreed, and whether that may still change. @param {Room} state @param {Api.PublicDebate} debate */
+function describeAnswers({ status, record, next_pass_at, participants }, debate) {
   if (status !== "open") return record.count.replace(debate.notice, "").trim(); // The notice is shown above.
   const agreed = debate.agreed > 0 && `Agreed so far: ${debate.agreed} of ${participants.length}.`;
   const caution = next_pass_at && "The twins will take another look, so this may change.";
@@ -86,7 +86,7 @@ export function renderOutcome(state) {
     name === "decision" && lines.every((line) => record.headline.toLowerCase().includes(line.toLowerCase()));
   const saveEvent = () => download("/rooms/{id}.ics", { id }, "decision.ics");
   return [
-    debate?.proposal && h("p.count", describeAnswers(state)),
+    debate?.proposal && h("p.count", describeAnswers(state, debate)),
     isBooked && actions(button("Add to my calendar", saveEvent, { class: "primary" })),
     record.sections.filter((section) => OUTCOME.includes(section.name) && !repeatsHeadline(section)).map(renderSection),
     action && h("p", tag(capitalise(action.status), "good"), " ", action.note),

@@ -29,8 +29,8 @@ const VETO_STILL_HOLDS =
   "This has changed since you said “Not possible for me”. Nothing is adopted until you agree or leave it to your twin.";
 export const AGREEMENT_IS_COUNTED = "Everybody in the room sees how many agree.";
 
-/** @type {Partial<Record<Api.OwnAnswer["response"], string>>} */
 const RECEIPTS = {
+  none: "",
   agreed: "You have agreed.",
   objected: "You have objected.",
   delegated: "You have left this to your twin. It abstains if it does not know your view.",
@@ -43,14 +43,17 @@ export const describeSettling = ({ sure }) =>
 /** @type {Map<string, string>} Unsent objections by room. A revision may arrive while somebody is typing. */
 const drafts = new Map();
 
-/** @param {Api.RoomState} state */
-export const mayAnswer = ({ status, debate }) =>
-  status === "open" && Boolean(debate?.proposal && debate.you) && !debate.is_under_review;
+/**
+ * @template {Api.RoomState} State
+ * @param {State} state @returns {state is State & { debate: Answerable }}
+ */
+export const mayAnswer = (state) =>
+  state.status === "open" && Boolean(state.debate?.proposal && state.debate.you && !state.debate.is_under_review);
 
 /** Whether the reader has yet to answer this version. @param {Api.OwnAnswer} own */
 export const isAwaited = ({ response, is_asked_again }) => response === "none" || is_asked_again;
 
-/** Why the mediator has not read the reader's words. @param {Api.OwnAnswer} [own] */
+/** Why the mediator has not read the reader's words. @param {Maybe<Api.OwnAnswer>} own */
 export const renderOwnNotice = (own) =>
   own?.notice && h("p.standing.fair.own-notice", { role: "status" }, own.notice, " ", tag("Not shown to the group"));
 
@@ -59,7 +62,7 @@ export const describeStanding = ({ notice, you }) => (you?.has_vetoed && you.is_
 
 /**
  * What the reader should know before the proposal: what their twin has against it, and what changed since they answered.
- * @param {Api.PublicDebate} debate
+ * @param {Answerable} debate
  */
 export function renderCautions({ proposal, you }) {
   const caution = you.has_vetoed ? VETO_STILL_HOLDS : (STILL_COUNTS[you.response] ?? ASKED_AGAIN);
@@ -68,7 +71,7 @@ export function renderCautions({ proposal, you }) {
 
 /**
  * It follows the whole proposal, so that nobody agrees to a part that they have not had on their screen.
- * @param {Api.RoomState} state @param {string} uid The reader's. @param {Action} reload
+ * @param {Api.RoomState & { debate: Answerable }} state @param {string} uid The reader's. @param {Action} reload
  */
 export function renderResponse({ room_id: id, debate: { proposal, you }, conversation }, uid, reload) {
   const agree = async () => {

@@ -15,8 +15,9 @@ const POLL_MS = 3000; // The event stream ends whenever all input is counted.
 /** @param {ViewContext} context */
 export async function roomView({ me, id, signal }) {
   const view = h(".room");
-  let state = await loadState(me, id, null).catch((error) => (error.status === 403 ? null : Promise.reject(error)));
-  if (!state) return renderNoAccess();
+  const first = await loadState(me, id).catch((error) => (error.status === 403 ? null : Promise.reject(error)));
+  if (!first) return renderNoAccess();
+  let state = first;
   /** @type {AbortController} */
   let following;
   const refresh = async () => {
@@ -56,11 +57,11 @@ const renderNoAccess = () => [
 
 /**
  * Return the state as a `Room`, or `before` if nothing changed.
- * @param {Session} me @param {string} id @param {Room} before
+ * @param {Session} me @param {string} id @param {Room} [before]
  * @returns {Promise<Room>}
  */
 async function loadState(me, id, before) {
-  const person = me.owner ? me.uid : null;
+  const person = (me.owner && me.uid) || null;
   const state = await get("/rooms/{id}/details", { id, person });
   const fingerprint = JSON.stringify(state);
   if (fingerprint === before?.fingerprint) return before;

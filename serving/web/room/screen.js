@@ -163,12 +163,12 @@ function createSharedParts(remove) {
     redraw(parts.draft, [status, understanding], () => status === "draft" && renderDraft(state));
     redraw(parts.ended, state.ended, () => state.ended.length > 0 && renderEndedSince(state));
     redraw(parts.headline, [record, result, state.for_you, debate], () => renderHeadline(state));
-    const answer = mayAnswer(state) && [debate.proposal.id, debate.you];
+    const answer = mayAnswer(state) && [state.debate.proposal.id, state.debate.you];
     redraw(
       parts.response,
       [answer, state.may_reopen, state.may_challenge, state.challenged_in, debate?.you?.notice],
       () => [
-        answer && renderResponse(state, state.me.uid, announceChange),
+        mayAnswer(state) && renderResponse(state, state.me.uid, announceChange),
         renderLateAgreement(state, announceChange),
         renderChallenge(state, state.me.uid),
         renderOwnNotice(debate?.you),
@@ -178,7 +178,7 @@ function createSharedParts(remove) {
     redraw(parts.outcome, [record, result, debate, progress], () => renderOutcome(state));
     const maySpeak = status === "open" && Boolean(debate?.you) && !state.is_guest;
     redraw(parts.choice, maySpeak, () => maySpeak && renderRoomChoiceOffer(state));
-    redraw(parts.grid, [poll, status, result], () => poll && renderGrid(state));
+    redraw(parts.grid, [poll, status, result], () => poll && renderGrid(state, poll));
     const terms = [status, state.may_reopen, state.closes_at, state.config, state.voted.length > 0];
     redraw(parts.controls, [terms, understanding, state.turnout, debate], () => renderControls(state));
     redraw(parts.cost, state.cost, () => {
@@ -233,7 +233,7 @@ function createPrivateParts() {
 
 /** @param {Room} state */
 function renderOwnerSwitcher({ me, isParticipant, participants }) {
-  if (!me.owner || isParticipant) return null;
+  if (!me.owner || !me.people || isParticipant) return null;
   const people = me.people.filter(({ uid }) => participants.includes(uid));
   return h("section.actions", renderPersonSwitcher("To vote, continue as", people));
 }

@@ -6,7 +6,7 @@ import { tag } from "../lib/widgets.js";
 
 /** @type {Record<Api.RoomState["status"], TagStyle>} */
 const STATUSES = { draft: ["Draft"], open: ["Open", "chosen"], closed: ["Closed"], cancelled: ["Cancelled", "bad"] };
-/** @type {Record<Room["closed_by"], string>} */
+/** @type {Record<NonNullable<Room["closed_by"]>, string>} */
 const CLOSE_REASONS = {
   twins: "when the twins had finished",
   answered: "when the answers were in",
@@ -34,8 +34,8 @@ export const statusTag = ({ status }) => tag(...STATUSES[status]);
 export function renderStatus(state) {
   const { status, config, closes_at, closed_by } = state;
   const facts = joinParts(
-    status === "closed" && CLOSE_REASONS[closed_by],
-    Object.hasOwn(state.names, config.opened_by) && `Asked by ${state.names[config.opened_by]}`,
+    status === "closed" && closed_by && CLOSE_REASONS[closed_by],
+    config.opened_by && Object.hasOwn(state.names, config.opened_by) && `Asked by ${state.names[config.opened_by]}`,
     config.is_secret && "Secret votes",
     status === "open" && closes_at && `Closes by ${formatMoment(closes_at)}`.replaceAll(" ", "\u00a0"),
   );

@@ -40,7 +40,7 @@ function renderOffer(entries) {
   return h(
     "fieldset",
     h("legend", "Your twin used these, and could say them again"),
-    fold(wordings, VISIBLE_ENTRIES, null, "ul.quoted"),
+    fold(wordings, VISIBLE_ENTRIES, undefined, "ul.quoted"),
     checkbox("Keep these back", { name: "keep_back" }),
     h("small", KEPT_BACK),
   );

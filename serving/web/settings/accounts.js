@@ -82,7 +82,7 @@ function renderPolicy(policy) {
 /** @param {Api.Account} account @param {Map<string, string>} names @param {Session} me @param {Action} reload */
 function renderAccount(account, names, me, reload) {
   const { uid, name, invited_by, stored_bytes } = account;
-  const inviter = names.get(invited_by) ?? invited_by;
+  const inviter = invited_by && (names.get(invited_by) ?? invited_by);
   const megabytes = Math.round(stored_bytes / 2 ** 20);
   const facts = [uid, `${megabytes || "under 1"} MB`, inviter && `invited by ${inviter}`];
   return h(

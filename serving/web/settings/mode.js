@@ -2,7 +2,7 @@
 // Everybody sees it while the LLM holds work up. Only the operator is warned about the monthly cap.
 
 import { get, poll } from "../lib/api.js";
-import { h, redraw } from "../lib/dom.js";
+import { findOne, h, redraw } from "../lib/dom.js";
 
 let isAlwaysShown = false;
 let isOperator = false;
@@ -39,7 +39,7 @@ export const renderLlmStep = (me, { model }) =>
   );
 
 export async function refreshMode() {
-  const line = document.getElementById("mode");
+  const line = findOne(document, "#mode");
   const server = await get("/server");
   const trouble = describeTrouble(server);
   const summary = trouble ?? summarise(server);
@@ -57,8 +57,8 @@ export async function refreshMode() {
  */
 export function watchMode(me, view, signal) {
   isOperator = me.owner || me.operator;
-  isAlwaysShown = isOperator || (me.uid && view === "chat");
-  document.getElementById("mode").hidden = !isAlwaysShown;
+  isAlwaysShown = isOperator || (me.uid !== "" && view === "chat");
+  findOne(document, "#mode").hidden = !isAlwaysShown;
   if (!isAlwaysShown && !me.uid) return;
   refreshMode();
   poll(refreshMode, () => 30, signal);

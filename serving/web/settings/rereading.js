@@ -14,7 +14,7 @@ export async function renderRereading(me, signal) {
   const card = h(".card.stack");
   /** @param {Api.RereadingIn} body */
   const change = (body) => put("/people/{uid}/rereading", { uid: me.uid, body }).then(load);
-  /** @type {Api.RereadingOut} */
+  /** @type {Api.RereadingOut | null} */
   let state;
   let wasShown = false;
   const load = async () => {
@@ -65,7 +65,7 @@ function renderState({ files, running, estimate }, change) {
 
 /**
  * The tokens that a room or an import has used, with their price if it is known.
- * @param {Api.PricedCost} cost
+ * @param {Api.PricedCost | null} cost
  */
 export function renderUsage(cost) {
   if (!cost?.calls) return null;

@@ -21,6 +21,7 @@ const CHECKS = {
 /** @type {Record<string, TagStyle>} */
 const STATUSES = { ok: ["passed", "good"], weak: ["weak", "fair"], failed: ["failed", "bad"] };
 
+/** @typedef {{ base_url?: string | null, name?: string | null, has_key?: boolean }} Connection */
 /** @typedef {(candidate?: Api.LlmIn) => Promise<Api.FindingOut>} TestModel Shows the findings, and returns the overall one. */
 
 /** @param {ViewContext} context */
@@ -57,7 +58,7 @@ export async function settingsView({ me, signal }) {
     /** @type {Api.FindingOut[]} */
     const findings = await post("/settings/llm/checks", { body: { candidate } }).finally(() => fill(results));
     fill(results, renderFindings(findings));
-    return findings.at(-1);
+    return findings[findings.length - 1];
   };
   await load();
   return [
@@ -112,7 +113,7 @@ function renderForm(llm, onSaved, test) {
     name: input("name", { required: true, autocapitalize: "none" }),
     api_key: input("api_key", { type: "password", autocomplete: "new-password" }),
   };
-  /** @param {Partial<Api.LlmIn & Api.LlmOut>} values */
+  /** @param {Connection} values */
   const show = ({ base_url, name, has_key }) => {
     fields.base_url.value = base_url ?? "";
     fields.name.value = name ?? "";
@@ -133,7 +134,7 @@ function renderForm(llm, onSaved, test) {
     else if (overall.name !== "model, connection")
       openFormDialog("Connect this model anyway?", connect, h("p", overall.detail), submitButton("Connect anyway"));
   };
-  /** @param {Partial<Api.LlmIn>} values */
+  /** @param {Connection} values */
   const identify = ({ base_url, name }) => base_url ?? name?.split(":")[0];
   const providers = Object.keys(presets);
   const initial = llm.name ? llm : presets.OpenAI;
@@ -166,7 +167,7 @@ function renderForm(llm, onSaved, test) {
   );
 }
 
-/** @param {Partial<Api.FindingOut>[]} findings */
+/** @param {Api.FindingOut[]} findings */
 const renderFindings = (findings) =>
   h(
     "ul.rows",

@@ -21,7 +21,7 @@ export function describeSureness({ proposals: { least_sure, sure, right } }) {
 /** @param {Session} me @param {Api.ProfileOut} profile @param {boolean} hasLlm */
 export function renderAccuracy(me, { faithfulness, selftest, tendencies, voice }, hasLlm) {
   const { misses, guesses, is_drifting, ratings } = faithfulness;
-  /** @param {string} label @param {number} value @param {(value: number) => string} format */
+  /** @param {string} label @param {number | null} value @param {(value: number) => string} format */
   const row = (label, value, format) => value != null && h("li.spread", h("small", label), format(value));
   /** @param {number} value */
   const outOfFive = (value) => `${formatNumber(value)} of 5`;

@@ -8,7 +8,9 @@ import { actions, button, field, openFormDialog, quietButton, select, submitButt
 import { renderGroupQuestion, renderInquiry, renderOptionCards } from "./cards.js";
 import { renderQuotes } from "./evidence.js";
 
-/** @typedef {Partial<Api.TurnOut & Api.ChatOut>} Answer */
+/** @typedef {Omit<Api.ChatOut, "answer"> & { content: string } | Api.TurnOut & Partial<Pick<Api.ChatOut, "missing_sources">>} Answer */
+
+/** @typedef {Api.ChatIn & { message_id: string }} Sent */
 
 const RESULTS = ["result", "guess"];
 const MAX_UNFOLDED = 240; // characters of a receipt. More would bury the reply.
@@ -28,12 +30,12 @@ export const renderAnswerText = (text) => text && h(".answer-text", renderMarkdo
 
 /**
  * Receipts come first, so that a question of the twin is the last thing to read. A tool's result is part of the answer.
- * @param {Conversation} conversation @param {Api.ChatIn} sent @param {Answer} answer
+ * @param {Conversation} conversation @param {Sent} sent @param {Answer} answer
  */
 export function renderAnswer(conversation, sent, answer) {
   const { content, cards, links, group_question, missing_sources = [] } = answer;
   const receipts = answer.receipts.filter(({ kind }) => !RESULTS.includes(kind));
-  const isInquiry = group_question?.readers?.length > 0; // Its card says what its result does.
+  const isInquiry = Boolean(group_question?.readers.length); // Its card says what its result does.
   const results = answer.receipts.filter(({ kind }) => RESULTS.includes(kind) && !isInquiry);
   const renderOffer = isInquiry ? renderInquiry : renderGroupQuestion;
   const words = [content, ...results.map(({ text }) => text)].join("\n\n");
@@ -64,7 +66,7 @@ function renderReceipt(kind, text) {
 
 /** @param {Answer} answer */
 const isAcknowledgement = ({ kind, receipts }) =>
-  ["recorded", "command"].includes(kind) || receipts.some((receipt) => receipt.kind === "recorded");
+  ["recorded", "command"].includes(kind ?? "") || receipts.some((receipt) => receipt.kind === "recorded");
 
 /**
  * Leave out of a text what the answer's cards and buttons show.
@@ -85,7 +87,7 @@ const renderPickList = (lines, pick) =>
 
 /**
  * The quotes, without those of the message just above and of rooms that have a link.
- * @param {Session} me @param {Api.ChatIn} sent @param {Answer} answer
+ * @param {Session} me @param {Sent} sent @param {Answer} answer
  */
 function renderEvidence(me, sent, answer) {
   const hasLinks = answer.links.length > 0;

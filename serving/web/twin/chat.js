@@ -2,13 +2,14 @@
 
 import { sendOnEnter } from "../conversation/conversation.js";
 import { Problem, get, path, post, streamEvents } from "../lib/api.js";
-import { fill, h, navigate, randomId } from "../lib/dom.js";
+import { fill, findOne, h, navigate, randomId } from "../lib/dom.js";
 import { renderTypedText } from "../lib/typed-text.js";
 import { actions, avatar, button, form, quietButton } from "../lib/widgets.js";
 import { renderAnswer, renderAnswerText } from "./answer.js";
 import { createScroller } from "./scroller.js";
 import { INTERVIEW, renderTools } from "./tools.js";
 
+/** @import { Sent } from "./answer.js" */
 /** @typedef {(content: Child, isBusy?: boolean) => void} ShowAnswer */
 
 /** Settles once the latest message is stored or has failed. The next one waits for that, so that it cannot overtake. */
@@ -52,7 +53,7 @@ export async function chatView({ me, id, signal }) {
   showHistory(conversation, turns, addMessage);
 
   /** @type {RunTool} */
-  const runTool = (label, name, values = {}) => send(label, name && { name, arguments: values });
+  const runTool = (label, name, values = {}) => send(label, name ? { name, arguments: values } : null);
   const stop = async () => {
     await lastDelivery;
     await post("/twin/{uid}/chat/stop", { uid: me.uid, session_id: conversation.session });
@@ -70,7 +71,7 @@ export async function chatView({ me, id, signal }) {
   if (isInterview && !turns.length) send(INTERVIEW);
   requestAnimationFrame(() => {
     if (turns.length) scroller.jumpToEnd();
-    if (matchMedia("(pointer: fine)").matches) composer.querySelector("textarea").focus({ preventScroll: true });
+    if (matchMedia("(pointer: fine)").matches) findOne(composer, "textarea").focus({ preventScroll: true });
   });
   return h(".columns.chat", element, h("aside.stack", renderSessions(sessions, id)));
 }
@@ -114,7 +115,7 @@ function renderBox(send, stop) {
  */
 function showHistory(conversation, turns, addMessage) {
   for (const { content, tool, message_id } of turns.filter(({ role }) => role === "person")) {
-    const sent = /** @type {Api.ChatIn} */ ({ message: content, tool, message_id });
+    const sent = /** @type {Sent} */ ({ message: content, tool, message_id });
     const answer = turns.find((turn) => turn.role === "twin" && turn.message_id === message_id);
     const show = addMessage(content);
     if (answer) show(renderAnswer(conversation, sent, answer));
@@ -125,7 +126,7 @@ function showHistory(conversation, turns, addMessage) {
 /**
  * Send a message and show its answer. Tokens are provisional: the committed answer replaces them.
  * A retry has the same ID, so it is kept once. Leaving the view cancels nothing.
- * @param {Conversation} conversation @param {Api.ChatIn} sent @param {ShowAnswer} show
+ * @param {Conversation} conversation @param {Sent} sent @param {ShowAnswer} show
  */
 async function streamAnswer(conversation, sent, show) {
   show(renderStep("Waiting for your twin"), true);
@@ -137,7 +138,9 @@ async function streamAnswer(conversation, sent, show) {
   const input = { uid: conversation.me.uid, body: { ...sent, session_id: conversation.session } };
   let text = "";
   try {
-    for await (const { event, data } of streamEvents("post", "/twin/{uid}/chat", input, () => delivery.resolve())) {
+    for await (const { event, data } of streamEvents("post", "/twin/{uid}/chat", input, () =>
+      delivery.resolve(undefined),
+    )) {
       if (event === "error") throw new Problem(data);
       if (event === "done") return show(renderAnswer(conversation, sent, { ...data, content: data.answer }));
       text += data.text;
@@ -145,7 +148,7 @@ async function streamAnswer(conversation, sent, show) {
     }
     throw new Problem({ detail: "The answer was interrupted." });
   } catch (error) {
-    delivery.resolve();
+    delivery.resolve(undefined);
     if (!(error instanceof Problem) || error.status === 401) throw error;
     const retry = button("Try again", () => streamAnswer(conversation, sent, show));
     show([h("p.error", error.message), actions(retry)]);

@@ -21,8 +21,8 @@ import { renderReleaseField } from "../privacy/releases.js";
  */
 export const CONNECTORS = {
   website: { title: "Website", nameLabel: "Address", example: "your own site, with https in front" },
-  ical: { title: "Calendar link", nameLabel: "Name", example: "Work" },
-  caldav: { title: "CalDAV", nameLabel: "Name", example: "Home" },
+  ical: { title: "Calendar link", example: "Work" },
+  caldav: { title: "CalDAV", example: "Home" },
   google_calendar: {
     title: "Google Calendar",
     exportHint: "In Google Calendar, open Settings, then Import & export, and choose Export.",
@@ -55,7 +55,7 @@ export const renderConnectors = (me, connectors, projects, reload) =>
   actions(
     Object.entries(CONNECTORS).map(([kind, { title }]) =>
       button(title, () => {
-        const { setup } = connectors.find((connector) => connector.kind === kind);
+        const setup = connectors.find((connector) => connector.kind === kind)?.setup ?? [];
         if (setup.length) return explainSetup(me, kind, setup);
         if (kind === "ical" || kind === "caldav") return openCalendarDialog(me, kind, projects, reload);
         return kind === "google_calendar"
@@ -91,7 +91,7 @@ const explainSetup = (me, kind, steps) =>
 
 /** @param {Session} me @param {string} kind @param {Api.ProjectSummary[]} projects @param {Action} reload */
 function openConnectDialog(me, kind, projects, reload) {
-  const { title, nameLabel, example } = CONNECTORS[kind];
+  const { title, nameLabel = "Name", example } = CONNECTORS[kind];
   /** @param {Fields} data */
   const save = async (data) => {
     const wanted = data.get("session") ? { session: data.get("session"), mine: true } : {};
@@ -121,7 +121,7 @@ function openConnectDialog(me, kind, projects, reload) {
 
 /** @param {Session} me @param {string} kind @param {Api.ProjectSummary[]} projects @param {Action} reload */
 function openCalendarDialog(me, kind, projects, reload) {
-  const { title, nameLabel, example } = CONNECTORS[kind];
+  const { title, nameLabel = "Name", example } = CONNECTORS[kind];
   /** @param {Fields} data */
   const save = async (data) => {
     const { name, release_to: _, ...given } = Object.fromEntries(data);
@@ -194,13 +194,13 @@ function openGoogleDialog(me, projects) {
 /** If this tab is returning from Google, connect the calendar. Any other `state` is left to the sign-in. */
 export async function completeGoogleConsent() {
   const params = new URLSearchParams(location.search);
-  const { uid, name, release_to, ticket, state } = JSON.parse(sessionStorage.getItem(PENDING_CONSENT)) ?? {};
+  const { uid, name, release_to, ticket, state } = JSON.parse(sessionStorage.getItem(PENDING_CONSENT) ?? "{}");
   if (params.get("state") !== state) return;
   sessionStorage.removeItem(PENDING_CONSENT);
   history.replaceState(null, "", `${getRedirectUri()}#/profile/sources`);
-  if (!params.has("code"))
-    throw new Problem({ detail: "The calendar was not connected, because access was not allowed." });
-  const consent = { ticket, state, code: params.get("code") };
+  const code = params.get("code");
+  if (!code) throw new Problem({ detail: "The calendar was not connected, because access was not allowed." });
+  const consent = { ticket, state, code };
   await put("/people/{uid}/sources/{kind}/{name}", {
     uid,
     kind: "google_calendar",

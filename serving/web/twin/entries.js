@@ -1,7 +1,7 @@
 // The list of a twin's entries, and the dialog that corrects them.
 
 import { del, patch } from "../lib/api.js";
-import { h } from "../lib/dom.js";
+import { findOne, h } from "../lib/dom.js";
 import { actions, button, confirmErasure, openDialog, quietButton, tag, toast } from "../lib/widgets.js";
 import { formatDate, formatEnd, formatStart, joinParts } from "../lib/format.js";
 import { createGroupedList } from "../lib/grouped-list.js";
@@ -66,12 +66,13 @@ export const renderLine = (text, notes, correct) =>
 
 /** @param {Session} me @param {Api.ProfileEntryOut} entry @param {Action} reload @param {Child} [mark] */
 export function renderEntry(me, entry, reload, mark) {
-  const period = entry.superseded
-    ? `until ${formatDate(entry.superseded_at)}`
-    : joinParts(
-        entry.begins_later && `from ${formatStart(entry.valid_from)}`,
-        entry.valid_until && `until ${formatEnd(entry.valid_until)}`,
-      );
+  const period =
+    entry.superseded && entry.superseded_at
+      ? `until ${formatDate(entry.superseded_at)}`
+      : joinParts(
+          entry.begins_later && `from ${formatStart(entry.valid_from)}`,
+          entry.valid_until && `until ${formatEnd(entry.valid_until)}`,
+        );
   const notes = [period && h("small", period), " ", entry.unused && tag("not used", "bad"), mark];
   return renderLine(entry.description, notes, () => correctEntries(me, [entry], reload));
 }
@@ -136,5 +137,5 @@ export function correctEntries(me, entries, reload) {
       }),
     );
   const dialog = openDialog("Correct this", entries.map(render));
-  dialog.querySelector("button").focus(); // Not the first audience, which a key could change.
+  findOne(dialog, "button").focus(); // Not the first audience, which a key could change.
 }

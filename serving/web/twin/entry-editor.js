@@ -16,15 +16,16 @@ let valueSchemas;
 export async function loadValueSchemas() {
   if (!valueSchemas) {
     const schemas = await getSchemas();
-    const values = schemas.EntryIn.properties.value.oneOf.map((variant) => schemas[nameReference(variant.$ref)]);
-    valueSchemas = Object.fromEntries(values.map((schema) => [schema.properties.type.const, schema]));
+    const variants = schemas.EntryIn.properties?.value.oneOf ?? [];
+    const values = variants.map(({ $ref = "" }) => schemas[nameReference($ref)]);
+    valueSchemas = Object.fromEntries(values.map((schema) => [schema.properties?.type.const, schema]));
   }
   return valueSchemas;
 }
 
 /**
  * Open the editor for `entry`, or for a new one. `onSaved` runs once the server has stored it.
- * @param {Session} me @param {Api.ProfileEntryOut} entry @param {Action} onSaved
+ * @param {Session} me @param {Api.ProfileEntryOut | null} entry @param {Action} onSaved
  */
 export async function editEntry(me, entry, onSaved) {
   const schemas = await loadValueSchemas();
@@ -48,7 +49,7 @@ export async function editEntry(me, entry, onSaved) {
   let editor;
   const showType = () => {
     const type = types.value;
-    editor = buildForm(schemas[type], entry?.value.type === type ? entry.value : {});
+    editor = buildForm(schemas[type], entry?.value?.type === type ? entry.value : {});
     fill(fields, editor.element, hasReason() && field("Why", reason, "Your twin never repeats this."));
   };
   const save = async () => {
@@ -72,7 +73,7 @@ export async function editEntry(me, entry, onSaved) {
   const types = select(
     "",
     Object.entries(schemas).map(([type, { title }]) => [type, title]),
-    { chosen: entry?.value.type, onchange: showType },
+    { chosen: entry?.value?.type, onchange: showType },
   );
   showType();
   openFormDialog(

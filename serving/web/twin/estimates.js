@@ -6,7 +6,7 @@ import { checkbox } from "../lib/widgets.js";
 
 /**
  * Radio buttons named `since`, with the figures of each period that has an amount of text of its own.
- * @param {Api.ReadingEstimate} estimate @param {string} [chosen] The first day of the period to preselect.
+ * @param {Api.ReadingEstimate} estimate @param {string | null} [chosen] The first day of the period to preselect.
  */
 export function renderPeriods({ model, periods, tokens_left_today }, chosen) {
   const offered = periods.filter(({ texts }, index) => texts > 0 && texts !== periods[index - 1]?.texts);
@@ -53,7 +53,7 @@ function describeDuration(seconds) {
 
 /**
  * Describe a price in US dollars, which may be unknown.
- * @param {number} cost
+ * @param {number | null} cost
  */
 export function describeCost(cost) {
   if (!cost) return cost === 0 ? "free of charge" : "at an unknown price";

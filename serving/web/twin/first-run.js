@@ -33,7 +33,7 @@ const BUDGETS = {
   lodging: "Lodging",
   item: "Purchases",
 };
-/** @type {Record<string, { hint: string, start_time: string, end_time: string }>} */
+/** @type {Record<string, { hint: string, start_time: string | null, end_time: string | null }>} */
 const DAY_PARTS = {
   morning: { hint: "before 12", start_time: null, end_time: "12:00" },
   afternoon: { hint: "12 to 17", start_time: "12:00", end_time: "17:00" },
@@ -49,7 +49,9 @@ export async function firstRunView({ me, id }) {
   const asked = profile.questions.find(({ kind }) => kind === "limits");
   const confirm = () =>
     asked && post("/people/{uid}/answers", { uid: me.uid, body: { question: asked.id, answer: asked.answers[0] } });
-  const diets = listChoices(schemas.diet.properties.name).filter(([name]) => name);
+  /** @param {string} type @param {string} property */
+  const listValues = (type, property) => listChoices(schemas[type].properties?.[property] ?? {}) ?? [];
+  const diets = listValues("diet", "name").filter(([name]) => name);
   const next = id ? path`#/rooms/${id}` : "#/profile";
   const absences = h(".stack", absence());
   /** @param {Fields} data */
@@ -84,7 +86,7 @@ export async function firstRunView({ me, id }) {
         ),
         field("Other allergies", input("allergens", { placeholder: "kiwi, cats" })),
         chips("Diet", "diet", diets),
-        chips("Access", "need", listChoices(schemas.access_need.properties.need)),
+        chips("Access", "need", listValues("access_need", "need")),
         h("fieldset", h("legend", "Times when I am never free"), weekGrid()),
         h(
           "fieldset",
@@ -125,7 +127,7 @@ function renderKnown({ text }) {
 
 /** @param {Api.ProfileOut} profile */
 function renderLimits({ summary, entries }) {
-  const limits = summary.limits.map((id) => entries.find((entry) => entry.id === id));
+  const limits = summary.limits.flatMap((id) => entries.find((entry) => entry.id === id) ?? []);
   const rows = limits.filter(({ unused }) => !unused).map(({ description }) => h("p", description));
   return (
     rows.length > 0 &&
@@ -166,11 +168,11 @@ const weekGrid = () =>
 
 /** @param {Fields} data */
 function readValues(data) {
-  /** @type {Api.EntryIn["value"][]} */
+  /** @type {(Api.EntryIn["value"] | null)[]} */
   const values = [];
   for (const allergen of [...data.getAll("allergen"), ...splitItems(data.get("allergens"), ",")])
     values.push({ type: "allergy", allergen });
-  /** @type {Api.Diet["name"][]} */
+  /** @type {NonNullable<Api.Diet["name"]>[]} */
   const diets = data.getAll("diet");
   const [, ...implied] = ["vegan", "vegetarian", "pescatarian"].filter((name) => data.getAll("diet").includes(name)); // by the strictest
   for (const name of diets) if (!implied.includes(name)) values.push({ type: "diet", name });
@@ -185,28 +187,29 @@ function readValues(data) {
       type: "price_limit",
       amount: data.get("amount"),
       currency: data.get("currency"),
-      category: data.get("category") || null,
+      category: /** @type {Api.PriceLimitInput["category"]} */ (data.get("category") || null),
     });
-  return values.filter(Boolean);
+  return values.filter((value) => value !== null);
 }
 
 /**
  * One entry for a weekday, with adjacent parts of the day joined.
  * @param {Fields} data @param {string} day
- * @returns {Api.Availability}
+ * @returns {Api.Availability | null}
  */
 function readWeekday(data, day) {
   /** @type {Api.Recurrence[]} */
   const recurrences = [];
   for (const [part, { start_time, end_time }] of Object.entries(DAY_PARTS)) {
     if (!data.getAll(part).includes(day)) continue;
-    if (recurrences.at(-1)?.end_time === start_time) recurrences.at(-1).end_time = end_time;
+    const last = recurrences.at(-1);
+    if (last && last.end_time === start_time) last.end_time = end_time;
     else recurrences.push({ rrule: `FREQ=WEEKLY;BYDAY=${day}`, start_time, end_time });
   }
-  return recurrences.length > 0 && { type: "availability", recurrences };
+  return recurrences.length ? { type: "availability", recurrences } : null;
 }
 
-/** @param {string} first @param {string} last @returns {Api.Availability} */
+/** @param {string} first @param {string} last @returns {Api.Availability | null} */
 function readAbsence(first, last) {
   if (!first && !last) return null;
   const [start, end] = [first || last, last || first].map((day) => new Date(`${day}T00:00`));

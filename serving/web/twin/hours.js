@@ -19,16 +19,16 @@ const USUAL = {
 
 /** @param {Session} me @param {Api.ProfileEntryOut[]} entries @param {Action} onSaved */
 export function editHours(me, entries, onSaved) {
-  /** @param {string} routine */
+  /** @param {Api.Availability["routine"]} routine */
   const find = (routine) => {
     for (const { id, value, superseded } of entries.filter((x) => !(x.project || x.occasion || x.valid_until)))
       if (value?.type === "availability" && value.routine === routine && !superseded) return { id, value };
   };
-  const sleep = find("sleep")?.value.recurrences[0] ?? USUAL.sleep;
-  const work = find("work")?.value.recurrences[0] ?? USUAL.work;
+  const sleep = find("sleep")?.value.recurrences?.[0] ?? USUAL.sleep;
+  const work = find("work")?.value.recurrences?.[0] ?? USUAL.work;
   /**
    * @param {Api.Availability["routine"]} routine
-   * @param {Api.Availability["state"]} state
+   * @param {NonNullable<Api.Availability["state"]>} state
    * @param {Api.Recurrence} recurrence
    */
   const store = (routine, state, recurrence) => {
@@ -36,7 +36,9 @@ export function editHours(me, entries, onSaved) {
     /** @type {Api.Availability} */
     const value = { type: "availability", routine, state, recurrences: [recurrence] };
     if (!state)
-      return id && patch("/twin/{uid}/profile/{entry}", { uid: me.uid, entry: id, body: { change: "not_any_more" } });
+      return id
+        ? patch("/twin/{uid}/profile/{entry}", { uid: me.uid, entry: id, body: { change: "not_any_more" } })
+        : null;
     return post("/twin/{uid}/profile/entries", { uid: me.uid, body: { entries: [{ value }], replaces: id } });
   };
   /** @param {Fields} data */
@@ -55,7 +57,7 @@ export function editHours(me, entries, onSaved) {
     await onSaved();
     showConflicts([asleep, atWork].flatMap((saved) => saved?.conflicts ?? []));
   };
-  /** @param {string} label @param {string} name @param {string} value */
+  /** @param {string} label @param {string} name @param {Maybe<string>} value */
   const clock = (label, name, value) =>
     field(label, input(name, { type: "time", required: true, value: value?.slice(0, 5) ?? "00:00" }));
   /** @param {[string, string]} entry */

@@ -39,7 +39,9 @@ export function renderReview(me, review, projects, reload) {
     renderPart("Please answer", questions, 2),
     review.asks_for_limits &&
       h("p.asked", "Your twin may have missed a limit. Please answer its question at the top of this page."),
-    review.release?.entries > 0 && renderPart(WHERE, [renderReleaseForm(me, [review.release], projects, reload)]),
+    review.release &&
+      review.release.entries > 0 &&
+      renderPart(WHERE, [renderReleaseForm(me, [review.release], projects, reload)]),
     renderPart("Whose words were read", speakers),
     renderPart("Limits", learned.filter(({ hard }) => hard).map(renderEntry), Infinity),
     renderPart("Learned", [...learned.filter(({ hard }) => !hard).map(renderEntry), ...renderLines(totals)], Infinity),

@@ -115,7 +115,7 @@ function renderWayOn(me, projects) {
 
 /** @param {Session} me @param {Api.ServerOut} server @param {Action} giveFile */
 function renderStart(me, server, giveFile) {
-  /** @param {string} title @param {Action} begin @param {string} text */
+  /** @param {string} title @param {Action | null} begin @param {string} text */
   const way = (title, begin, text) => h("li.stack", begin ? button(title, begin) : h("b", title), h("small", text));
   const interview = server.model
     ? "Answer a few questions in the chat."

@@ -33,6 +33,7 @@ function renderStoring(files) {
 
 /** @param {Api.UploadStatus} status @param {Action} reload */
 export function renderControls({ upload_id: id, reading, since, estimate }, reload) {
+  if (!id) return null;
   /** @param {Api.ReadingIn} body */
   const change = (body) => patch("/uploads/{id}/reading", { id, body }).then(reload);
   const pause = () => change({ state: "paused" });

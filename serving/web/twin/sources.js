@@ -1,7 +1,7 @@
 // The sources of a twin: uploads and connectors, with their progress.
 
 import { del, get, poll, put, upload } from "../lib/api.js";
-import { h, redraw } from "../lib/dom.js";
+import { findOne, h, redraw } from "../lib/dom.js";
 import {
   actions,
   button,
@@ -59,7 +59,7 @@ export async function createSources(me, open, onChange, signal) {
     { open, ontoggle: () => refresh() },
     h("summary", h("h2", "Files and accounts"), " ", status),
   );
-  /** @type {Map<string, ReturnType<typeof createUploadRow>>} */
+  /** @type {Map<string | null, ReturnType<typeof createUploadRow>>} */
   const rows = new Map();
   let limit = PAGE_SIZE;
   let pollSeconds = IDLE_POLL_SECONDS;
@@ -85,14 +85,15 @@ export async function createSources(me, open, onChange, signal) {
     redraw(status, state, () => state && tag(state, "fair"));
     redraw(connected, connections, () => connections.map((connection) => renderConnection(me, connection, reload)));
     for (const upload of uploads) {
-      if (!rows.has(upload.upload_id)) rows.set(upload.upload_id, createUploadRow(me, upload, projects, reload));
-      rows.get(upload.upload_id).showStatus(upload);
+      const id = upload.upload_id;
+      if (id && !rows.has(id)) rows.set(id, createUploadRow(me, id, upload.files, projects, reload));
+      rows.get(id)?.showStatus(upload);
     }
     const ids = uploads.map(({ upload_id }) => upload_id);
     redraw(files, ids, () => [
       h(
         "ul.rows",
-        ids.map((id) => rows.get(id).element),
+        ids.map((id) => rows.get(id)?.element),
       ),
       ids.length === limit && actions(button("Older files", showOlder)),
     ]);
@@ -101,7 +102,7 @@ export async function createSources(me, open, onChange, signal) {
     imported = finished.join();
     if (element.open && reviewed !== imported) {
       // One import can change the review of another.
-      const results = await Promise.allSettled(finished.map((id) => rows.get(id).loadReview()));
+      const results = await Promise.allSettled(finished.map((id) => rows.get(id)?.loadReview()));
       if (results.every(({ status }) => status === "fulfilled")) reviewed = finished.join();
     }
     return connectors;
@@ -133,7 +134,7 @@ export async function createSources(me, open, onChange, signal) {
   );
   const chooseFiles = () => {
     element.open = true;
-    dropZone.querySelector("input").click();
+    findOne(dropZone, "input").click();
   };
   return { element, refresh, chooseFiles };
 }
@@ -165,7 +166,7 @@ function renderDropZone(me, projects, reload) {
     );
     await reload();
   };
-  /** @param {FileList} chosen */
+  /** @param {Iterable<File>} chosen */
   const send = ([...files]) => {
     picker.value = "";
     /** @param {Consent} consent */
@@ -178,13 +179,13 @@ function renderDropZone(me, projects, reload) {
   const drag = (event) => {
     event.preventDefault();
     event.currentTarget.classList.toggle("over", event.type === "dragover");
-    if (event.type === "drop") send(event.dataTransfer.files);
+    if (event.type === "drop") send(event.dataTransfer?.files ?? []);
   };
   const picker = input("files", {
     type: "file",
     multiple: true,
     class: "visually-hidden",
-    onchange: () => send(picker.files),
+    onchange: () => send(picker.files ?? []),
   });
   return [
     h(
@@ -210,6 +211,7 @@ async function askConsent(me, files, projects, send) {
   const ticked = earlier[0].filter((id) => earlier.every((released) => released.includes(id)));
   const releases = renderReleaseField(projects, ticked);
   const onchange = () => {
+    if (!releases) return;
     releases.disabled = Boolean(sharing.value);
     releases.hidden = releases.disabled;
   };
@@ -240,9 +242,9 @@ function splitBatches(files) {
   /** @type {File[][]} */
   const batches = [];
   for (const file of files) {
-    const last = batches.at(-1);
-    const bytes = last?.reduce((sum, { size }) => sum + size, file.size);
-    if (last && last.length < limit && bytes <= MAX_BATCH_BYTES) last.push(file);
+    const last = batches.at(-1) ?? [];
+    const bytes = last.reduce((sum, { size }) => sum + size, file.size);
+    if (last.length > 0 && last.length < limit && bytes <= MAX_BATCH_BYTES) last.push(file);
     else batches.push([file]);
   }
   return batches;
@@ -261,9 +263,10 @@ function describeFiles(files) {
 
 /**
  * An upload with its review. Each part is redrawn alone, so that progress elsewhere does not reset a form.
- * @param {Session} me @param {Api.UploadStatus} status @param {Api.ProjectSummary[]} projects @param {Action} reload
+ * @param {Session} me @param {string} id @param {Api.FileStatus[]} files
+ * @param {Api.ProjectSummary[]} projects @param {Action} reload
  */
-function createUploadRow(me, { upload_id: id, files }, projects, reload) {
+function createUploadRow(me, id, files, projects, reload) {
   const header = h(".part");
   const progress = h(".part");
   const controls = h(".part");
@@ -298,7 +301,7 @@ function createUploadRow(me, { upload_id: id, files }, projects, reload) {
         redraw(body, error.message, () => h("p.error", `The review could not be loaded. ${error.message}`));
         throw error;
       });
-      redraw(body, review, () => renderReview(me, review, projects, reload));
+      redraw(body, review, () => review && renderReview(me, review, projects, reload));
     },
   };
 }
@@ -306,7 +309,7 @@ function createUploadRow(me, { upload_id: id, files }, projects, reload) {
 /** @param {Api.FileStatus} status @param {boolean} isHalted Its upload is paused or stopped. */
 function renderFile({ name, state, needs_answer, source, items, done, since, until, reason }, isHalted) {
   const shown = isHalted && state !== "failed" ? "stored" : state;
-  const period = since && [...new Set([since, until].map(formatDate))].join(" to ");
+  const period = since && until && [...new Set([since, until].map(formatDate))].join(" to ");
   return h(
     "div",
     h(

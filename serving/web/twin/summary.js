@@ -12,7 +12,7 @@ import { renderQuotes } from "./evidence.js";
 export function renderSummary(me, { summary, entries, questions }, awaitsLlm, reload) {
   const { limits, account, unconfirmed } = summary;
   /** @param {string} id */
-  const find = (id) => entries.find((entry) => entry.id === id);
+  const find = (id) => entries.filter((entry) => entry.id === id);
   const isAllNew = limits.every((id) => unconfirmed.includes(id)) && !account.some((sentence) => sentence.confirmed);
   /** @param {boolean} isConfirmed */
   const markNew = (isConfirmed) => !isConfirmed && !isAllNew && tag("not confirmed", "fair");
@@ -28,7 +28,7 @@ export function renderSummary(me, { summary, entries, questions }, awaitsLlm, re
     sentence.origin === "entries"
       ? correctEntries(
           me,
-          sentence.evidence.map(({ id }) => find(id)),
+          sentence.evidence.flatMap(({ id }) => find(id)),
           reload,
         )
       : editSentence(me, sentence, reload);
@@ -44,7 +44,7 @@ export function renderSummary(me, { summary, entries, questions }, awaitsLlm, re
       quietButton("Add limits", () => navigate("#/limits")),
     ),
     limits.length
-      ? h("ul.lines", limits.map(find).map(renderLimit))
+      ? h("ul.lines", limits.flatMap(find).map(renderLimit))
       : h("small", "None yet. Your twin rules out only what is listed here or taken in your calendar."),
     // The review of an upload asks what it replaces.
     questions.filter(({ kind }) => kind !== "replacement").map((question) => renderQuestion(question, reload)),
@@ -76,7 +76,7 @@ export function renderSummary(me, { summary, entries, questions }, awaitsLlm, re
   ];
 }
 
-/** @param {Session} me @param {Api.ValueStatement} sentence @param {Action} reload */
+/** @param {Session} me @param {Api.ValueStatement | null} sentence @param {Action} reload */
 function editSentence(me, sentence, reload) {
   const placeholder = "I would rather pay more than travel far.";
   const text = h("textarea", { rows: 3, maxlength: 300, required: !sentence, placeholder }, sentence?.text);
@@ -91,7 +91,8 @@ function editSentence(me, sentence, reload) {
     sentence ? "Correct this" : "Add a sentence",
     save,
     field("In your words", text, "Your twin never repeats this, and needs an LLM to act on it. It is not a limit."),
-    sentence?.evidence.length > 0 && [h("small", "Your twin wrote it from:"), renderQuotes(me, sentence.evidence)],
+    sentence &&
+      sentence.evidence.length > 0 && [h("small", "Your twin wrote it from:"), renderQuotes(me, sentence.evidence)],
     actions(h("button.primary", "Save"), sentence && h("button", { name: "delete" }, "Delete")),
   );
 }
