@@ -278,7 +278,7 @@ class TwinChat:
         # Nothing is committed yet, so the rest of the answer reads a preview.
         exchange.fold, previewed = preview_events(exchange.fold, message, result.events)
         exchange.recorded = _refresh_recorded(exchange.recorded, message, exchange.fold)
-        if command.question:
+        if command.question and not exchange.answer.text:
             fresh += self._build_memories(previewed, before=exchange.fold.position + 1)
             await self._answer_after_command(exchange, command, fresh)
 

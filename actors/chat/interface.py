@@ -74,6 +74,7 @@ class AnswerRequest:
         nearest: The IDs of the entries nearest to the message, best first, by which an LLM's are selected.
         history: The session's last messages, oldest first.
         style: How the person writes.
+        samples: Some of their own words, for drafts. A guest gets none.
         command_text: The only text that may give a command: what the owner typed, without block quotes.
             It is empty for a guest.
         recorded: What the message has changed in the profile so far.
@@ -95,6 +96,7 @@ class AnswerRequest:
     nearest: Sequence[str] = ()
     history: Sequence[ChatMessage] = ()
     style: WritingStyle = field(default_factory=WritingStyle)
+    samples: Sequence[str] = ()
     command_text: str = ""
     recorded: ProfileUpdate = field(default_factory=ProfileUpdate)
     record: Callable[[], Awaitable["AnswerRequest"]] | None = None
@@ -106,7 +108,7 @@ class AnswerRequest:
 
     def without_passages(self) -> Self:
         """Return the request without raw text but the message, and without tools, which would find that text again."""
-        return replace(self, profile=self.profile.without_passages(), passages=(), history=(), tools=None)
+        return replace(self, profile=self.profile.without_passages(), passages=(), history=(), samples=(), tools=None)
 
     def add_results(self, *results: ToolResult) -> Self:
         """Return a copy with more tool results."""

@@ -4,6 +4,7 @@ Code checks the citations, the author of copied sentences and the origin of comm
 
 An ordinary message takes one call. If that call flags a command, a second call reads the command from the owner's own
 words and nothing else, so that no retrieved or quoted text can cause one. A third call selects its targets.
+Beside a command about a task, the first call has answered the rest of the message.
 If it calls tools instead, the answer is streamed again with their results. A recommendation needs no second answer.
 Nor does a question for the team, which is only shown: the owner sends it with their next message.
 """
@@ -23,6 +24,7 @@ from actors.chat.prompts import (
     UNDO_NOTE,
 )
 from actors.chat.rendering import EvidenceItem, build_messages, encode_line, fit_history, select_evidence
+from actors.chat.tasks import TASK_ACTIONS
 from actors.chat.tool_calls import read_calls
 from actors.chat.workspace import AskTeam, Recommend, ToolResult, join_results
 from actors.profile.citations import introduce_author
@@ -126,9 +128,7 @@ class LlmAnswerGenerator:
             output = await self._stream(request, items, messages, sink)
             if "command" in output.tags and request.command_text:
                 if command := await self._read_command(request):
-                    next_question = _MARKER.sub("", output.raw).strip() if "chat" in output.tags else ""
-                    is_foreign = "translate" in output.tags
-                    return Reply(kind="command", command=command, text=next_question, is_foreign=is_foreign)
+                    return _present_command(output, command, request)
                 request = replace(request, command_text="")
             elif "tools" in output.tags and (tools := request.tools):
                 for tool in await read_calls(self._model, messages, output.raw, is_owner=request.is_owner):
@@ -173,6 +173,17 @@ class LlmAnswerGenerator:
             if await output.read(self._model.stream(repair)):
                 raise LlmUnusable(UNUSABLE)
         return output
+
+
+def _present_command(output: "_CheckedOutput", command: Command, request: AnswerRequest) -> Reply:
+    """Build the reply to a command, with the LLM's words if the command is about a task, or if they ask something.
+
+    Other words could claim that a secret is safe before it is, or repeat what is to be forgotten.
+    """
+    goes_on = has_question_mark(output.sent) and not command.question  # as an interview does
+    if output.sent and (command.action in TASK_ACTIONS or goes_on):
+        return _add_sources(output.build_reply(), request).replace(kind="command", command=command, is_statement=False)
+    return Reply(kind="command", command=command, is_foreign="translate" in output.tags)
 
 
 def _present_results(introduction: "_CheckedOutput", results: Sequence[ToolResult]) -> Reply:

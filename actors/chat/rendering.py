@@ -25,6 +25,7 @@ from actors.chat.prompts import (
     OMITTED_LIMITS_NOTE,
     OWNER_PROMPT,
     PARTIAL_PROFILE_NOTE,
+    SAMPLES_NOTE,
     SENDER_NOTE,
     UNDO_NOTE,
 )
@@ -167,6 +168,8 @@ def _describe_situation(request: AnswerRequest, items: Sequence[EvidenceItem]) -
     """Yield the prompt's lines on this message: who writes, and notes on tools, commands and omitted entries."""
     profile = request.profile
     yield SENDER_NOTE.format(sender=profile.name if request.is_owner else request.asker)
+    if request.samples:
+        yield SAMPLES_NOTE.format(samples=_quote(request.samples))
     if not request.tools:
         yield NO_TOOLS_NOTE
     if request.is_owner and not request.command_text:

@@ -13,6 +13,7 @@ from actors.profile.memories import make_value_summary_id
 from actors.profile.visibility import VisibleText, list_hidden_from_guest
 from graph.ontology import Relation
 from parley.events.chat import ChatTurn, MessageAnswered
+from parley.iterables import take_within
 from parley.journal import StoredEvent
 from parley.ports import ChatMessage
 from parley.profile.caching import cache_per_profile
@@ -22,6 +23,10 @@ from parley.profile.withheld import remove_withheld
 from parley.records import Evidence, Fact
 from parley.text.quotation import split_quotable
 from parley.text.words import normalise_text
+
+_MIN_SAMPLE_CHARS = 25
+_MAX_SAMPLE_CHARS = 300
+_SAMPLES_CHARS = 1_200  # in all
 
 
 def build_request(search: RetrievalRequest, found: Retrieved, fold: ProfileFold, now: datetime) -> AnswerRequest:
@@ -52,6 +57,7 @@ def build_request(search: RetrievalRequest, found: Retrieved, fold: ProfileFold,
         nearest=found.nearest,
         history=_build_history(found.turns, fold, view.visible),
         style=fold.writing.measure(),
+        samples=view.select_samples(search.event_id) if search.projects is None else (),
     )
 
 
@@ -102,6 +108,14 @@ class _View:
             )
             for text in _drop_copies(self._quote_texts(texts))
         ]
+
+    def select_samples(self, message_id: str) -> list[str]:
+        """Return a few of the owner's latest texts before a message, but none with anything private or outdated."""
+        indexes = _index_sources(self.profile)
+        earlier = (text for text in self._fold.writing.cite_texts() if text.id != message_id)
+        plain = (self.visible.redact(text) for text in earlier if not any(index.find(text) for index in indexes))
+        samples = (words[:_MAX_SAMPLE_CHARS] for words in plain if len(words) >= _MIN_SAMPLE_CHARS)
+        return take_within(samples, len, _SAMPLES_CHARS)
 
     def _convert_facts(self, found: Retrieved) -> Iterator[Evidence]:
         """Yield the graph facts as evidence, except bookkeeping, withheld words and votes that are not the sender's."""

@@ -11,7 +11,7 @@ follow them. Give in "citations" the numbers "n" of the lines that the summary r
 """Job `SUMMARISE`: sum up a chat session. The answer becomes a memory of the person's own twin."""
 
 MANNER_INSTRUCTIONS = {
-    "length": ("Say it in as few words as you can.", "Use all three sentences."),
+    "length": ("Say it in as few words as you can.", "Answer at length."),
     "formality": ("Be casual.", "Be formal."),
     "greeting": ("Do not greet.", "Greet when a conversation begins."),
 }

@@ -1,7 +1,7 @@
 """Adapt a twin's answers to its person's writing style and to their ratings of earlier answers."""
 
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from datetime import datetime
 from typing import NamedTuple
 
@@ -9,10 +9,11 @@ from actors.profile.prompts import MANNER_INSTRUCTIONS
 from parley.events.base import Event
 from parley.events.chat import MessageSent
 from parley.events.imports import ItemImported
-from parley.events.twin import PreferenceStated, WordsPosted
+from parley.events.twin import PreferenceStated, Retracted, WordsPosted
 from parley.journal import StoredEvent
 from parley.profile.decisions import AnswerRating, Manner, VoiceRequest
 from parley.profile.entries import Profile
+from parley.records import Evidence, Span
 from parley.text.style import WritingStyle, describe_style, measure_style
 
 _MAX_SAMPLE_TEXTS = 100
@@ -32,6 +33,7 @@ class _Text(NamedTuple):
     event_id: str
     text: str
     is_typed: bool
+    span: Span | None
 
 
 class WritingSample:
@@ -44,14 +46,20 @@ class WritingSample:
 
     def add(self, event_id: str, stored: StoredEvent) -> None:
         """Add the person's own writing in an event, if any. A sentence that states several things counts once."""
+        if isinstance(stored.event, Retracted):
+            retracted = set(stored.event.ids)
+            self._texts = {place: kept for place, kept in self._texts.items() if kept.event_id not in retracted}
+
         text = extract_own_writing(stored.event)
         if not text:
             return
 
         span = stored.event.statement.span if isinstance(stored.event, PreferenceStated) else None
         place = (span.document, span.start) if span else event_id
+        if isinstance(item := stored.event, ItemImported):
+            span = Span(document=item.sha256, start=item.start, end=item.end)
         is_typed = isinstance(stored.event, MessageSent | WordsPosted)
-        found = _Text(stored.occurred_at, stored.version, event_id, text[:_MAX_SAMPLE_CHARS], is_typed)
+        found = _Text(stored.occurred_at, stored.version, event_id, text[:_MAX_SAMPLE_CHARS], is_typed, span)
         self._texts.setdefault(place, found)
         if len(self._texts) > 4 * _MAX_SAMPLE_TEXTS:
             self._drop_oldest()
@@ -61,6 +69,19 @@ class WritingSample:
         """The journal IDs of the sample's texts. Reading it drops the oldest texts beyond the sample's size."""
         self._drop_oldest()
         return [text.event_id for text in self._texts.values()]
+
+    def cite_texts(self) -> Iterator[Evidence]:
+        """Yield the newest texts from files, and then those typed into Parley. They may hold what must not be read."""
+        self._drop_oldest()
+        for kept in sorted(self._texts.values(), key=lambda kept: kept.is_typed):
+            yield Evidence(
+                id=kept.event_id,
+                source="chat",
+                quote=kept.text,
+                whose="own",
+                valid_from=kept.written_at,
+                span=kept.span,
+            )
 
     def measure(self) -> WritingStyle:
         """Return the texts' style. It is measured again only after they have changed."""

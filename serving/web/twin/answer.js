@@ -26,7 +26,19 @@ const FAULTS = {
 };
 
 /** @param {string} text */
-export const renderAnswerText = (text) => text && h(".answer-text", renderMarkdown(text));
+const copy = (text) => navigator.clipboard.writeText(text).then(() => toast("Copied."));
+
+/** A fenced block is a draft. Without HTTPS there is no clipboard, and a tap selects it. @param {string} text */
+export function renderAnswerText(text) {
+  if (!text) return null;
+  const words = renderMarkdown(text);
+  for (const block of words.querySelectorAll("pre")) {
+    const draft = block.textContent ?? "";
+    const copyDraft = isSecureContext && actions(button("Copy draft", () => copy(draft)));
+    block.replaceWith(h(".draft.stack", h("p", { dir: "auto" }, draft), copyDraft));
+  }
+  return h(".answer-text", words);
+}
 
 /**
  * Receipts come first, so that a question of the twin is the last thing to read. A tool's result is part of the answer.
@@ -105,10 +117,9 @@ function renderFooter({ me, session }, message_id, words) {
     await post("/twin/{uid}/ratings", { uid: me.uid, body: { session_id: session, message_id, ...rating } });
     toast("Thank you. Your twin learns from that.");
   };
-  const copy = () => navigator.clipboard.writeText(words).then(() => toast("Copied."));
   return h(
     ".actions.corrections",
-    isSecureContext && quietButton("Copy", copy),
+    isSecureContext && quietButton("Copy", () => copy(words)),
     quietButton("Just like me", () => rate({ content: 5, voice: 5 })),
     quietButton("Not quite", () => openRatingDialog(rate)),
   );

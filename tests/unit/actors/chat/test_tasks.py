@@ -9,6 +9,7 @@ import pytest
 
 from actors.chat.workspace import OwnTask, ToolResult, Workspace
 from parley.errors import LlmUnavailable, RequestError
+from parley.profile.extraction import PreferenceExtractor
 from parley.records import Evidence
 from tests.fakes.evidence import read_items
 from tests.unit.actors.chat.support import Script, ScriptedModel, call, make_world, script_command, send
@@ -108,6 +109,16 @@ async def test_a_question_beside_a_mark_can_list_what_is_left() -> None:
     chat = Chat(*marking, *call("list_waiting"), "The choir [1].")
     chat.workspace.list_waiting.return_value = [TASKS[1].cited]
     assert (await send(chat.world, "Hosting is done. What is left?")).text == "The choir."
+
+
+async def test_a_mark_and_a_question_beside_it_take_three_calls() -> None:
+    _, *marking = script_command("finish_task", "Hosting is done", "“Hosting”", "What is left?")
+    chat = Chat("Only the choir is left. [no statement] [command]", *marking)
+    extractor = AsyncMock(PreferenceExtractor)
+    chat.world.dependencies = replace(chat.world.dependencies, extractor=extractor)
+    answer = await send(chat.world, "Hosting is done. What is left?")
+    assert (answer.text, chat.marks) == ("Only the choir is left.", [("ana", "club:a", True)])
+    assert (len(chat.model.prompts), extractor.extract.mock_calls) == (3, [])
 
 
 @pytest.mark.parametrize(

@@ -198,7 +198,7 @@ async def test_another_twins_guess_is_shown_but_enters_no_later_prompt() -> None
 
 
 @pytest.mark.parametrize(
-    ("opening", "text"), [("How much time do you have? [chat]", "How much time do you have?"), ("Done.", "")]
+    ("opening", "text"), [("How much time do you have?", "How much time do you have?"), ("Done.", "")]
 )
 async def test_an_interview_goes_on_after_a_command(opening: str, text: str) -> None:
     tag, *command = script_command("keep_private", "Keep that private", "sushi")
