@@ -24,6 +24,7 @@ from actors.judging.settling import MAX_UNREAD_TIME
 from actors.judging.times import list_busy_times
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.golden import GoldenFact, GoldenFactResult
+from actors.profile.visibility import select_readable_turns
 from actors.profile_editor import ProfileEditor
 from actors.similarity import SimilarityService
 from actors.speaking import Speaker
@@ -236,11 +237,13 @@ class Twin:
             return stored.event.recommendation
 
         await self.memory.refresh()
-        profile = (await self.editor.load_policy(request.project)).profile
+        policy = await self.editor.load_policy(request.project)
+        profile = policy.profile
         if not (request.news or list_new_entries(profile, request)):
             return None
         entries = await select_watched_entries(profile, request, self.memory.selector)
-        recommendation = await self._jobs.watch(request, profile, entries)
+        chat = select_readable_turns(request.chat, self.memory.fold, policy.unused)
+        recommendation = await self._jobs.watch(replace(request, chat=chat), profile, entries)
         return recommendation and await self._store_recommendation(recommendation)
 
     async def read_project_texts(self, project: str, ids: Sequence[str]) -> list[Evidence]:

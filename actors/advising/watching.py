@@ -14,7 +14,9 @@ from actors.selection import EntrySelector, join_searches
 from parley.chat import GroupQuestion
 from parley.context import ContextCitation
 from parley.description import format_day, format_period
+from parley.events.chat import ChatTurn
 from parley.iterables import interleave, take_fitting
+from parley.journal import StoredEvent
 from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
 from parley.llm.job import Job
 from parley.llm.masking import mask_text
@@ -39,6 +41,7 @@ _MAX_APPOINTMENTS = 40
 _PLAN_CHARS = 24_000
 _MAX_QUOTE_CHARS = 400
 _MAX_STEP_CHARS = 150
+_MAX_TURN_CHARS = 1_000
 _AHEAD = timedelta(days=60)
 
 
@@ -54,6 +57,7 @@ class WatchRequest:
         news: Posts, notes, shared passages and decisions, oldest first. All are shown.
         new_entries: The journal IDs of the person's own.
         earlier: What the twin has noticed in this project before, oldest first.
+        chat: The latest turns between the person and their twin, oldest first. No notice rests on them.
         read_until: The ordinal of the last event among the news.
     """
 
@@ -66,6 +70,7 @@ class WatchRequest:
     news: tuple[Evidence, ...] = ()
     new_entries: tuple[str, ...] = ()
     earlier: tuple[RecommendationRecord, ...] = ()
+    chat: Sequence[StoredEvent[ChatTurn]] = ()
     read_until: int = 0
 
 
@@ -188,6 +193,7 @@ async def _ask(
             add(busy): _describe_appointment(busy, zone) for busy in _select_appointments(profile, request)
         },
         "already_said": [_describe_earlier(record, profile) for record in request.earlier],
+        "chat": [_describe_turn(turn, zone) for turn in request.chat],
         "new_entries": {add(entry): _describe_entry(entry, profile) for entry in new},
         "news": {add(news): _describe_news(news, profile) for news in request.news},
     }
@@ -233,6 +239,12 @@ def _describe_news(news: Evidence, profile: Profile) -> dict[str, object]:
     author = profile.name if news.whose == "own" else news.speaker
     fields = {"by": author, "on": day, "in": news.source_file, "text": mask_text(news.quote)}
     return {name: value for name, value in fields.items() if value}
+
+
+def _describe_turn(turn: StoredEvent[ChatTurn], zone: ZoneInfo) -> dict[str, str]:
+    """Return the beginning of a turn of the person's chat, with its day and whose it is."""
+    day = turn.occurred_at.astimezone(zone).date().isoformat()
+    return {"by": turn.event.role, "on": day, "text": mask_text(turn.event.content)[:_MAX_TURN_CHARS]}
 
 
 def _describe_earlier(record: RecommendationRecord, profile: Profile) -> dict[str, str]:

@@ -9,8 +9,11 @@ from collections.abc import Iterable, Mapping, Sequence, Set
 from typing import Literal
 
 from actors.profile.citations import SourceIndex, contains_words
+from actors.profile.corrections import drop_forgotten_turns
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import cite_memory
+from parley.events.chat import ChatTurn
+from parley.journal import StoredEvent
 from parley.profile.caching import cache_per_profile
 from parley.profile.claims import list_untrue
 from parley.profile.entries import Profile, ProfileEntry
@@ -127,6 +130,15 @@ class VisibleText:
         return bool(data.get("deferred")) and (
             self._fold.is_importing or self._sources.overlaps(cite_memory(memory).span)
         )
+
+
+def select_readable_turns(
+    turns: Sequence[StoredEvent[ChatTurn]], fold: ProfileFold, unused: Sequence[ProfileEntry]
+) -> list[StoredEvent[ChatTurn]]:
+    """Return the turns of a chat that repeat nothing which was forgotten, disowned or is among the `unused`."""
+    visible = VisibleText(fold, "chat", unused)
+    kept = drop_forgotten_turns(turns, fold.state.forgotten, visible.withheld)
+    return [turn for turn in kept if not visible.has_withheld(turn.event.content)]
 
 
 def list_hidden_from_guest(fold: ProfileFold, projects: Set[str]) -> list[ProfileEntry]:

@@ -367,6 +367,16 @@ FROM (SELECT *, row_number() OVER (PARTITION BY payload ->> 'sha256' ORDER BY or
 WHERE kind <> 'passage_shared' OR place < 10 OR place = places
 ORDER BY ordinal;
 
+-- A person's last forty turns with their twin, as far back as news goes. No guest's session has a latest message.
+-- name: watched_chat
+SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
+FROM (SELECT c.id
+      FROM (SELECT session_id FROM chat_message WHERE person = %(person)s AND is_latest ORDER BY version DESC LIMIT 20) s,
+           last_messages(%(person)s, s.session_id, 40, 0) c
+      WHERE c.ts > %(now)s::timestamptz - interval '14 days' ORDER BY c.version DESC LIMIT 40) latest,
+     LATERAL (SELECT * FROM event WHERE id = latest.id LIMIT 1) e
+ORDER BY e.version;
+
 -- name: finish_watch
 WITH finished AS (
     UPDATE project_member SET read_until = greatest(read_until, %(read_until)s), watched_on = (%(now)s AT TIME ZONE 'UTC')::date

@@ -9,8 +9,10 @@ from actors.hosting.directory import Directory
 from actors.twin import Twin
 from memory.journal.watches import NewsEvent, Watch, WatchStore
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnusable, RequestError, ServerError
+from parley.events.chat import MessageAnswered, MessageSent
 from parley.identity import derive_id, is_sample
 from parley.iterables import take_within
+from parley.journal import select
 from parley.llm.cause import Cause, bind_cause
 from parley.plan import ProjectPlan
 from parley.records import Evidence
@@ -91,6 +93,7 @@ async def _build_request(
 
     ranked = await adapters.plans.rank(project, plan, " ".join(text.quote for text in news)[:_TEXT_CHARS])
     rooms = await query_rooms(adapters.journal, "open_rooms", projects=[project], person="")
+    chat = await adapters.journal.query_events("watched_chat", person=watch.person, now=adapters.clock.now())
     return WatchRequest(
         id=derive_id("watch", watch.person, project, watch.read_until).hex,
         project=project,
@@ -101,6 +104,7 @@ async def _build_request(
         news=tuple(news),
         new_entries=tuple(event.id for event in events if event.kind == "preference_stated"),
         earlier=await WatchStore(adapters.postgres).list_notices(watch),
+        chat=select(await adapters.journal.hide_withdrawn(chat), MessageSent, MessageAnswered),
         read_until=events[-1].ordinal,
     )
 

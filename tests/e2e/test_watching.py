@@ -97,6 +97,26 @@ def test_news_becomes_a_private_recommendation_whose_dismissal_teaches(choir: Wa
     assert said["their_choice"] == f'I turned down "{STEP}" for "Shall I raise this with the group?". They mop fast.'
 
 
+def test_a_watch_reads_its_persons_own_chats_without_what_was_forgotten(choir: Watched) -> None:
+    replies = {"zqdamp": "Take the dry aisle. [chat] [no statement]"}
+    choir.llm.play(Scenario(replies=replies))
+    ana = choir["ana"]
+    ana.api.chat(choir.ana, message="Is the zqdamp in the hall a worry?", session_id="first")
+    ana.api.chat(choir.ana, message="I love zqfigs.", session_id="second")
+    choir["ben"].api.chat(choir.ana, message="Does she like zqplums?")
+    [figs] = [entry for entry in ana.api.get_profile(choir.ana).entries if "zqfigs" in entry.description]
+    ana.api.correct_entry(choir.ana, figs.id, change="not_me")
+
+    choir.post(FLOOD, by="ben")
+    choir.post("See you there.", by="ana")
+    calls = choir.run()
+    assert [(turn["by"], turn["text"]) for turn in calls["ana"].data["chat"]] == [
+        ("person", "Is the zqdamp in the hall a worry?"),
+        ("twin", "Take the dry aisle."),
+    ]
+    assert "zqdamp" not in calls["ben"].prompt
+
+
 def test_a_notice_goes_once_the_group_takes_up_its_line(choir: Watched) -> None:
     choir.post(FLOOD)
     choir.run()
