@@ -13,6 +13,7 @@ from actors.profile.corrections import (
     build_link_answer,
     find_entry,
     find_repetitions,
+    list_corrected_views,
     plan_confirmation,
     plan_correction,
 )
@@ -74,8 +75,26 @@ class ProfileEditor:
             await self._memory.refresh()
             if await self._dependencies.journal.find(self._stream, f"correction:{transaction}") is None:
                 events = plan_correction(self._fold, entry, change, transaction, self._dependencies.clock.now())
+                events += await self._release_corrections(events)
                 await self._dependencies.journal.append(events, transaction, fence=self._memory.fence)
         return await self._memory.profile([entry])
+
+    async def _release_corrections(self, events: Sequence[NewEvent]) -> list[NewEvent]:
+        """Build the events that release each entry which these let through, wherever the view before it was heard.
+
+        That view may be from a file or a post, while nothing else that the person has told their twin is released.
+        """
+        profile = self._fold.profile
+        releases: list[NewEvent] = []
+        for new in select(events, Corrected):
+            entry = profile.by_id.get(new.event.ids[0])
+            if entry and entry.awaits_leave and new.event.change == "group":
+                views = list_corrected_views(profile, entry)
+                policies = map(self._build_policy, await self._dependencies.people.get_memberships(self._uid))
+                heard = [policy.project for policy in policies if "group" in map(policy.find_audience, views)]
+                change = ReleaseChanged(source=entry.id, projects=dict.fromkeys(heard, True))
+                releases += plan_release(self._fold, change, new.key, new.occurred_at)
+        return releases
 
     async def list_wordings(self, ids: Collection[str]) -> list[Source]:
         """Return the wordings of the `group` entries among these IDs."""
@@ -105,7 +124,7 @@ class ProfileEditor:
                 replanned[new.id] = again[0].event
 
             events = [new.replace(event=replanned.get(new.id, new.event)) for new in new_events]
-            await self._memory.commit(events, transaction)
+            await self._memory.commit([*events, *await self._release_corrections(events)], transaction)
 
     async def list_questions(self) -> list[Question]:
         """List what the twin asks its person about unread text and, once no import is running, about changes."""

@@ -327,7 +327,7 @@ def _build_statement(source: StoredEvent, statement: Statement) -> PreferenceSta
         case WordsPosted() as words:
             posted = _limit_to_readers(statement, words).replace(source_file=words.source_file)
             return PreferenceStated(statement=posted, project=words.project, post=str(source.id))
-        case MessageSent(in_confidence=True):
+        case MessageSent(in_confidence=True) if not statement.awaits_leave:
             return PreferenceStated(statement=statement.keep_back())
         case _:  # A message can be forgotten in part, so its statements do not cite it.
             return PreferenceStated(statement=statement)

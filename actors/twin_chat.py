@@ -21,6 +21,7 @@ from actors.chat.confirmation import (
     describe_changes,
     list_changes,
     list_usual,
+    offer_correction,
     report_standing,
     warn_of_conflicts,
 )
@@ -168,6 +169,7 @@ class TwinChat:
 
         if is_owner:
             exchange.report("recorded", _report_recorded(exchange, is_statement=reply.is_statement))
+            exchange.report("offer", offer_correction(exchange.recorded, exchange.fold.profile))
             if reply.leaves_unread:  # An LLM never says so: a sentence on which it fails is set aside.
                 _report_unread(exchange)
             await self._add_warnings(exchange, stated, was_importing=was_importing)

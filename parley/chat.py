@@ -52,7 +52,7 @@ TaskAction = Literal["finish_task", "reopen_task", "take_task", "hand_back_task"
 Action = Literal["forget", "keep_private", "share", "do_not_use", "undo", "choose", TaskAction]
 
 
-ReceiptKind = Literal["recorded", "command", "result", "guess", "warning", "failure"]
+ReceiptKind = Literal["recorded", "command", "result", "guess", "warning", "failure", "offer"]
 
 
 class Receipt(Value):
@@ -60,9 +60,11 @@ class Receipt(Value):
 
     kind: ReceiptKind = Field(
         description="What was `recorded`, if anything; what a `command` did or asks; the `result` of a tool or a "
-        "lookup; the `guess` of a teammate's twin; a `warning`; or the `failure` of the LLM."
+        "lookup; the `guess` of a teammate's twin; a `warning`; the `failure` of the LLM; or an `offer` to let the "
+        "project hear a correction."
     )
     text: str
+    entries: tuple[str, ...] = Field(default=(), description="To take an `offer`, correct each of these to `group`.")
 
 
 def append_receipts(reply: str, receipts: Iterable[str]) -> str:

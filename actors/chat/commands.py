@@ -49,7 +49,7 @@ from parley.profile.extraction import ProfileUpdate
 from parley.profile.lines import describe_entry
 from parley.profile.withheld import fingerprint_sentence, fingerprint_statements, split_as_stored
 from parley.records import Evidence, Memory
-from parley.text.quotation import quote_text
+from parley.text.quotation import quote_text, remove_quotations
 from parley.text.words import collect_stems, measure_overlap, split_words
 
 CAN_BE_UNDONE = 'Say "undo" next to bring it back.'
@@ -190,11 +190,16 @@ class CommandRunner:
         """
         action = self.command.action
         targets = selection.targets
-        if targets and selection.certain and action != "share":  # Only a pick lifts a secret.
+        if targets and selection.certain and (action != "share" or self._may_share_at_once(targets)):
             return await self._carry_out(targets, candidates, sources)
         if not targets and not self.command.topic and action in ("keep_private", "do_not_use"):
             return self._withhold_last_words()
         return self._decline(self._ask_to_pick(targets or await self._list_likeliest(candidates), sources))
+
+    def _may_share_at_once(self, targets: Sequence[CommandTarget]) -> bool:
+        """Whether the owner's leave is enough. Only a pick lifts a secret, or follows words in quotation marks."""
+        is_own = remove_quotations(self.command.quote) in remove_quotations(self.request.command_text)
+        return is_own and all(entry.awaits_leave or not entry.is_secret for entry in _list_entries(targets))
 
     async def _carry_out(
         self, targets: Sequence[CommandTarget], candidates: Sequence[CommandTarget], sources: Sequence[_Source]
@@ -269,7 +274,8 @@ class CommandRunner:
         targets = [
             CommandTarget(entry.id, self._name_entry(entry), _locate_entry(entry, sources, sentences.keys()), entry)
             for entry in reversed(entries)
-            if entry.id not in later and (entry.audience != "group" or self.command.action != "share")
+            if entry.id not in later
+            and (self.command.action != "share" or entry.audience != "group" or entry.id in recent)
         ]
         if forgets:
             targets += [

@@ -11,10 +11,11 @@ from zoneinfo import ZoneInfo
 from actors.chat.workspace import ToolResult, join_results
 from actors.dependencies import TwinDependencies
 from actors.profile.citations import cite_entries
+from actors.profile.corrections import list_corrected_views
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.profile.obstacles import may_cause_conflict
-from parley.chat import Answer, PageLink, RecordedEntry
+from parley.chat import Answer, PageLink, Receipt, RecordedEntry
 from parley.errors import LlmError, LlmOverBudget, LlmTooLarge, LlmUnavailable, RetrievalError
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.extraction import ProfileUpdate
@@ -116,6 +117,15 @@ def _describe_kept_back(recorded: ProfileUpdate, profile: Profile) -> Iterator[s
     for cause, entries in by_cause.items():
         what = "this" if _are_named(entries, recorded) else f"“{describe_entries(entries, profile)}”"
         yield f"I tell nobody {what}, because {cause}."
+
+
+def offer_correction(recorded: ProfileUpdate, profile: Profile) -> Answer:
+    """Offer to pass on what only its context keeps back, if it takes the place of a view that the group could hear."""
+    held = [entry for entry in recorded.entries if entry.awaits_leave and not entry.superseded_at]
+    if not any(list_corrected_views(profile, entry) for entry in held):
+        return Answer(text="")
+    text = f"Your project could hear your earlier view, but hears this only if you allow it: {_quote_wordings(held)}"
+    return Answer(text="", receipts=[Receipt(kind="offer", text=text, entries=[entry.id for entry in held])])
 
 
 def list_usual(recorded: ProfileUpdate, profile: Profile) -> list[ProfileEntry]:

@@ -105,7 +105,7 @@ COMMAND_PROMPT = """\
 A person writes to their digital twin. Decide whether they themselves ask it to
 - "forget": delete something that they told it or that it knows about them,
 - "keep_private": keep from other people something that it knew before this message,
-- "share": let other people hear something that was private,
+- "share": let other people hear something, private or just said ("you may pass this on"),
 - "do_not_use": stop taking something into account in group decisions. A wish for secrecy is not this, and nor is a \
 wish to avoid something ("don't use peanuts"),
 - "choose": note that they take one of the options that it has recommended ("I'll take the second"),

@@ -7,7 +7,7 @@ is worded without the answers that cite anything, and without what was sent in c
 from collections.abc import Sequence
 
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
-from parley.profile.entries import ProfileEntry
+from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.extraction import Author, Extraction, PreferenceExtractor, SourceText
 from parley.profile.withheld import remove_withheld
 from parley.text.quotation import remove_quotations
@@ -37,7 +37,7 @@ class ChatContext:
         """Extract a message's statements, in one reading. Raises LlmError.
 
         A message that `stands_alone` is read without the turns that may hold a secret. Any other is read with them, and
-        its statements are then kept back. So a doubt loses no limit, and gives nothing away.
+        its statements then await their person's leave. So a doubt loses no limit, and gives nothing away.
         What was sent in confidence is context only for a message that is `in_confidence` too, or answers the twin.
         """
         goes_on = in_confidence or self.follows_question(message)
@@ -45,16 +45,19 @@ class ChatContext:
         shown = [turn for turn in turns if not (stands_alone and self._may_hold_secret(turn))]
         source = self._add_turns(message, shown)
         extraction = await extractor.extract([source], self._author, known)
-        if not any(map(self._may_hold_secret, shown)):
+        if not (in_confidence or any(map(self._may_hold_secret, shown))):
             return extraction
 
-        # Only an LLM's wording can repeat an answer. Code words an entry from its value.
+        replaced = {
+            key for found in extraction.statements for key in (found.statement.key, *found.statement.supersedes)
+        }
+        is_correction = any(entry.audience == "group" and entry.key in replaced for entry in known)
         kept_back = [
-            found.replace(statement=found.statement.keep_back()) if found.statement.origin == "llm" else found
+            found.replace(statement=_hold_back(found.statement, is_correction=is_correction))
             for found in extraction.statements
         ]
-        if kept_back == list(extraction.statements):
-            return extraction
+        if in_confidence or kept_back == list(extraction.statements):
+            return extraction.replace(statements=kept_back)
         return extraction.replace(statements=kept_back, cautions=extraction.cautions | {"read_with_evidence"})
 
     def follows_question(self, message: SourceText) -> bool:
@@ -79,6 +82,18 @@ class ChatContext:
             else:
                 lines.append(f"Their twin: {text}")
         return message.replace(question=question, context="\n".join(lines))
+
+
+def _hold_back(statement: Statement, *, is_correction: bool) -> Statement:
+    """Keep a statement back. That of a correction keeps its wording for the group, which its person is shown.
+
+    Only an LLM's wording can repeat an answer. Code words an entry from its value, and a limit for the mediator.
+    """
+    if statement.origin != "llm":
+        return statement
+    is_open = statement.audience == "group"
+    keeps_wording = is_open and is_correction and not statement.value.is_hard
+    return statement.keep_back().replace(wording=statement.wording if keeps_wording else "", awaits_leave=is_open)
 
 
 def _cites_evidence(turn: ChatTurn) -> bool:

@@ -124,6 +124,13 @@ def find_entry(profile: Profile, entry_id: str) -> ProfileEntry:
     raise RequestError(f"The profile has no entry {entry_id!r}.", 404, advice)
 
 
+def list_corrected_views(profile: Profile, entry: ProfileEntry) -> list[ProfileEntry]:
+    """Return the `group` entries that the message with this entry has ended, repeated or made an exception to."""
+    said = {other.id for other in profile.entries if other.stated_at == entry.stated_at}
+    views = (old for old in profile.entries if old.audience == "group" and old.id not in said)
+    return [old for old in views if old.ended_by in said or any(link.other in said for link in old.links)]
+
+
 def find_repetitions(profile: Profile, entry: ProfileEntry) -> list[str]:
     """Return the ID of the entry, then those of all others that make the same claim or are linked as repetitions."""
     claims = collect_claims(profile, [entry])
@@ -192,9 +199,9 @@ def _change_audience(statement: Statement, change: Change) -> Statement:
     """
     match change:
         case "group":
-            return statement.replace(confidential=False)
+            return statement.replace(confidential=False, awaits_leave=False)
         case "self":  # It keeps its wording, which the person sees if they widen it again.
-            return statement.replace(audience="self", private=True, confidential=True)
+            return statement.replace(audience="self", private=True, confidential=True, awaits_leave=False)
         case _:
             return statement.make_private(confidential=True)
 

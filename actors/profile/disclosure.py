@@ -174,7 +174,7 @@ class DisclosurePolicy:
 
         key = entry.id if entry.id in self._sources.choices else entry.file
         if key not in self._released:
-            choices = self._sources.find_choices(entry.file)
+            choices = self._sources.find_choices(entry.id, entry.file)
             self._released[key] = self._allows(choices, is_told=entry.file is None)
         return self._released[key]
 
@@ -196,7 +196,7 @@ class DisclosurePolicy:
 
     def is_taken_back(self, entry_id: str, file: str | None) -> bool:
         """Return whether the person has chosen that an entry's private source is not for this project."""
-        choice = self._sources.find_choices(file).get(self.project)
+        choice = self._sources.find_choices(entry_id, file).get(self.project)
         is_shared = self._fold.state.projects.get(entry_id) == self.project
         is_shared_again = self.project in self._sources.shared_files.get(file or "", ())
         return choice is not None and not (choice.is_released or is_shared or is_shared_again)

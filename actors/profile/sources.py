@@ -34,8 +34,8 @@ class SourceState(BaseModel):
         versions: All versions of each file that has more than one.
         shared_files: The projects with which a file was shared when it was uploaded again.
         shared_sources: The uploads that were shared with a project.
-        choices: By what they cover, and then by project. That is a source, or a file that was taken back as a copy.
-            A source is missing until its person has answered for it.
+        choices: By what they cover, and then by project. That is a source, a file that was taken back as a copy,
+            or a correction that was let through. A source is missing until its person has answered for it.
         unsettled: The links to earlier notes about whose replacement the person is asked, by journal ID.
     """
 
@@ -46,10 +46,10 @@ class SourceState(BaseModel):
     choices: dict[str, dict[str, ReleaseChoice]] = Field(default_factory=dict)
     unsettled: dict[str, FilesLinked] = Field(default_factory=dict)
 
-    def find_choices(self, file: str | None) -> dict[str, ReleaseChoice]:
+    def find_choices(self, entry_id: str, file: str | None) -> dict[str, ReleaseChoice]:
         """Return the choice that holds for an entry in each project that has one. `file` is the one that states it."""
         if file is None:
-            return self._find_latest([TOLD])
+            return self._find_latest([TOLD, entry_id])
         return self._find_latest([file, *self.holders.get(file, ())])
 
     def list_holders(self, statement: Statement) -> set[str]:

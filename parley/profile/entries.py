@@ -91,6 +91,7 @@ class Statement(Value):
             code's wording instead.
         private: Its sentence is withheld even from a project with which its file is shared.
         confidential: The person asked to keep it from the group, and no LLM has merely judged so.
+        awaits_leave: An LLM found it fit for the group, and only the conversation around it keeps it back.
         unused: The person said not to use it, so it counts in no room.
         reason: Why, in the person's words, which are part of `quote`.
         filed_under: The category that an LLM has chosen for it, or that its source implies. If there is none, a
@@ -117,6 +118,7 @@ class Statement(Value):
     wording: str = ""
     private: bool = False
     confidential: bool = False
+    awaits_leave: bool = False
     unused: bool = False
     reason: str | None = None
     filed_under: EntryCategory | None = None
@@ -277,7 +279,7 @@ class Statement(Value):
         it: the mediator keeps what it had, and gets a limit or a wish that the group had, without its reason.
         Otherwise an LLM's choice of audience stands, and any other statement is kept back.
         """
-        marked = self.replace(private=True, confidential=self.confidential or confidential)
+        marked = self.replace(private=True, confidential=self.confidential or confidential, awaits_leave=False)
         if self.origin == "offline" or not confidential:
             return marked if self.origin == "llm" else marked.keep_back()
 

@@ -14,7 +14,7 @@ from parley.rooms.outcomes import Question
 from parley.rooms.requests import ListRequest, OptionRequest
 from serving.api.chat import ChatIn, TurnOut, leave_message, list_turns, send_message
 from serving.api.messages import MessageIn, ProjectMessageIn, post_message, post_room_message
-from serving.api.profiles import get_profile
+from serving.api.profiles import CorrectionIn, correct_entry, get_profile
 from serving.api.projects import list_projects
 from serving.api.questions import list_questions
 from serving.api.recommendations import ChoiceIn, choose, get_recommendation
@@ -146,6 +146,8 @@ async def show_answers(member: BotMember) -> None:
     for age, turn in zip(reversed(range(len(turns))), turns, strict=True):
         if turn.role == "twin" and turn.content not in (ERASED_ANSWER, WITHDRAWN_ANSWER):
             buttons = {} if age else await _list_buttons(member, turn)
+            if offered := [id for receipt in turn.receipts for id in receipt.entries]:
+                buttons["Let the project hear it"] = ("let_hear", *offered)
             card = Card(_describe_answer(turn), buttons, is_past=age >= _NEW_TURNS)
             cards[f"{turn.message_id} {card.digest}"] = card
     await member.screen.show("answers", cards)
@@ -212,6 +214,13 @@ async def pass_on(member: BotMember, _: Incoming, message_id: str, project: str)
     turns = await member.call(list_turns, member.uid, _SESSION)
     offer = {turn.message_id: turn.group_question for turn in turns if turn.role == "twin"}.get(message_id)
     return await _send_offer(member, offer, project, message_id) if offer else OUTDATED
+
+
+async def let_hear(member: BotMember, _: Incoming, *entries: str) -> str:
+    """Give the group's audience to the entries of a correction, which the twin's answer has shown."""
+    for entry in entries:
+        await member.call(correct_entry, member.uid, entry, CorrectionIn(change="group"))
+    return "Your twin may now say it."
 
 
 async def take_up(member: BotMember, _: Incoming, recommendation: str, project: str) -> str:

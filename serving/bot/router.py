@@ -41,6 +41,7 @@ _ACTIONS: dict[str, _Handler] = {
     "confide": conversation.confide,
     "forward": deciding.forward,
     "pass_on": conversation.pass_on,
+    "let_hear": conversation.let_hear,
     "take_up": conversation.take_up,
     "dismiss": conversation.dismiss,
     "mark_task": plan.mark,

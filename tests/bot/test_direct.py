@@ -110,6 +110,17 @@ def test_an_objection_takes_every_line_until_a_pause_also_across_a_revision(chat
     assert "figs" in chat.list_sayable()
 
 
+def test_a_correction_that_is_kept_back_has_a_button_that_lets_the_group_hear_it(chat: Chat) -> None:
+    chat.write("I love figs.")
+    assert "I love figs" in chat.list_sayable()
+    chat.write("/limits I hate figs.")
+    offer = chat.see("only if you allow it: “I hate figs.”", "Let the project hear it")
+    assert "figs" not in chat.list_sayable()
+
+    chat.ben.tap(offer, "Let the project hear it")
+    wait_for(lambda: "I hate figs" in chat.list_sayable(), "the group may hear it")
+
+
 def test_every_message_starts_the_pause_anew_and_no_refused_file_takes_its_caption_along(chat: Chat) -> None:
     chat.start_objection()
     archive = {**chat.network.add_file(bytes(MAX_DOWNLOAD + 1)), "file_name": "reasons.zip"}

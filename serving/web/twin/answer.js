@@ -1,6 +1,6 @@
 // A twin's finished answer: its receipts, words, choices, evidence and rating.
 
-import { post } from "../lib/api.js";
+import { patch, post } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { formatList } from "../lib/format.js";
 import { renderMarkdown } from "../lib/markdown.js";
@@ -56,7 +56,11 @@ export function renderAnswer(conversation, sent, answer) {
   const pick = (index) => conversation.send(String(index + 1));
   const retry = () => conversation.send(sent.message, sent.tool);
   return [
-    receipts.map(({ kind, text }) => renderReceipt(kind, omitChoices(text, answer))),
+    receipts.map(({ kind, text, entries }) =>
+      kind === "offer"
+        ? renderCorrection(conversation.me, text, entries ?? [])
+        : renderReceipt(kind, omitChoices(text, answer)),
+    ),
     renderAnswerText(omitChoices(words, answer)),
     cards.length > 0 ? renderOptionCards(cards, pick) : renderPickList(answer.pick_list, pick),
     group_question && renderOffer(conversation, group_question, sent.message_id),
@@ -74,6 +78,19 @@ function renderReceipt(kind, text) {
   if (kind === "recorded" && text.length > MAX_UNFOLDED)
     return h("details.receipt", h("summary", "Check what your twin recorded"), h("p", { role: "note" }, text));
   return h("p.receipt", { role: "note", "data-kind": kind }, text);
+}
+
+/**
+ * A correction that is kept back, with the button that lets the project hear it.
+ * @param {Session} me @param {string} text @param {string[]} entries
+ */
+function renderCorrection({ uid }, text, entries) {
+  const allow = async () => {
+    for (const entry of entries) await patch("/twin/{uid}/profile/{entry}", { uid, entry, body: { change: "group" } });
+    choice.replaceWith(h("p", { role: "status" }, "Your twin may now say it."));
+  };
+  const choice = actions(button("Let the project hear it", allow, { class: "primary" }));
+  return h(".card.stack", h("p", text), choice);
 }
 
 /** @param {Answer} answer */

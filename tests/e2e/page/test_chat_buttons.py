@@ -4,6 +4,7 @@ from playwright.sync_api import Route, expect
 
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import ApiClient, RunningServer
+from tests.fakes.scripted import Scenario, ScriptedEndpoint
 
 NOTES = """My sister Clare lives in Bristol. Her birthday is 14 March, she wants a pottery class.
 
@@ -119,3 +120,23 @@ def test_quick_messages_keep_their_order(server: RunningServer, client: ApiClien
     tab.page.reload()
     expect(tab.page.locator(".message")).to_have_text(messages)
     expect(tab.page.locator(".message + .answer")).to_contain_text(["fig", "olive", "plum"])
+
+
+def test_a_correction_that_is_kept_back_is_shown_with_its_button(
+    server: RunningServer, client: ApiClient, llm: ScriptedEndpoint, tab: Tab
+) -> None:
+    uid = client.create_person("iris-page")
+    client.create_project("page-launch", uid)
+    client.api.chat(uid, message="I love quick launches.", session_id="earlier")
+    llm.play(Scenario(replies={"What do I like": "Quick launches. [1] [no statement]", "I hate": "I see. [statement]"}))
+    tab.open_as(uid, server.url)
+    tab.page.goto(f"{server.url}/#/chat")
+    tab.send_message("What do I like?")
+    tab.send_message("I hate quick launches.")
+    tab.expect_text("only if you allow it: “I hate quick launches.”")
+    tab.check_layout("correction")
+    assert not client.api.get_profile(uid).group
+
+    tab.press("Let the project hear it")
+    tab.expect_text("Your twin may now say it.")
+    assert [source.text for source in client.api.get_profile(uid).group] == ["I hate quick launches."]
